@@ -13,7 +13,7 @@ mod messages;
 mod schema;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let catalogue = "src/messages/en.ftl";
+    let catalogue = "src/base/messages/en.ftl";
     generate(catalogue, "build/messages.rs", "keys.rs", messages::keys)?;
     generate(
         "build/decompositions.rs",

@@ -17,7 +17,6 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use orrery::assignor::{Assignor, Group, Member, Report, Topic};
-
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -19,7 +19,6 @@ use std::process::ExitCode;
 
 use orrery::scenario::{self, Outcome, Scenario};
 use serde_json::json;
-
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -16,10 +16,11 @@ mod support;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use orrery::api::{ErrorCode, Heartbeat, Identity, JoinGroup, Protocol, Request, Response};
-use orrery::turn::{Answer, Message};
+use orrery::protocol::api::{
+    ErrorCode, Heartbeat, Identity, JoinGroup, Protocol, Request, Response,
+};
+use orrery::protocol::handler::{Answer, Message};
 use orrery::{cluster, command, kafka};
-
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -10,17 +10,16 @@
     clippy::as_conversions
 )]
 
-#[path = "../tests/support/checker.rs"]
+#[path = "../tests/integration/support/checker.rs"]
 mod checker;
 #[allow(dead_code, reason = "the other benchmarks have lower limits, too")]
 mod support;
 
 use std::process::ExitCode;
 
-use orrery::explore::{Bounds, Explorer, Model};
-use orrery::rules::Rules;
-
 use checker::Checked;
+use orrery::analysis::explore::{Bounds, Explorer, Model};
+use orrery::protocol::rules::Rules;
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

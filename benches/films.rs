@@ -16,7 +16,6 @@ mod support;
 use std::process::ExitCode;
 
 use orrery::scenario::{self, Film, Scenario};
-
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -16,6 +16,7 @@
 
 mod support;
 
+use std::collections::BTreeSet;
 use std::collections::HashMap;
 use std::num::NonZeroU32;
 use std::process::ExitCode;
@@ -24,11 +25,9 @@ use std::sync::Arc;
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery::command::Setup;
 use orrery::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
-use orrery::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
+use orrery::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
 use orrery::plan::{Active, Change, How, Plan, Which, plan};
 use orrery::routing::Brokers;
-use orrery::tree::BTreeSet;
-
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -25,7 +25,7 @@ pub fn keys(catalogue: &str) -> Result<String, String> {
     Ok(source)
 }
 
-/// A Rust expression with the compiled messages, as `orrery::messages::Catalogue` takes them.
+/// A Rust expression with the compiled messages, as `orrery::base::messages::Catalogue` takes them.
 #[allow(dead_code, reason = "the core speaks English only")]
 pub fn table(catalogue: &str) -> Result<String, String> {
     let messages: Vec<_> = compile(catalogue)?.into_iter().collect();

@@ -1,14 +1,14 @@
 //! What holds for any bytes. The fuzz targets look for bytes that break it, and a test replays the corpus.
 
-use orrery::json;
-use orrery::redact::Redaction;
+use orrery::analysis::redact::Redaction;
+use orrery::base::json;
+use orrery::input::archive::{Limits, read};
 use orrery::scenario::{self, Outcome};
 use orrery::volume::{File, FileKind, Volume, report::analyze};
-use orrery_archive::{Limits, read};
 
 #[allow(dead_code, reason = "tests of the core use the rest")]
-#[path = "../tests/support/twin.rs"]
-mod twin;
+#[path = "../tests/integration/support/twin.rs"]
+pub mod twin;
 
 pub fn assignment(bytes: &[u8]) {
     volume("assignment.json", bytes);

@@ -4,44 +4,18 @@
 //! parameter, outputs are values, and every change of state is an event with its cause and
 //! the rule that caused it.
 
-pub mod api;
-pub mod assignment;
+pub mod analysis;
 pub mod assignor;
-pub mod cast;
-pub mod claim;
+pub mod base;
 pub mod client;
-pub mod cluster;
-pub mod collect;
-pub mod command;
-pub mod comparison;
-pub mod consumer_protocol;
-pub mod error;
-pub mod event;
-pub mod explain;
-pub mod explore;
-pub mod hash;
-pub mod history;
-pub mod invariant;
-pub mod json;
+pub mod content;
+pub mod input;
 pub mod kaas;
 pub mod kafka;
-pub mod lesson;
-pub mod limits;
-pub mod lookup;
-pub mod messages;
-pub mod movement;
-pub mod offsets;
-pub mod ownership;
-pub mod placement;
-pub mod plan;
-pub mod redact;
-pub mod request;
-pub mod routing;
-pub mod rules;
+pub mod protocol;
 pub mod scenario;
-pub mod session;
-pub mod time;
-pub mod transactions;
-pub mod tree;
-pub mod turn;
-pub mod volume;
+pub mod sim;
+
+pub use analysis::{explain, plan, volume};
+pub use base::{error, hash};
+pub use kaas::{assignment, cluster, command, ownership, routing};

@@ -41,8 +41,8 @@ fn claims(out: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let mut scenarios = EXAMPLES.map(|name| format!("scenarios/{name}")).to_vec();
     let mut texts = Vec::new();
     let mut documents = Vec::new();
-    println!("cargo::rerun-if-changed=../claims");
-    let files = std::fs::read_dir("../claims")?.map(|file| Ok(file?.path()));
+    println!("cargo::rerun-if-changed=../src/content/claims");
+    let files = std::fs::read_dir("../src/content/claims")?.map(|file| Ok(file?.path()));
     let mut files = files.collect::<std::io::Result<Vec<_>>>()?;
     files.sort();
     for file in files {

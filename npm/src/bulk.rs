@@ -2,7 +2,7 @@
 
 use js_sys::Uint32Array;
 use orrery::hash::fnv1a_32;
-use orrery::placement::{self, Placement as Core, PlacementError};
+use orrery::kaas::placement::{self, Placement as Core, PlacementError};
 use orrery::routing::Brokers;
 use orrery_boundary::Refusal;
 use wasm_bindgen::prelude::*;

@@ -8,14 +8,14 @@ mod volume;
 
 use std::sync::Arc;
 
+use orrery::analysis::arguments;
+use orrery::analysis::redact::Redaction;
 use orrery::assignment::Assignment;
 use orrery::hash;
 use orrery::kaas::controller::Decision;
 use orrery::ownership::View;
-use orrery::redact::Redaction;
-use orrery::request;
+use orrery::protocol::rules::Rules;
 use orrery::routing::Brokers;
-use orrery::rules::Rules;
 use orrery::volume::{File, LAYOUT, Volume};
 use orrery_boundary::{Given, Refusal, plain, thrown};
 use serde::Serialize;
@@ -90,11 +90,11 @@ pub fn recompute(
         .map(Assignment::parse)
         .transpose()
         .map_err(thrown("previous"))?;
-    let next = request::recompute_text(previous.as_ref(), inputs, &rules_of(rules)?)
+    let next = arguments::recompute_text(previous.as_ref(), inputs, &rules_of(rules)?)
         .map_err(thrown("inputs"))?;
     let (text, json) = (
         next.assignment.to_text(),
-        request::for_javascript(&next.assignment),
+        arguments::for_javascript(&next.assignment),
     );
     plain(&Recomputed {
         text,
@@ -150,10 +150,10 @@ pub fn plan(
 ) -> Result<String, JsValue> {
     let (volume, rules) = (volume(files), rules_of(rules)?);
     let assignment = accepted(&volume, "files")?;
-    let active = request::active_of(active.as_deref()).map_err(thrown("active"))?;
+    let active = arguments::active_of(active.as_deref()).map_err(thrown("active"))?;
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-    let plan = request::changes_of(changes, &assignment)
-        .and_then(|changes| request::plan_of_volume(&volume, &changes, &active, rules));
+    let plan = arguments::changes_of(changes, &assignment)
+        .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &active, rules));
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),
         None => error,
@@ -201,12 +201,12 @@ fn accepted(volume: &Volume, about: &'static str) -> Result<Arc<Assignment>, JsV
         .chain(["assignment.json"])
         .collect();
     let refusal = |error| Refusal::of(about, error).in_file(root.join("/"));
-    Ok(request::assignment_of(volume)
+    Ok(arguments::assignment_of(volume)
         .map_err(refusal)?
         .assignment
         .clone())
 }
 
 fn rules_of(text: Option<String>) -> Result<Rules, JsValue> {
-    request::rules_of(text.as_deref()).map_err(thrown("rules"))
+    arguments::rules_of(text.as_deref()).map_err(thrown("rules"))
 }

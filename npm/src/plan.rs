@@ -3,10 +3,10 @@
 use std::mem;
 use std::sync::Arc;
 
-use orrery::movement::{Handover, Move};
+use orrery::kaas::movement::{Handover, Move};
 use orrery::plan::Rollout;
-use orrery::tree::BTreeMap;
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// As text, and without the moves, which `api.js` puts back.
 pub fn text(mut rollout: Rollout) -> String {

@@ -1,6 +1,6 @@
 //! A volume that comes file by file, and its report in pieces: neither the files nor all groups are ever held by JavaScript.
 
-use orrery::redact::Redaction;
+use orrery::analysis::redact::Redaction;
 use orrery::volume::report::{Analysis, Analyzed, GroupReport};
 use orrery::volume::{FileKind, FileView, Reader, Volume};
 use wasm_bindgen::prelude::*;

@@ -1,13 +1,12 @@
 //! The sticky assignors where all members subscribe to the same topics. Source: ConstrainedAssignmentBuilder in
 //! AbstractStickyAssignor.java.
 
+use std::collections::BTreeMap;
 use std::collections::VecDeque;
 
 use super::sticky::Claims;
 use super::table::{Seat, Table};
 use super::{Exception, Why};
-use crate::collect::sort_by;
-use crate::tree::BTreeMap;
 
 /// `line`: the members as Java's map gives them. Of several that could keep one more than the minimum, the first do.
 pub(super) fn assign(
@@ -80,7 +79,7 @@ impl Builder<'_> {
                 let place = self.table.places[*place];
                 (place.number, place.topic)
             };
-            sort_by(mine, |left, right| key(left).cmp(&key(right)));
+            mine.sort_by_key(|left| key(left));
             let keeps = if mine.len() < self.min_quota {
                 self.under_min_quota.push_back(*member);
                 mine.len()
@@ -116,7 +115,7 @@ impl Builder<'_> {
         }
         for queue in [&mut self.under_min_quota, &mut self.exactly_min_quota] {
             let mut members = Vec::from(std::mem::take(queue));
-            sort_by(&mut members, |left, right| rank[*left].cmp(&rank[*right]));
+            members.sort_by(|left, right| rank[*left].cmp(&rank[*right]));
             *queue = members.into();
         }
     }
@@ -138,7 +137,7 @@ impl Builder<'_> {
                 .filter_map(|(_, rack)| residents.get(&**rack))
                 .sum()
         };
-        sort_by(&mut free, |left, right| beside(left).cmp(&beside(right)));
+        free.sort_by_key(|left| beside(left));
         let mut next = 0;
         free.retain(|place| !self.give_to_neighbour(*place, &mut next));
         free

@@ -1,11 +1,11 @@
 //! The sticky assignors where members subscribe to different topics. Source: GeneralAssignmentBuilder in
 //! AbstractStickyAssignor.java.
 
+use std::collections::BTreeMap;
+
 use super::sticky::Claims;
 use super::table::{Row, Seat, Table};
 use super::{Exception, java};
-use crate::collect::sort_by;
-use crate::tree::BTreeMap;
 
 /// `line`: the members as Java's map gives them.
 pub(super) fn assign(
@@ -118,9 +118,7 @@ impl Builder<'_> {
     /// All partitions, those of topics with few readers first, and the free ones among them.
     fn partitions(&self) -> (Vec<usize>, Vec<usize>) {
         let mut topics: Vec<usize> = (0..self.table.topics.len()).collect();
-        sort_by(&mut topics, |left, right| {
-            self.readers[*left].len().cmp(&self.readers[*right].len())
-        });
+        topics.sort_by(|left, right| self.readers[*left].len().cmp(&self.readers[*right].len()));
         let mut rank = vec![0; topics.len()];
         for (at, topic) in topics.iter().enumerate() {
             rank[*topic] = at;
@@ -293,7 +291,7 @@ impl Builder<'_> {
     /// Sum of the differences between all pairs of members.
     fn balance_score(&self) -> usize {
         let mut sizes: Vec<usize> = self.movable().map(|member| self.size[member]).collect();
-        sort_by(&mut sizes, Ord::cmp);
+        sizes.sort();
         let mut below = 0;
         let differences = sizes.iter().enumerate().map(|(members, size)| {
             let difference = size * members - below;

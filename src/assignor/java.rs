@@ -6,8 +6,7 @@
 
 use std::cmp::Ordering;
 
-use crate::cast::u64_of;
-use crate::collect::sort_by;
+use crate::base::cast::u64_of;
 
 /// By UTF-16 code units.
 pub(super) fn compare(left: &str, right: &str) -> Ordering {
@@ -27,7 +26,7 @@ pub(super) fn walk(hashes: impl Iterator<Item = i32>, mut size: u32) -> Vec<usiz
         .map(|hash| bucket(*hash, size))
         .zip(0..)
         .collect();
-    sort_by(&mut order, Ord::cmp);
+    order.sort();
     order.into_iter().map(|(_, index)| index).collect()
 }
 
@@ -120,7 +119,7 @@ pub(super) fn uuid_hash(id: u128) -> i32 {
 /// Java's hash of a TopicPartition.
 pub(super) fn partition_hash(topic: &str, partition: i32) -> i32 {
     let number = partition.wrapping_add(31).wrapping_mul(31);
-    number.wrapping_add(crate::hash::java_hash_code(topic))
+    number.wrapping_add(crate::base::hash::java_hash_code(topic))
 }
 
 fn bucket(hash: i32, table: u32) -> u32 {

@@ -18,9 +18,8 @@ mod table;
 mod uniform;
 mod user_data;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
-
-use crate::tree::BTreeMap;
 
 pub use report::{Difference, OfTopic, Report, Row, Share, Totals, differences};
 pub use user_data::user_data;
@@ -68,7 +67,7 @@ pub struct Member {
 }
 
 /// A partition.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Partition {
     /// Topic name.
     pub topic: Arc<str>,
@@ -222,7 +221,7 @@ impl Assignor {
             Self::Uniform => uniform::assign(&table)?,
         };
         let place = |seat: &table::Seat| table.places[seat.place];
-        crate::collect::sort_by(&mut seats, |left, right| place(left).cmp(&place(right)));
+        seats.sort_by_key(|left| place(left));
         Ok(seats.into_iter().map(|seat| table.placed(seat)).collect())
     }
 }

@@ -1,11 +1,11 @@
 //! `range`: per topic, neighbouring partitions to each member. Source: RangeAssignor.java of the clients and,
 //! without racks, of the group coordinator.
 
+use std::collections::BTreeMap;
 use std::collections::VecDeque;
 
 use super::Why;
 use super::table::{Seat, Table};
-use crate::tree::BTreeMap;
 
 /// `racks`: whether members should get partitions with a replica in their rack, as far as the shares allow.
 pub(super) fn assign(table: &Table<'_>, racks: bool) -> Vec<Seat> {

@@ -1,13 +1,13 @@
 //! What an assignment gives and what it costs, member by member and partition by partition.
 
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
 use super::{Assignor, Exception, Group, Partition, Placed, Why};
-use crate::cast::u32_of;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::base::cast::u32_of;
 
 /// One round of a group's rebalance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

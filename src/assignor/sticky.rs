@@ -1,9 +1,10 @@
 //! `sticky` and `cooperative-sticky`: who owned what, and which of the two algorithms goes on from there.
 //! Source: AbstractStickyAssignor.java, StickyAssignor.java, CooperativeStickyAssignor.java.
 
+use std::collections::BTreeSet;
+
 use super::table::{Seat, Table};
 use super::{Exception, Why, constrained, general};
-use crate::tree::BTreeSet;
 
 pub(super) fn assign(table: &Table<'_>, cooperative: bool) -> Result<Vec<Seat>, Exception> {
     let line = table.as_mapped();

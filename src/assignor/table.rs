@@ -1,13 +1,12 @@
 //! A group by numbers, because members, topics and partitions are compared millions of times.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
 use super::{Group, Member, Partition, Placed, Why, java};
-use crate::cast::usize_of;
-use crate::collect::{Gather as _, sort_by};
-use crate::hash::java_hash_code;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::base::cast::usize_of;
+use crate::base::hash::java_hash_code;
 
 pub(super) struct Table<'g> {
     pub(super) members: &'g [Member],
@@ -88,7 +87,7 @@ impl<'g> Table<'g> {
                 .iter()
                 .filter_map(|topic| number_of(topic))
                 .collect();
-            sort_by(&mut reads, Ord::cmp);
+            reads.sort();
             reads.dedup();
             reads
         });
@@ -176,7 +175,7 @@ impl<'g> Table<'g> {
             let place = self.places[*place];
             (topic_rank[place.topic], place.number)
         };
-        sort_by(kept, |left, right| key(left).cmp(&key(right)));
+        kept.sort_by_key(|left| key(left));
         let mut kept = kept.iter().peekable();
         let free = all.iter().filter(|place| kept.next_if_eq(place).is_none());
         free.copied().collect()
@@ -223,7 +222,7 @@ impl<'g> Table<'g> {
         let racks: BTreeSet<&str> = all
             .map(|rack| &**rack)
             .filter(|rack| !rack.is_empty())
-            .gather();
+            .collect();
         let mut of_members = members.filter_map(|member| self.rack(member));
         let shared = of_members.any(|rack| racks.contains(rack));
         let everywhere = |place| racks.iter().all(|rack| self.has_replica_in(place, rack));
@@ -255,9 +254,7 @@ impl<'g> Table<'g> {
 
     fn sorted(&self, compare: impl Fn(&Member, &Member) -> std::cmp::Ordering) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.members.len()).collect();
-        sort_by(&mut members, |left, right| {
-            compare(&self.members[*left], &self.members[*right])
-        });
+        members.sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
         members
     }
 }

@@ -2,13 +2,13 @@
 //! UniformHomogeneousAssignmentBuilder.java and UniformHeterogeneousAssignmentBuilder.java.
 
 use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Exception;
 use super::java;
 use super::table::{Seat, Table};
-use crate::collect::{grouped, sort_by};
-use crate::hash::java_hash_code;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::base::collect::grouped;
+use crate::base::hash::java_hash_code;
 
 pub(super) fn assign(table: &Table<'_>) -> Result<Vec<Seat>, Exception> {
     let line = table.as_mapped();
@@ -163,7 +163,7 @@ impl<'t> Heterogeneous<'t> {
 
     fn assign(mut self) -> Vec<Option<usize>> {
         let mut topics: Vec<usize> = (0..self.table.topics.len()).collect();
-        sort_by(&mut topics, |left, right| self.key(*left, *right));
+        topics.sort_by(|left, right| self.key(*left, *right));
         for topic in &topics {
             self.fill(*topic);
         }
@@ -245,9 +245,7 @@ impl<'t> Heterogeneous<'t> {
     /// Readers of a topic, those with the least first.
     fn by_size(&self, topic: usize) -> Vec<usize> {
         let mut readers = self.readers[topic].clone();
-        sort_by(&mut readers, |left, right| {
-            self.size[*left].cmp(&self.size[*right])
-        });
+        readers.sort_by(|left, right| self.size[*left].cmp(&self.size[*right]));
         readers
     }
 }

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::{Assignor, Member, Partition, java};
-use crate::collect::grouped;
-use crate::consumer_protocol::{Partitions, ProtocolError, Reader, Subscription, Writer};
-use crate::hash::java_hash_code;
+use crate::base::collect::grouped;
+use crate::base::hash::java_hash_code;
+use crate::protocol::consumer_protocol::{Partitions, ProtocolError, Reader, Subscription, Writer};
 
 /// What a client adds to its subscription after it was given these partitions in this generation.
 ///

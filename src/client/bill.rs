@@ -1,17 +1,16 @@
 //! What moves and rebalances cost the consumers of a group. docs/SCENARIO.md, The bill.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{Around, Consumer, Topics};
-use crate::api::{ErrorCode, Response};
+use super::{ClusterMetadata, Consumer, Topics};
 use crate::assignor::Partition;
-use crate::collect::Gather as _;
-use crate::time::Millis;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::base::time::Millis;
+use crate::protocol::api::{ErrorCode, Response};
 
 /// What one group has paid since its first consumer began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Bill {
+pub struct Impact {
     /// What each partition went through that was ever read.
     pub partitions: BTreeMap<Partition, Reading>,
     /// How often its consumers were refused what.
@@ -54,7 +53,7 @@ pub struct Refusal {
 /// The bills of all groups. A clone shares every bill that has not changed since.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Bills {
-    groups: Arc<BTreeMap<Arc<str>, Arc<Bill>>>,
+    groups: Arc<BTreeMap<Arc<str>, Arc<Impact>>>,
     /// By client.
     read: Arc<BTreeMap<Arc<str>, Arc<Read>>>,
     /// The topics that exist.
@@ -84,7 +83,7 @@ impl Bills {
     }
 
     /// Takes down what a client reads now.
-    pub(super) fn see(&mut self, consumer: &Consumer, around: &Around<'_>) {
+    pub(super) fn see(&mut self, consumer: &Consumer, around: &ClusterMetadata<'_>) {
         let now = around.now;
         self.know(around.topics, now);
         let id = consumer.id();
@@ -117,18 +116,18 @@ impl Bills {
     }
 
     /// The bills by group, with their times counted up to now.
-    pub(super) fn at(&self, now: Millis) -> BTreeMap<Arc<str>, Bill> {
+    pub(super) fn at(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
         let bills = self.groups.iter().map(|(group, bill)| {
-            let mut bill = Bill::clone(bill);
+            let mut bill = Impact::clone(bill);
             for reading in bill.partitions.values_mut() {
                 reading.count(now);
             }
             (group.clone(), bill)
         });
-        bills.gather()
+        bills.collect()
     }
 
-    fn bill(&mut self, group: &Arc<str>) -> &mut Bill {
+    fn bill(&mut self, group: &Arc<str>) -> &mut Impact {
         let bills = Arc::make_mut(&mut self.groups);
         Arc::make_mut(bills.entry(group.clone()).or_default())
     }

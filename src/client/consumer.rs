@@ -5,24 +5,24 @@
 
 mod producer;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub(super) use self::producer::Producer;
 use super::bill::Refusal;
 use super::leader::assignments;
 use super::positions::Positions;
-use super::{Around, Topics, numbered, request_name, rules};
-use crate::api::{
+use super::{ClusterMetadata, Topics, numbered, request_name, rules};
+use crate::assignor::{Assignor, Partition, user_data};
+use crate::base::collect::grouped;
+use crate::base::time::Millis;
+use crate::protocol::api::{
     self, Bytes, CommittedOffset, ErrorCode, FetchedGroup, FindCoordinator, Identity, Joined,
     Protocol, Request, Response, node_id,
 };
-use crate::assignor::{Assignor, Partition, user_data};
-use crate::collect::{Gather as _, grouped};
-use crate::consumer_protocol::{Assignment, Subscription};
-use crate::event::{Cause, Event, PartitionOffset, What};
-use crate::rules::{RuleId, Stated};
-use crate::time::Millis;
-use crate::tree::BTreeSet;
+use crate::protocol::consumer_protocol::{Assignment, Subscription};
+use crate::protocol::event::{Cause, Event, EventKind, PartitionOffset};
+use crate::protocol::rules::{RuleId, RuleRef};
 
 /// How a consumer is set up. Times are in ms.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -236,7 +236,7 @@ enum Because {
 }
 
 impl Why {
-    const fn new(now: Millis, because: Because, rule: &'static Stated) -> Self {
+    const fn new(now: Millis, because: Because, rule: &'static RuleRef) -> Self {
         Self {
             now,
             because,
@@ -270,7 +270,7 @@ impl Consumer {
         settings: Settings,
         producer: Option<Producer>,
         former: Option<&Self>,
-        around: &Around<'_>,
+        around: &ClusterMetadata<'_>,
     ) -> Self {
         let now = around.now;
         let mut started = Self {
@@ -307,12 +307,12 @@ impl Consumer {
             events: Vec::new(),
             settings,
         };
-        started.tell(Why::outside(now), What::ClientStarted);
+        started.tell(Why::outside(now), EventKind::ClientStarted);
         started
     }
 
     /// Does everything that is due, and says what it sends.
-    pub(super) fn act(&mut self, around: &Around<'_>) -> Vec<Post> {
+    pub(super) fn act(&mut self, around: &ClusterMetadata<'_>) -> Vec<Post> {
         let now = around.now;
         let mut posts = Vec::new();
         if self.is_still() {
@@ -415,7 +415,12 @@ impl Consumer {
     }
 
     /// An answer arrives, to the request with this number.
-    pub(super) fn receive(&mut self, number: u64, response: &Response, around: &Around<'_>) {
+    pub(super) fn receive(
+        &mut self,
+        number: u64,
+        response: &Response,
+        around: &ClusterMetadata<'_>,
+    ) {
         let Some(at) = self.open.iter().position(|open| open.number == number) else {
             return;
         };
@@ -483,7 +488,7 @@ impl Consumer {
 /// What is done to it from outside.
 impl Consumer {
     /// Ends it in order: what it has read is committed, and a dynamic member leaves.
-    pub(super) fn stop(&mut self, leaves: Option<bool>, around: &Around<'_>) -> Vec<Post> {
+    pub(super) fn stop(&mut self, leaves: Option<bool>, around: &ClusterMetadata<'_>) -> Vec<Post> {
         let (now, mut posts) = (around.now, Vec::new());
         if !self.is_still() {
             posts.extend(self.abort(around));
@@ -510,7 +515,7 @@ impl Consumer {
             self.polls_since = self.last_poll(now);
         }
         self.pause = Some(what);
-        self.tell(Why::outside(now), What::ClientPaused);
+        self.tell(Why::outside(now), EventKind::ClientPaused);
     }
 
     /// Lets it go on. An application that was away comes to poll at once.
@@ -519,7 +524,7 @@ impl Consumer {
             self.polls_since = now;
         }
         self.held.go_on(now);
-        self.tell(Why::outside(now), What::ClientResumed);
+        self.tell(Why::outside(now), EventKind::ClientResumed);
     }
 
     /// Commits these offsets, or its positions, if it has a place in the group.
@@ -551,7 +556,7 @@ impl Consumer {
     pub(super) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
         if !is_same_set(&self.subscription(), &topics) {
             self.next = Next::Join;
-            self.tell(Why::outside(now), What::ClientSubscribed);
+            self.tell(Why::outside(now), EventKind::ClientSubscribed);
         }
         self.settings.topics = Some(topics);
     }
@@ -769,7 +774,7 @@ impl Consumer {
     }
 
     /// Looks at the topics again, if its knowledge is old.
-    fn refresh(&mut self, around: &Around<'_>) {
+    fn refresh(&mut self, around: &ClusterMetadata<'_>) {
         if around.now < self.refresh_at {
             return;
         }
@@ -789,21 +794,25 @@ impl Consumer {
 
     fn count<'t>(&self, topics: impl Iterator<Item = &'t Arc<str>>) -> Topics {
         let count = |topic: &Arc<str>| self.topics.get(topic).copied().unwrap_or_default();
-        topics.map(|topic| (topic.clone(), count(topic))).gather()
+        topics.map(|topic| (topic.clone(), count(topic))).collect()
     }
 
     /// Looks at the topics at once if it has not heard of one of these.
-    fn learn<'t>(&mut self, mut topics: impl Iterator<Item = &'t str>, around: &Around<'_>) {
+    fn learn<'t>(
+        &mut self,
+        mut topics: impl Iterator<Item = &'t str>,
+        around: &ClusterMetadata<'_>,
+    ) {
         if topics.any(|topic| !self.topics.contains_key(topic)) {
             self.see_topics(around, Because::Join);
         }
     }
 
-    fn see_topics(&mut self, around: &Around<'_>, because: Because) {
+    fn see_topics(&mut self, around: &ClusterMetadata<'_>, because: Because) {
         if self.topics != *around.topics {
             self.topics = around.topics.clone();
             let why = Why::new(around.now, because, rules::SEES_TOPICS);
-            self.tell(why, What::TopicsSeen);
+            self.tell(why, EventKind::TopicsSeen);
         }
     }
 
@@ -812,7 +821,7 @@ impl Consumer {
         let why = Why::new(now, Because::Timer("max-poll-interval"), rules::LEAVES);
         let post = match self.settings.instance {
             Some(_) => {
-                self.tell(why, What::ClientLeft);
+                self.tell(why, EventKind::ClientLeft);
                 None
             }
             None => self.leave(why),
@@ -824,7 +833,7 @@ impl Consumer {
     fn leave(&mut self, why: Why) -> Option<Post> {
         let is_known = !self.member_id.is_empty();
         let coordinator = self.coordinator.clone().filter(|_| is_known)?;
-        self.tell(why, What::ClientLeft);
+        self.tell(why, EventKind::ClientLeft);
         let member = (self.member_id.clone(), self.settings.instance.clone());
         let leave = Request::LeaveGroup(api::LeaveGroup {
             group_id: self.settings.group.clone(),
@@ -833,7 +842,7 @@ impl Consumer {
         Some(self.ask(why.now, &coordinator, leave, Asked::Leave))
     }
 
-    fn find(&mut self, around: &Around<'_>) -> Option<Post> {
+    fn find(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
         if around.now < self.retry_at || self.awaits(&Asked::Coordinator) {
             return None;
         }
@@ -854,10 +863,10 @@ impl Consumer {
         Some(self.ask(around.now, &broker, find, Asked::Coordinator))
     }
 
-    fn found(&mut self, found: &[api::Coordinator], around: &Around<'_>, why: Why) {
+    fn found(&mut self, found: &[api::Coordinator], around: &ClusterMetadata<'_>, why: Why) {
         match broker_of(found, around) {
             Some(broker) => {
-                self.tell(why, What::CoordinatorFound { by: broker.clone() });
+                self.tell(why, EventKind::CoordinatorFound { by: broker.clone() });
                 self.coordinator = Some(broker);
                 self.has_found = true;
             }
@@ -866,7 +875,7 @@ impl Consumer {
     }
 
     /// Joins; what it holds it gives up before, unless all its assignors are cooperative.
-    fn join(&mut self, around: &Around<'_>) -> Request {
+    fn join(&mut self, around: &ClusterMetadata<'_>) -> Request {
         self.joining = true;
         let subscribed = self.subscription();
         let stays = self.is_cooperative() && self.generation > NO_GENERATION;
@@ -908,7 +917,7 @@ impl Consumer {
     }
 
     /// It is in. The leader says who reads what.
-    fn joined(&mut self, joined: &Joined, around: &Around<'_>, why: Why) {
+    fn joined(&mut self, joined: &Joined, around: &ClusterMetadata<'_>, why: Why) {
         self.joining = false;
         self.is_flushed = false;
         self.member_id = joined.member_id.clone();
@@ -918,7 +927,7 @@ impl Consumer {
         self.protocol = joined.protocol_name.clone().unwrap_or_default();
         let leads = joined.leader == joined.member_id;
         let generation = self.generation;
-        self.tell(why, What::ClientJoined { generation, leads });
+        self.tell(why, EventKind::ClientJoined { generation, leads });
         let Some(assignor) = Assignor::from_name(&self.protocol) else {
             // Java's poll throws: there is no assignor of that name.
             return self.end(End::Dead, why);
@@ -972,7 +981,7 @@ impl Consumer {
         let gives_up = !given_up.is_empty();
         self.tell_given_up(why, given_up);
         let partitions = named(&given);
-        self.tell(why, What::ClientAssigned { partitions });
+        self.tell(why, EventKind::ClientAssigned { partitions });
         self.given = Some((given, self.generation));
         // Others get what it gives up in a round of its own.
         self.next = match self.is_outdated() || (gives_up && self.is_cooperative()) {
@@ -1070,7 +1079,7 @@ impl Consumer {
             self.next = Next::Join;
         }
         if let Some(by) = self.coordinator.take() {
-            self.tell(why, What::CoordinatorLost { by });
+            self.tell(why, EventKind::CoordinatorLost { by });
         }
         self.retry_at = why.now + RETRY_MS;
         self.heartbeat_at = self.heartbeat_at.min(self.retry_at);
@@ -1093,8 +1102,8 @@ impl Consumer {
             self.tell(
                 why,
                 match end {
-                    End::Fenced => What::ClientFenced,
-                    End::Dead => What::ClientEnded,
+                    End::Fenced => EventKind::ClientFenced,
+                    End::Dead => EventKind::ClientEnded,
                 },
             );
         }
@@ -1108,7 +1117,7 @@ impl Consumer {
 
 /// What it tells of itself.
 impl Consumer {
-    fn tell(&mut self, why: Why, what: What) {
+    fn tell(&mut self, why: Why, what: EventKind) {
         self.events.push(Event {
             at: why.now,
             broker: None,
@@ -1130,7 +1139,7 @@ impl Consumer {
     fn tell_given_up(&mut self, why: Why, given_up: Vec<Partition>) {
         if !given_up.is_empty() {
             let partitions = named(&given_up);
-            self.tell(why, What::PartitionsGivenUp { partitions });
+            self.tell(why, EventKind::PartitionsGivenUp { partitions });
         }
     }
 
@@ -1146,8 +1155,8 @@ impl Consumer {
             let (by, api, error) = (refusal.broker.clone(), refusal.request, refusal.error);
             let is_call = error == ErrorCode::RebalanceInProgress.as_str();
             let what = match is_call {
-                true => What::ClientCalled { by, api },
-                false => What::ClientRefused { by, api, error },
+                true => EventKind::ClientCalled { by, api },
+                false => EventKind::ClientRefused { by, api, error },
             };
             self.tell(why, what);
             self.refused = Some(refusal.clone());
@@ -1157,7 +1166,7 @@ impl Consumer {
 }
 
 /// The broker that an answer to FindCoordinator names.
-fn broker_of(found: &[api::Coordinator], around: &Around<'_>) -> Option<Arc<str>> {
+fn broker_of(found: &[api::Coordinator], around: &ClusterMetadata<'_>) -> Option<Arc<str>> {
     let found = found.first()?;
     let is_it = |broker: &Arc<str>| node_id(broker).parse() == Ok(found.node_id);
     let brokers = around.brokers.all().into_iter();
@@ -1199,7 +1208,7 @@ fn named(partitions: &[Partition]) -> Vec<PartitionOffset> {
 
 /// Whether two subscriptions name the same topics, in whatever order.
 fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
-    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().gather() };
+    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().collect() };
     set(one) == set(other)
 }
 

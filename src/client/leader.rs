@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::Topics;
-use crate::api::{Bytes, Joined};
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
-use crate::consumer_protocol::{Assignment, Subscription};
+use crate::protocol::api::{Bytes, Joined};
+use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
 /// The assignment of each member, as the bytes of Java's consumers.
 ///

@@ -8,28 +8,28 @@ pub(crate) mod leader;
 pub(crate) mod positions;
 pub mod rules;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-pub use bill::{Bill, Reading, Refusal};
+pub use bill::{Impact, Reading, Refusal};
 pub use consumer::{Consumer, Pause, Settings, State};
 pub use positions::Positions;
 
 use self::bill::Bills;
 use self::consumer::{Post, Producer};
-use crate::api::Response;
 use crate::assignor::Partition;
-use crate::cast::{u32_of, usize_of};
-use crate::event::Event;
-use crate::time::{Millis, TimerQueue};
-use crate::tree::{BTreeMap, BTreeSet};
-use crate::turn::{Answer, Message};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::time::{Millis, TimerQueue};
+use crate::protocol::api::Response;
+use crate::protocol::event::Event;
+use crate::protocol::handler::{Answer, Message};
 
 /// Topics and their numbers of partitions.
 pub type Topics = BTreeMap<Arc<str>, u32>;
 
 /// What clients can find out about a cluster.
 #[derive(Clone, Copy)]
-pub struct Around<'a> {
+pub struct ClusterMetadata<'a> {
     /// Virtual time in ms.
     pub now: Millis,
     /// Its topics.
@@ -77,7 +77,7 @@ pub enum Command {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
     /// What.
-    pub harm: Harm,
+    pub harm: NetworkFault,
     /// How often; `None`: until it heals.
     pub times: Option<u32>,
     /// Between whom.
@@ -86,7 +86,7 @@ pub struct Fault {
 
 /// What goes wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum NetworkFault {
     /// Never arrives.
     Lost(Way),
     /// Arrives so many ms later.
@@ -165,7 +165,7 @@ struct Delivery {
 
 impl Clients {
     /// Does something to a client. One that was never started does nothing.
-    pub fn apply(&mut self, id: &str, command: &Command, around: &Around<'_>) {
+    pub fn apply(&mut self, id: &str, command: &Command, around: &ClusterMetadata<'_>) {
         match command {
             Command::StartAll(settings, count) => {
                 for number in 0..u64::from(*count) {
@@ -181,7 +181,7 @@ impl Clients {
         }
     }
 
-    fn start(&mut self, id: &str, settings: Settings, around: &Around<'_>) {
+    fn start(&mut self, id: &str, settings: Settings, around: &ClusterMetadata<'_>) {
         let place = self.places.get(id).copied();
         let producer = settings.transactional_id.clone();
         let producer = producer.map(|id| self.producer(id, place, around));
@@ -207,7 +207,12 @@ impl Clients {
     }
 
     /// A producer, which fences those that had its transactional id.
-    fn producer(&mut self, id: Arc<str>, place: Option<u32>, around: &Around<'_>) -> Producer {
+    fn producer(
+        &mut self,
+        id: Arc<str>,
+        place: Option<u32>,
+        around: &ClusterMetadata<'_>,
+    ) -> Producer {
         let place = place.unwrap_or_else(|| u32_of(self.all.len()));
         let mut producer = Producer::new(id, place, around);
         for client in Arc::make_mut(&mut self.all) {
@@ -218,7 +223,7 @@ impl Clients {
         producer
     }
 
-    fn disturb(&mut self, place: u32, command: &Command, around: &Around<'_>) {
+    fn disturb(&mut self, place: u32, command: &Command, around: &ClusterMetadata<'_>) {
         let now = around.now;
         let Some(client) = changed(&mut self.all, place) else {
             return;
@@ -265,7 +270,7 @@ impl Clients {
     }
 
     /// Topics may have come or gone.
-    pub fn know_topics(&mut self, around: &Around<'_>) {
+    pub fn know_topics(&mut self, around: &ClusterMetadata<'_>) {
         self.bills.know(around.topics, around.now);
     }
 
@@ -278,7 +283,7 @@ impl Clients {
     }
 
     /// Plays one thing that is due by now; false if there is none.
-    pub fn step(&mut self, around: &Around<'_>) -> bool {
+    pub fn step(&mut self, around: &ClusterMetadata<'_>) -> bool {
         if let Some((_, delivery)) = self.late.pop(around.now) {
             self.deliver(delivery, around);
             return true;
@@ -292,7 +297,7 @@ impl Clients {
     }
 
     /// A broker has answered. What is no client's is left alone.
-    pub fn receive(&mut self, answer: &Answer, around: &Around<'_>) {
+    pub fn receive(&mut self, answer: &Answer, around: &ClusterMetadata<'_>) {
         let Some(letter) = self.open.remove(&answer.request) else {
             return;
         };
@@ -374,7 +379,7 @@ impl Clients {
 
     /// What each group has paid up to this time in ms.
     #[must_use]
-    pub fn bills(&self, now: Millis) -> BTreeMap<Arc<str>, Bill> {
+    pub fn bills(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
         self.bills.at(now)
     }
 
@@ -384,7 +389,7 @@ impl Clients {
         self.all.is_empty()
     }
 
-    fn deliver(&mut self, delivery: Delivery, around: &Around<'_>) {
+    fn deliver(&mut self, delivery: Delivery, around: &ClusterMetadata<'_>) {
         let Some(client) = changed(&mut self.all, delivery.place) else {
             return;
         };
@@ -398,7 +403,7 @@ impl Clients {
     }
 
     /// Lets a client do what is due, and notes when it is due again.
-    fn act(&mut self, place: u32, around: &Around<'_>) {
+    fn act(&mut self, place: u32, around: &ClusterMetadata<'_>) {
         let Some(client) = changed(&mut self.all, place) else {
             return;
         };
@@ -435,16 +440,16 @@ impl Clients {
                 continue;
             }
             match fault.harm {
-                Harm::Cut => return Fate::Lost,
-                Harm::Lost(which) if which == way => {
+                NetworkFault::Cut => return Fate::Lost,
+                NetworkFault::Lost(which) if which == way => {
                     fault.spend();
                     return Fate::Lost;
                 }
-                Harm::Late(which, by) if which == way => {
+                NetworkFault::Late(which, by) if which == way => {
                     fault.spend();
                     late += by;
                 }
-                Harm::Lost(_) | Harm::Late(..) => {}
+                NetworkFault::Lost(_) | NetworkFault::Late(..) => {}
             }
         }
         Fate::Arrives(late)

@@ -1,10 +1,11 @@
 //! The partitions that a consumer reads, and how far it is in each.
 
-use crate::api::{FetchedOffset, Topic};
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::assignor::Partition;
-use crate::consumer_protocol::Partitions;
-use crate::time::Millis;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::base::time::Millis;
+use crate::protocol::api::{FetchedOffset, Topic};
+use crate::protocol::consumer_protocol::Partitions;
 
 /// Partitions with their positions, and the offsets that the consumer has committed.
 #[derive(Clone, Debug)]

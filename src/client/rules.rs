@@ -2,8 +2,8 @@
 //!
 //! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
 
-use crate::api::{ErrorCode, Response};
-use crate::rules::{Stated, stated};
+use crate::protocol::api::{ErrorCode, Response};
+use crate::protocol::rules::{RuleRef, stated};
 
 stated! {
     /// It asks for its coordinator, joins with the id that it is given, asks for its assignment.
@@ -34,7 +34,7 @@ stated! {
 }
 
 /// What it makes of an answer.
-pub(super) fn of(response: &Response) -> &'static Stated {
+pub(super) fn of(response: &Response) -> &'static RuleRef {
     match response {
         Response::Disconnected => return REDISCOVERS,
         Response::InitProducerId(..)

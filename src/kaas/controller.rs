@@ -3,17 +3,16 @@
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs, balancer.rs and assignment_writer.rs.
 
 use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
-use crate::collect::Gather as _;
-use crate::event::What;
+use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health, PartitionEntry};
 use crate::kaas::coordinator::Broker;
-use crate::routing::Brokers;
-use crate::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::kaas::routing::Brokers;
+use crate::protocol::event::EventKind;
+use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
 
 /// The brokers as the controller knows them.
 #[derive(Clone, Copy, Debug)]
@@ -114,7 +113,7 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
         .flat_map(|previous| &previous.consumer_groups)
         .map(|entry| (entry.group_id.clone(), entry))
-        .gather();
+        .collect();
     let groups = side_by_side(&entries, &inputs.reported);
     let decisions: Vec<Decision> = groups
         .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, rules))
@@ -160,8 +159,8 @@ pub fn rows(
     rules: &Rules,
 ) -> Vec<BrokerRow> {
     let listed: BTreeSet<&Arc<str>> = match rules.listed_brokers {
-        ListedBrokers::All => registered.iter().chain(alive).gather(),
-        ListedBrokers::AliveOnly => alive.iter().gather(),
+        ListedBrokers::All => registered.iter().chain(alive).collect(),
+        ListedBrokers::AliveOnly => alive.iter().collect(),
     };
     listed
         .into_iter()
@@ -241,27 +240,27 @@ impl<'a> Known<'a> {
 
     fn ids(&self, which: impl Fn(&Broker) -> bool) -> BTreeSet<Arc<str>> {
         let brokers = self.brokers.values().filter(|broker| which(broker));
-        brokers.map(|broker| broker.id.clone()).gather()
+        brokers.map(|broker| broker.id.clone()).collect()
     }
 }
 
 impl Decision {
     /// The event of this decision; `None` where the entry stays as it was.
     #[must_use]
-    pub fn what(&self) -> Option<What> {
+    pub fn what(&self) -> Option<EventKind> {
         let name = |name: &Option<Arc<str>>| name.clone().unwrap_or_else(|| Arc::from(""));
         match self.decision {
             Verdict::Kept | Verdict::CarriedOver => None,
-            Verdict::Minted => Some(What::EntryMinted {
+            Verdict::Minted => Some(EventKind::EntryMinted {
                 to: name(&self.to),
                 epoch: self.epoch.unwrap_or(1),
             }),
-            Verdict::RePicked => Some(What::EntryRepicked {
+            Verdict::RePicked => Some(EventKind::EntryRepicked {
                 from: name(&self.from),
                 to: name(&self.to),
                 epoch: self.epoch.unwrap_or(1),
             }),
-            Verdict::Retired => Some(What::EntryRetired {
+            Verdict::Retired => Some(EventKind::EntryRetired {
                 from: name(&self.from),
             }),
         }
@@ -365,7 +364,7 @@ impl<'a> Picker<'a> {
             health: rows
                 .iter()
                 .map(|row| (row.id.as_str(), row.health))
-                .gather(),
+                .collect(),
             brokers: Brokers::of(rows, rules.divisor),
             first_entry: rules.first_entry,
         }

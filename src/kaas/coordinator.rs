@@ -2,17 +2,16 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs and manager.rs.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::assignment::Assignment;
-use crate::collect::Gather as _;
-use crate::event::Refusal;
+use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
+use crate::kaas::ownership::View;
 use crate::kaas::transactions::Block;
-use crate::ownership::View;
-use crate::rules::ReadFilter;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::protocol::event::Refusal;
+use crate::protocol::rules::ReadFilter;
 
 /// A broker, registered or running.
 #[derive(Clone, Debug)]
@@ -225,7 +224,7 @@ impl Broker {
     /// keeps quiet about.
     pub(crate) fn report(&self) -> BTreeSet<Arc<str>> {
         let told = self.resident.keys().filter(|group| self.quiet.tells(group));
-        told.filter(|group| self.accepts(group)).cloned().gather()
+        told.filter(|group| self.accepts(group)).cloned().collect()
     }
 
     /// A report reaches the controller.

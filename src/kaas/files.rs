@@ -2,13 +2,12 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs, assignment.rs.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::assignment::Assignment;
-use crate::collect::Gather as _;
-use crate::ownership::View;
-use crate::rules::Rules;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::kaas::assignment::Assignment;
+use crate::kaas::ownership::View;
+use crate::protocol::rules::Rules;
 
 /// Path of the assignment below `__cluster`.
 pub const ASSIGNMENT: &str = "assignment.json";
@@ -51,8 +50,8 @@ impl Files {
             (Arc::from(path.as_str()), content)
         });
         let mut files = Self {
-            contents: Arc::new(contents.gather()),
-            directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).gather()),
+            contents: Arc::new(contents.collect()),
+            directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).collect()),
             assignment: AssignmentFile::Missing,
             failing: Vec::new(),
         };

@@ -2,12 +2,12 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, group.rs.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::{Bytes, JoinedMember, Protocol};
-use crate::time::{Millis, TimerId};
-use crate::tree::BTreeMap;
-use crate::turn::Ticket;
+use crate::base::time::{Millis, TimerId};
+use crate::protocol::api::{Bytes, JoinedMember, Protocol};
+use crate::protocol::handler::CorrelationId;
 
 /// State of a group, with Kafka's names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -65,7 +65,7 @@ pub(crate) struct Member {
 #[derive(Clone, Debug)]
 pub(crate) struct Waiting {
     pub(crate) member: Arc<str>,
-    pub(crate) request: Ticket,
+    pub(crate) request: CorrelationId,
 }
 
 impl State {

@@ -2,23 +2,22 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, group.rs.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::group::{Member, State, Waiting};
 use super::rules;
-use super::turn::{Due, Work};
-use crate::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
-use crate::cast::u64_of;
-use crate::collect::Gather as _;
-use crate::event::What;
-use crate::rules::Stated;
-use crate::time::Millis;
-use crate::tree::BTreeSet;
-use crate::turn::Ask;
+use super::turn::{Due, GroupContext};
+use crate::base::cast::u64_of;
+use crate::base::time::Millis;
+use crate::protocol::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::InboundRequest;
+use crate::protocol::rules::RuleRef;
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     /// Admits whoever asks, and answers when the round ends.
-    pub(crate) fn join(&mut self, ask: &Ask, body: &JoinGroup) {
+    pub(crate) fn join(&mut self, ask: &InboundRequest, body: &JoinGroup) {
         let id = if body.member_id.is_empty() {
             self.turn.member_id()
         } else {
@@ -28,7 +27,7 @@ impl Work<'_, '_> {
         self.call_members(is_new);
         let request = ask.ticket.clone();
         let api = "JoinGroup";
-        let parked = What::Parked {
+        let parked = EventKind::Parked {
             request: request.name.clone(),
             api,
         };
@@ -45,7 +44,7 @@ impl Work<'_, '_> {
 
     /// Adds or renews a member. Returns whether it was not there. Its session begins before the
     /// timer of the round, and so ends first if both end in one ms.
-    fn admit(&mut self, id: &Arc<str>, ask: &Ask, body: &JoinGroup) -> bool {
+    fn admit(&mut self, id: &Arc<str>, ask: &InboundRequest, body: &JoinGroup) -> bool {
         let known = self.group.members.get(id).map(|member| member.session);
         self.turn.out.timers.cancel(known);
         let session_timeout_ms = timeout_or_default(body.session_timeout_ms);
@@ -67,7 +66,7 @@ impl Work<'_, '_> {
         }
         if known.is_none() {
             let member = id.clone();
-            self.event(What::MemberAdded { member }, rules::ANY_MEMBER);
+            self.event(EventKind::MemberAdded { member }, rules::ANY_MEMBER);
         }
         known.is_none()
     }
@@ -94,11 +93,11 @@ impl Work<'_, '_> {
         let wait = FIRST_DELAY_MS.min(u32::try_from(rest).unwrap_or(u32::MAX));
         self.restart_round(wait);
         let by: Millis = self.turn.now + u64::from(wait);
-        self.event(What::JoinPhaseEnds { by }, rules::FIRST_LIFE);
+        self.event(EventKind::JoinPhaseEnds { by }, rules::FIRST_LIFE);
     }
 
     /// Calls all members to join again.
-    pub(crate) fn rebalance(&mut self, rule: &'static Stated) {
+    pub(crate) fn rebalance(&mut self, rule: &'static RuleRef) {
         for waiting in std::mem::take(&mut self.group.syncs) {
             let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
             self.answer(&waiting.request, refused, rule, Vec::new());
@@ -107,7 +106,7 @@ impl Work<'_, '_> {
     }
 
     /// Members may take as long as the most patient one.
-    fn begin_round(&mut self, rule: &'static Stated) {
+    fn begin_round(&mut self, rule: &'static RuleRef) {
         self.become_state(State::PreparingRebalance, rule);
         self.restart_round(self.group.rebalance_timeout_ms());
     }
@@ -117,19 +116,19 @@ impl Work<'_, '_> {
     pub(crate) fn end_round(&mut self, at_timer: bool) {
         self.turn.out.timers.cancel(self.group.round.take());
         if self.group.joins.is_empty() {
-            return self.event(What::RoundWithoutTimer, rules::EMPTY_TIMER);
+            return self.event(EventKind::RoundWithoutTimer, rules::EMPTY_TIMER);
         }
         let present: BTreeSet<Arc<str>> = self
             .group
             .joins
             .iter()
             .map(|join| join.member.clone())
-            .gather();
+            .collect();
         if at_timer {
             self.evict_all_but(&present);
         }
         for forgotten in std::mem::take(&mut self.group.syncs) {
-            let what = What::RequestForgotten {
+            let what = EventKind::RequestForgotten {
                 request: forgotten.request.name,
                 api: "SyncGroup",
             };
@@ -139,12 +138,12 @@ impl Work<'_, '_> {
         self.group.protocol = self.group.common_protocol();
         let leader = self.group.joins.first().map(|join| join.member.clone());
         self.group.leader = leader.unwrap_or_default();
-        self.group.assignments = crate::tree::BTreeMap::new();
+        self.group.assignments = std::collections::BTreeMap::new();
         let rule = self.rule_of_round(u64_of(present.len()));
         self.become_state(State::CompletingRebalance, rule);
         let (member, protocol) = (self.group.leader.clone(), self.group.protocol.clone());
-        self.event(What::LeaderChosen { member }, rule);
-        self.event(What::ProtocolChosen { protocol }, rule);
+        self.event(EventKind::LeaderChosen { member }, rule);
+        self.event(EventKind::ProtocolChosen { protocol }, rule);
         let members = self.group.for_leader();
         self.group.told = Arc::from(members.as_slice());
         for waiting in std::mem::take(&mut self.group.joins) {
@@ -176,13 +175,13 @@ impl Work<'_, '_> {
         for member in absent {
             if let Some(gone) = self.group.members.remove(&member) {
                 self.turn.out.timers.cancel(Some(gone.session));
-                self.event(What::MemberRemoved { member }, rules::EVICTION);
+                self.event(EventKind::MemberRemoved { member }, rules::EVICTION);
             }
         }
     }
 
     /// The rule that best says why the round ended as it did.
-    fn rule_of_round(&self, different: u64) -> &'static Stated {
+    fn rule_of_round(&self, different: u64) -> &'static RuleRef {
         if !self.group.members.contains_key(&self.group.leader) {
             rules::STRANGER_LEADS
         } else if self.group.protocol.is_empty() {
@@ -195,7 +194,7 @@ impl Work<'_, '_> {
     }
 
     /// Answers a waiting JoinGroup whose member is gone.
-    pub(crate) fn refuse_join(&mut self, waiting: Waiting, rule: &'static Stated) {
+    pub(crate) fn refuse_join(&mut self, waiting: Waiting, rule: &'static RuleRef) {
         self.answer(&waiting.request, refused(&waiting.member), rule, Vec::new());
     }
 }

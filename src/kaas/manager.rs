@@ -2,28 +2,27 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs and the group handlers.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::coordinator::Broker;
 use super::group::{Group, State};
 use super::offset_store::{Offsets, Written};
 use super::rules;
-use super::turn::{Due, Turn, Work};
-use crate::api::{
+use super::turn::{Due, GroupContext, HandlerContext};
+use crate::kaas::offsets::Fence;
+use crate::protocol::api::{
     CommittedOffset, DescribedGroup, DescribedMember, ErrorCode, GroupOffsets, Joined, Left,
     ListGroups, ListedGroup, OffsetDelete, OffsetFetch, PartitionError, Request, Response, Synced,
     Topic,
 };
-use crate::collect::Gather as _;
-use crate::event::What;
-use crate::offsets::Fence;
-use crate::rules::{ReadFilter, Rules, Stated};
-use crate::tree::BTreeSet;
-use crate::turn::Ask;
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::InboundRequest;
+use crate::protocol::rules::{ReadFilter, RuleRef, Rules};
 
 impl Broker {
     /// Answers a request, or lets it wait.
-    pub(crate) fn handle(&mut self, turn: &mut Turn<'_>, ask: &Ask) {
+    pub(crate) fn handle(&mut self, turn: &mut HandlerContext<'_>, ask: &InboundRequest) {
         let (group, refused) = match &ask.request {
             Request::JoinGroup(body) => {
                 let refused = Joined::error(ErrorCode::NotCoordinator, body.member_id.clone());
@@ -75,7 +74,12 @@ impl Broker {
     }
 
     /// Requests about one group that is coordinated here.
-    fn handle_one(&mut self, turn: &mut Turn<'_>, ask: &Ask, group: &Arc<str>) {
+    fn handle_one(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        group: &Arc<str>,
+    ) {
         let to = &ask.ticket;
         let is_there = match &ask.request {
             Request::JoinGroup(body) => {
@@ -98,7 +102,12 @@ impl Broker {
     }
 
     /// Requests about the offsets of a group, for which it need not be in memory.
-    fn handle_offsets(&mut self, turn: &mut Turn<'_>, ask: &Ask, group: &Arc<str>) {
+    fn handle_offsets(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        group: &Arc<str>,
+    ) {
         let (response, rule) = match &ask.request {
             Request::OffsetCommit(body) => {
                 let (error, rule) = self.commit(turn, group, &body.topics);
@@ -121,10 +130,10 @@ impl Broker {
 
     fn commit(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         topics: &[Topic<CommittedOffset>],
-    ) -> (ErrorCode, &'static Stated) {
+    ) -> (ErrorCode, &'static RuleRef) {
         let rule = rules::COMMIT_UNCHECKED;
         let stamp = self.stamp();
         match self
@@ -139,7 +148,7 @@ impl Broker {
 
     fn delete_offsets(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         ask: &OffsetDelete,
     ) -> Response {
@@ -154,7 +163,7 @@ impl Broker {
     }
 
     /// Requests about several groups, or none.
-    fn handle_many(&mut self, turn: &mut Turn<'_>, ask: &Ask) {
+    fn handle_many(&mut self, turn: &mut HandlerContext<'_>, ask: &InboundRequest) {
         let (response, rule) = match &ask.request {
             Request::OffsetFetch(body) => self.fetch(body),
             Request::DescribeGroups(groups) => {
@@ -181,7 +190,7 @@ impl Broker {
         turn.answer(&ask.ticket, None, response, rule, Vec::new());
     }
 
-    fn fetch(&self, ask: &OffsetFetch) -> (Response, &'static Stated) {
+    fn fetch(&self, ask: &OffsetFetch) -> (Response, &'static RuleRef) {
         let mut rule = rules::COORDINATES;
         let groups = ask.groups.iter().map(|asked| {
             let is_own = self.accepts(&asked.group_id);
@@ -262,7 +271,11 @@ impl Broker {
         shown.filter(is_asked).collect()
     }
 
-    fn delete(&mut self, turn: &mut Turn<'_>, id: &Arc<str>) -> (ErrorCode, &'static Stated) {
+    fn delete(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        id: &Arc<str>,
+    ) -> (ErrorCode, &'static RuleRef) {
         if !self.accepts(id) {
             return (ErrorCode::NotCoordinator, rules::COORDINATES);
         }
@@ -276,28 +289,28 @@ impl Broker {
             _ => {}
         }
         if self.relinquish(turn, id, rules::DELETE_GROUP) {
-            turn.event(Some(id), What::GroupRemoved, rules::DELETE_GROUP);
+            turn.event(Some(id), EventKind::GroupRemoved, rules::DELETE_GROUP);
         }
         self.offsets.forget(turn, id);
         (ErrorCode::None, rules::DELETE_GROUP)
     }
 
     /// A group comes into memory, and its offsets with it.
-    pub(crate) fn create(&mut self, turn: &mut Turn<'_>, id: &Arc<str>) {
+    pub(crate) fn create(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) {
         if self.resident.contains_key(id) {
             return;
         }
         Arc::make_mut(&mut self.resident).insert(id.clone(), Arc::default());
-        turn.event(Some(id), What::GroupCreated, rules::LAZY_CREATION);
+        turn.event(Some(id), EventKind::GroupCreated, rules::LAZY_CREATION);
         self.offsets.load(turn, id);
     }
 
     /// A group leaves memory. Returns whether it was there.
     pub(crate) fn relinquish(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         id: &Arc<str>,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
     ) -> bool {
         let there = self.work(turn, id, |work| work.relinquish(rule));
         if there {
@@ -307,7 +320,7 @@ impl Broker {
     }
 
     /// A timer of this broker fires.
-    pub(crate) fn due(&mut self, turn: &mut Turn<'_>, due: &Due) {
+    pub(crate) fn due(&mut self, turn: &mut HandlerContext<'_>, due: &Due) {
         match due {
             Due::Session { group, member } => {
                 self.work(turn, group, |work| work.session_over(member));
@@ -320,14 +333,14 @@ impl Broker {
     }
 
     /// A topic is gone: its offsets go in all groups that are coordinated here.
-    pub(crate) fn purge(&mut self, turn: &mut Turn<'_>, topic: &str) {
+    pub(crate) fn purge(&mut self, turn: &mut HandlerContext<'_>, topic: &str) {
         let stamp = self.stamp();
         let mut groups = self.offsets.groups();
         groups.extend(turn.place.files.offsets_groups());
         let groups: BTreeSet<Arc<str>> = groups
             .into_iter()
             .filter(|group| self.accepts(group))
-            .gather();
+            .collect();
         for group in groups {
             self.offsets.purge(turn, &group, topic, stamp);
         }
@@ -336,16 +349,16 @@ impl Broker {
     /// Works on a group in memory. Returns whether it is there.
     fn work(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         id: &Arc<str>,
-        work: impl FnOnce(&mut Work<'_, '_>),
+        work: impl FnOnce(&mut GroupContext<'_, '_>),
     ) -> bool {
         if !self.resident.contains_key(id) {
             return false;
         }
         if let Some(group) = Arc::make_mut(&mut self.resident).get_mut(id) {
             let group: &mut Group = Arc::make_mut(group);
-            work(&mut Work { id, group, turn });
+            work(&mut GroupContext { id, group, turn });
         }
         true
     }
@@ -361,7 +374,7 @@ impl Broker {
 }
 
 /// The answer to a request of a member of a group that is not in memory.
-fn nobody(request: &Request) -> (Response, &'static Stated) {
+fn nobody(request: &Request) -> (Response, &'static RuleRef) {
     match request {
         Request::LeaveGroup(_) => {
             let left = Left {

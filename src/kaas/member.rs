@@ -6,17 +6,18 @@ use std::sync::Arc;
 
 use super::group::{State, Waiting};
 use super::rules;
-use super::turn::{Due, Work};
-use crate::api::{ErrorCode, Identity, LeaveGroup, Left, LeftMember, Response, SyncGroup, Synced};
-use crate::collect::Gather as _;
-use crate::event::What;
-use crate::messages::Arg;
-use crate::rules::Stated;
-use crate::turn::{Refusal, Ticket};
+use super::turn::{Due, GroupContext};
+use crate::base::messages::Arg;
+use crate::protocol::api::{
+    ErrorCode, Identity, LeaveGroup, Left, LeftMember, Response, SyncGroup, Synced,
+};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::{CorrelationId, Refusal};
+use crate::protocol::rules::RuleRef;
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     /// Brings the leader's assignments, or asks for one's own.
-    pub(crate) fn sync(&mut self, to: &Ticket, ask: &SyncGroup) {
+    pub(crate) fn sync(&mut self, to: &CorrelationId, ask: &SyncGroup) {
         let member = &ask.who.member_id;
         if let Some(refusal) = self.stranger(&ask.who) {
             let error = Response::SyncGroup(Synced::error(refusal.error));
@@ -29,7 +30,7 @@ impl Work<'_, '_> {
                 return self.answer(to, error, rules::ASSIGN, Vec::new());
             }
             State::CompletingRebalance if !leads => {
-                let what = What::Parked {
+                let what = EventKind::Parked {
                     request: to.name.clone(),
                     api: "SyncGroup",
                 };
@@ -43,7 +44,7 @@ impl Work<'_, '_> {
             State::CompletingRebalance | State::Stable => {}
         }
         if leads {
-            self.group.assignments = ask.assignments.iter().cloned().gather();
+            self.group.assignments = ask.assignments.iter().cloned().collect();
             self.become_state(State::Stable, rules::ASSIGN);
         }
         self.answer_sync(member, to);
@@ -53,7 +54,7 @@ impl Work<'_, '_> {
     }
 
     /// The assignment comes from the round: whoever has left since gets it, too.
-    fn answer_sync(&mut self, member: &Arc<str>, to: &Ticket) {
+    fn answer_sync(&mut self, member: &Arc<str>, to: &CorrelationId) {
         let own = self.group.assignments.get(member).cloned();
         let synced = Synced {
             error_code: ErrorCode::None,
@@ -65,7 +66,7 @@ impl Work<'_, '_> {
     }
 
     /// Begins the member's session anew, also when the answer calls it to join again.
-    pub(crate) fn heartbeat(&mut self, to: &Ticket, who: &Identity) {
+    pub(crate) fn heartbeat(&mut self, to: &CorrelationId, who: &Identity) {
         if let Some(refusal) = self.stranger(who) {
             let error = Response::Heartbeat(refusal.error);
             return self.answer(to, error, refusal.rule, refusal.inputs);
@@ -104,7 +105,7 @@ impl Work<'_, '_> {
 
     /// Takes members out, each by its member id. Before v3 nobody hears that there was none. A Stable
     /// group rebalances, whoever left.
-    pub(crate) fn leave(&mut self, to: &Ticket, version: i16, ask: &LeaveGroup) {
+    pub(crate) fn leave(&mut self, to: &CorrelationId, version: i16, ask: &LeaveGroup) {
         let mut rule = rules::LEAVE_GROUP;
         let mut members = Vec::new();
         for (member, instance) in &ask.members {
@@ -146,14 +147,14 @@ impl Work<'_, '_> {
 
     /// Ends a membership. Returns whether there was one. Of its waiting JoinGroup requests only the
     /// first is answered; a waiting SyncGroup goes on waiting.
-    fn remove(&mut self, id: &Arc<str>, rule: &'static Stated) -> bool {
+    fn remove(&mut self, id: &Arc<str>, rule: &'static RuleRef) -> bool {
         let Some(member) = self.group.members.remove(id) else {
             return false;
         };
         self.turn.out.timers.cancel(Some(member.session));
         let is_owed =
             self.group.state == State::CompletingRebalance && !self.group.syncs.is_empty();
-        let gone = What::MemberRemoved { member: id.clone() };
+        let gone = EventKind::MemberRemoved { member: id.clone() };
         self.event(gone, if is_owed { rules::FOLLOWERS_WAIT } else { rule });
         let waiting = self.group.joins.iter().position(|join| join.member == *id);
         if let Some(index) = waiting {
@@ -169,7 +170,7 @@ impl Work<'_, '_> {
     }
 
     /// The group leaves memory: nothing waits any longer, and no timer runs.
-    pub(crate) fn relinquish(&mut self, rule: &'static Stated) {
+    pub(crate) fn relinquish(&mut self, rule: &'static RuleRef) {
         for join in std::mem::take(&mut self.group.joins) {
             self.refuse_join(join, rule);
         }

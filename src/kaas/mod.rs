@@ -3,6 +3,9 @@
 //!
 //! Source: kaas-rs/kaas 44f5471. One file per subject, so that each can be read beside its model.
 
+pub mod assignment;
+pub mod cluster;
+pub mod command;
 pub mod controller;
 pub mod coordinator;
 pub mod files;
@@ -10,8 +13,14 @@ pub mod group;
 mod join;
 mod manager;
 mod member;
+pub mod movement;
 mod offset_store;
+pub mod offsets;
+pub mod ownership;
+pub mod placement;
+pub mod routing;
 pub mod rules;
 pub mod takeover;
+pub mod transaction_files;
 pub(crate) mod transactions;
 pub(crate) mod turn;

@@ -4,16 +4,16 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::rules;
-use super::turn::Turn;
-use crate::api::{CommittedOffset, FetchedOffset, Topic};
-use crate::event::{PartitionOffset, What};
-use crate::json::Json;
-use crate::offsets::{Fence, OffsetsFile, place_of};
-use crate::rules::Stated;
-use crate::tree::BTreeMap;
+use super::turn::HandlerContext;
+use crate::base::json::Json;
+use crate::kaas::offsets::{Fence, OffsetsFile, place_of};
+use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
+use crate::protocol::event::{EventKind, PartitionOffset};
+use crate::protocol::rules::RuleRef;
 
 /// The part of a broker that holds offsets.
 #[derive(Clone, Debug, Default)]
@@ -52,13 +52,13 @@ pub(crate) enum Written {
 
 impl OffsetStore {
     /// Reads the group's file. What does not load is as if it were not there; then memory stays.
-    pub(crate) fn load(&mut self, turn: &mut Turn<'_>, group: &Arc<str>) {
+    pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
         let path = turn.place.files.offsets_path(group);
         let Some(text) = path.and_then(|path| turn.read(&path)) else {
             return;
         };
         let Ok(file) = OffsetsFile::parse(&text) else {
-            return turn.event(Some(group), What::OffsetsIgnored, rules::LOAD_OFFSETS);
+            return turn.event(Some(group), EventKind::OffsetsIgnored, rules::LOAD_OFFSETS);
         };
         let mut read = Offsets::default();
         for committed in file.offsets {
@@ -78,7 +78,7 @@ impl OffsetStore {
             let producer = None;
             turn.event(
                 Some(group),
-                What::OffsetsStored { offsets, producer },
+                EventKind::OffsetsStored { offsets, producer },
                 rules::LOAD_OFFSETS,
             );
         }
@@ -87,11 +87,11 @@ impl OffsetStore {
     /// Stores offsets, in memory first; a commit that changes nothing is not written.
     pub(crate) fn commit(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         offsets: Offsets,
         stamp: Fence,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
     ) -> Written {
         let cached = self.cached(group);
         let before = cached.offsets.clone();
@@ -101,7 +101,7 @@ impl OffsetStore {
         if cached.offsets == before && !cached.is_unsaved {
             return Written::Saved;
         }
-        let stored = What::OffsetsStored {
+        let stored = EventKind::OffsetsStored {
             offsets: told,
             producer: None,
         };
@@ -112,20 +112,28 @@ impl OffsetStore {
     /// Writes what memory has, unless the file has a newer stamp.
     fn save(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         stamp: Fence,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
     ) -> Written {
         let cached = self.cached(group);
         let written = match turn.place.files.offsets_path(group) {
             None => {
-                turn.event(Some(group), What::OffsetsUnstorable, rules::WRITE_ERROR);
+                turn.event(
+                    Some(group),
+                    EventKind::OffsetsUnstorable,
+                    rules::WRITE_ERROR,
+                );
                 Written::Failed
             }
             Some(path) if is_newer(turn.read(&path).as_deref(), stamp) => {
                 let path = Arc::from(path);
-                turn.event(Some(group), What::FileWriteFailed { path }, rules::FENCE);
+                turn.event(
+                    Some(group),
+                    EventKind::FileWriteFailed { path },
+                    rules::FENCE,
+                );
                 Written::Fenced
             }
             Some(path) => {
@@ -152,7 +160,7 @@ impl OffsetStore {
             committed_offset: offset.copied().unwrap_or(-1),
             committed_leader_epoch: -1,
             metadata: metadata.map(|metadata| Arc::from(metadata.as_str())),
-            error_code: crate::api::ErrorCode::None,
+            error_code: crate::protocol::api::ErrorCode::None,
         }
     }
 
@@ -160,7 +168,7 @@ impl OffsetStore {
     /// whether it had an offset.
     pub(crate) fn delete(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         keys: &[String],
         stamp: Fence,
@@ -175,7 +183,7 @@ impl OffsetStore {
         if !gone.is_empty() {
             turn.event(
                 Some(group),
-                What::OffsetsRemoved { offsets: gone },
+                EventKind::OffsetsRemoved { offsets: gone },
                 rules::OFFSET_DELETE,
             );
         }
@@ -189,7 +197,7 @@ impl OffsetStore {
     /// Drops the offsets of a topic, from memory or, where that has none, from the file.
     pub(crate) fn purge(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         topic: &str,
         stamp: Fence,
@@ -217,7 +225,7 @@ impl OffsetStore {
         let offsets = keys.iter().map(|key| place(key, None)).collect();
         turn.event(
             Some(group),
-            What::OffsetsRemoved { offsets },
+            EventKind::OffsetsRemoved { offsets },
             rules::TOPIC_PURGE,
         );
         self.save(turn, group, stamp, rules::TOPIC_PURGE);
@@ -234,26 +242,30 @@ impl OffsetStore {
     }
 
     /// Forgets a group and removes its file.
-    pub(crate) fn forget(&mut self, turn: &mut Turn<'_>, group: &Arc<str>) {
+    pub(crate) fn forget(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
         Arc::make_mut(&mut self.cache).remove(group);
         let path = turn.place.files.offsets_path(group);
         if let Some(path) = path.filter(|_| !turn.place.volume_lost)
             && turn.place.files.remove(&path, turn.place.rules)
         {
             let path = Arc::from(path);
-            turn.event(Some(group), What::FileRemoved { path }, rules::DELETE_GROUP);
+            turn.event(
+                Some(group),
+                EventKind::FileRemoved { path },
+                rules::DELETE_GROUP,
+            );
         }
     }
 
     /// Holds offsets back until their transaction ends.
     pub(crate) fn stage(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         producer: i64,
         offsets: Offsets,
     ) {
-        let stored = What::OffsetsStored {
+        let stored = EventKind::OffsetsStored {
             offsets: told(&offsets),
             producer: Some(producer),
         };
@@ -268,7 +280,7 @@ impl OffsetStore {
     /// A transaction of this producer ended: what waits here for it is stored or dropped.
     pub(crate) fn settle(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         group: &Arc<str>,
         producer: i64,
         commit: bool,
@@ -280,7 +292,7 @@ impl OffsetStore {
         } else {
             rules::STAGED_ELSEWHERE
         };
-        let ended = What::TransactionEnded {
+        let ended = EventKind::TransactionEnded {
             producer: Some(producer),
             commit,
         };

@@ -3,12 +3,12 @@
 //!
 //! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
 
-use crate::messages::{Key, Message};
-use crate::rules::{Stated, Verdict};
+use crate::base::messages::{Key, Message};
+use crate::protocol::rules::{RuleRef, Verdict};
 
 /// What a rule says; `None` for one of another system. In a catalogue its key is `rule-` and the id.
 #[must_use]
-pub fn sentence(rule: &Stated) -> Option<Message> {
+pub fn sentence(rule: &RuleRef) -> Option<Message> {
     let at = ALL.iter().position(|known| known.id == rule.id)?;
     SENTENCES.get(at).copied().map(Message::new)
 }
@@ -16,14 +16,14 @@ pub fn sentence(rule: &Stated) -> Option<Message> {
 /// The comment on a rule is also its sentence.
 macro_rules! stated {
     ($($(#[doc = $doc:literal])+ $name:ident = $id:literal, $source:literal $(, $verdict:ident)?;)+) => {
-        $($(#[doc = $doc])+ pub(crate) const $name: &Stated = &Stated {
+        $($(#[doc = $doc])+ pub(crate) const $name: &RuleRef = &RuleRef {
             id: $id,
             source: $source,
             verdict: stated!(@ $($verdict)?),
         };)+
 
         /// All of them, in the order of `docs/MODEL.md`.
-        pub const ALL: &[&Stated] = &[$($name,)+];
+        pub const ALL: &[&RuleRef] = &[$($name,)+];
 
         const SENTENCES: &[Key] = &[$(Key {
             id: concat!("rule-", $id),

@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
-use crate::ownership::View;
-use crate::rules::{OwnershipCheck, Rules, Sweep};
+use crate::kaas::ownership::View;
+use crate::protocol::rules::{OwnershipCheck, Rules, Sweep};
 
 /// What a pass decided, in the order in which it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]

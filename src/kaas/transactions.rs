@@ -5,26 +5,26 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs, txn_state.rs, txn_reaper.rs, producer_ids.rs.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::coordinator::{Broker, Source};
 use super::rules;
-use super::turn::Turn;
-use crate::api::{
-    ErrorCode, InitProducerId, PartitionError, Producer, Request, Response, Topic, node_id,
-};
-use crate::event::What;
-use crate::routing::txn_slot;
-use crate::rules::Stated;
-use crate::transactions::{
+use super::turn::HandlerContext;
+use crate::kaas::routing::txn_slot;
+use crate::kaas::transaction_files::{
     Fences, Marker, ProducerIds, Slot, TopicPartitions, Transaction, TransactionState,
     first_of_slice,
 };
-use crate::tree::BTreeMap;
-use crate::turn::Ask;
+use crate::protocol::api::{
+    ErrorCode, InitProducerId, PartitionError, Producer, Request, Response, Topic, node_id,
+};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::InboundRequest;
+use crate::protocol::rules::RuleRef;
 
 /// An error and the rule behind it.
-type Refusal = (ErrorCode, &'static Stated);
+type Refusal = (ErrorCode, &'static RuleRef);
 
 /// Producer ids that a process may hand out.
 #[derive(Clone, Copy, Debug, Default)]
@@ -42,7 +42,11 @@ struct Open<'o> {
 
 impl Broker {
     /// Requests of transactional producers.
-    pub(super) fn handle_transaction(&mut self, turn: &mut Turn<'_>, ask: &Ask) {
+    pub(super) fn handle_transaction(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+    ) {
         let (response, rule) = match &ask.request {
             Request::InitProducerId(body) => match self.init_producer(turn, body) {
                 Ok((id, epoch, rule)) => {
@@ -86,9 +90,9 @@ impl Broker {
     /// A new id, or the next epoch of the one there is. An open transaction stays as it is.
     fn init_producer(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         ask: &InitProducerId,
-    ) -> Result<(i64, i16, &'static Stated), Refusal> {
+    ) -> Result<(i64, i16, &'static RuleRef), Refusal> {
         let Some(id) = &ask.transactional_id else {
             return Ok((self.new_producer_id(turn), 0, rules::PRODUCER));
         };
@@ -129,10 +133,10 @@ impl Broker {
     /// Opens a transaction, or adds to an open one.
     fn add(
         &self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         producer: &Producer,
         add: impl FnOnce(&mut Transaction),
-    ) -> Result<&'static Stated, Refusal> {
+    ) -> Result<&'static RuleRef, Refusal> {
         let (mut open, mut entry) = self.entry(turn, producer)?;
         if entry.is_prepared() {
             let is_stuck = entry.partitions.is_empty();
@@ -155,10 +159,10 @@ impl Broker {
     /// Ends a transaction: decided, markers, done, and then the offsets, in this broker's memory.
     fn end(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         producer: &Producer,
         commit: bool,
-    ) -> Result<&'static Stated, Refusal> {
+    ) -> Result<&'static RuleRef, Refusal> {
         let (mut open, mut entry) = self.entry(turn, producer)?;
         let (prepared, complete) = ends(commit);
         match entry.state {
@@ -185,7 +189,7 @@ impl Broker {
     /// Sends the markers of a prepared transaction and forgets what it wrote to.
     fn complete(
         &self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         open: &mut Open<'_>,
         mut entry: Transaction,
     ) -> Result<(), Refusal> {
@@ -200,7 +204,7 @@ impl Broker {
     /// Markers for partitions that another broker leads go through the volume.
     fn send_markers(
         &self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         id: &str,
         entry: &Transaction,
         commit: bool,
@@ -244,17 +248,17 @@ impl Broker {
     }
 
     /// Takes up the markers that others have left for this broker; what does not decode stays.
-    pub(crate) fn take_markers(&self, turn: &mut Turn<'_>) {
+    pub(crate) fn take_markers(&self, turn: &mut HandlerContext<'_>) {
         for path in turn.place.files.markers(&self.id) {
             let marker = turn.read(&path).map(|text| Marker::parse(&text));
             if matches!(marker, Some(Ok(_))) && turn.place.files.remove(&path, turn.place.rules) {
-                turn.event(None, What::FileRemoved { path }, rules::MARKERS);
+                turn.event(None, EventKind::FileRemoved { path }, rules::MARKERS);
             }
         }
     }
 
     /// Aborts what has been open for too long, and completes what is prepared and has partitions.
-    pub(crate) fn reap(&self, turn: &mut Turn<'_>) {
+    pub(crate) fn reap(&self, turn: &mut HandlerContext<'_>) {
         for path in turn.place.files.slots() {
             let Some(slot) = turn.read(&path).and_then(|text| read_slot(&text)) else {
                 continue;
@@ -270,7 +274,7 @@ impl Broker {
         }
     }
 
-    fn reap_one(&self, turn: &mut Turn<'_>, id: &str) -> Result<(), Refusal> {
+    fn reap_one(&self, turn: &mut HandlerContext<'_>, id: &str) -> Result<(), Refusal> {
         let mut open = self.open(turn, id)?;
         let Some(mut entry) = open.slot.entries.get(id).cloned() else {
             return Ok(());
@@ -300,7 +304,7 @@ impl Broker {
     }
 
     /// The slot file of an id that is coordinated here.
-    fn open<'o>(&self, turn: &Turn<'_>, id: &'o str) -> Result<Open<'o>, Refusal> {
+    fn open<'o>(&self, turn: &HandlerContext<'_>, id: &'o str) -> Result<Open<'o>, Refusal> {
         if !self.accepts_transaction(id) {
             return Err((ErrorCode::NotCoordinator, rules::COORDINATES_TXN));
         }
@@ -317,7 +321,7 @@ impl Broker {
     /// The entry of a producer that names its id and epoch rightly.
     fn entry<'p>(
         &self,
-        turn: &Turn<'_>,
+        turn: &HandlerContext<'_>,
         producer: &'p Producer,
     ) -> Result<(Open<'p>, Transaction), Refusal> {
         let open = self.open(turn, &producer.transactional_id)?;
@@ -334,17 +338,17 @@ impl Broker {
 
     fn store(
         &self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         open: &mut Open<'_>,
         entry: Transaction,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
     ) -> Result<(), Refusal> {
         let before = open
             .slot
             .entries
             .get(open.id)
             .map_or(TransactionState::Empty, |entry| entry.state);
-        let changed = What::TransactionChanged {
+        let changed = EventKind::TransactionChanged {
             transaction: Arc::from(open.id),
             from: before.as_str(),
             to: entry.state.as_str(),
@@ -360,7 +364,7 @@ impl Broker {
 
     /// The next id of this broker's slice. A block is written down before it is used; if that cannot
     /// be read the process counts from 1, and may hand out ids a second time.
-    fn new_producer_id(&mut self, turn: &mut Turn<'_>) -> i64 {
+    fn new_producer_id(&mut self, turn: &mut HandlerContext<'_>) -> i64 {
         if self.producer_ids.next == self.producer_ids.end {
             let path = format!("producer_ids/{}.json", self.id);
             let start = match turn.read(&path) {
@@ -378,13 +382,14 @@ impl Broker {
     }
 
     /// Tells other brokers which epochs of a producer are over.
-    fn fence_producer(&self, turn: &mut Turn<'_>, (producer, epoch): (i64, i16)) {
+    fn fence_producer(&self, turn: &mut HandlerContext<'_>, (producer, epoch): (i64, i16)) {
         let path = format!("producer_fences/from-{}.json", self.id);
         let before = turn.read(&path).and_then(|text| Fences::parse(&text).ok());
         let mut fences = before.unwrap_or_default();
-        fences
-            .epochs
-            .insert(producer.to_string(), (epoch, crate::json::Pos::default()));
+        fences.epochs.insert(
+            producer.to_string(),
+            (epoch, crate::base::json::Pos::default()),
+        );
         turn.write(None, &path, &fences.to_text(), [rules::NEXT_EPOCH; 2]);
     }
 }
@@ -441,7 +446,7 @@ const fn ends(commit: bool) -> (TransactionState, TransactionState) {
     }
 }
 
-fn told(outcome: Result<&'static Stated, Refusal>) -> Refusal {
+fn told(outcome: Result<&'static RuleRef, Refusal>) -> Refusal {
     outcome.map_or_else(|refusal| refusal, |rule| (ErrorCode::None, rule))
 }
 

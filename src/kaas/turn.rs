@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use super::files::Files;
 use super::group::{Group, State};
-use crate::api::Response;
-use crate::event::What;
-use crate::messages::Arg;
-use crate::rules::{Rules, Stated};
-use crate::time::TimerId;
-use crate::turn::{Ask, Ticket};
+use crate::base::messages::Arg;
+use crate::base::time::TimerId;
+use crate::protocol::api::Response;
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::{CorrelationId, InboundRequest};
+use crate::protocol::rules::{RuleRef, Rules};
 
 /// A timer of a broker.
 #[derive(Clone, Debug)]
@@ -27,11 +27,11 @@ pub(crate) enum Due {
     /// The round of joins of a group.
     Round { group: Arc<str> },
     /// A request reaches the broker.
-    Arrival(Box<Ask>),
+    Arrival(Box<InboundRequest>),
 }
 
 /// The surroundings of one request or timer.
-pub(crate) type Turn<'t> = crate::turn::Turn<'t, Place<'t>, Timer>;
+pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
 
 /// What a broker can reach.
 pub(crate) struct Place<'t> {
@@ -44,10 +44,10 @@ pub(crate) struct Place<'t> {
 }
 
 /// One group in hand.
-pub(crate) struct Work<'w, 't> {
+pub(crate) struct GroupContext<'w, 't> {
     pub(crate) id: &'w Arc<str>,
     pub(crate) group: &'w mut Group,
-    pub(crate) turn: &'w mut Turn<'t>,
+    pub(crate) turn: &'w mut HandlerContext<'t>,
 }
 
 impl Due {
@@ -63,7 +63,7 @@ impl Due {
     }
 }
 
-impl Turn<'_> {
+impl HandlerContext<'_> {
     /// Sets a timer `after` so many ms.
     pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
         let timer = Timer {
@@ -87,15 +87,15 @@ impl Turn<'_> {
         group: Option<&Arc<str>>,
         path: &str,
         text: &str,
-        [rule, failure]: [&'static Stated; 2],
+        [rule, failure]: [&'static RuleRef; 2],
     ) -> bool {
         let works = !self.place.volume_lost && !self.place.files.fails(self.broker, path);
         let path: Arc<str> = Arc::from(path);
         let what = if works {
             self.place.files.put_text(&path, text, self.place.rules);
-            What::FileWritten { path }
+            EventKind::FileWritten { path }
         } else {
-            What::FileWriteFailed { path }
+            EventKind::FileWriteFailed { path }
         };
         self.event(group, what, if works { rule } else { failure });
         works
@@ -109,26 +109,26 @@ impl Turn<'_> {
     }
 }
 
-impl Work<'_, '_> {
-    pub(crate) fn event(&mut self, what: What, rule: &'static Stated) {
+impl GroupContext<'_, '_> {
+    pub(crate) fn event(&mut self, what: EventKind, rule: &'static RuleRef) {
         self.turn.event(Some(self.id), what, rule);
     }
 
     pub(crate) fn answer(
         &mut self,
-        to: &Ticket,
+        to: &CorrelationId,
         response: Response,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
         self.turn.answer(to, Some(self.id), response, rule, inputs);
     }
 
     /// The one place where a group changes its state.
-    pub(crate) fn become_state(&mut self, next: State, rule: &'static Stated) {
+    pub(crate) fn become_state(&mut self, next: State, rule: &'static RuleRef) {
         let from = std::mem::replace(&mut self.group.state, next);
         if from != next {
-            let what = What::StateChanged {
+            let what = EventKind::StateChanged {
                 from: from.as_str(),
                 to: next.as_str(),
                 generation: self.group.generation,

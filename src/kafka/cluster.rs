@@ -3,23 +3,22 @@
 //!
 //! Source: apache/kafka 1eb7644, CoordinatorRuntime.java, KafkaApis.scala.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::config::Config;
 use super::coordinator::{Coordinator, Topics};
 use super::rules;
 use super::store::Store;
-use super::turn::{Due, Place, Timer, Turn};
-use crate::api::{self, FindCoordinator, Request, Response};
-use crate::cast::u64_of;
-use crate::collect::Gather as _;
-use crate::error::ModelError;
-use crate::event::{Cause, Event, What};
-use crate::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
-use crate::rules::RuleId;
-use crate::time::{Millis, WallTime};
-use crate::tree::BTreeMap;
-use crate::turn::{Answer, Ask, Message, Out};
+use super::turn::{Due, HandlerContext, Place, Timer};
+use crate::base::cast::u64_of;
+use crate::base::error::ModelError;
+use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
+use crate::base::time::{Millis, WallTime};
+use crate::protocol::api::{self, FindCoordinator, Request, Response};
+use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::handler::{Answer, InboundRequest, Message, Out};
+use crate::protocol::rules::RuleId;
 
 /// How a cluster starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -160,14 +159,14 @@ impl Cluster {
             now: 0,
             started_at,
             brokers: started(&ids, setup.config)?,
-            leaders: Arc::new(vec![None; crate::cast::usize_of(partitions)]),
+            leaders: Arc::new(vec![None; crate::base::cast::usize_of(partitions)]),
             logs: BTreeMap::new(),
             topics: Arc::new(
                 setup
                     .topics
                     .iter()
                     .map(|(topic, count)| (Arc::from(topic.as_str()), *count))
-                    .gather(),
+                    .collect(),
             ),
             out: Out::new(setup.seed),
             moments: None,
@@ -208,7 +207,7 @@ impl Cluster {
         Ok(id)
     }
 
-    fn arrive(&mut self, broker: &Arc<str>, ask: Ask) {
+    fn arrive(&mut self, broker: &Arc<str>, ask: InboundRequest) {
         self.out.arrived(broker, &ask.ticket);
         let because = Cause::Request {
             request: ask.ticket.name.clone(),
@@ -254,7 +253,7 @@ impl Cluster {
                     .filter(|broker| broker.isolated.is_none())
                 {
                     broker.isolated = Some(topics);
-                    self.note(Some(&id), What::BrokerIsolated);
+                    self.note(Some(&id), EventKind::BrokerIsolated);
                 }
             }
             Command::Rejoin { broker } => {
@@ -380,7 +379,7 @@ impl Cluster {
         &mut self,
         broker: &Arc<str>,
         because: Cause,
-        run: impl FnOnce(&mut Coordinator, &mut Turn<'_>, &Topics),
+        run: impl FnOnce(&mut Coordinator, &mut HandlerContext<'_>, &Topics),
     ) {
         let Some(state) = self.brokers.get_mut(broker) else {
             return;
@@ -388,7 +387,7 @@ impl Cluster {
         let answered = self.out.answers.len();
         let config = state.coordinator.config;
         let topics = state.isolated.as_ref().unwrap_or(&self.topics);
-        let mut turn = Turn {
+        let mut turn = HandlerContext {
             now: self.now,
             wall: self
                 .started_at
@@ -479,7 +478,7 @@ impl Cluster {
         }
         let topic: Arc<str> = Arc::from(topic);
         Arc::make_mut(&mut self.topics).insert(topic.clone(), partitions);
-        self.note(None, What::TopicChanged { topic, partitions });
+        self.note(None, EventKind::TopicChanged { topic, partitions });
         Ok(())
     }
 
@@ -490,7 +489,7 @@ impl Cluster {
                 exists: false,
             });
         }
-        let what = What::TopicChanged {
+        let what = EventKind::TopicChanged {
             topic: Arc::from(topic),
             partitions: 0,
         };
@@ -514,7 +513,7 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn note(&mut self, broker: Option<&Arc<str>>, what: What) {
+    pub(super) fn note(&mut self, broker: Option<&Arc<str>>, what: EventKind) {
         self.out.events.push(Event {
             at: self.now,
             broker: broker.cloned(),

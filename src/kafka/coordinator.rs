@@ -2,6 +2,7 @@
 //!
 //! Source: apache/kafka 1eb7644, GroupCoordinatorService.java, KafkaApis.scala.
 
+use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
@@ -10,14 +11,13 @@ use super::join::Join;
 use super::offsets::{Commit, fetch};
 use super::rules;
 use super::shard::{Shard, described};
-use super::turn::{Due, Turn};
-use crate::api::{
+use super::turn::{Due, HandlerContext};
+use crate::kaas::routing::partition_for;
+use crate::protocol::api::{
     ErrorCode, FetchedGroup, FetchedOffset, GroupOffsets, Joined, Left, Marker, OffsetFetch,
     PartitionError, Request, Response, Synced, Topic,
 };
-use crate::routing::partition_for;
-use crate::tree::BTreeMap;
-use crate::turn::{Ask, Refusal};
+use crate::protocol::handler::{InboundRequest, Refusal};
 
 /// The part of a broker that dies with its process.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +34,12 @@ pub(crate) type Topics = BTreeMap<Arc<str>, u32>;
 
 impl Coordinator {
     /// Takes a request of one group, and holds writes to partitions back that somebody else leads.
-    pub(crate) fn handle(&mut self, turn: &mut Turn<'_>, ask: &Ask, topics: &Topics) {
+    pub(crate) fn handle(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        topics: &Topics,
+    ) {
         let Some(group) = group_of(&ask.request) else {
             return self.answer_many(turn, ask, topics);
         };
@@ -65,7 +70,13 @@ impl Coordinator {
         }
     }
 
-    fn answer_one(&mut self, turn: &mut Turn<'_>, ask: &Ask, group: &Arc<str>, topics: &Topics) {
+    fn answer_one(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        group: &Arc<str>,
+        topics: &Topics,
+    ) {
         let known = |topic: &str, partition: i32| has_partition(topics, topic, partition);
         let shard = match self.admit(ask, group, &known) {
             Ok(shard) => shard,
@@ -100,7 +111,7 @@ impl Coordinator {
     /// The partition of a request, unless something stops it before it reaches the group. The order is Kafka's.
     fn admit(
         &mut self,
-        ask: &Ask,
+        ask: &InboundRequest,
         group: &Arc<str>,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) -> Result<&mut Shard, Refusal> {
@@ -151,7 +162,12 @@ impl Coordinator {
     }
 
     /// Requests about several groups, or none.
-    fn answer_many(&mut self, turn: &mut Turn<'_>, ask: &Ask, topics: &Topics) {
+    fn answer_many(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        topics: &Topics,
+    ) {
         let (response, rule) = match &ask.request {
             Request::OffsetFetch(body) => (self.fetch(body, ask.version), rules::FETCH),
             Request::DescribeGroups(groups) => {
@@ -216,7 +232,7 @@ impl Coordinator {
 
     fn end_transaction(
         &mut self,
-        turn: &mut Turn<'_>,
+        turn: &mut HandlerContext<'_>,
         marker: &Marker,
         topics: &Topics,
     ) -> (i64, Vec<Topic<PartitionError>>) {
@@ -291,7 +307,7 @@ fn commit_of(request: &Request) -> Option<Commit<'_>> {
 }
 
 /// From v5 on a SyncGroup must name the protocol and its type.
-fn lacks_protocol(ask: &Ask) -> bool {
+fn lacks_protocol(ask: &InboundRequest) -> bool {
     match &ask.request {
         Request::SyncGroup(body) if ask.version >= 5 => {
             body.protocol_type.is_none() || body.protocol_name.is_none()
@@ -319,7 +335,11 @@ fn is_unheard(request: &Request, is_known: &dyn Fn(&str, i32) -> bool) -> bool {
 }
 
 /// An error in the shape of the answer to a request.
-fn error_answer(ask: &Ask, error: ErrorCode, is_known: &dyn Fn(&str, i32) -> bool) -> Response {
+fn error_answer(
+    ask: &InboundRequest,
+    error: ErrorCode,
+    is_known: &dyn Fn(&str, i32) -> bool,
+) -> Response {
     match &ask.request {
         Request::JoinGroup(body) => {
             let keeps_id = matches!(

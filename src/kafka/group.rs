@@ -2,14 +2,13 @@
 //!
 //! Source: apache/kafka 1eb7644, ClassicGroup.java, ClassicGroupState.java, ClassicGroupMember.java.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::api::{Bytes, JoinedMember, Protocol};
-use crate::collect::Gather as _;
-use crate::consumer_protocol::Subscription;
-use crate::time::TimerId;
-use crate::tree::{BTreeMap, BTreeSet};
-use crate::turn::Ticket;
+use crate::base::time::TimerId;
+use crate::protocol::api::{Bytes, JoinedMember, Protocol};
+use crate::protocol::consumer_protocol::Subscription;
+use crate::protocol::handler::CorrelationId;
 
 /// State of a group, with Kafka's names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,9 +66,9 @@ pub(crate) struct Member {
     pub(crate) protocols: Arc<[Protocol]>,
     pub(crate) assignment: Bytes,
     /// Its JoinGroup that waits for an answer.
-    pub(crate) join: Option<Ticket>,
+    pub(crate) join: Option<CorrelationId>,
     /// Its SyncGroup that waits for an answer.
-    pub(crate) sync: Option<Ticket>,
+    pub(crate) sync: Option<CorrelationId>,
     /// It has not been through a join phase yet.
     pub(crate) is_new: bool,
     pub(crate) timer: Option<TimerId>,
@@ -248,7 +247,7 @@ impl Group {
         let members = self.members.iter();
         members
             .map(|member| (member.id.clone(), member.assignment.clone()))
-            .gather()
+            .collect()
     }
 
     /// The protocol with the most votes among those that all support; each member votes for the
@@ -323,7 +322,7 @@ impl Member {
 
 impl Members {
     pub(crate) fn len(&self) -> u64 {
-        crate::cast::u64_of(self.by_age.len())
+        crate::base::cast::u64_of(self.by_age.len())
     }
 
     pub(crate) fn is_empty(&self) -> bool {

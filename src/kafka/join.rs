@@ -2,27 +2,27 @@
 //!
 //! Source: apache/kafka 1eb7644, GroupMetadataManager.java `classicGroupJoin` and what it calls.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::config::NEW_MEMBER_JOIN_TIMEOUT_MS;
 use super::group::{Member, State};
 use super::rules;
-use super::turn::{Due, Work};
-use crate::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
-use crate::event::What;
-use crate::rules::Stated;
-use crate::tree::{BTreeMap, BTreeSet};
-use crate::turn::{Refusal, Ticket};
+use super::turn::{Due, GroupContext};
+use crate::protocol::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::{CorrelationId, Refusal};
+use crate::protocol::rules::RuleRef;
 
 /// A JoinGroup with what the coordinator knows of its sender.
 pub(crate) struct Join<'j> {
-    pub(crate) ticket: Ticket,
+    pub(crate) ticket: CorrelationId,
     pub(crate) version: i16,
     pub(crate) client_id: &'j Arc<str>,
     pub(crate) body: &'j JoinGroup,
 }
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     pub(crate) fn join(&mut self, ask: &Join<'_>) {
         let member = &ask.body.member_id;
         if !self.has_seat(member) {
@@ -89,7 +89,7 @@ impl Work<'_, '_> {
         let timeout = u32::try_from(ask.body.session_timeout_ms).unwrap_or_default();
         let timer = self.turn.timer(timeout, due);
         self.group.pending.insert(id.clone(), timer);
-        let given = What::MemberIdGiven { member: id.clone() };
+        let given = EventKind::MemberIdGiven { member: id.clone() };
         self.event(given, rules::MEMBER_ID_REQUIRED);
         let refusal = Refusal::new(ErrorCode::MemberIdRequired, rules::MEMBER_ID_REQUIRED);
         self.refuse_join(ask, &id, refusal);
@@ -181,7 +181,10 @@ impl Work<'_, '_> {
             timer: None,
         };
         self.group.add(member, &ask.body.protocol_type);
-        self.event(What::MemberAdded { member: id.clone() }, rules::NEW_MEMBER);
+        self.event(
+            EventKind::MemberAdded { member: id.clone() },
+            rules::NEW_MEMBER,
+        );
         self.parked(ask, rules::NEW_MEMBER);
         // It cannot send heartbeats yet, and a client that gave up must not stay for ever.
         self.restart_session(&id, Some(NEW_MEMBER_JOIN_TIMEOUT_MS));
@@ -199,8 +202,8 @@ impl Work<'_, '_> {
         self.parked(ask, rules::REJOIN);
     }
 
-    fn parked(&mut self, ask: &Join<'_>, rule: &'static Stated) {
-        let what = What::Parked {
+    fn parked(&mut self, ask: &Join<'_>, rule: &'static RuleRef) {
+        let what = EventKind::Parked {
             request: ask.ticket.name.clone(),
             api: "JoinGroup",
         };
@@ -214,7 +217,7 @@ impl Work<'_, '_> {
             return;
         };
         self.turn.out.timers.cancel(replaced);
-        let what = What::MemberReplaced {
+        let what = EventKind::MemberReplaced {
             old: old.clone(),
             member: id.clone(),
         };
@@ -254,7 +257,7 @@ impl Work<'_, '_> {
     }
 
     /// Answers a member's parked JoinGroup, if there is one.
-    pub(crate) fn release_join(&mut self, member: &str, joined: Joined, rule: &'static Stated) {
+    pub(crate) fn release_join(&mut self, member: &str, joined: Joined, rule: &'static RuleRef) {
         let parked = self
             .group
             .members
@@ -269,7 +272,7 @@ impl Work<'_, '_> {
         &mut self,
         member: &str,
         synced: Synced,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
     ) -> bool {
         let parked = self
             .group
@@ -283,7 +286,7 @@ impl Work<'_, '_> {
     }
 
     /// Takes a member, or an id that was given out, away, with its timer.
-    pub(crate) fn drop_member(&mut self, id: &Arc<str>, rule: &'static Stated) {
+    pub(crate) fn drop_member(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
         let pending = self.group.pending.get(id).copied();
         let leader = self.group.leader.clone();
         let removed = self.group.remove(id);
@@ -292,23 +295,23 @@ impl Work<'_, '_> {
         }
         let timer = removed.and_then(|member| member.timer);
         self.turn.out.timers.cancel(pending.or(timer));
-        self.event(What::MemberRemoved { member: id.clone() }, rule);
+        self.event(EventKind::MemberRemoved { member: id.clone() }, rule);
         self.leader_event(leader, rule);
     }
 
-    fn leader_event(&mut self, before: Option<Arc<str>>, rule: &'static Stated) {
+    fn leader_event(&mut self, before: Option<Arc<str>>, rule: &'static RuleRef) {
         if let Some(member) = self
             .group
             .leader
             .clone()
             .filter(|now| before.as_ref() != Some(now))
         {
-            self.event(What::LeaderChosen { member }, rule);
+            self.event(EventKind::LeaderChosen { member }, rule);
         }
     }
 
     /// Begins a rebalance, or goes on with the one that is under way.
-    pub(crate) fn rebalance_or_complete(&mut self, rule: &'static Stated) {
+    pub(crate) fn rebalance_or_complete(&mut self, rule: &'static RuleRef) {
         if self.group.state().may_become(State::PreparingRebalance) {
             self.prepare_rebalance(rule);
         } else {
@@ -316,7 +319,7 @@ impl Work<'_, '_> {
         }
     }
 
-    pub(crate) fn prepare_rebalance(&mut self, rule: &'static Stated) {
+    pub(crate) fn prepare_rebalance(&mut self, rule: &'static RuleRef) {
         if self.group.state() == State::CompletingRebalance {
             self.cancel_syncs();
         }
@@ -364,7 +367,7 @@ impl Work<'_, '_> {
         );
     }
 
-    fn limit_join_phase(&mut self, at_least: u32, rule: &'static Stated) {
+    fn limit_join_phase(&mut self, at_least: u32, rule: &'static RuleRef) {
         let due = Due::JoinPhase {
             group: self.group.id.clone(),
         };
@@ -372,12 +375,12 @@ impl Work<'_, '_> {
         self.end_join_phase_after(timeout, due, rule);
     }
 
-    fn end_join_phase_after(&mut self, ms: u32, due: Due, rule: &'static Stated) {
+    fn end_join_phase_after(&mut self, ms: u32, due: Due, rule: &'static RuleRef) {
         self.turn.out.timers.cancel(self.group.join_timer.take());
         let timer = self.turn.timer(ms, due);
         self.group.join_timer = Some(timer);
         let by = timer.deadline();
-        self.event(What::JoinPhaseEnds { by }, rule);
+        self.event(EventKind::JoinPhaseEnds { by }, rule);
     }
 
     /// A step of the initial delay is over: wait on if somebody came and time is left.
@@ -452,7 +455,7 @@ impl Work<'_, '_> {
     fn vote(&mut self) {
         self.group.protocol = self.group.vote();
         if let Some(protocol) = self.group.protocol.clone() {
-            self.event(What::ProtocolChosen { protocol }, rules::VOTE);
+            self.event(EventKind::ProtocolChosen { protocol }, rules::VOTE);
         }
     }
 

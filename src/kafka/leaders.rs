@@ -7,9 +7,9 @@ use std::sync::Arc;
 use super::cluster::{Cluster, Led};
 use super::shard::Shard;
 use super::turn::{Due, Timer};
-use crate::cast::{u32_of, usize_of};
-use crate::error::ModelError;
-use crate::event::{Cause, What};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::error::ModelError;
+use crate::protocol::event::{Cause, EventKind};
 
 impl Cluster {
     pub(super) fn kill(&mut self, id: &Arc<str>) {
@@ -19,7 +19,7 @@ impl Cluster {
             broker.led.clone_from(&led);
             broker.isolated = None;
         }
-        self.note(Some(id), What::BrokerStopped);
+        self.note(Some(id), EventKind::BrokerStopped);
         self.hang_up(id, &Cause::Command);
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
@@ -51,7 +51,7 @@ impl Cluster {
             }
         }
         let led = std::mem::take(&mut broker.led);
-        self.note(Some(id), What::BrokerStarted);
+        self.note(Some(id), EventKind::BrokerStarted);
         let free = |partition: &u32| self.leaders.get(usize_of(*partition)) == Some(&None);
         let free: Vec<_> = led.into_iter().filter(free).collect();
         self.move_leaders(&free, Some(id), load_ms);
@@ -65,7 +65,7 @@ impl Cluster {
             return;
         }
         let fenced = std::mem::take(&mut broker.coordinator.fenced);
-        self.note(Some(id), What::BrokerRejoined);
+        self.note(Some(id), EventKind::BrokerRejoined);
         self.turn(id, Cause::Command, |coordinator, turn, _| {
             for partition in fenced {
                 turn.place.partition = partition;
@@ -96,7 +96,7 @@ impl Cluster {
     /// Says who leads from now on.
     fn elect(&mut self, partitions: &[u32], to: Option<&Arc<str>>) {
         if !partitions.is_empty() {
-            let what = What::OffsetsLeaderChanged {
+            let what = EventKind::OffsetsLeaderChanged {
                 partitions: partitions.to_vec(),
                 to: to.cloned(),
             };

@@ -2,21 +2,20 @@
 //!
 //! Source: apache/kafka 1eb7644, GroupMetadataManager.java.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::group::State;
 use super::rules;
-use super::turn::Work;
-use crate::api::{
+use super::turn::GroupContext;
+use crate::protocol::api::{
     Bytes, ErrorCode, Identity, Joined, LeaveGroup, Left, LeftMember, Response, SyncGroup, Synced,
 };
-use crate::collect::Gather as _;
-use crate::event::What;
-use crate::rules::Stated;
-use crate::tree::BTreeMap;
-use crate::turn::{Refusal, Ticket};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::{CorrelationId, Refusal};
+use crate::protocol::rules::RuleRef;
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     /// Used by every request of a member: its instance id first, then its own.
     pub(crate) fn identify(
         &self,
@@ -52,7 +51,7 @@ impl Work<'_, '_> {
         Ok(())
     }
 
-    pub(crate) fn sync(&mut self, to: &Ticket, ask: &SyncGroup) {
+    pub(crate) fn sync(&mut self, to: &CorrelationId, ask: &SyncGroup) {
         if let Err(refusal) = self.may_sync(ask) {
             let response = Response::SyncGroup(Synced::error(refusal.error));
             return self.answer(to, response, refusal.rule, refusal.inputs);
@@ -66,7 +65,7 @@ impl Work<'_, '_> {
         self.group
             .members
             .change(member, |member| member.sync = Some(to.clone()));
-        let what = What::Parked {
+        let what = EventKind::Parked {
             request: to.name.clone(),
             api: "SyncGroup",
         };
@@ -124,7 +123,7 @@ impl Work<'_, '_> {
             .assignments
             .iter()
             .map(|(id, bytes)| (id, bytes))
-            .gather();
+            .collect();
         for id in self.group.members.ids() {
             let assignment = given.get(&id).map(|bytes| Bytes::clone(bytes));
             self.group.members.change(&id, |member| {
@@ -156,7 +155,7 @@ impl Work<'_, '_> {
         self.prepare_rebalance(rules::SYNC_DEADLINE);
     }
 
-    pub(crate) fn heartbeat(&mut self, to: &Ticket, who: &Identity) {
+    pub(crate) fn heartbeat(&mut self, to: &CorrelationId, who: &Identity) {
         if let Err(refusal) = self.verify(who) {
             let response = Response::Heartbeat(refusal.error);
             return self.answer(to, response, refusal.rule, refusal.inputs);
@@ -172,7 +171,7 @@ impl Work<'_, '_> {
     }
 
     /// All leavers go first, then the group takes one step.
-    pub(crate) fn leave(&mut self, to: &Ticket, ask: &LeaveGroup) {
+    pub(crate) fn leave(&mut self, to: &CorrelationId, ask: &LeaveGroup) {
         let mut members = Vec::new();
         for (member_id, group_instance_id) in &ask.members {
             members.push(LeftMember {
@@ -218,7 +217,7 @@ impl Work<'_, '_> {
     }
 
     /// Takes a member away; a JoinGroup of it that waits is told to start anew, a SyncGroup is never answered.
-    fn send_away(&mut self, id: &Arc<str>, rule: &'static Stated) {
+    fn send_away(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
         let start_anew = Joined::error(ErrorCode::UnknownMemberId, Arc::default());
         self.release_join(id, start_anew, rule);
         self.drop_member(id, rule);

@@ -7,14 +7,14 @@ use std::sync::Arc;
 use super::group::State;
 use super::rules;
 use super::store::{At, Offset, Store};
-use super::turn::Work;
-use crate::api::{
+use super::turn::GroupContext;
+use crate::base::messages::Arg;
+use crate::protocol::api::{
     CommittedOffset, ErrorCode, FetchedGroup, FetchedOffset, GroupOffsets, Identity,
     PartitionError, Response, Topic,
 };
-use crate::event::{PartitionOffset, What};
-use crate::messages::Arg;
-use crate::turn::{Refusal, Ticket};
+use crate::protocol::event::{EventKind, PartitionOffset};
+use crate::protocol::handler::{CorrelationId, Refusal};
 
 /// A commit, plain or in a transaction.
 pub(crate) struct Commit<'c> {
@@ -61,10 +61,10 @@ impl Commit<'_> {
     }
 }
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     pub(crate) fn commit(
         &mut self,
-        to: &Ticket,
+        to: &CorrelationId,
         ask: &Commit<'_>,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) {
@@ -79,7 +79,7 @@ impl Work<'_, '_> {
         if keeps_session && ask.producer.is_none() {
             self.restart_session(&ask.who.member_id, None);
         }
-        let limit = crate::cast::usize_of(self.turn.place.config.offset_metadata_max_bytes);
+        let limit = crate::base::cast::usize_of(self.turn.place.config.offset_metadata_max_bytes);
         let is_too_long = |partition: &CommittedOffset| {
             let metadata = partition.committed_metadata.as_deref().unwrap_or_default();
             metadata.encode_utf16().count() > limit
@@ -199,7 +199,10 @@ impl Work<'_, '_> {
             });
         }
         if !removed.is_empty() {
-            self.event(What::OffsetsRemoved { offsets: removed }, rules::DELETE);
+            self.event(
+                EventKind::OffsetsRemoved { offsets: removed },
+                rules::DELETE,
+            );
         }
         answer
     }
@@ -239,7 +242,10 @@ impl Work<'_, '_> {
         }
         let nothing_left = removed.len() == offsets.len();
         if !removed.is_empty() {
-            self.event(What::OffsetsRemoved { offsets: removed }, rules::EXPIRY);
+            self.event(
+                EventKind::OffsetsRemoved { offsets: removed },
+                rules::EXPIRY,
+            );
         }
         nothing_left && self.store.pending(&self.group.id).is_empty()
     }
@@ -249,8 +255,8 @@ impl Work<'_, '_> {
 pub(crate) fn offsets_stored<'o>(
     offsets: impl Iterator<Item = (&'o At, &'o Offset)>,
     producer: Option<i64>,
-) -> What {
-    What::OffsetsStored {
+) -> EventKind {
+    EventKind::OffsetsStored {
         offsets: offsets
             .map(|(at, offset)| told(at, Some(offset.offset)))
             .collect(),

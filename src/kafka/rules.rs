@@ -2,7 +2,7 @@
 //!
 //! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
 
-use crate::rules::{Stated, stated};
+use crate::protocol::rules::{RuleRef, stated};
 
 stated! {
     /// A broker that is down or dies closes its connections.

@@ -2,6 +2,7 @@
 //!
 //! Source: apache/kafka 1eb7644, GroupCoordinatorShard.java, GroupMetadataManager.java.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::group::{Group, Member, State};
@@ -9,16 +10,15 @@ use super::join::Join;
 use super::offsets::{Commit, offsets_stored, told};
 use super::rules;
 use super::store::Store;
-use super::turn::{Due, Turn, Work};
-use crate::api::{
+use super::turn::{Due, GroupContext, HandlerContext};
+use crate::base::messages::Arg;
+use crate::base::time::{Millis, TimerId};
+use crate::protocol::api::{
     DescribedGroup, DescribedMember, ErrorCode, Heartbeat, Joined, LeaveGroup, Left, LeftMember,
     ListGroups, ListedGroup, OffsetDelete, Response, SyncGroup, Synced,
 };
-use crate::event::What;
-use crate::messages::Arg;
-use crate::time::{Millis, TimerId};
-use crate::tree::BTreeMap;
-use crate::turn::Ticket;
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::CorrelationId;
 
 /// Groups by id, and the partition that stores them.
 #[derive(Clone, Debug, Default)]
@@ -56,18 +56,18 @@ impl Shard {
     pub(crate) fn work<T>(
         &mut self,
         id: &str,
-        turn: &mut Turn<'_>,
-        run: impl FnOnce(&mut Work<'_, '_>) -> T,
+        turn: &mut HandlerContext<'_>,
+        run: impl FnOnce(&mut GroupContext<'_, '_>) -> T,
     ) -> Option<T> {
         let group = Arc::make_mut(&mut self.groups).get_mut(id)?;
-        Some(run(&mut Work {
+        Some(run(&mut GroupContext {
             group: Arc::make_mut(group),
             store: &mut self.store,
             turn,
         }))
     }
 
-    pub(crate) fn join(&mut self, turn: &mut Turn<'_>, ask: &Join<'_>) {
+    pub(crate) fn join(&mut self, turn: &mut HandlerContext<'_>, ask: &Join<'_>) {
         let (group, member) = (&ask.body.group_id, &ask.body.member_id);
         if self.group(group).is_none() {
             if !member.is_empty() {
@@ -82,7 +82,12 @@ impl Shard {
         self.work(group, turn, |work| work.join(ask));
     }
 
-    pub(crate) fn sync(&mut self, turn: &mut Turn<'_>, to: &Ticket, ask: &SyncGroup) {
+    pub(crate) fn sync(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
+        ask: &SyncGroup,
+    ) {
         let group = &ask.group_id;
         if self.work(group, turn, |work| work.sync(to, ask)).is_none() {
             let response = Response::SyncGroup(Synced::error(ErrorCode::UnknownMemberId));
@@ -90,7 +95,12 @@ impl Shard {
         }
     }
 
-    pub(crate) fn heartbeat(&mut self, turn: &mut Turn<'_>, to: &Ticket, ask: &Heartbeat) {
+    pub(crate) fn heartbeat(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
+        ask: &Heartbeat,
+    ) {
         let group = &ask.group_id;
         if self
             .work(group, turn, |work| work.heartbeat(to, &ask.who))
@@ -101,7 +111,12 @@ impl Shard {
         }
     }
 
-    pub(crate) fn leave(&mut self, turn: &mut Turn<'_>, to: &Ticket, ask: &LeaveGroup) {
+    pub(crate) fn leave(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
+        ask: &LeaveGroup,
+    ) {
         let group = &ask.group_id;
         if self.work(group, turn, |work| work.leave(to, ask)).is_none() {
             let members = ask.members.iter().map(|(member_id, instance)| LeftMember {
@@ -121,8 +136,8 @@ impl Shard {
     /// A commit from outside of any group creates one that only stores offsets.
     pub(crate) fn commit(
         &mut self,
-        turn: &mut Turn<'_>,
-        to: &Ticket,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
         version: i16,
         group: &Arc<str>,
         ask: &Commit<'_>,
@@ -145,8 +160,8 @@ impl Shard {
 
     pub(crate) fn delete_offsets(
         &mut self,
-        turn: &mut Turn<'_>,
-        to: &Ticket,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
         ask: &OffsetDelete,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) {
@@ -172,7 +187,7 @@ impl Shard {
     }
 
     /// Deletes a group with all its offsets, if it has no members.
-    pub(crate) fn delete(&mut self, turn: &mut Turn<'_>, id: &Arc<str>) -> ErrorCode {
+    pub(crate) fn delete(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) -> ErrorCode {
         let Some(group) = self.group(id) else {
             return ErrorCode::GroupIdNotFound;
         };
@@ -195,7 +210,7 @@ impl Shard {
         if !removed.is_empty() {
             turn.event(
                 Some(id),
-                What::OffsetsRemoved { offsets: removed },
+                EventKind::OffsetsRemoved { offsets: removed },
                 rules::DELETE,
             );
         }
@@ -263,9 +278,14 @@ impl Shard {
         self.store.position() > group.born
     }
 
-    pub(crate) fn end_transaction(&mut self, turn: &mut Turn<'_>, producer: i64, commit: bool) {
+    pub(crate) fn end_transaction(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        producer: i64,
+        commit: bool,
+    ) {
         for (group, offsets) in self.store.end_transaction(producer, commit) {
-            let what = What::TransactionEnded {
+            let what = EventKind::TransactionEnded {
                 producer: Some(producer),
                 commit,
             };
@@ -278,7 +298,7 @@ impl Shard {
     }
 
     /// Offsets of a deleted topic go at once, pending ones too.
-    pub(crate) fn topic_deleted(&mut self, turn: &mut Turn<'_>, topic: &str) {
+    pub(crate) fn topic_deleted(&mut self, turn: &mut HandlerContext<'_>, topic: &str) {
         for group in self.store.groups_with_offsets() {
             let visible = self.store.offsets(&group);
             let pending = self
@@ -298,14 +318,14 @@ impl Shard {
                 .map(|at| told(at, None))
                 .collect();
             if !removed.is_empty() {
-                let what = What::OffsetsRemoved { offsets: removed };
+                let what = EventKind::OffsetsRemoved { offsets: removed };
                 turn.event(Some(&group), what, rules::TOPIC_DELETED);
             }
         }
     }
 
     /// The check for expired offsets; Empty groups without offsets go with it.
-    pub(crate) fn expire(&mut self, turn: &mut Turn<'_>) {
+    pub(crate) fn expire(&mut self, turn: &mut HandlerContext<'_>) {
         self.expiry = None;
         let ids: Vec<_> = self.groups.keys().cloned().collect();
         for id in ids {
@@ -320,11 +340,11 @@ impl Shard {
     }
 
     /// Reads the partition: groups are what was stored last, and all sessions start anew.
-    pub(crate) fn load(&mut self, turn: &mut Turn<'_>) {
+    pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>) {
         self.loaded = Some(turn.now);
         for group in self.store.load() {
             let id = group.id.clone();
-            let what = What::GroupLoaded {
+            let what = EventKind::GroupLoaded {
                 state: group.state().as_str(),
                 generation: group.generation,
             };
@@ -343,7 +363,7 @@ impl Shard {
     }
 
     /// The partition is led by somebody else now: parked requests are sent away and all is forgotten.
-    pub(crate) fn unload(&mut self, turn: &mut Turn<'_>) {
+    pub(crate) fn unload(&mut self, turn: &mut HandlerContext<'_>) {
         turn.out.timers.cancel(self.expiry.take());
         let ids: Vec<_> = self.groups.keys().cloned().collect();
         for id in ids {
@@ -365,30 +385,35 @@ impl Shard {
                         }
                     }
                 }
-                work.event(What::GroupUnloaded, rules::UNLOAD);
+                work.event(EventKind::GroupUnloaded, rules::UNLOAD);
             });
         }
         self.groups = Arc::default();
         self.loaded = None;
     }
 
-    fn create(&mut self, turn: &mut Turn<'_>, id: &Arc<str>) {
+    fn create(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) {
         let mut group = Group::new(id.clone(), Some(turn.wall));
         group.born = self.store.position();
         Arc::make_mut(&mut self.groups).insert(id.clone(), Arc::new(group));
-        turn.event(Some(id), What::GroupCreated, rules::GROUP_EXISTS);
+        turn.event(Some(id), EventKind::GroupCreated, rules::GROUP_EXISTS);
         self.schedule_expiry(turn);
     }
 
-    fn remove(&mut self, turn: &mut Turn<'_>, id: &Arc<str>, rule: &'static crate::rules::Stated) {
+    fn remove(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        id: &Arc<str>,
+        rule: &'static crate::protocol::rules::RuleRef,
+    ) {
         self.work(id, turn, |work| work.stop_timers());
         Arc::make_mut(&mut self.groups).remove(id);
         self.store.remove_group(id);
-        turn.event(Some(id), What::GroupRemoved, rule);
+        turn.event(Some(id), EventKind::GroupRemoved, rule);
     }
 
     /// The check runs every interval after loading; without groups there is nothing to check.
-    fn schedule_expiry(&mut self, turn: &mut Turn<'_>) {
+    fn schedule_expiry(&mut self, turn: &mut HandlerContext<'_>) {
         let interval = u64::from(turn.place.config.offsets_retention_check_interval_ms.max(1));
         if let (Some(loaded), None, false) = (self.loaded, self.expiry, self.groups.is_empty()) {
             let rest = interval - (turn.now - loaded) % interval;
@@ -397,7 +422,7 @@ impl Shard {
     }
 }
 
-impl Work<'_, '_> {
+impl GroupContext<'_, '_> {
     /// Nothing of the group is due any more.
     fn stop_timers(&mut self) {
         let timers = &mut self.turn.out.timers;
@@ -412,7 +437,12 @@ impl Work<'_, '_> {
     }
 }
 
-fn no_group(turn: &mut Turn<'_>, to: &Ticket, group: &Arc<str>, response: Response) {
+fn no_group(
+    turn: &mut HandlerContext<'_>,
+    to: &CorrelationId,
+    group: &Arc<str>,
+    response: Response,
+) {
     turn.answer(to, Some(group), response, rules::GROUP_EXISTS, Vec::new());
 }
 

@@ -2,12 +2,11 @@
 //!
 //! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, GroupMetadataManager.java `replay`.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::group::{Group, Member};
-use crate::api::{Bytes, Protocol};
-use crate::collect::Gather as _;
-use crate::tree::{BTreeMap, BTreeSet};
+use crate::protocol::api::{Bytes, Protocol};
 
 /// Topic and partition.
 pub(crate) type At = (Arc<str>, i32);
@@ -169,7 +168,7 @@ impl Store {
     pub(crate) fn groups_with_offsets(&self) -> BTreeSet<Arc<str>> {
         let visible = self.offsets.keys();
         let pending = self.pending.values().flat_map(BTreeMap::keys);
-        visible.chain(pending).cloned().gather()
+        visible.chain(pending).cloned().collect()
     }
 
     /// The groups that reading the partition brings back.

@@ -5,12 +5,12 @@ use std::sync::Arc;
 use super::config::Config;
 use super::group::{Group, State};
 use super::store::Store;
-use crate::api::Response;
-use crate::event::What;
-use crate::messages::Arg;
-use crate::rules::Stated;
-use crate::time::TimerId;
-use crate::turn::{Ask, Ticket};
+use crate::base::messages::Arg;
+use crate::base::time::TimerId;
+use crate::protocol::api::Response;
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::{CorrelationId, InboundRequest};
+use crate::protocol::rules::RuleRef;
 
 /// A timer of a coordinator.
 #[derive(Clone, Debug)]
@@ -40,9 +40,12 @@ pub(crate) enum Due {
     /// The partition is read.
     Loaded,
     /// A request reaches the broker.
-    Arrival(Box<Ask>),
+    Arrival(Box<InboundRequest>),
     /// A write that nobody confirmed times out.
-    WriteTimeout { request: Ticket, response: Response },
+    WriteTimeout {
+        request: CorrelationId,
+        response: Response,
+    },
 }
 
 impl Due {
@@ -64,7 +67,7 @@ impl Due {
 }
 
 /// The surroundings of one request or timer.
-pub(crate) type Turn<'t> = crate::turn::Turn<'t, Place<'t>, Timer>;
+pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
 
 /// Where a request or timer is at home.
 pub(crate) struct Place<'t> {
@@ -73,13 +76,13 @@ pub(crate) struct Place<'t> {
 }
 
 /// One group in hand.
-pub(crate) struct Work<'w, 't> {
+pub(crate) struct GroupContext<'w, 't> {
     pub(crate) group: &'w mut Group,
     pub(crate) store: &'w mut Store,
-    pub(crate) turn: &'w mut Turn<'t>,
+    pub(crate) turn: &'w mut HandlerContext<'t>,
 }
 
-impl Turn<'_> {
+impl HandlerContext<'_> {
     /// Sets a timer `after` so many ms.
     pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
         let timer = Timer {
@@ -109,16 +112,16 @@ impl Turn<'_> {
     }
 }
 
-impl Work<'_, '_> {
-    pub(crate) fn event(&mut self, what: What, rule: &'static Stated) {
+impl GroupContext<'_, '_> {
+    pub(crate) fn event(&mut self, what: EventKind, rule: &'static RuleRef) {
         self.turn.event(Some(&self.group.id), what, rule);
     }
 
     pub(crate) fn answer(
         &mut self,
-        to: &Ticket,
+        to: &CorrelationId,
         response: Response,
-        rule: &'static Stated,
+        rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
         self.turn
@@ -126,7 +129,7 @@ impl Work<'_, '_> {
     }
 
     /// Changes the state of the group, and says so.
-    pub(crate) fn transition(&mut self, next: State, rule: &'static Stated) {
+    pub(crate) fn transition(&mut self, next: State, rule: &'static RuleRef) {
         let from = self.group.state();
         debug_assert!(
             from.may_become(next),
@@ -135,7 +138,7 @@ impl Work<'_, '_> {
             next.as_str()
         );
         if self.group.transition(next, self.turn.wall) {
-            let what = What::StateChanged {
+            let what = EventKind::StateChanged {
                 from: from.as_str(),
                 to: next.as_str(),
                 generation: self.group.generation,

@@ -1,5 +1,6 @@
 //! What can be asked of a cluster.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::cluster::{Broker, Cluster};
@@ -8,12 +9,10 @@ use super::group::{Group, State};
 use super::offsets::told;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
-use crate::cast::{u32_of, usize_of};
-use crate::collect::Gather as _;
-use crate::event::PartitionOffset;
-use crate::time::Millis;
-use crate::tree::BTreeSet;
-use crate::turn::Deadline;
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::time::Millis;
+use crate::protocol::event::PartitionOffset;
+use crate::protocol::handler::Deadline;
 
 /// A group in the memory of a broker.
 #[derive(Clone, Copy, Debug)]
@@ -122,7 +121,7 @@ impl Cluster {
     #[must_use]
     pub fn group_ids(&self) -> BTreeSet<Arc<str>> {
         let brokers = self.broker_ids();
-        brokers.flat_map(|broker| self.resident(broker)).gather()
+        brokers.flat_map(|broker| self.resident(broker)).collect()
     }
 
     /// Groups in the memory of a broker, sorted.
@@ -136,7 +135,7 @@ impl Cluster {
         shards
             .flat_map(Shard::groups)
             .map(|group| group.id.clone())
-            .gather()
+            .collect()
     }
 }
 

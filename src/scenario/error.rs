@@ -2,9 +2,9 @@
 
 use std::fmt::{self, Display};
 
-use crate::cast::u32_of;
-use crate::json::{Json, Pos};
-use crate::messages::Message;
+use crate::base::cast::u32_of;
+use crate::base::json::{Json, Pos};
+use crate::base::messages::Message;
 
 /// Why a text is no scenario: every problem found, in file order.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,14 +1,14 @@
 //! Shorthand written out: defaults of the head, requests that take from a member, inline answers.
 
+use std::collections::BTreeMap;
+
 use super::fields::{Api, api};
 use super::value::{
     array, is_object, is_true, list, member, members, number, object, string, text, text_of,
     unsigned,
 };
-use crate::collect::Gather as _;
-use crate::json::{self, Json, Kind, Member, Pos};
-use crate::time::Millis;
-use crate::tree::BTreeMap;
+use crate::base::json::{self, Json, Kind, Member, Pos};
+use crate::base::time::Millis;
 
 /// What the head says with its defaults filled in, as far as the volume decides.
 pub(crate) struct Start {
@@ -25,7 +25,7 @@ pub(crate) struct Start {
 impl Start {
     /// Reads the head of a file over a snapshot.
     pub(crate) fn of(file: &Json, snapshot: &[(String, String)]) -> Self {
-        let mut files: BTreeMap<String, String> = snapshot.iter().cloned().gather();
+        let mut files: BTreeMap<String, String> = snapshot.iter().cloned().collect();
         for given in member(file, "volume").map(members).unwrap_or_default() {
             files.insert(given.key.clone(), content(&given.value));
         }
@@ -39,7 +39,7 @@ impl Start {
             topics: topics(file, assignment.as_ref()),
             volume_bytes: files
                 .iter()
-                .map(|(path, text)| crate::cast::u64_of(path.len() + text.len()))
+                .map(|(path, text)| crate::base::cast::u64_of(path.len() + text.len()))
                 .sum(),
             files,
         }
@@ -327,7 +327,7 @@ fn topics(file: &Json, assignment: Option<&Json>) -> Vec<(String, u64)> {
         let partition = member(row, "partition").and_then(unsigned)?;
         Some((text_of(row, "topic")?, partition))
     });
-    crate::cluster::topics_of(rows)
+    crate::kaas::cluster::topics_of(rows)
         .into_iter()
         .map(|(topic, count)| (topic.to_owned(), count))
         .collect()

@@ -12,8 +12,8 @@ use super::value::{
     text, text_of, unsigned,
 };
 use super::wire::BYTES;
-use crate::json::{self, Json, Kind, Member};
-use crate::messages::{Message, keys};
+use crate::base::json::{self, Json, Kind, Member};
+use crate::base::messages::{Message, keys};
 
 /// A request of the group or transaction protocol, as Kafka's message definitions describe it.
 #[derive(Debug)]

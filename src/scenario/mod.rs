@@ -4,66 +4,41 @@
 //! refuses what the format's own checker does and says where; [`Scenario::to_text`] writes one
 //! step a line; [`run`] plays it, [`record`] fills expectations in.
 
-mod changes;
 mod check;
 mod error;
 mod expand;
 mod fields;
-mod film;
-mod hand;
-mod heard;
-mod live;
-mod look;
-mod mail;
-mod past;
 mod pattern;
-mod picture;
-mod post;
+mod play;
 mod read;
-mod record;
-mod report;
-mod run;
 mod schema;
-mod scribe;
-mod sent;
 mod step;
-mod twin;
 pub(crate) mod value;
 mod wire;
-mod world;
 mod write;
 
 use std::fmt::Write as _;
 
 pub use error::{Problem, ScenarioError};
 pub use fields::{Api, Field, Type, requests};
-pub use film::{Film, Frame, PLAYED_ON_MS, Parting, Stride};
-pub use hand::{answer, request};
-pub use heard::{Heard, Twins, heard, twins};
-pub use live::{Live, LiveError};
 pub use pattern::{Difference, escaped, literal};
-pub use picture::{BrokerAt, ClientAt, GroupAt, Picture};
-pub use post::posted;
-pub use record::record;
-pub use report::{Failure, NotSupported, Outcome, RunReport, total, total_of};
-pub use run::run;
+pub use play::*;
 pub use schema::{SCHEMA, reference};
 pub use step::{
-    Action, Answer, Expectation, Later, Look, Lost, Moment, Reply, Request, Step, Until,
+    Action, Answer, Expectation, Later, Lost, Moment, Reply, Request, StateQuery, Step, Until,
 };
-pub use twin::{ELECTED_AFTER_MS, Twin, twin};
 pub(crate) use value::for_javascript;
 pub(crate) use write::rules_json;
 
 use self::error::Path;
 use self::expand::Start;
 use self::value::{OneLine, member, text_of, without_duplicates};
-use crate::cluster::Cluster;
-use crate::command::{Command, Setup};
-use crate::json::{self, Json, Kind, Member};
+use crate::base::json::{self, Json, Kind, Member};
+use crate::base::messages::{Message, keys};
+use crate::kaas::cluster::Cluster;
+use crate::kaas::command::{Command, Setup};
 use crate::kaas::group::State;
 use crate::kafka::cluster as kafka;
-use crate::messages::{Message, keys};
 
 /// A checked scenario.
 #[derive(Clone, Debug, PartialEq)]
@@ -362,8 +337,8 @@ fn as_written(text: &str) -> Result<Json, ScenarioError> {
     if text.len() > FILE_MAX {
         let message = Message::new(keys::SCENARIO_FILE_SIZE);
         let message = message
-            .with("value", crate::cast::u64_of(text.len()))
-            .with("limit", crate::cast::u64_of(FILE_MAX));
+            .with("value", crate::base::cast::u64_of(text.len()))
+            .with("limit", crate::base::cast::u64_of(FILE_MAX));
         return Err(ScenarioError {
             problems: vec![Path::Root.problem_at(json::Pos::default(), message)],
         });

@@ -4,8 +4,8 @@ use super::error::Path;
 use super::value::{
     NULL, SAFE_INTEGER, array, integer, list, member, members, number, same, same_number, string,
 };
-use crate::cast::u64_of;
-use crate::json::{Json, Kind};
+use crate::base::cast::u64_of;
+use crate::base::json::{Json, Kind};
 
 /// One point in which a value is not what the pattern says.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +94,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
             let mut out = Vec::new();
             for field in fields {
                 let value = member(actual, &field.key).cloned().unwrap_or(NULL);
-                out.push(crate::json::Member {
+                out.push(crate::base::json::Member {
                     value: filled(&field.value, &value, write)?,
                     ..field.clone()
                 });
@@ -326,7 +326,7 @@ const LISTED: usize = 20;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::json::parse;
+    use crate::base::json::parse;
 
     /// Pattern, value, and the differences there must be.
     const CASES: &[(&str, &str, &[&str])] = &[

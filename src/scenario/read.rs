@@ -5,19 +5,18 @@ use std::sync::Arc;
 use super::check::kind_of;
 use super::expand::{Expanded, Given, Start, content, expand};
 use super::step::{
-    Action, Answer, Asked, Counted, EventKind, Expectation, Follow, Later, Look, Lost, Moment,
-    Reply, Request, Step, Until,
+    Action, Answer, Asked, Counted, EventFilter, Expectation, Follow, Later, Lost, Moment, Reply,
+    Request, StateQuery, Step, Until,
 };
 use super::value::{is_true, list, member, members, object, text, text_of, unsigned};
 use super::{Flavor, Head, Scenario};
 use crate::assignor::{Assignor, Partition};
+use crate::base::json::{Json, Kind, Member};
 use crate::client;
-use crate::collect::Gather as _;
-use crate::command::{Apply, ApplyWord, Clock, Command, Config, Setup, Start as StartState};
-use crate::json::{Json, Kind, Member};
+use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Setup, Start as StartState};
+use crate::kaas::offsets::place_of;
 use crate::kafka::cluster as kafka;
-use crate::offsets::place_of;
-use crate::rules::Rules;
+use crate::protocol::rules::Rules;
 
 /// The types of a file that has passed the check.
 pub(crate) fn scenario(file: &Json, start: Start) -> Scenario {
@@ -118,8 +117,8 @@ fn kafka_setup(file: &Json, start: &Start, seed: Option<u64>) -> kafka::Setup {
             .topics
             .iter()
             .map(|(topic, count)| (topic.clone(), small(*count)))
-            .gather(),
-        leaders: leaders.gather(),
+            .collect(),
+        leaders: leaders.collect(),
         config,
         started_at: text_of(file, "startedAt").map(str::to_owned),
         seed: seed.unwrap_or_default(),
@@ -291,16 +290,16 @@ fn network(step: &Json) -> Option<Action> {
     };
     let times = member(step, "times").and_then(unsigned).map(small);
     let (harm, times) = match text_of(step, "cluster")? {
-        "lose" => (client::Harm::Lost(way), times.or(Some(1))),
+        "lose" => (client::NetworkFault::Lost(way), times.or(Some(1))),
         "delay" => {
             let by = member(step, "byMs").and_then(unsigned)?;
-            (client::Harm::Late(way, by), times)
+            (client::NetworkFault::Late(way, by), times)
         }
-        "cut" => (client::Harm::Cut, None),
+        "cut" => (client::NetworkFault::Cut, None),
         "heal" => return Some(Action::Heal(between)),
         _ => return None,
     };
-    Some(Action::Harm(client::Fault {
+    Some(Action::NetworkFault(client::Fault {
         harm,
         times,
         between,
@@ -499,7 +498,7 @@ fn timeline(step: &Json) -> Option<Expectation> {
     let broker = text_of(step, "broker").map(str::to_owned);
     let changes = member(step, "changes");
     Some(Expectation {
-        look: Look::Timeline {
+        look: StateQuery::Timeline {
             follow: match text_of(step, "expectTimeline")? {
                 "coordinator" => Follow::Coordinator { of, broker },
                 "claimants" => Follow::Claimants { of },
@@ -524,9 +523,9 @@ fn count(step: &Json) -> Option<Expectation> {
     let own = |key: &str| text_of(what, key).map(str::to_owned);
     let kind = match text_of(what, "event") {
         None => None,
-        Some("recompute") => Some(EventKind::Recompute),
-        Some("move") => Some(EventKind::Move),
-        Some(_) => Some(EventKind::Rebalance),
+        Some("recompute") => Some(EventFilter::Recompute),
+        Some("move") => Some(EventFilter::Move),
+        Some(_) => Some(EventFilter::Rebalance),
     };
     let what = match kind {
         Some(kind) => Counted::Events {
@@ -544,7 +543,7 @@ fn count(step: &Json) -> Option<Expectation> {
     };
     let from = member(step, "from").and_then(unsigned).unwrap_or_default();
     Some(Expectation {
-        look: Look::Count { what, from },
+        look: StateQuery::Count { what, from },
         pattern: member(step, "is")?.clone(),
         moment: Moment::Now,
     })
@@ -559,31 +558,31 @@ fn expectation(kind: &str, step: &Json) -> Option<Expectation> {
     let subject = text_of(step, kind)?.to_owned();
     let is_set = |key: &str| member(step, key).is_some_and(is_true);
     let look = match kind {
-        "expectGroup" => Look::Group {
+        "expectGroup" => StateQuery::Group {
             group: subject,
             broker: text_of(step, "broker").map(str::to_owned),
         },
-        "expectOwner" => Look::Owner {
+        "expectOwner" => StateQuery::Owner {
             id: subject,
             via: text_of(step, "via").map(str::to_owned),
             txn: is_set("txn"),
         },
-        "expectClient" => Look::Client { id: subject },
-        "expectReaders" => Look::Readers { group: subject },
-        "expectEntry" => Look::Entry { group: subject },
-        "expectResident" => Look::Resident { broker: subject },
-        "expectList" => Look::List { broker: subject },
+        "expectClient" => StateQuery::Client { id: subject },
+        "expectReaders" => StateQuery::Readers { group: subject },
+        "expectEntry" => StateQuery::Entry { group: subject },
+        "expectResident" => StateQuery::Resident { broker: subject },
+        "expectList" => StateQuery::List { broker: subject },
         "expectLog" => {
             let fields = ["contains", "absent"].into_iter();
             let pattern = object(fields.filter_map(|key| Some((key, member(step, key)?.clone()))));
             return Some(Expectation {
-                look: Look::Log { broker: subject },
+                look: StateQuery::Log { broker: subject },
                 pattern,
                 moment: Moment::Now,
             });
         }
-        "expectApplied" => Look::Applied { broker: subject },
-        "expectFile" => Look::File {
+        "expectApplied" => StateQuery::Applied { broker: subject },
+        "expectFile" => StateQuery::File {
             path: subject,
             exact: is_set("exact"),
         },

@@ -3,15 +3,15 @@
 //! The schema is the one that ships with the package, so an editor, the checker and the runner
 //! cannot differ. Only the keywords that it uses are known here; a test refuses any other.
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use super::error::{Path, Problem};
 use super::value::{
     OneLine, brief, brief_text, integer, is_object, list, member, members, same, text, text_of,
 };
-use crate::json::{self, Json, Kind, Member};
-use crate::messages::{Message, keys};
-use crate::tree::BTreeSet;
+use crate::base::json::{self, Json, Kind, Member};
+use crate::base::messages::{Message, keys};
 
 /// The schema of scenario files, JSON Schema 2020-12, without the descriptions of the shipped one.
 pub const SCHEMA: &str = include_str!(concat!(env!("OUT_DIR"), "/scenario.schema.json"));
@@ -309,9 +309,9 @@ fn alternatives(options: &[Json], value: &Json, path: &Path<'_>, out: &mut Vec<P
 }
 
 /// What a failed alternative would have taken.
-fn allowed((name, value): &(&'static str, crate::messages::Arg)) -> Option<String> {
+fn allowed((name, value): &(&'static str, crate::base::messages::Arg)) -> Option<String> {
     match value {
-        crate::messages::Arg::Text(text)
+        crate::base::messages::Arg::Text(text)
             if ["expected", "allowed", "form", "field"].contains(name) =>
         {
             Some(text.clone())

@@ -1,11 +1,11 @@
 //! Steps of a scenario.
 
 use crate::assignor::Assignor;
+use crate::base::json::Json;
+use crate::base::time::Millis;
 use crate::client;
-use crate::command::Command;
-use crate::json::Json;
+use crate::kaas::command::Command;
 use crate::kafka::cluster as kafka;
-use crate::time::Millis;
 
 /// A step and when it happens.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +33,7 @@ pub enum Action {
         command: Box<client::Command>,
     },
     /// Something goes wrong between clients and brokers from now on.
-    Harm(client::Fault),
+    NetworkFault(client::Fault),
     /// It goes right again.
     Heal(client::Between),
     /// A client sends a request to a broker.
@@ -120,7 +120,7 @@ pub enum Reply {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expectation {
     /// What is looked at.
-    pub look: Look,
+    pub look: StateQuery,
     /// The pattern.
     pub pattern: Json,
     /// When it must match.
@@ -129,7 +129,7 @@ pub struct Expectation {
 
 /// What an expectation looks at.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum StateQuery {
     /// Who coordinates a group, or a transactional id.
     Owner {
         /// The group or transactional id.
@@ -233,7 +233,7 @@ pub enum Counted {
     /// Events.
     Events {
         /// Which.
-        kind: EventKind,
+        kind: EventFilter,
         /// Only at this broker.
         broker: Option<String>,
         /// Only of this group.
@@ -258,7 +258,7 @@ pub struct Asked {
 
 /// Kinds of events that are counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventKind {
+pub enum EventFilter {
     /// A group calls its members to join.
     Rebalance,
     /// The controller computes a version.
@@ -267,7 +267,7 @@ pub enum EventKind {
     Move,
 }
 
-impl Look {
+impl StateQuery {
     /// Whether it is about clients, not about the cluster.
     pub(crate) const fn is_of_clients(&self) -> bool {
         matches!(self, Self::Client { .. } | Self::Readers { .. })

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 
-use crate::json::{Json, Kind, Member, Pos, quoted};
+use crate::base::json::{Json, Kind, Member, Pos, quoted};
 
 /// The last member of that name: of duplicates the last one counts, as everywhere in JSON's world.
 pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
@@ -99,7 +99,8 @@ pub(crate) fn without_duplicates(json: Json) -> Json {
     let kind = match json.kind {
         Kind::Array(items) => Kind::Array(items.into_iter().map(without_duplicates).collect()),
         Kind::Object(fields) => {
-            let mut kept: crate::tree::BTreeMap<String, usize> = crate::tree::BTreeMap::new();
+            let mut kept: std::collections::BTreeMap<String, usize> =
+                std::collections::BTreeMap::new();
             let mut out: Vec<Member> = Vec::new();
             for Member { key, at, value } in fields {
                 let value = without_duplicates(value);

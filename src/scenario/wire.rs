@@ -10,15 +10,14 @@ use super::value::{
     NULL, array, integer, is_object, is_true, list, member, members, number, object, string,
     string_or_null, text, text_of, truth,
 };
-use crate::api::{
+use crate::base::json::{Json, Kind, Member};
+use crate::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
     GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, Joined, LeaveGroup, Left,
     ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch, PartitionError, Producer,
     Protocol, Request, Response, SyncGroup, Synced, Topic, TxnOffsetCommit,
 };
-use crate::collect::{Gather as _, sort_by};
-use crate::consumer_protocol::{Assignment, Partitions, Subscription};
-use crate::json::{Json, Kind, Member};
+use crate::protocol::consumer_protocol::{Assignment, Partitions, Subscription};
 
 /// The request of a checked step; `None` for one that no group coordinator takes.
 ///
@@ -383,7 +382,7 @@ fn decode(answer: &mut Json) {
                             .map(|read| subscription(&read)),
                         _ => Assignment::decode(&bytes_of(text))
                             .ok()
-                            .map(|read| partitions(&read.partitions.into_iter().gather())),
+                            .map(|read| partitions(&read.partitions.into_iter().collect())),
                     };
                     meant.extend(value.map(|value| Member {
                         key: (*name).to_owned(),
@@ -603,7 +602,7 @@ fn partitions_of(given: &Json) -> Partitions {
         let mut partitions: Vec<i32> = partitions
             .filter_map(|index| integer(index).and_then(|index| i32::try_from(index).ok()))
             .collect();
-        sort_by(&mut partitions, Ord::cmp);
+        partitions.sort();
         all.insert(topic.key.clone(), partitions);
     }
     all

@@ -4,11 +4,11 @@ use super::pattern::escaped;
 use super::step::{Action, Request, Step};
 use super::value::{self, array, is_object, number, object, string, truth, without_duplicates};
 use super::{Head, TOUCH};
-use crate::cluster::ASSIGNMENT;
-use crate::command::{Apply, ApplyWord, Clock, Command, Config, Setup, Start};
-use crate::json::{self, Json, Kind};
-use crate::rules::{RULES, Rules};
-use crate::time::Millis;
+use crate::base::json::{self, Json, Kind};
+use crate::base::time::Millis;
+use crate::kaas::cluster::ASSIGNMENT;
+use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Setup, Start};
+use crate::protocol::rules::{RULES, Rules};
 
 /// The head as a file writes it: what equals the default is left out.
 pub(crate) fn head_json(head: &Head) -> Json {

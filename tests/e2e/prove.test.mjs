@@ -147,7 +147,7 @@ test("claims speak Chinese on a phone", async (t) => {
 
 /** The documents of `claims/`. */
 function written() {
-  const folder = new URL("../../claims/", import.meta.url);
+  const folder = new URL("../../src/content/claims/", import.meta.url);
   return readdirSync(folder)
     .toSorted()
     .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")));

@@ -236,7 +236,7 @@ test("json is what the functions of the package return", async () => {
 });
 
 test("commands that lessons name run on a volume as they are written", () => {
-  const lessons = readdirSync(join(tests, "../lessons")).map((name) => json(`../lessons/${name}`));
+  const lessons = readdirSync(join(tests, "../src/content/lessons")).map((name) => json(`../src/content/lessons/${name}`));
   const texts = lessons.flatMap(({ remedy, checks }) => [remedy, ...checks]).flatMap(Object.values);
   const named = new Set(texts.flatMap((text) => [...text.matchAll(/`kaas-orrery ([^`]+)`/g)].map(([, command]) => command)));
   assert.ok(named.size > 0);

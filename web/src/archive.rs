@@ -1,13 +1,13 @@
 //! An archive opens like the folder that was packed: its volume, and why an entry is missing.
 
+use orrery::input::archive::{Limits, Problem, Refusal};
 use orrery::volume::{File, NOT_UTF8};
-use orrery_archive::{Limits, Problem, Refusal};
 
 use crate::messages::{Say, keys, say};
 
 /// The files of the volume in an archive, or why there is none.
 pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
-    let entries = orrery_archive::read(&bytes, bytes.len() as u64, &LIMITS);
+    let entries = orrery::input::archive::read(&bytes, bytes.len() as u64, &LIMITS);
     let entries = entries.map_err(|refusal| {
         let told = match refusal {
             Refusal::NoArchive => of("no-archive"),
@@ -17,7 +17,7 @@ pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
         };
         told.name("file", name).text()
     })?;
-    let file = |entry: orrery_archive::Entry| File {
+    let file = |entry: orrery::input::archive::Entry| File {
         path: entry.path,
         kind: entry.kind,
         text: entry.text,

@@ -1,12 +1,11 @@
 //! Which member of a group reads which partition, and why: the leader's bytes, and what its assignor gives.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
 use orrery::cluster::{Cluster, GroupState, MemberView};
-use orrery::collect::Gather as _;
-use orrery::consumer_protocol::{Assignment, Subscription};
-use orrery::tree::BTreeMap;
+use orrery::protocol::consumer_protocol::{Assignment, Subscription};
 
 /// A partition, and who has it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,13 +93,13 @@ fn computed(cluster: &Cluster, group: &GroupState<'_>) -> BTreeMap<(Arc<str>, i3
     let known = Group {
         topics: topics
             .map(|(topic, partitions)| (topic.clone(), Topic::of(partitions)))
-            .gather(),
+            .collect(),
         members: members.collect(),
         generation_seen: None,
     };
     let rows = Report::of(assignor, &known).partitions.into_iter();
     rows.map(|row| ((row.topic.clone(), row.partition), row))
-        .gather()
+        .collect()
 }
 
 #[cfg(test)]

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use orrery::claim::{Evidence, Verdict};
-use orrery::json::{self, Json, Path};
+use orrery::base::json::{self, Json, Path};
+use orrery::content::claim::{Evidence, Verdict};
 
 use crate::examples;
 
@@ -85,8 +85,8 @@ pub fn scenario(number: &str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use orrery::claim::Document;
-    use orrery::json::Kind;
+    use orrery::base::json::Kind;
+    use orrery::content::claim::Document;
     use orrery::scenario::{self as format, Film};
 
     use super::*;
@@ -94,7 +94,7 @@ mod tests {
     use crate::model::Model;
 
     fn documents() -> Vec<Document> {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../claims");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/content/claims");
         let files = std::fs::read_dir(folder).unwrap();
         let mut files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         files.sort();

@@ -3,11 +3,10 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::cast::u32_of;
-use orrery::collect::{Gather as _, sort_by};
-use orrery::comparison::{Comparison, Pair, Side, Spot};
+use orrery::analysis::comparison::{Comparison, Pair, Side, Spot};
+use orrery::base::cast::u32_of;
 use orrery::ownership::{Tier, View};
-use orrery::rules::{Divisor, Rules};
+use orrery::protocol::rules::{Divisor, Rules};
 
 use crate::messages::{Say, keys, say, t};
 use crate::model::{self, Model};
@@ -398,13 +397,13 @@ impl List {
         match self.order {
             Order::Group => {}
             Order::Coordinator => {
-                sort_by(&mut rows, |a, b| (a.from, a.to).cmp(&(b.from, b.to)));
+                rows.sort_by_key(|a| (a.from, a.to));
             }
-            Order::Tier => sort_by(&mut rows, |a, b| {
+            Order::Tier => rows.sort_by(|a, b| {
                 let key = |pair: &Pair| (tier(pair.was.tier), tier(pair.is.tier), pair.is.epoch);
                 key(a).cmp(&key(b))
             }),
-            Order::Reason => sort_by(&mut rows, |a, b| reason(a).cmp(&reason(b))),
+            Order::Reason => rows.sort_by(|a, b| reason(a).cmp(&reason(b))),
         }
         if self.reversed {
             rows.reverse();
@@ -418,7 +417,7 @@ impl Model {
     pub fn side(&self, step: usize) -> Side {
         Side {
             view: self.side_view(step).cloned(),
-            groups: self.session().groups(u32_of(step)).cloned().gather(),
+            groups: self.session().groups(u32_of(step)).cloned().collect(),
         }
     }
 

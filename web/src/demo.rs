@@ -4,7 +4,7 @@
 
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Apply, ApplyWord, Command, Setup};
-use orrery::session::Edit;
+use orrery::sim::session::Edit;
 
 /// One line that names it.
 pub const TITLE: &str = "Rolling restart: one dead, one draining";

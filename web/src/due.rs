@@ -3,8 +3,7 @@
 use std::sync::Arc;
 
 use orrery::cluster::Upcoming;
-use orrery::collect::sort_by;
-use orrery::turn::Deadline;
+use orrery::protocol::handler::Deadline;
 
 use crate::messages::{Say, keys, say};
 use crate::model::{Deed, Model};
@@ -53,7 +52,7 @@ impl Due {
             }
             count += 1;
         }
-        sort_by(&mut next, |left, right| left.after.cmp(&right.after));
+        next.sort_by_key(|left| left.after);
         Self { next, count }
     }
 }

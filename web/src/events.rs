@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use orrery::api::ErrorCode;
-use orrery::event::{Event, What};
+use orrery::protocol::api::ErrorCode;
+use orrery::protocol::event::{Event, EventKind};
 
 use crate::messages::{Say, keys, say, t};
 use crate::model::Model;
@@ -93,9 +93,9 @@ fn kind(event: &Event) -> Kind {
 /// Kafka's name of the error that a client got.
 pub fn error(event: &Event) -> Option<&'static str> {
     match &event.what {
-        What::Answered { error, .. } if *error != ErrorCode::None => Some(error.as_str()),
-        What::JoinRefused => Some(ErrorCode::NotCoordinator.as_str()),
-        What::ClientRefused { error, .. } => Some(error),
+        EventKind::Answered { error, .. } if *error != ErrorCode::None => Some(error.as_str()),
+        EventKind::JoinRefused => Some(ErrorCode::NotCoordinator.as_str()),
+        EventKind::ClientRefused { error, .. } => Some(error),
         _ => None,
     }
 }
@@ -104,86 +104,88 @@ pub fn error(event: &Event) -> Option<&'static str> {
 pub fn sentence(event: &Event) -> Say {
     let nobody = || t(keys::NOBODY);
     match &event.what {
-        What::BrokerStarted => say(keys::EVENT_STARTED),
-        What::BrokerStopped => say(keys::EVENT_STOPPED),
-        What::BrokerDrains => say(keys::EVENT_DRAINS),
-        What::BrokerDisconnected => say(keys::EVENT_DISCONNECTED),
-        What::BrokerConnected => say(keys::EVENT_CONNECTED),
-        What::BrokerIsolated => say(keys::EVENT_ISOLATED),
-        What::BrokerRejoined => say(keys::EVENT_REJOINED),
-        What::BrokerRegistered => say(keys::EVENT_REGISTERED),
-        What::BrokerDeregistered => say(keys::EVENT_DEREGISTERED),
-        What::ReportsQuiet { groups } => say(keys::EVENT_QUIET).count("count", groups.len() as u64),
-        What::ReportsTruthful => say(keys::EVENT_TRUTHFUL),
-        What::ControllerElected { epoch } => {
+        EventKind::BrokerStarted => say(keys::EVENT_STARTED),
+        EventKind::BrokerStopped => say(keys::EVENT_STOPPED),
+        EventKind::BrokerDrains => say(keys::EVENT_DRAINS),
+        EventKind::BrokerDisconnected => say(keys::EVENT_DISCONNECTED),
+        EventKind::BrokerConnected => say(keys::EVENT_CONNECTED),
+        EventKind::BrokerIsolated => say(keys::EVENT_ISOLATED),
+        EventKind::BrokerRejoined => say(keys::EVENT_REJOINED),
+        EventKind::BrokerRegistered => say(keys::EVENT_REGISTERED),
+        EventKind::BrokerDeregistered => say(keys::EVENT_DEREGISTERED),
+        EventKind::ReportsQuiet { groups } => {
+            say(keys::EVENT_QUIET).count("count", groups.len() as u64)
+        }
+        EventKind::ReportsTruthful => say(keys::EVENT_TRUTHFUL),
+        EventKind::ControllerElected { epoch } => {
             say(keys::EVENT_ELECTED).name("epoch", &epoch.to_string())
         }
-        What::Recomputed { version } => {
+        EventKind::Recomputed { version } => {
             say(keys::EVENT_RECOMPUTED).name("version", &version.to_string())
         }
-        What::EntryMinted { to, epoch } => say(keys::EVENT_MINTED)
+        EventKind::EntryMinted { to, epoch } => say(keys::EVENT_MINTED)
             .name("to", to)
             .count("epoch", *epoch),
-        What::EntryRepicked { from, to, epoch } => say(keys::EVENT_REPICKED)
+        EventKind::EntryRepicked { from, to, epoch } => say(keys::EVENT_REPICKED)
             .name("from", from)
             .name("to", to)
             .count("epoch", *epoch),
-        What::EntryRetired { from } => say(keys::EVENT_RETIRED).name("from", from),
-        What::FileWritten { path } => say(keys::EVENT_WRITTEN).name("path", path),
-        What::FileWriteFailed { path } => say(keys::EVENT_WRITE_FAILED).name("path", path),
-        What::FileRemoved { path } => say(keys::EVENT_REMOVED).name("path", path),
-        What::WritesFail { path } => say(keys::EVENT_WRITES_FAIL).name("path", path),
-        What::WritesWork { path } => say(keys::EVENT_WRITES_WORK).name("path", path),
-        What::AssignmentApplied { version, .. } => {
+        EventKind::EntryRetired { from } => say(keys::EVENT_RETIRED).name("from", from),
+        EventKind::FileWritten { path } => say(keys::EVENT_WRITTEN).name("path", path),
+        EventKind::FileWriteFailed { path } => say(keys::EVENT_WRITE_FAILED).name("path", path),
+        EventKind::FileRemoved { path } => say(keys::EVENT_REMOVED).name("path", path),
+        EventKind::WritesFail { path } => say(keys::EVENT_WRITES_FAIL).name("path", path),
+        EventKind::WritesWork { path } => say(keys::EVENT_WRITES_WORK).name("path", path),
+        EventKind::AssignmentApplied { version, .. } => {
             say(keys::EVENT_APPLIED).name("version", &version.to_string())
         }
-        What::AssignmentRefused { reason } => {
+        EventKind::AssignmentRefused { reason } => {
             say(keys::EVENT_REFUSED).name("reason", reason.as_str())
         }
-        What::SourceSwapped => say(keys::EVENT_SWAPPED),
-        What::GroupCreated => say(keys::EVENT_CREATED),
-        What::GroupLost { to, .. } => {
+        EventKind::SourceSwapped => say(keys::EVENT_SWAPPED),
+        EventKind::GroupCreated => say(keys::EVENT_CREATED),
+        EventKind::GroupLost { to, .. } => {
             say(keys::EVENT_LOST).name("to", to.as_deref().unwrap_or(&nobody()))
         }
-        What::GroupRelinquished { .. } => say(keys::EVENT_RELINQUISHED),
-        What::GroupGained { from, .. } => {
+        EventKind::GroupRelinquished { .. } => say(keys::EVENT_RELINQUISHED),
+        EventKind::GroupGained { from, .. } => {
             say(keys::EVENT_GAINED).name("from", from.as_deref().unwrap_or(&nobody()))
         }
-        What::JoinRefused => say(keys::EVENT_JOIN_REFUSED),
-        What::TopicChanged { topic, partitions } => say(keys::EVENT_TOPIC)
+        EventKind::JoinRefused => say(keys::EVENT_JOIN_REFUSED),
+        EventKind::TopicChanged { topic, partitions } => say(keys::EVENT_TOPIC)
             .name("topic", topic)
             .count("partitions", *partitions),
-        What::OffsetsStored { offsets, producer } => {
+        EventKind::OffsetsStored { offsets, producer } => {
             let key = match producer {
                 None => keys::EVENT_OFFSETS,
                 Some(_) => keys::EVENT_OFFSETS_PENDING,
             };
             say(key).count("count", offsets.len() as u64)
         }
-        What::OffsetsRemoved { offsets } => {
+        EventKind::OffsetsRemoved { offsets } => {
             say(keys::EVENT_OFFSETS_GONE).count("count", offsets.len() as u64)
         }
-        What::OffsetsIgnored => say(keys::EVENT_OFFSETS_IGNORED),
-        What::OffsetsUnstorable => say(keys::EVENT_OFFSETS_UNSTORABLE),
-        What::GroupRemoved => say(keys::EVENT_GROUP_REMOVED),
+        EventKind::OffsetsIgnored => say(keys::EVENT_OFFSETS_IGNORED),
+        EventKind::OffsetsUnstorable => say(keys::EVENT_OFFSETS_UNSTORABLE),
+        EventKind::GroupRemoved => say(keys::EVENT_GROUP_REMOVED),
         what => member_sentence(what),
     }
 }
 
 /// What happens to requests, members, rounds and transactions.
-fn member_sentence(what: &What) -> Say {
+fn member_sentence(what: &EventKind) -> Say {
     match what {
-        What::Answered { api: "", .. } => say(keys::EVENT_HUNG_UP),
-        What::Answered { api, error, .. } => {
+        EventKind::Answered { api: "", .. } => say(keys::EVENT_HUNG_UP),
+        EventKind::Answered { api, error, .. } => {
             let key = match error {
                 ErrorCode::None => keys::EVENT_ANSWERED,
                 _ => keys::EVENT_ANSWERED_ERROR,
             };
             say(key).name("request", api)
         }
-        What::Parked { api, .. } => say(keys::EVENT_PARKED).name("request", api),
-        What::RequestForgotten { api, .. } => say(keys::EVENT_FORGOTTEN).name("request", api),
-        What::StateChanged {
+        EventKind::Parked { api, .. } => say(keys::EVENT_PARKED).name("request", api),
+        EventKind::RequestForgotten { api, .. } => say(keys::EVENT_FORGOTTEN).name("request", api),
+        EventKind::StateChanged {
             from,
             to,
             generation,
@@ -191,23 +193,29 @@ fn member_sentence(what: &What) -> Say {
             .name("from", from)
             .name("to", to)
             .name("generation", &generation.to_string()),
-        What::MemberIdGiven { member } => say(keys::EVENT_MEMBER_ID).name("member", member),
-        What::MemberAdded { member } => say(keys::EVENT_MEMBER_ADDED).name("member", member),
-        What::MemberReplaced { old, member } => say(keys::EVENT_MEMBER_REPLACED)
+        EventKind::MemberIdGiven { member } => say(keys::EVENT_MEMBER_ID).name("member", member),
+        EventKind::MemberAdded { member } => say(keys::EVENT_MEMBER_ADDED).name("member", member),
+        EventKind::MemberReplaced { old, member } => say(keys::EVENT_MEMBER_REPLACED)
             .name("member", member)
             .name("old", old),
-        What::MemberRemoved { member } => say(keys::EVENT_MEMBER_REMOVED).name("member", member),
-        What::LeaderChosen { member } => say(keys::EVENT_LEADER).name("member", member),
-        What::ProtocolChosen { protocol } => say(keys::EVENT_PROTOCOL).name("protocol", protocol),
-        What::JoinPhaseEnds { by } => say(keys::EVENT_JOIN_PHASE).name("time", &ui::clock(*by)),
-        What::TransactionEnded { producer, commit } => {
+        EventKind::MemberRemoved { member } => {
+            say(keys::EVENT_MEMBER_REMOVED).name("member", member)
+        }
+        EventKind::LeaderChosen { member } => say(keys::EVENT_LEADER).name("member", member),
+        EventKind::ProtocolChosen { protocol } => {
+            say(keys::EVENT_PROTOCOL).name("protocol", protocol)
+        }
+        EventKind::JoinPhaseEnds { by } => {
+            say(keys::EVENT_JOIN_PHASE).name("time", &ui::clock(*by))
+        }
+        EventKind::TransactionEnded { producer, commit } => {
             let key = match commit {
                 true => keys::EVENT_COMMITTED,
                 false => keys::EVENT_ABORTED,
             };
             say(key).name("producer", &producer.unwrap_or_default().to_string())
         }
-        What::TransactionChanged {
+        EventKind::TransactionChanged {
             transaction,
             from,
             to,
@@ -216,12 +224,12 @@ fn member_sentence(what: &What) -> Say {
             .name("transaction", transaction)
             .name("from", from)
             .name("to", to),
-        What::RoundWithoutTimer => say(keys::EVENT_NO_TIMER),
-        What::GroupUnloaded => say(keys::EVENT_UNLOADED),
-        What::GroupLoaded { state, generation } => say(keys::EVENT_LOADED)
+        EventKind::RoundWithoutTimer => say(keys::EVENT_NO_TIMER),
+        EventKind::GroupUnloaded => say(keys::EVENT_UNLOADED),
+        EventKind::GroupLoaded { state, generation } => say(keys::EVENT_LOADED)
             .name("state", state)
             .name("generation", &generation.to_string()),
-        What::OffsetsLeaderChanged { partitions, to } => say(keys::EVENT_PARTITION_LEADER)
+        EventKind::OffsetsLeaderChanged { partitions, to } => say(keys::EVENT_PARTITION_LEADER)
             .count("count", partitions.len() as u64)
             .name("to", to.as_deref().unwrap_or(&t(keys::NOBODY))),
         what => client_sentence(what),
@@ -229,33 +237,33 @@ fn member_sentence(what: &What) -> Say {
 }
 
 /// What happens to clients that act by themselves.
-fn client_sentence(what: &What) -> Say {
+fn client_sentence(what: &EventKind) -> Say {
     match what {
-        What::ClientStarted => say(keys::EVENT_CLIENT_STARTED),
-        What::ClientEnded => say(keys::EVENT_CLIENT_ENDED),
-        What::ClientFenced => say(keys::EVENT_CLIENT_FENCED),
-        What::ClientPaused => say(keys::EVENT_CLIENT_PAUSED),
-        What::ClientResumed => say(keys::EVENT_CLIENT_RESUMED),
-        What::ClientSubscribed => say(keys::EVENT_CLIENT_SUBSCRIBED),
-        What::TopicsSeen => say(keys::EVENT_CLIENT_SEES_TOPICS),
-        What::CoordinatorFound { by } => say(keys::EVENT_CLIENT_FOUND).name("by", by),
-        What::CoordinatorLost { by } => say(keys::EVENT_CLIENT_LOST).name("by", by),
-        What::ClientCalled { by, .. } => say(keys::EVENT_CLIENT_CALLED).name("by", by),
-        What::ClientRefused { by, api, .. } => say(keys::EVENT_CLIENT_REFUSED)
+        EventKind::ClientStarted => say(keys::EVENT_CLIENT_STARTED),
+        EventKind::ClientEnded => say(keys::EVENT_CLIENT_ENDED),
+        EventKind::ClientFenced => say(keys::EVENT_CLIENT_FENCED),
+        EventKind::ClientPaused => say(keys::EVENT_CLIENT_PAUSED),
+        EventKind::ClientResumed => say(keys::EVENT_CLIENT_RESUMED),
+        EventKind::ClientSubscribed => say(keys::EVENT_CLIENT_SUBSCRIBED),
+        EventKind::TopicsSeen => say(keys::EVENT_CLIENT_SEES_TOPICS),
+        EventKind::CoordinatorFound { by } => say(keys::EVENT_CLIENT_FOUND).name("by", by),
+        EventKind::CoordinatorLost { by } => say(keys::EVENT_CLIENT_LOST).name("by", by),
+        EventKind::ClientCalled { by, .. } => say(keys::EVENT_CLIENT_CALLED).name("by", by),
+        EventKind::ClientRefused { by, api, .. } => say(keys::EVENT_CLIENT_REFUSED)
             .name("request", api)
             .name("by", by),
-        What::ClientJoined { generation, leads } => {
+        EventKind::ClientJoined { generation, leads } => {
             let key = match leads {
                 true => keys::EVENT_CLIENT_LEADS,
                 false => keys::EVENT_CLIENT_JOINED,
             };
             say(key).name("generation", &generation.to_string())
         }
-        What::ClientLeft => say(keys::EVENT_CLIENT_LEFT),
-        What::ClientAssigned { partitions } => {
+        EventKind::ClientLeft => say(keys::EVENT_CLIENT_LEFT),
+        EventKind::ClientAssigned { partitions } => {
             say(keys::EVENT_CLIENT_ASSIGNED).count("count", partitions.len() as u64)
         }
-        What::PartitionsGivenUp { partitions } => {
+        EventKind::PartitionsGivenUp { partitions } => {
             say(keys::EVENT_CLIENT_GIVEN_UP).count("count", partitions.len() as u64)
         }
         // Told above.
@@ -266,29 +274,29 @@ fn client_sentence(what: &What) -> Say {
 /// Pictogram of an event, and how it is marked.
 pub fn mark(event: &Event) -> (&'static str, &'static str) {
     match &event.what {
-        What::BrokerStopped | What::BrokerDeregistered => ("x", ""),
-        What::BrokerDrains => ("half", ""),
-        What::ControllerElected { .. } | What::Recomputed { .. } => ("crown", ""),
-        What::EntryMinted { .. } | What::EntryRepicked { .. } => ("pin", ""),
-        What::GroupGained { .. } => ("arrow", "mv"),
-        What::GroupLost { .. } | What::GroupRelinquished { .. } => ("broom", ""),
-        What::EntryRetired { .. } => ("hash", ""),
-        What::FileWritten { .. } | What::FileRemoved { .. } => ("file", ""),
-        What::FileWriteFailed { .. }
-        | What::AssignmentRefused { .. }
-        | What::JoinRefused
-        | What::WritesFail { .. } => ("warn", "er"),
-        What::AssignmentApplied { .. } => ("eye", ""),
-        What::GroupCreated => ("st-empty", ""),
-        What::Answered { api, error, .. } if api.is_empty() || *error != ErrorCode::None => {
+        EventKind::BrokerStopped | EventKind::BrokerDeregistered => ("x", ""),
+        EventKind::BrokerDrains => ("half", ""),
+        EventKind::ControllerElected { .. } | EventKind::Recomputed { .. } => ("crown", ""),
+        EventKind::EntryMinted { .. } | EventKind::EntryRepicked { .. } => ("pin", ""),
+        EventKind::GroupGained { .. } => ("arrow", "mv"),
+        EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. } => ("broom", ""),
+        EventKind::EntryRetired { .. } => ("hash", ""),
+        EventKind::FileWritten { .. } | EventKind::FileRemoved { .. } => ("file", ""),
+        EventKind::FileWriteFailed { .. }
+        | EventKind::AssignmentRefused { .. }
+        | EventKind::JoinRefused
+        | EventKind::WritesFail { .. } => ("warn", "er"),
+        EventKind::AssignmentApplied { .. } => ("eye", ""),
+        EventKind::GroupCreated => ("st-empty", ""),
+        EventKind::Answered { api, error, .. } if api.is_empty() || *error != ErrorCode::None => {
             ("warn", "er")
         }
-        What::Answered { .. } => ("arrow", ""),
-        What::StateChanged { to, .. } => (ui::state_icon(Some(to)), ""),
-        What::Parked { .. } | What::JoinPhaseEnds { .. } => ("clock", ""),
-        What::MemberAdded { .. } | What::ClientJoined { .. } => ("plus", ""),
-        What::MemberRemoved { .. } | What::ClientLeft => ("minus", ""),
-        What::ClientRefused { .. } | What::CoordinatorLost { .. } => ("warn", "er"),
+        EventKind::Answered { .. } => ("arrow", ""),
+        EventKind::StateChanged { to, .. } => (ui::state_icon(Some(to)), ""),
+        EventKind::Parked { .. } | EventKind::JoinPhaseEnds { .. } => ("clock", ""),
+        EventKind::MemberAdded { .. } | EventKind::ClientJoined { .. } => ("plus", ""),
+        EventKind::MemberRemoved { .. } | EventKind::ClientLeft => ("minus", ""),
+        EventKind::ClientRefused { .. } | EventKind::CoordinatorLost { .. } => ("warn", "er"),
         _ => ("dot", ""),
     }
 }

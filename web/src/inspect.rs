@@ -1,18 +1,18 @@
 //! What the inspector shows of a group or a broker, worked out of the session. No DOM in it.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::assignment::Health;
+use orrery::base::collect::grouped;
 use orrery::cluster::{Cluster, GroupOffsets, Upcoming};
-use orrery::collect::{grouped, sort_by};
-use orrery::event::{Cause, Event, PartitionOffset, What};
 use orrery::explain::{Change, Trial, Tried};
 use orrery::kaas::coordinator::{LogLine, Moved};
-use orrery::offsets::OffsetsFile;
+use orrery::kaas::offsets::OffsetsFile;
 use orrery::ownership::View;
-use orrery::session::Session;
-use orrery::tree::BTreeMap;
-use orrery::turn::Deadline;
+use orrery::protocol::event::{Cause, Event, EventKind, PartitionOffset};
+use orrery::protocol::handler::Deadline;
+use orrery::sim::session::Session;
 
 use crate::names;
 
@@ -74,7 +74,9 @@ pub fn no_entry(session: &Session, group: &str) -> NoEntry {
         return NoEntry::Soon;
     }
     let mut entries = session.events().filter_map(|event| match &event.what {
-        What::EntryRetired { from } if event.group.as_deref() == Some(group) => Some(from.clone()),
+        EventKind::EntryRetired { from } if event.group.as_deref() == Some(group) => {
+            Some(from.clone())
+        }
         _ => None,
     });
     entries
@@ -224,13 +226,13 @@ pub fn passages(session: &Session, group: &str, broker: &str) -> Vec<Passage> {
 fn next_state(event: &Event, group: &str) -> Option<Life> {
     let is_own = event.group.as_deref() == Some(group);
     match &event.what {
-        What::BrokerStopped => Some(Life::Absent),
+        EventKind::BrokerStopped => Some(Life::Absent),
         _ if !is_own => None,
-        What::GroupCreated => Some(Life::Empty),
-        What::StateChanged { to, .. } => Some(Life::of(Some(to))),
-        What::GroupLost { .. } | What::GroupRelinquished { .. } | What::GroupRemoved => {
-            Some(Life::Absent)
-        }
+        EventKind::GroupCreated => Some(Life::Empty),
+        EventKind::StateChanged { to, .. } => Some(Life::of(Some(to))),
+        EventKind::GroupLost { .. }
+        | EventKind::GroupRelinquished { .. }
+        | EventKind::GroupRemoved => Some(Life::Absent),
         _ => None,
     }
 }
@@ -357,7 +359,7 @@ fn in_order(
         .chain(looks.map(Next::Look))
         .collect();
     let time = |next: &Next| next.at().unwrap_or(u64::MAX);
-    sort_by(&mut next, |one, other| time(one).cmp(&time(other)));
+    next.sort_by_key(|one| time(one));
     next
 }
 

@@ -8,9 +8,8 @@ use std::sync::Arc;
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
+use orrery::base::json::{self, Json, quoted};
 use orrery::cluster::Cluster;
-use orrery::collect::sort_by;
-use orrery::json::{self, Json, quoted};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::EventTarget;
 use yew::UseReducerDispatcher;
@@ -377,7 +376,7 @@ fn all() -> Vec<Kept> {
     let keys = (0..storage.length().unwrap_or_default()).filter_map(|at| storage.key(at).ok()?);
     let slots = keys.filter(|key| key.starts_with(SLOT));
     let mut all: Vec<Kept> = slots.filter_map(|slot| read(&slot)).collect();
-    sort_by(&mut all, |left, right| right.saved.cmp(&left.saved));
+    all.sort_by(|left, right| right.saved.cmp(&left.saved));
     all
 }
 

@@ -12,12 +12,12 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
-use orrery::api::ErrorCode;
-use orrery::json::{self, Json, JsonError};
-use orrery::messages::Message;
-use orrery::rules::Rules;
+use orrery::base::json::{self, Json, JsonError};
+use orrery::base::messages::Message;
+use orrery::protocol::api::ErrorCode;
+use orrery::protocol::rules::Rules;
 use orrery::scenario;
-use orrery::session::Edit;
+use orrery::sim::session::Edit;
 use orrery::volume::{self, File, FileKind, Severity};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use yew::{Html, UseReducerDispatcher, html};

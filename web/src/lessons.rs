@@ -1,11 +1,11 @@
 //! The lessons of `lessons/`, and what somebody has answered. No DOM.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use orrery::json;
-use orrery::lesson::{Lesson, Text};
+use orrery::base::json;
+use orrery::content::lesson::{Lesson, Text};
 use orrery::scenario::{self, Film, Scenario};
-use orrery::tree::BTreeMap;
 
 use crate::same::Same;
 use crate::state::Tongue;
@@ -13,7 +13,7 @@ use crate::story::{Reel, first_trouble};
 
 macro_rules! files {
     ($($name:literal)+) => {
-        &[$(include_str!(concat!("../../lessons/", $name, ".json"))),+]
+        &[$(include_str!(concat!("../../src/content/lessons/", $name, ".json"))),+]
     };
 }
 
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn every_lesson_is_there_and_has_its_verdict() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../lessons");
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/content/lessons");
         assert_eq!(std::fs::read_dir(folder).unwrap().count(), FILES.len());
         let lessons = all();
         assert_eq!(lessons.len(), FILES.len());

@@ -6,8 +6,7 @@
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-use orrery::collect::Gather as _;
-use orrery::json::{self, Json, Member, quoted};
+use orrery::base::json::{self, Json, Member, quoted};
 
 use crate::look::Look;
 use crate::messages::{keys, say, t};
@@ -79,7 +78,7 @@ pub fn reopen(kept: &str) -> Result<Linked, String> {
     let file = |file: &Member| Some((file.key.clone(), file.value.as_str()?.to_owned()));
     let files = files.as_object().unwrap_or_default().iter();
     Ok(Linked {
-        model: Model::of_record(&record, Some(files.filter_map(file).gather()))?,
+        model: Model::of_record(&record, Some(files.filter_map(file).collect()))?,
         look: Look::default(),
         unknown: Vec::new(),
     })

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::json::{Json, quoted};
+use orrery::base::json::{Json, quoted};
 
 use crate::density::Density;
 use crate::state::{Panel, Selected, State, View};
@@ -156,7 +156,7 @@ const PANELS: &[(Panel, &str)] = &[(Panel::Events, "events"), (Panel::Requests, 
 
 #[cfg(test)]
 mod tests {
-    use orrery::json;
+    use orrery::base::json;
 
     use super::*;
 

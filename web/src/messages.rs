@@ -2,8 +2,8 @@
 
 use std::cell::Cell;
 
-pub use orrery::messages::Key;
-use orrery::messages::{Arg, Catalogue, Message, chosen, english, filled, joined};
+pub use orrery::base::messages::Key;
+use orrery::base::messages::{Arg, Catalogue, Message, chosen, english, filled, joined};
 use yew::prelude::*;
 
 use crate::names;

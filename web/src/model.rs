@@ -2,24 +2,24 @@
 
 mod record;
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::api::ErrorCode;
 use orrery::assignment::Health;
-use orrery::cast::{u32_of, usize_of};
+use orrery::base::cast::{u32_of, usize_of};
+use orrery::base::error::ModelError;
+use orrery::base::json;
+use orrery::base::messages::Message;
 use orrery::cluster::{Cluster, offsets_path};
 use orrery::command::{Apply, ApplyWord, Command, Setup};
-use orrery::error::ModelError;
-use orrery::event::Event;
-use orrery::json;
-use orrery::messages::Message;
-use orrery::movement::Move;
-use orrery::rules::Rules;
+use orrery::kaas::movement::Move;
+use orrery::protocol::api::ErrorCode;
+use orrery::protocol::event::Event;
+use orrery::protocol::rules::Rules;
 use orrery::scenario::{self, Action, Flavor, Head, Scenario, Touch};
-use orrery::session::{Balance, Edit, Session, Step, Turnover};
-use orrery::tree::{BTreeMap, BTreeSet};
+use orrery::sim::session::{Balance, Edit, Session, Step, Turnover};
 
 use crate::demo;
 use crate::messages::{Key, Say, keys, say, t};
@@ -682,7 +682,7 @@ impl Model {
                 // What belongs to Apache Kafka or to simulated clients has no place on this stage yet.
                 Action::Kafka(_)
                 | Action::Client { .. }
-                | Action::Harm(_)
+                | Action::NetworkFault(_)
                 | Action::Heal(_)
                 | Action::Later(_) => self.left_out += 1,
             }

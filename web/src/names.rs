@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use orrery::messages::disturbs;
+use orrery::base::messages::disturbs;
 
 /// A name for display: blank ends and control characters made visible, very long ones cut in the middle.
 ///
@@ -21,7 +21,7 @@ pub fn shown(name: &str) -> String {
     let end: String = chars.iter().skip(chars.len() - tail).collect();
     format!(
         "{start}…{end} ({} bytes)",
-        orrery::messages::grouped(name.len() as u64)
+        orrery::base::messages::grouped(name.len() as u64)
     )
 }
 

@@ -1,7 +1,7 @@
 //! What the last step did, in the sentences above the stage.
 
 use orrery::assignment::Health;
-use orrery::event::What;
+use orrery::protocol::event::EventKind;
 
 use crate::messages::{Say, keys, say};
 use crate::model::{self, Model};
@@ -77,14 +77,16 @@ fn still(model: &Model, version: &str) -> Say {
         .is_some_and(|(before, now)| std::sync::Arc::ptr_eq(before, now));
     let events = || model.last_step().into_iter().flat_map(|step| &*step.events);
     let mut readers = events()
-        .filter(|event| matches!(event.what, What::AssignmentApplied { .. }))
+        .filter(|event| matches!(event.what, EventKind::AssignmentApplied { .. }))
         .filter_map(|event| event.broker.as_deref());
     match readers.next().filter(|_| is_same) {
         Some(broker) => say(keys::NEWS_CAUGHT_UP)
             .count("count", 1 + readers.count())
             .name("broker", broker)
             .name("version", version),
-        None if is_same && events().any(|event| matches!(event.what, What::GroupGained { .. })) => {
+        None if is_same
+            && events().any(|event| matches!(event.what, EventKind::GroupGained { .. })) =>
+        {
             say(keys::NEWS_MOVED_BEFORE).name("version", version)
         }
         None => say(keys::NEWS_NOTHING_MOVED),
@@ -315,7 +317,8 @@ mod tests {
         let marked = |group: &str| scene.chip(group)?.moved.as_ref()?.broker.clone();
         let mut logged = 0;
         for event in &*model.last_step().unwrap().events {
-            if let (What::GroupGained { from, .. }, Some(group)) = (&event.what, &event.group) {
+            if let (EventKind::GroupGained { from, .. }, Some(group)) = (&event.what, &event.group)
+            {
                 assert_eq!(&marked(group), from, "{group}");
                 logged += 1;
             }

@@ -1,16 +1,15 @@
 //! Opening a volume: what the browser hands over, and what comes of it. Reading loads late (`reading.rs`).
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 use std::rc::Rc;
 use std::sync::Arc;
 use std::task::{Context, Poll, Waker};
 
 use js_sys::{Function, Promise, Reflect};
-use orrery::collect::Gather as _;
-use orrery::comparison::Side;
-use orrery::movement::Move;
-use orrery::offsets::Fence;
-use orrery::tree::{BTreeMap, BTreeSet};
+use orrery::analysis::comparison::Side;
+use orrery::kaas::movement::Move;
+use orrery::kaas::offsets::Fence;
 use orrery::volume::report::{Analysis, Analyzed, Report};
 use orrery::volume::{
     Content, File, GroupFile, Reader, Severity, Volume, may_open, next_recompute,
@@ -132,7 +131,7 @@ impl Opened {
             let path = self.inside(&file.path).filter(|path| may_open(path))?;
             Some((path.to_owned(), file.text.clone()?))
         };
-        self.files.iter().filter_map(known).gather()
+        self.files.iter().filter_map(known).collect()
     }
 
     /// Why a part of it may be missing, where nobody can say which.

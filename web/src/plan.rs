@@ -1,19 +1,18 @@
 //! What a rollout costs the cluster on the stage, in several orders. No DOM.
 
 use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use orrery::analysis::arguments::{self, RequestError};
 use orrery::assignment::{Assignment, Health};
-use orrery::collect::Gather as _;
+use orrery::base::error::ModelError;
+use orrery::base::json::quoted;
 use orrery::command::Setup;
-use orrery::error::ModelError;
-use orrery::json::quoted;
 use orrery::plan::{self, Active, Change, Cost, How, Known, Order, Rollout, Which};
-use orrery::request::{self, RequestError};
-use orrery::rules::Rules;
-use orrery::tree::{BTreeMap, BTreeSet};
+use orrery::protocol::rules::Rules;
 
 use crate::inspect::offset_rows;
 use crate::messages::{Say, keys, say, tell};
@@ -52,25 +51,27 @@ pub struct Start {
 impl Start {
     /// The present step; `None` without an assignment, or with nothing to compare.
     pub fn of(model: &Model) -> Option<Self> {
-        let cluster = model.session().after(orrery::cast::u32_of(model.cursor()));
+        let cluster = model
+            .session()
+            .after(orrery::base::cast::u32_of(model.cursor()));
         let mut assignment = (**cluster.reference()?.assignment()).clone();
         for row in &mut assignment.brokers {
             row.health = Health::Alive;
         }
         let rows = assignment.brokers.iter();
-        let brokers: BTreeSet<Arc<str>> = rows.map(|row| Arc::from(row.id.as_str())).gather();
+        let brokers: BTreeSet<Arc<str>> = rows.map(|row| Arc::from(row.id.as_str())).collect();
         let mut members = cluster.group_views();
         members.retain(|group| !group.resident_on.is_empty());
         let partitions = members.iter().map(|group| {
             let offsets = cluster.group_offsets(&group.id, group.coordinator.as_deref());
-            let partitions = offset_rows(&offsets).iter().count();
-            (group.id.to_string(), orrery::cast::u32_of(partitions))
+            let partitions = offset_rows(&offsets).len();
+            (group.id.to_string(), orrery::base::cast::u32_of(partitions))
         });
         let start = Self {
             brokers: brokers.into_iter().collect(),
             groups: cluster.group_ids().clone(),
-            partitions: partitions.gather(),
-            members: members.iter().map(|group| group.id.to_string()).gather(),
+            partitions: partitions.collect(),
+            members: members.iter().map(|group| group.id.to_string()).collect(),
             assignment,
             next: model.next_broker(),
             rules: model.rules(),
@@ -143,7 +144,7 @@ impl Start {
 
     fn play(&self, acts: &[Act], title: String) -> Result<Way, RequestError> {
         let acts: Vec<String> = acts.iter().map(Act::json).collect();
-        let changes = request::changes_of(&format!("[{}]", acts.join(",")), &self.assignment)?;
+        let changes = arguments::changes_of(&format!("[{}]", acts.join(",")), &self.assignment)?;
         Ok(self.way(title, changes)?)
     }
 
@@ -181,7 +182,9 @@ impl Start {
         then(&Known {
             assignment: &self.assignment,
             groups: &self.groups,
-            partitions: &partitions.map(|(id, count)| (id.as_str(), *count)).gather(),
+            partitions: &partitions
+                .map(|(id, count)| (id.as_str(), *count))
+                .collect(),
             active: &Active::These(self.members.clone()),
         })
     }

@@ -1,6 +1,5 @@
 //! Where each group of a broker stands when it is a dot or a few pixels, and which pixels those are.
 
-use orrery::collect::sort_by;
 use orrery::ownership::Tier;
 
 use crate::density::Density;
@@ -35,7 +34,7 @@ pub enum Kind {
 /// The blocks of a broker's band: home, from other slots, ghosts. Dots of the first two stand together.
 pub fn blocks(scene: &Scene, card: &Card, density: Density) -> Vec<Block> {
     let mut here: Vec<usize> = card.gained.iter().chain(&card.kept).copied().collect();
-    sort_by(&mut here, Ord::cmp);
+    here.sort();
     let at_home = |at: &usize| {
         let chip = scene.chips.get(*at);
         card.slot.is_some() && chip.is_some_and(|chip| chip.slot == card.slot)

@@ -1,10 +1,10 @@
 //! What each variant of a design rule would cost the cluster on the stage: the same steps, played under it.
 
-use orrery::cast::usize_of;
+use orrery::base::cast::usize_of;
 use orrery::cluster::Cluster;
 use orrery::command::{Command, Setup};
-use orrery::event::{Event, What};
-use orrery::session::Session;
+use orrery::protocol::event::{Event, EventKind};
+use orrery::sim::session::Session;
 
 /// What a price counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,7 +84,7 @@ fn dropped(cluster: &Cluster, events: &[Event]) -> usize {
     let wrongly = |event: &&Event| {
         let left = matches!(
             event.what,
-            What::GroupLost { .. } | What::GroupRelinquished { .. }
+            EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
         );
         let (Some(broker), Some(group)) = (&event.broker, &event.group) else {
             return false;
@@ -100,7 +100,7 @@ fn dropped(cluster: &Cluster, events: &[Event]) -> usize {
 fn refused(events: &[Event]) -> usize {
     let refusals = events
         .iter()
-        .filter(|event| matches!(event.what, What::JoinRefused));
+        .filter(|event| matches!(event.what, EventKind::JoinRefused));
     refusals.count()
 }
 

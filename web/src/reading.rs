@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, AsyncIterator, Date, Function, IteratorNext, Promise, Reflect, Uint8Array};
-use orrery::collect::sort_by;
-use orrery::json::{self, Json};
+use orrery::base::json::{self, Json};
 use orrery::volume::report::Analyzed;
 use orrery::volume::{File, FileKind, NOT_UTF8, Severity, is_at_top, is_secret, may_open};
 use wasm_bindgen::prelude::Closure;
@@ -359,17 +358,17 @@ async fn read(found: Vec<Found>, progress: &Progress) -> Option<Vec<File>> {
     let (mut groups, mut found): (Vec<_>, Vec<_>) = found.into_iter().partition(is_group);
     let common = found.len();
     let by_path = |left: &Found, right: &Found| left.path.cmp(&right.path);
-    sort_by(&mut found, by_path);
+    found.sort_by(by_path);
     // Sorted pieces are quickly put in one order, and the page goes on between them.
     let mut sorted = Vec::with_capacity(groups.len());
     while !groups.is_empty() {
         progress.rest(0, of).await?;
-        let mut piece = groups.drain(..groups.len().min(SORTED)).collect();
-        sort_by(&mut piece, by_path);
+        let mut piece: Vec<_> = groups.drain(..groups.len().min(SORTED)).collect();
+        piece.sort_by(by_path);
         sorted.append(&mut piece);
     }
     progress.rest(0, of).await?;
-    sort_by(&mut sorted, by_path);
+    sorted.sort_by(by_path);
     found.append(&mut sorted);
     progress.report(0, of);
     let stop = Closure::new(stop_if_large);
@@ -565,9 +564,7 @@ impl Progress {
         self.told.set(0.0);
         let mut worst: Vec<_> = report.findings.iter().collect();
         worst.retain(|finding| finding.kind.severity != Severity::Info);
-        sort_by(&mut worst, |left, right| {
-            left.kind.severity.cmp(&right.kind.severity)
-        });
+        worst.sort_by_key(|left| left.kind.severity);
         let known = worst.into_iter().take(KNOWN_MAX);
         let mut now = self.now.borrow_mut();
         now.errors = report.totals.errors as usize;

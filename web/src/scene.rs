@@ -4,16 +4,15 @@
 //! read yet moves nobody: groups change hands, and are marked as moved, when brokers take it up.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::assignment::Health;
-use orrery::cast::usize_of;
+use orrery::base::cast::usize_of;
 use orrery::cluster::{BrokerView, Cluster, GroupView};
-use orrery::collect::Gather as _;
 use orrery::ownership::{Tier, View};
-use orrery::session::Session;
-use orrery::tree::BTreeMap;
+use orrery::sim::session::Session;
 
 use crate::same::Same;
 use crate::state::Marks;
@@ -170,7 +169,7 @@ impl Scene {
             .iter()
             .enumerate()
             .map(|(at, broker)| (broker.id.clone(), (at, broker.slot)))
-            .gather();
+            .collect();
         // Both lists are in order, so each is walked once.
         let mut old_groups = old_groups.iter().peekable();
         for group in groups {

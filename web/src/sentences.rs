@@ -1,6 +1,6 @@
 //! The core's sentences about findings, cut in two: what is there, and what that means.
 
-use orrery::messages::{Arg, Message, joined};
+use orrery::base::messages::{Arg, Message, joined};
 
 use crate::messages::tell;
 use crate::names;

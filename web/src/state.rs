@@ -1,11 +1,11 @@
 //! What the page is showing and what a person did: a pure reducer, no DOM in it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::assignment::Assignment;
-use orrery::session::Edit;
-use orrery::tree::BTreeMap;
+use orrery::sim::session::Edit;
 use orrery::volume::Severity;
 use yew::prelude::*;
 

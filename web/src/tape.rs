@@ -3,12 +3,12 @@
 //! Steps of one instant stand apart, and time in which nothing happens is short. So a place on the
 //! tape is not a time: it is how long playing takes until there, in ms.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::api::ErrorCode;
-use orrery::cast::u32_of;
-use orrery::event::{Event, What};
-use orrery::tree::BTreeMap;
+use orrery::base::cast::u32_of;
+use orrery::protocol::api::ErrorCode;
+use orrery::protocol::event::{Event, EventKind};
 
 use crate::model::Model;
 
@@ -226,17 +226,17 @@ impl Tape {
 
     fn add(&mut self, event: &Event, x: u32, homes: &mut BTreeMap<Arc<str>, usize>) {
         let (lane, sign) = match &event.what {
-            What::Recomputed { version } => (&mut self.controller, Sign::Version(*version)),
-            What::ControllerElected { .. } => {
+            EventKind::Recomputed { version } => (&mut self.controller, Sign::Version(*version)),
+            EventKind::ControllerElected { .. } => {
                 let broker = event.broker.clone().unwrap_or_default();
                 (&mut self.controller, Sign::Lease(broker))
             }
-            What::FileWritten { .. } => (&mut self.volume, Sign::Written),
-            What::FileWriteFailed { .. } => (&mut self.volume, Sign::Refused("")),
-            What::Answered { error, .. } if *error != ErrorCode::None => {
+            EventKind::FileWritten { .. } => (&mut self.volume, Sign::Written),
+            EventKind::FileWriteFailed { .. } => (&mut self.volume, Sign::Refused("")),
+            EventKind::Answered { error, .. } if *error != ErrorCode::None => {
                 (&mut self.clients, Sign::Refused(error.as_str()))
             }
-            What::JoinRefused => {
+            EventKind::JoinRefused => {
                 let error = ErrorCode::NotCoordinator.as_str();
                 (&mut self.clients, Sign::Refused(error))
             }
@@ -251,7 +251,7 @@ impl Tape {
                     return;
                 };
                 let sign = match what {
-                    What::BrokerStopped => {
+                    EventKind::BrokerStopped => {
                         lane.downs.push(Down {
                             from: x,
                             to: None,
@@ -259,16 +259,18 @@ impl Tape {
                         });
                         return;
                     }
-                    What::BrokerStarted => {
+                    EventKind::BrokerStarted => {
                         if let Some(down) = lane.downs.last_mut() {
                             down.to.get_or_insert(x);
                         }
                         Sign::Starts
                     }
-                    What::BrokerDrains => Sign::Drains,
-                    What::AssignmentApplied { .. } => Sign::Applied(0, 0),
-                    What::GroupLost { .. } | What::GroupRelinquished { .. } => Sign::Swept,
-                    What::GroupCreated => {
+                    EventKind::BrokerDrains => Sign::Drains,
+                    EventKind::AssignmentApplied { .. } => Sign::Applied(0, 0),
+                    EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. } => {
+                        Sign::Swept
+                    }
+                    EventKind::GroupCreated => {
                         let group = event.group.clone().unwrap_or_default();
                         let before = homes.insert(group, at);
                         match before.is_some_and(|before| before != at) {

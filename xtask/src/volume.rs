@@ -14,7 +14,7 @@ use serde::Serialize;
 use layout::LAYOUT;
 
 /// The core's own list, without the rest of the core.
-#[path = "../../src/volume/layout.rs"]
+#[path = "../../src/analysis/volume/layout.rs"]
 mod layout;
 
 /// One entry, in the shape that the page and the package take.

@@ -4,7 +4,7 @@
 
 use std::io;
 
-use orrery_archive::{Limits, ReaderAt};
+use orrery::input::archive::{Limits, ReaderAt};
 use orrery_boundary::plain;
 use wasm_bindgen::prelude::*;
 
@@ -39,7 +39,7 @@ pub fn read_archive(bytes: &Bytes, limits: &Given) -> Result<JsValue, JsValue> {
         files: limits.files() as u64,
         unpacked_bytes: limits.unpacked_bytes() as u64,
     };
-    match orrery_archive::read(&Source(bytes), bytes.length() as u64, &limits) {
+    match orrery::input::archive::read(&Source(bytes), bytes.length() as u64, &limits) {
         Ok(entries) => plain(&entries),
         Err(refusal) => Err(plain(&refusal)?),
     }

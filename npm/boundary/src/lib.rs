@@ -4,7 +4,7 @@
 mod files;
 mod refusal;
 
-use orrery::request::RequestError;
+use orrery::analysis::arguments::RequestError;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;

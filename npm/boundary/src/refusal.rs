@@ -1,6 +1,6 @@
 //! What is thrown: a plain object from which error.js makes an `OrreryError`.
 
-use orrery::request::{Problem, RequestError};
+use orrery::analysis::arguments::{Problem, RequestError};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 

@@ -1,7 +1,7 @@
 //! Assignors: who reads which partitions.
 
+use orrery::analysis::arguments::{assignor_of, group_of};
 use orrery::assignor::{Difference, Report, differences};
-use orrery::request::{assignor_of, group_of};
 use orrery_boundary::{plain, thrown};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
-use orrery::event::Event;
+use orrery::protocol::event::Event;
+use orrery::protocol::handler::Deadline;
 use orrery::scenario::Live;
-use orrery::time::Millis;
-use orrery::turn::Deadline;
 use orrery_boundary::{plain, thrown};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;

@@ -1,6 +1,6 @@
 //! Every order of events in a small cluster.
 
-use orrery::explore::{Bounds, Explorer};
+use orrery::analysis::explore::{Bounds, Explorer};
 use orrery::scenario;
 use orrery_boundary::{plain, thrown};
 use wasm_bindgen::prelude::*;

@@ -8,15 +8,15 @@
 use std::sync::Arc;
 
 use super::{Asked, Because, Consumer, End, Post, RETRY_MS, Why, broker_of, topics_of};
-use crate::api::{
+use crate::assignor::Partition;
+use crate::base::time::Millis;
+use crate::client::{ClusterMetadata, rules};
+use crate::kafka::coordinator::OFFSETS_TOPIC;
+use crate::protocol::api::{
     self, ErrorCode, FindCoordinator, Identity, InitProducerId, Marker, Request, Response, Topic,
     TxnOffsetCommit,
 };
-use crate::assignor::Partition;
-use crate::client::{Around, rules};
-use crate::event::What;
-use crate::kafka::coordinator::OFFSETS_TOPIC;
-use crate::time::Millis;
+use crate::protocol::event::EventKind;
 
 /// The transactional producer of a consumer.
 #[derive(Clone, Debug)]
@@ -62,7 +62,7 @@ impl Producer {
     pub(in crate::client) fn new(
         transactional_id: Arc<str>,
         place: u32,
-        around: &Around<'_>,
+        around: &ClusterMetadata<'_>,
     ) -> Self {
         let coordinates = around.brokers.markers(&transactional_id).is_some();
         Self {
@@ -114,7 +114,7 @@ impl Consumer {
     }
 
     /// Its application ends in order: what is open is aborted, unless it commits already.
-    pub(super) fn abort(&mut self, around: &Around<'_>) -> Option<Post> {
+    pub(super) fn abort(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
         let producer = self.producer.as_mut()?;
         if producer.open.is_none() || matches!(producer.next, Next::End(_)) {
             return None;
@@ -135,7 +135,7 @@ impl Consumer {
     }
 
     /// Sends what its producer has to say now.
-    pub(super) fn transact(&mut self, around: &Around<'_>) -> Option<Post> {
+    pub(super) fn transact(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
         if self.awaits(&Asked::Transaction) {
             return None;
         }
@@ -165,7 +165,7 @@ impl Consumer {
     fn next_request(
         &self,
         producer: &mut Producer,
-        around: &Around<'_>,
+        around: &ClusterMetadata<'_>,
     ) -> Option<(Arc<str>, Request)> {
         let now = around.now;
         let timeout_ms = self.settings.transaction_timeout_ms;
@@ -266,7 +266,12 @@ impl Consumer {
     }
 
     /// Its producer is answered.
-    pub(super) fn transacted(&mut self, response: &Response, around: &Around<'_>, why: Why) {
+    pub(super) fn transacted(
+        &mut self,
+        response: &Response,
+        around: &ClusterMetadata<'_>,
+        why: Why,
+    ) {
         let Some(mut producer) = self.producer.take() else {
             return;
         };
@@ -297,7 +302,7 @@ impl Consumer {
                 producer.at = now + RETRY_MS;
                 // The consumer hears of it by itself, but this may be sooner.
                 if is_of_group && let Some(by) = self.coordinator.take() {
-                    self.tell(why, What::CoordinatorLost { by });
+                    self.tell(why, EventKind::CoordinatorLost { by });
                     self.retry_at = now + RETRY_MS;
                 }
             }

@@ -3,11 +3,11 @@
 use super::sentences::{flavor_only, no_client, no_partition, same_node};
 use super::story::{Checked, Story};
 use super::{leaves, node_id};
-use crate::cast::u64_of;
+use crate::base::cast::u64_of;
+use crate::base::json::Json;
+use crate::base::limits::CLIENTS_MAX;
+use crate::base::messages::{Message, keys};
 use crate::client::numbered;
-use crate::json::Json;
-use crate::limits::CLIENTS_MAX;
-use crate::messages::{Message, keys};
 use crate::scenario::error::Path;
 use crate::scenario::fields::need;
 use crate::scenario::schema;

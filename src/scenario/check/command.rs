@@ -3,8 +3,8 @@
 use super::form::form;
 use super::leaves;
 use super::sentences::flavor_only;
-use crate::json::Json;
-use crate::messages::{Message, keys};
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::fields::wrong_type;
 use crate::scenario::schema;

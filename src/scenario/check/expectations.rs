@@ -2,8 +2,8 @@
 
 use super::sentences::{ahead, flavor_only, no_client};
 use super::story::{Checked, Story};
-use crate::json::Json;
-use crate::messages::{Message, keys};
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
 use crate::scenario::error::Path;
 use crate::scenario::fields::{error_name, is_error_name, need, pattern};
 use crate::scenario::value::{

@@ -1,7 +1,7 @@
 //! A step by itself: its one kind and its fields.
 
-use crate::json::Json;
-use crate::messages::{Message, keys};
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::fields::wrong_type;
 use crate::scenario::schema;

@@ -1,18 +1,19 @@
 //! The head against the volume and the brokers.
 
+use std::collections::BTreeMap;
+
 use super::sentences::{no_broker, no_partition, same_node};
 use super::{leaves, node_id, offsets_partitions};
-use crate::error::ModelError;
-use crate::json::Json;
+use crate::base::error::ModelError;
+use crate::base::json::Json;
+use crate::base::limits::{self, OFFSETS_PARTITIONS_MAX};
+use crate::base::messages::{Message, keys};
+use crate::base::time::WallTime;
 use crate::kafka::config::Config;
-use crate::limits::{self, OFFSETS_PARTITIONS_MAX};
-use crate::messages::{Message, keys};
 use crate::scenario::ParseOptions;
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::expand::Start;
 use crate::scenario::value::{brief, brief_text, member, members, text, text_of, unsigned};
-use crate::time::WallTime;
-use crate::tree::BTreeMap;
 
 /// Says that the value of a field is wrong.
 type Say<'f> = dyn FnMut(&str, &Json, Message) + 'f;

@@ -1,7 +1,7 @@
 //! Holes that only a recording fills.
 
-use crate::json::{Json, Kind};
-use crate::messages::{Message, keys};
+use crate::base::json::{Json, Kind};
+use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::member;
 

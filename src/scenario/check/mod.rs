@@ -16,6 +16,7 @@ mod story;
 pub(crate) use command::command;
 pub(crate) use form::kind_of;
 pub(crate) use holes::HOLDERS;
+use story::Story;
 
 use super::ParseOptions;
 use super::error::{Path, Problem};
@@ -23,10 +24,9 @@ use super::expand::Start;
 use super::fields::wrong_type;
 use super::schema;
 use super::value::{is_object, list, member, unsigned};
-use crate::api::node_id;
-use crate::json::Json;
+use crate::base::json::Json;
 use crate::kafka::config::Config;
-use story::Story;
+use crate::protocol::api::node_id;
 
 /// Problems of a scenario; `start` is what its volume and snapshot say.
 pub(crate) fn check(file: &Json, start: &Start, options: ParseOptions<'_>) -> Vec<Problem> {

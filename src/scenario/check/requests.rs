@@ -2,9 +2,9 @@
 
 use super::sentences::flavor_only;
 use super::story::{Checked, Said, Story};
-use crate::cast::u64_of;
-use crate::json::Json;
-use crate::messages::{Message, keys};
+use crate::base::cast::u64_of;
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
 use crate::scenario::Flavor;
 use crate::scenario::error::Path;
 use crate::scenario::expand::{Answer, Asked, Expanded};

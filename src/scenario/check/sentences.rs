@@ -1,13 +1,13 @@
 //! Sentences that several checks say.
 
+use std::collections::BTreeSet;
+
 use super::node_id;
-use crate::collect::Gather as _;
-use crate::messages::{Message, keys};
+use crate::base::messages::{Message, keys};
 use crate::scenario::value::brief_text;
-use crate::tree::BTreeSet;
 
 pub(super) fn no_broker(id: &str, known: &[&str]) -> Message {
-    let known: BTreeSet<_> = known.iter().copied().gather();
+    let known: BTreeSet<_> = known.iter().copied().collect();
     let known: Vec<_> = known.into_iter().collect();
     Message::new(keys::SCENARIO_BROKER_UNKNOWN)
         .with("value", brief_text(id))

@@ -1,18 +1,18 @@
 //! What the steps say, read in order.
 
+use std::collections::BTreeMap;
+
 use super::form::kind_of;
 use super::offsets_partitions;
 use super::sentences::{flavor_only, no_broker};
-use crate::collect::Gather as _;
-use crate::json::{Json, Kind};
-use crate::messages::{Message, keys};
+use crate::base::json::{Json, Kind};
+use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::expand::{Expanded, Given, Start, expand};
 use crate::scenario::fields::{api, need};
 use crate::scenario::schema::{Part, path_parts, reference};
 use crate::scenario::value::{member, text, text_of, unsigned};
-use crate::time::Millis;
-use crate::tree::BTreeMap;
 
 /// What is known while the steps are read in order.
 pub(super) struct Story<'s> {
@@ -53,7 +53,7 @@ impl<'s> Story<'s> {
                 .topics
                 .iter()
                 .map(|(name, count)| (name.as_str(), *count))
-                .gather(),
+                .collect(),
             sent: BTreeMap::new(),
             said: BTreeMap::new(),
             clients: BTreeMap::new(),

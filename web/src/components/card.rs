@@ -71,7 +71,7 @@ fn head(shared: &Shared, card: &Card, scene: &Scene) -> Html {
     let in_memory = |count: usize| {
         let up = card
             .resident
-            .map(|_| orrery::messages::grouped(count as u64));
+            .map(|_| orrery::base::messages::grouped(count as u64));
         up.unwrap_or_else(|| "–".to_owned())
     };
     html! {
@@ -109,7 +109,7 @@ pub fn name(shared: &Shared, card: &Card) -> Html {
 /// Groups that it coordinates, by tier, and what it gained and lost in this step.
 pub fn counts(card: &Card) -> Html {
     let (gained, lost) = (card.gained.len(), card.lost);
-    let grouped = |count: usize| orrery::messages::grouped(count as u64);
+    let grouped = |count: usize| orrery::base::messages::grouped(count as u64);
     html! {
         <div class="counts">
             <span class="n" title={t(keys::COORDINATES)}>{ grouped(card.entries + card.hashed) }</span>
@@ -120,7 +120,7 @@ pub fn counts(card: &Card) -> Html {
 }
 
 fn change(gained: usize, lost: usize) -> String {
-    let [plus, minus] = [gained, lost].map(|count| orrery::messages::grouped(count as u64));
+    let [plus, minus] = [gained, lost].map(|count| orrery::base::messages::grouped(count as u64));
     match (gained, lost) {
         (0, 0) => "±0".to_owned(),
         (_, 0) => format!("+{plus}"),

@@ -53,7 +53,7 @@ pub fn bars(title: &str, bars: &[Bar]) -> Html {
                         <g key={at}>
                             <text x="148" y={(y + 13).to_string()} text-anchor="end">{ names::clipped(&bar.label, 21) }</text>
                             <rect class={(!bar.hatched).then_some("bar")} x="156" y={y.to_string()} width={ui::decimal(width)} height="16" {fill} />
-                            <text x={ui::decimal(width + 162.0)} y={(y + 13).to_string()} font-weight="650">{ orrery::messages::grouped(bar.value) }</text>
+                            <text x={ui::decimal(width + 162.0)} y={(y + 13).to_string()} font-weight="650">{ orrery::base::messages::grouped(bar.value) }</text>
                         </g>
                     }
                 }) }

@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery::claim::{Evidence, Verdict};
-use orrery::invariant::INVARIANTS;
-use orrery::json;
+use orrery::analysis::invariant::INVARIANTS;
+use orrery::base::json;
+use orrery::content::claim::{Evidence, Verdict};
 use yew::prelude::*;
 
 use super::Shared;

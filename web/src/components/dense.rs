@@ -284,7 +284,7 @@ fn caption(block: &Block, slot: Option<u32>) -> Html {
         (Kind::Nobody, _) => say(keys::BLOCK_NOBODY),
         _ => say(keys::BLOCK_HERE),
     };
-    html! { <><b>{ orrery::messages::grouped(count) }</b>{ " " }{ text.count("count", count).text() }</> }
+    html! { <><b>{ orrery::base::messages::grouped(count) }</b>{ " " }{ text.count("count", count).text() }</> }
 }
 
 /// Frames around the selected group, the one that is read out, and a block that is being selected.

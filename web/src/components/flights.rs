@@ -1,7 +1,8 @@
 //! A group that moved flies from its old broker to the new one.
 
+use std::collections::BTreeMap;
+
 use js_sys::{Array, Function, Object, Reflect};
-use orrery::tree::BTreeMap;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 

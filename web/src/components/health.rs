@@ -1,7 +1,6 @@
 //! The health of a broker: three options, one of them on.
 
 use orrery::assignment::Health;
-use orrery::collect::sort_by;
 use yew::prelude::*;
 
 use super::Shared;
@@ -98,7 +97,7 @@ fn forecast(state: &State, id: &str, health: Health) -> Option<String> {
     }
     let mut gains = turnover.brokers;
     gains.retain(|own| own.gained > 0);
-    sort_by(&mut gains, |one, other| other.gained.cmp(&one.gained));
+    gains.sort_by(|one, other| other.gained.cmp(&one.gained));
     let gains = gains.iter().map(|own| {
         let to = say(keys::WOULD_MOVE_TO).count("count", own.gained);
         to.name("broker", &own.broker).text()

@@ -1,8 +1,8 @@
 //! Parts of the page whose code loads when they are first shown.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 
-use orrery::tree::BTreeMap;
 use yew::prelude::*;
 
 use super::{Shared, View};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery::lesson::Lesson;
+use orrery::content::lesson::Lesson;
 use yew::prelude::*;
 
 use super::Shared;

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use orrery::assignment::Health;
-use orrery::collect::sort_by;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -138,7 +137,7 @@ fn found(shared: &Shared, typed: &str) -> Vec<Command> {
             Some((rank, &chip.id))
         });
         let mut groups: Vec<_> = ranked.collect();
-        sort_by(&mut groups, |(left, _), (right, _)| left.cmp(right));
+        groups.sort_by_key(|(left, _)| *left);
         let best = groups.into_iter().take(SHOWN_MAX);
         found.extend(best.map(|(rank, id)| {
             let action = Action::Select(Some(Selected::Group(id.clone())));
@@ -151,7 +150,7 @@ fn found(shared: &Shared, typed: &str) -> Vec<Command> {
             )
         }));
     }
-    sort_by(&mut found, |(left, _), (right, _)| left.cmp(right));
+    found.sort_by_key(|(left, _)| *left);
     found.truncate(SHOWN_MAX);
     found.into_iter().map(|(_, command)| command).collect()
 }

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery::explore::{Bounds, Explorer, Report, Verdict, variants};
-use orrery::invariant::INVARIANTS;
-use orrery::messages::grouped;
-use orrery::rules::Rules;
+use orrery::analysis::explore::{Bounds, Explorer, Report, Verdict, variants};
+use orrery::analysis::invariant::INVARIANTS;
+use orrery::base::messages::grouped;
+use orrery::protocol::rules::Rules;
 use web_sys::Element;
 use yew::prelude::*;
 

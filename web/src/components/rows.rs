@@ -1,8 +1,8 @@
 //! A table of any length: only the rows in sight are in the document.
 
-use gloo::events::EventListener;
-use orrery::collect::sort_by;
 use std::cmp::Ordering;
+
+use gloo::events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -133,7 +133,7 @@ pub fn ordered(
     compare: impl Fn(usize, usize) -> Ordering,
 ) -> Vec<usize> {
     let mut places = places;
-    sort_by(&mut places, |left, right| {
+    places.sort_by(|left, right| {
         let order = compare(*left, *right);
         if from_end { order.reverse() } else { order }
     });

@@ -1,9 +1,9 @@
 //! The right column for several groups: a list to pick one from.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::ownership::Tier;
-use orrery::tree::BTreeMap;
 use yew::prelude::*;
 
 use super::{Shared, card};
@@ -36,7 +36,7 @@ pub fn several(shared: &Shared) -> Html {
                 <div class="tags">
                     { for brokers.iter().take(BROKERS_MAX).map(|(broker, count)| html! {
                         <span class="pill" key={broker.as_deref().unwrap_or_default().to_owned()}>
-                            { broker.as_deref().map_or_else(|| html! { {t(keys::NOBODY)} }, ui::name) }{ " " }<b>{ orrery::messages::grouped(*count as u64) }</b>
+                            { broker.as_deref().map_or_else(|| html! { {t(keys::NOBODY)} }, ui::name) }{ " " }<b>{ orrery::base::messages::grouped(*count as u64) }</b>
                         </span>
                     }) }
                 </div>

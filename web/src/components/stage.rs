@@ -77,7 +77,7 @@ fn bar(shared: &Shared, scene: &Scene) -> Html {
                 count: usize| {
         html! {
             <button type="button" class={classes!("toggle", class)} title={label.clone()} aria-pressed={on.to_string()} onclick={shared.on(Action::Mark(mark))}>
-                { ui::icon(icon) }<span>{ label }</span>{ " " }<b>{ orrery::messages::grouped(count as u64) }</b>
+                { ui::icon(icon) }<span>{ label }</span>{ " " }<b>{ orrery::base::messages::grouped(count as u64) }</b>
             </button>
         }
     };

@@ -1,13 +1,14 @@
 //! A session as text that brings it back: a scenario, which of its steps are one step for undo, and
 //! the place among them. docs/LINKS.md.
 
+use std::collections::BTreeMap;
+
 use orrery::assignment::Health;
+use orrery::base::json::{Json, Kind, quoted};
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Command, Setup};
-use orrery::json::{Json, Kind, quoted};
 use orrery::scenario::{self, Action, Flavor, Scenario, Step as Written};
-use orrery::session::{Edit, Step};
-use orrery::tree::BTreeMap;
+use orrery::sim::session::{Edit, Step};
 
 use super::{Model, writable};
 use crate::messages::{keys, t};
@@ -446,14 +447,14 @@ mod tests {
             17 => model.redo(),
             18 => model.seek(usize::try_from(random.below(16)).unwrap()),
             _ => {
-                let rule = random.of(orrery::rules::RULES);
+                let rule = random.of(orrery::protocol::rules::RULES);
                 model.set_rule(rule.id, random.of(rule.variants))
             }
         }
     }
 
     fn request(model: &mut Model, random: &mut Random, number: u64) -> Result<(), String> {
-        let group = orrery::json::quoted(&random.of(GROUPS).replace('$', "$$"));
+        let group = orrery::base::json::quoted(&random.of(GROUPS).replace('$', "$$"));
         let broker = random.of(&["kaas-0", "kaas-1", "kaas-2"]);
         let step = match random.below(3) {
             0 => format!(

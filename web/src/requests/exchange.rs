@@ -1,12 +1,13 @@
 //! Requests of the session and what became of them.
 
-use orrery::api::{ErrorCode, Response};
-use orrery::cast::usize_of;
-use orrery::consumer_protocol::Assignment;
+use std::collections::BTreeMap;
+
+use orrery::base::cast::usize_of;
+use orrery::protocol::api::{ErrorCode, Response};
+use orrery::protocol::consumer_protocol::Assignment;
+use orrery::protocol::handler::Answer;
 use orrery::scenario::{Action, Request, Step};
-use orrery::session::{Edit, Session};
-use orrery::tree::BTreeMap;
-use orrery::turn::Answer;
+use orrery::sim::session::{Edit, Session};
 
 use crate::messages::{keys, say, t};
 

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use orrery::cluster::Cluster;
-use orrery::event::What;
-use orrery::rules::{RuleId, Stated};
+use orrery::protocol::event::EventKind;
+use orrery::protocol::handler::Answer;
+use orrery::protocol::rules::{RuleId, RuleRef};
 use orrery::scenario::Request;
-use orrery::session::{Edit, Session, Step};
-use orrery::turn::Answer;
+use orrery::sim::session::{Edit, Session, Step};
 
 use super::exchange::sent;
 use crate::messages::tell;
@@ -24,7 +24,7 @@ pub enum Forecast {
     /// The answer has to wait.
     Waits {
         /// The rule that lets it wait.
-        rule: Option<&'static Stated>,
+        rule: Option<&'static RuleRef>,
         /// What it waits for.
         wait: Wait,
         /// What it will be if nobody else speaks; `None`: only somebody else can end this.
@@ -133,9 +133,9 @@ pub fn next_deadline(cluster: &Cluster, group: Option<&str>) -> Option<u64> {
 }
 
 /// The rule that let the request of a step wait.
-fn parked(step: &Step) -> Option<&'static Stated> {
+fn parked(step: &Step) -> Option<&'static RuleRef> {
     let mut events = step.events.iter().rev();
-    let event = events.find(|event| matches!(event.what, What::Parked { .. }))?;
+    let event = events.find(|event| matches!(event.what, EventKind::Parked { .. }))?;
     match event.rule {
         RuleId::Coordinator(rule) => Some(rule),
         _ => None,

@@ -1,14 +1,13 @@
 //! The form of a request: what a person typed, laid over what would be sensible now.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::api::{ErrorCode, Response};
+use orrery::base::json::{self, Json, Kind};
 use orrery::cluster::Cluster;
-use orrery::collect::sort_by;
-use orrery::json::{self, Json, Kind};
+use orrery::protocol::api::{ErrorCode, Response};
 use orrery::scenario::{self, Api, Field, Flavor, Problem, Type, escaped, literal, reference};
-use orrery::session::{Edit, Session};
-use orrery::tree::BTreeMap;
+use orrery::sim::session::{Edit, Session};
 
 use super::exchange::{Exchange, exchanges, sent};
 use crate::messages::tell;
@@ -510,9 +509,7 @@ fn members(cluster: &Cluster, past: &[Exchange<'_>], group: &str, broker: &str) 
             }
         )
     };
-    sort_by(&mut members, |left, right| {
-        is_gone(left).cmp(&is_gone(right))
-    });
+    members.sort_by_key(|left| is_gone(left));
     for id in present {
         if members.iter().all(|member| member.id() != Some(&id)) {
             members.push(Member::Known {

@@ -15,9 +15,9 @@ pub use sequence::{Lane, Row, Sequence, label};
 #[cfg(test)]
 mod tests {
     use orrery::command::Setup;
+    use orrery::protocol::handler::Answer;
     use orrery::scenario::{Flavor, requests};
-    use orrery::session::{Edit, Session};
-    use orrery::turn::Answer;
+    use orrery::sim::session::{Edit, Session};
 
     use super::*;
     use crate::model::Model;

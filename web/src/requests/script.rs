@@ -1,9 +1,8 @@
 //! What people want to see in a design review, as a normal series of steps.
 
-use orrery::api::Response;
 use orrery::cluster::Cluster;
-use orrery::collect::sort_by;
-use orrery::session::{Edit, Session};
+use orrery::protocol::api::Response;
+use orrery::sim::session::{Edit, Session};
 
 use super::exchange::exchanges;
 use super::forecast::next_deadline;
@@ -93,7 +92,7 @@ impl Play<'_> {
         let mut members: Vec<(bool, Member)> =
             joins.iter().filter_map(|name| self.joined(name)).collect();
         // The others wait for the leader.
-        sort_by(&mut members, |(left, _), (right, _)| right.cmp(left));
+        members.sort_by(|(left, _), (right, _)| right.cmp(left));
         for (_, member) in members {
             self.send("SyncGroup", Some(member))?;
         }

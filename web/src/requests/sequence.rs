@@ -1,10 +1,10 @@
 //! Requests and answers in the order in which they happened: rows and lanes of the diagram.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::cast::usize_of;
-use orrery::session::{Edit, Session};
-use orrery::tree::BTreeMap;
+use orrery::base::cast::usize_of;
+use orrery::sim::session::{Edit, Session};
 
 use super::exchange::{Exchange, exchanges, outcome};
 use crate::messages::{keys, say};

@@ -1,7 +1,8 @@
 //! A Mermaid sequence diagram: what was done, what was asked and answered, who handed groups to whom.
 
-use orrery::session::Edit;
-use orrery::tree::BTreeMap;
+use std::collections::BTreeMap;
+
+use orrery::sim::session::Edit;
 
 use crate::messages::{keys, say, t};
 use crate::model::{self, Model};

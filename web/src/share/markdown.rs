@@ -1,6 +1,6 @@
 //! A report for an issue, a wiki or a chat: what happened, who moved, and the way back to the page.
 
-use orrery::movement::Move;
+use orrery::kaas::movement::Move;
 
 use crate::messages::{keys, say, t, tell};
 use crate::model::{self, Model};

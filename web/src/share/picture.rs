@@ -1,8 +1,9 @@
 //! The stage as one SVG that needs nothing else: for a design document or a slide.
 
-use orrery::messages::grouped;
+use std::collections::BTreeMap;
+
+use orrery::base::messages::grouped;
 use orrery::ownership::Tier;
-use orrery::tree::BTreeMap;
 
 use crate::messages::{Key, keys, say, t};
 use crate::names::clipped;

@@ -1,6 +1,5 @@
 //! Time as a line on which stretches without anything to see are short.
 
-use orrery::collect::sort_by;
 use orrery::scenario::Film;
 
 /// The line: virtual time and place go up together.
@@ -29,7 +28,7 @@ impl Axis {
             moments.extend(film.frames().iter().map(|frame| frame.at));
             moments.push(film.end());
         }
-        sort_by(&mut moments, Ord::cmp);
+        moments.sort();
         moments.dedup();
         let mut knots: Vec<Knot> = Vec::with_capacity(moments.len());
         for at in moments {
@@ -107,8 +106,9 @@ const STILL_MS: u64 = 1500;
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use orrery::scenario::{self, Film};
+
+    use super::*;
 
     #[test]
     fn idle_time_is_short_and_every_moment_has_its_place() {

@@ -1,11 +1,11 @@
 //! What brokers and groups went through, as bands of time.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::client::State;
-use orrery::event::{Event, What};
+use orrery::protocol::event::{Event, EventKind};
 use orrery::scenario::Film;
-use orrery::tree::BTreeMap;
 
 use crate::events;
 use crate::messages::keys;
@@ -65,27 +65,29 @@ impl Lanes {
             let broker = event.broker.as_ref();
             let lane = broker.map(|broker| brokers.entry(broker.clone()).or_default());
             match (&event.what, lane) {
-                (What::BrokerStopped, Some(lane)) => {
+                (EventKind::BrokerStopped, Some(lane)) => {
                     lane.begin(event.at, "down", None);
                     let here = groups.iter_mut().map(|(_, lane)| lane);
                     for lane in here.filter(|lane| lane.is_at(broker)) {
                         lane.begin(event.at, NOWHERE, None);
                     }
                 }
-                (What::BrokerStarted, Some(lane)) => lane.begin(event.at, "up", None),
-                (What::BrokerDrains, Some(lane)) => lane.begin(event.at, "drains", None),
+                (EventKind::BrokerStarted, Some(lane)) => lane.begin(event.at, "up", None),
+                (EventKind::BrokerDrains, Some(lane)) => lane.begin(event.at, "drains", None),
                 _ => {}
             }
             let Some(group) = &event.group else { continue };
             let lane = groups.entry(group.clone()).or_default();
             match &event.what {
-                What::StateChanged { to, .. } => lane.begin(event.at, to, broker),
-                What::GroupLoaded { state, .. } => lane.begin(event.at, state, broker),
-                What::GroupCreated if !lane.is_at(broker) => lane.begin(event.at, "Empty", broker),
-                What::GroupLost { .. }
-                | What::GroupRelinquished { .. }
-                | What::GroupUnloaded
-                | What::GroupRemoved
+                EventKind::StateChanged { to, .. } => lane.begin(event.at, to, broker),
+                EventKind::GroupLoaded { state, .. } => lane.begin(event.at, state, broker),
+                EventKind::GroupCreated if !lane.is_at(broker) => {
+                    lane.begin(event.at, "Empty", broker)
+                }
+                EventKind::GroupLost { .. }
+                | EventKind::GroupRelinquished { .. }
+                | EventKind::GroupUnloaded
+                | EventKind::GroupRemoved
                     if lane.is_at(broker) =>
                 {
                     lane.begin(event.at, NOWHERE, None);
@@ -114,23 +116,23 @@ impl Lane {
     /// Takes in what happens to a client.
     fn see_client(&mut self, event: &Event) {
         match &event.what {
-            What::ClientStarted | What::CoordinatorLost { .. } => {
+            EventKind::ClientStarted | EventKind::CoordinatorLost { .. } => {
                 self.begin(event.at, State::Rediscovering.as_str(), None);
             }
-            What::CoordinatorFound { .. } | What::ClientCalled { .. } => {
+            EventKind::CoordinatorFound { .. } | EventKind::ClientCalled { .. } => {
                 self.begin(event.at, State::Rebalancing.as_str(), None);
             }
-            What::ClientAssigned { .. } => self.begin(event.at, State::Stable.as_str(), None),
-            What::ClientPaused => self.begin(event.at, State::Paused.as_str(), None),
-            What::ClientResumed => {
+            EventKind::ClientAssigned { .. } => self.begin(event.at, State::Stable.as_str(), None),
+            EventKind::ClientPaused => self.begin(event.at, State::Paused.as_str(), None),
+            EventKind::ClientResumed => {
                 let before = self.bands.iter().rev().nth(1);
                 let before = before.map_or(State::Rebalancing.as_str(), |before| before.kind);
                 self.begin(event.at, before, None);
             }
-            What::ClientEnded | What::ClientFenced => {
+            EventKind::ClientEnded | EventKind::ClientFenced => {
                 self.begin(event.at, State::Dead.as_str(), None)
             }
-            What::ClientRefused { .. } if self.errors.last() != Some(&event.at) => {
+            EventKind::ClientRefused { .. } if self.errors.last() != Some(&event.at) => {
                 self.errors.push(event.at);
             }
             _ => {}

@@ -8,7 +8,7 @@ pub mod steps;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::json::quoted;
+use orrery::base::json::quoted;
 use orrery::scenario::{self, Film, Flavor, PLAYED_ON_MS, Scenario, Stride};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use orrery::base::collect::grouped;
 use orrery::client::State;
-use orrery::collect::grouped;
 use orrery::scenario::{BrokerAt, ClientAt, GroupAt, Picture};
 
 /// A broker with the groups and clients that are there.
@@ -73,7 +73,7 @@ pub fn states(clients: &[ClientAt]) -> Vec<(State, usize)> {
             None => states.push((client.state, 1)),
         }
     }
-    orrery::collect::sort_by(&mut states, |(_, one), (_, other)| other.cmp(one));
+    states.sort_by(|(_, one), (_, other)| other.cmp(one));
     states
 }
 

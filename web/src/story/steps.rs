@@ -1,6 +1,6 @@
 //! Steps of a story as sentences.
 
-use orrery::client::{Command, Harm, Pause, Way};
+use orrery::client::{Command, NetworkFault, Pause, Way};
 use orrery::kafka::cluster as kafka;
 use orrery::scenario::Action;
 
@@ -13,12 +13,12 @@ pub fn sentence(action: &Action) -> Say {
         Action::Cluster(command) => model::command_sentence(command),
         Action::Kafka(command) => of_kafka(command),
         Action::Client { id, command } => of_client(id, command),
-        Action::Harm(fault) => {
+        Action::NetworkFault(fault) => {
             let key = match fault.harm {
-                Harm::Cut => keys::STEP_CUT,
-                Harm::Lost(Way::Request) => keys::STEP_LOSE_REQUEST,
-                Harm::Lost(Way::Answer) => keys::STEP_LOSE_ANSWER,
-                Harm::Late(..) => keys::STEP_DELAY,
+                NetworkFault::Cut => keys::STEP_CUT,
+                NetworkFault::Lost(Way::Request) => keys::STEP_LOSE_REQUEST,
+                NetworkFault::Lost(Way::Answer) => keys::STEP_LOSE_ANSWER,
+                NetworkFault::Late(..) => keys::STEP_DELAY,
             };
             let between = &fault.between;
             let named = [&between.client, &between.broker, &between.rpc];

@@ -1,7 +1,7 @@
 //! The listed groups as a file or on the clipboard: CSV, a Markdown table, JSON.
 
-use orrery::comparison::{Comparison, Held, Pair, Spot};
-use orrery::json::quoted;
+use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
+use orrery::base::json::quoted;
 use orrery::ownership::Tier;
 use yew::prelude::*;
 
@@ -226,7 +226,7 @@ mod tests {
             "\r\nlogs.router,kaas-4,kaas-0,hash,hash,,,alternate,\"Slot 3 is dead: the hash falls to alive[3 mod 3], before to alive[3 mod 4].\"\r\n"
         ), "{csv}");
         let json = json(&compared, &rows);
-        let parsed = orrery::json::parse(&json).unwrap();
+        let parsed = orrery::base::json::parse(&json).unwrap();
         assert_eq!(
             parsed
                 .get("moved")

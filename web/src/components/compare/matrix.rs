@@ -1,8 +1,8 @@
 //! Coordinators before and after, as a table whose cells filter the list of groups.
 
+use orrery::analysis::comparison::{Comparison, Load, Row, Spot};
 use orrery::assignment::Health;
-use orrery::comparison::{Comparison, Load, Row, Spot};
-use orrery::messages::grouped;
+use orrery::base::messages::grouped;
 use web_sys::Element;
 use yew::prelude::*;
 

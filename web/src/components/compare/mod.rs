@@ -8,7 +8,7 @@ mod plan;
 
 use std::rc::Rc;
 
-use orrery::comparison::Spot;
+use orrery::analysis::comparison::Spot;
 use yew::prelude::*;
 
 use super::{Shared, app};

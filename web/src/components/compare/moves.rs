@@ -1,10 +1,9 @@
 //! The groups that moved, with why: filters, search, order, and a window into thousands of rows.
 
-use orrery::collect::sort_by;
-use orrery::comparison::{Comparison, Held, Pair, Spot};
-use orrery::messages::grouped;
+use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
+use orrery::base::messages::grouped;
 use orrery::ownership::Tier;
-use orrery::rules::RULES;
+use orrery::protocol::rules::RULES;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -77,7 +76,7 @@ fn filters(comparison: &Comparison) -> Vec<(Only, usize)> {
         .spots()
         .map(|spot| (comparison.load(spot).lost, spot))
         .collect();
-    sort_by(&mut losers, |left, right| right.0.cmp(&left.0));
+    losers.sort_by(|left, right| right.0.cmp(&left.0));
     let from = losers
         .first()
         .map(|(_, spot)| Only::Between(Some(End::of(comparison, *spot)), None));

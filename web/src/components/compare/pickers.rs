@@ -1,6 +1,6 @@
 //! What is compared: the two sides, and what kind of thing they are.
 
-use orrery::rules::{RULES, Rules};
+use orrery::protocol::rules::{RULES, Rules};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

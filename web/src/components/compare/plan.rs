@@ -1,16 +1,15 @@
 //! What a rollout costs: orders side by side, each step with its moves, and what it would cost under other rules.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::collect::{Gather as _, sort_by};
-use orrery::messages::grouped;
-use orrery::movement::Move;
-use orrery::plan::bill::Bill;
+use orrery::base::messages::grouped;
+use orrery::kaas::movement::Move;
+use orrery::plan::bill::Impact;
 use orrery::plan::{Load, Order, Plan, PlanStep, Rollout, Wrong};
-use orrery::rules::RULES;
-use orrery::tree::BTreeSet;
+use orrery::protocol::rules::RULES;
 use yew::prelude::*;
 
 use super::export;
@@ -255,7 +254,7 @@ fn heat(start: &Start, way: &Way, plan: &Plan) -> Html {
         .chain(plan.steps.iter().map(|step| &step.load))
         .collect();
     let ids = loads.iter().flat_map(|load| load.iter());
-    let ids: BTreeSet<Arc<str>> = ids.map(|load| load.broker.clone()).gather();
+    let ids: BTreeSet<Arc<str>> = ids.map(|load| load.broker.clone()).collect();
     let most = way
         .cost
         .fullest
@@ -319,7 +318,7 @@ fn heat(start: &Start, way: &Way, plan: &Plan) -> Html {
     }
 }
 
-fn refusals(bill: &Bill) -> u64 {
+fn refusals(bill: &Impact) -> u64 {
     bill.refusals.iter().map(|refused| refused.count).sum()
 }
 
@@ -526,7 +525,7 @@ fn rows(plan: &Plan, only: &str, find: &str, (column, from_end): Sort) -> Vec<(u
         })
         .filter(|(_, _, moved)| fits(moved))
         .collect();
-    sort_by(&mut rows, |(left, _, one), (right, _, other)| {
+    rows.sort_by(|(left, _, one), (right, _, other)| {
         let order = match column {
             0 => left.cmp(right),
             1 => one.group_id.cmp(&other.group_id),
@@ -584,7 +583,7 @@ thread_local! {
 
 type Part = fn(&mut Act) -> &mut String;
 type Edit = Rc<dyn Fn(&mut Vec<Act>)>;
-type Sum = fn(&Bill) -> u64;
+type Sum = fn(&Impact) -> u64;
 
 const DEEDS: &[(&str, Key)] = &[
     ("restart", keys::PLAN_RESTART),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::messages::grouped;
+use orrery::base::messages::grouped;
 use yew::prelude::*;
 
 use crate::components::Shared;

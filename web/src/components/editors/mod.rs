@@ -8,7 +8,7 @@ pub mod groups;
 pub mod rules;
 pub mod topics;
 
-use orrery::messages::grouped;
+use orrery::base::messages::grouped;
 use yew::prelude::*;
 
 use super::Shared;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
+use orrery::base::messages::grouped;
 use orrery::cluster::Cluster;
-use orrery::messages::grouped;
-use orrery::rules::{RULES, Rules as Variants};
+use orrery::protocol::rules::{RULES, Rules as Variants};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};

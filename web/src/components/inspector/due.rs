@@ -1,6 +1,6 @@
 //! What happens next if nobody speaks, and the way to let it happen.
 
-use orrery::turn::Deadline;
+use orrery::protocol::handler::Deadline;
 use yew::prelude::*;
 
 use crate::components::Shared;

@@ -1,7 +1,7 @@
 //! Who coordinated the group since when and why, and what happened to it.
 
-use orrery::cast::usize_of;
-use orrery::history::Term;
+use orrery::analysis::group_history::Term;
+use orrery::base::cast::usize_of;
 use orrery::ownership::Tier;
 use yew::prelude::*;
 

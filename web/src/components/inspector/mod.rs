@@ -12,7 +12,7 @@ mod why;
 
 use std::sync::Arc;
 
-use orrery::cast::usize_of;
+use orrery::base::cast::usize_of;
 use orrery::ownership::Tier;
 use yew::prelude::*;
 

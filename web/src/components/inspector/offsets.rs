@@ -1,7 +1,7 @@
 //! The offsets of the group: committed, pending, and the stamp of their file.
 
+use orrery::base::messages::grouped;
 use orrery::cluster::GroupOffsets;
-use orrery::messages::grouped;
 use yew::prelude::*;
 
 use super::nav::Part;

@@ -1,6 +1,6 @@
 //! The group in the memory of its coordinator: its state and how it came there, members, copies, what is next.
 
-use orrery::event::Cause;
+use orrery::protocol::event::Cause;
 use yew::prelude::*;
 
 use super::nav::Part;

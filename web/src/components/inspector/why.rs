@@ -1,8 +1,8 @@
 //! Why this broker: the argument in numbered steps, and whether everybody says so.
 
 use orrery::assignment::Health;
+use orrery::base::messages::grouped;
 use orrery::explain::{self, Explanation, Finding, Step, Strip};
-use orrery::messages::grouped;
 use orrery::ownership::Tier;
 use yew::prelude::*;
 

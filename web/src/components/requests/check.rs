@@ -1,11 +1,11 @@
 //! The check that produced an answer, or will.
 
+use orrery::base::messages::{Arg, grouped, joined};
 use orrery::cluster::Cluster;
-use orrery::event::Inputs;
 use orrery::kaas::rules;
-use orrery::messages::{Arg, grouped, joined};
 use orrery::ownership::Tier;
-use orrery::rules::{Stated, Verdict};
+use orrery::protocol::event::Inputs;
+use orrery::protocol::rules::{RuleRef, Verdict};
 use orrery::scenario::{self, Request};
 use yew::prelude::*;
 
@@ -150,7 +150,7 @@ pub fn is_error(outcome: &str) -> bool {
             .all(|sign| sign.is_ascii_uppercase() || sign == '_')
 }
 
-fn rule(rule: &'static Stated) -> Html {
+fn rule(rule: &'static RuleRef) -> Html {
     let sentence = rules::sentence(rule).map(|sentence| tell(&sentence));
     html! {
         <p class="law"><code>{ rule.id }</code>{ " " }{ sentence }{ " " }<code class="dim">{ rule.source }</code></p>

@@ -249,7 +249,7 @@ impl Drawing<'_> {
         let defect = sent.answer.filter(|_| matches!(row, Row::Answers(_)));
         let defect = defect.and_then(|answer| answer.rule.verdict);
         let sign = match defect {
-            Some(orrery::rules::Verdict::Defect) => " ⚠",
+            Some(orrery::protocol::rules::Verdict::Defect) => " ⚠",
             _ => "",
         };
         html! {

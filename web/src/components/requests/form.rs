@@ -122,7 +122,7 @@ fn send(props: &FormProps) -> Callback<SubmitEvent> {
             .as_mut()
             .filter(|_| props.form.0.sends() == name)
         {
-            let [sent, next] = [name, &next(name)].map(|name| orrery::json::quoted(name));
+            let [sent, next] = [name, &next(name)].map(|name| orrery::base::json::quoted(name));
             *json = json.replacen(&sent, &next, 1);
         }
         let edits = Rc::from([edit.clone()]);

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::session::Edit;
+use orrery::sim::session::Edit;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

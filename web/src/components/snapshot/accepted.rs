@@ -1,10 +1,10 @@
 //! Findings that a person has accepted, kept in this browser.
 
+use std::collections::BTreeSet;
+
 use gloo::storage::{LocalStorage, Storage};
-use orrery::collect::Gather as _;
-use orrery::json::{self, Json, Kind};
-use orrery::messages::Arg;
-use orrery::tree::BTreeSet;
+use orrery::base::json::{self, Json, Kind};
+use orrery::base::messages::Arg;
 use orrery::volume::Finding;
 
 /// What stands for a finding in every snapshot of the same cluster: its code, its file, its JSON path and
@@ -35,7 +35,7 @@ pub fn load() -> BTreeSet<String> {
     let json = text.and_then(|text| json::parse(&text).ok());
     let keys = json.as_ref().and_then(Json::as_array).unwrap_or_default();
     let keys = keys.iter().filter_map(Json::as_str);
-    keys.map(str::to_owned).gather()
+    keys.map(str::to_owned).collect()
 }
 
 /// Keeps these keys.

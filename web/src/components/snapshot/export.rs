@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery::json::{Json, Kind};
+use orrery::base::json::{Json, Kind};
 use orrery::volume::{Finding, Severity};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn hostile_names_stay_text_in_every_format() {
         let findings = findings();
-        let parsed = orrery::json::parse(&json(&findings)).unwrap();
+        let parsed = orrery::base::json::parse(&json(&findings)).unwrap();
         let first = parsed.element(0).unwrap();
         assert_eq!(first.get("group").unwrap().as_str(), Some("=1+`a`,\"b\""));
         assert_eq!(first.get("line").unwrap().as_integer::<u32>(), Some(1));

@@ -1,9 +1,9 @@
 //! The list of findings: worst first, accepted ones last, each opens.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
-use orrery::tree::BTreeSet;
 use orrery::volume::{Finding, Severity};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -138,7 +138,7 @@ pub fn Findings(shared: &Shared) -> Html {
                     room -= here.len();
                     html! {
                         <div key={part.name().id} class={classes!("part", (*part == Part::Accepted).then_some("ac"))}>
-                            <h3 class="gh2">{ t(part.name()) }<span>{ orrery::messages::grouped(findings.len() as u64) }</span></h3>
+                            <h3 class="gh2">{ t(part.name()) }<span>{ orrery::base::messages::grouped(findings.len() as u64) }</span></h3>
                             <ol>{ for here.iter().filter_map(|at| {
                                 let finding = volume.report.findings.get(*at)?;
                                 Some(one(shared, volume, *at, finding, *part == Part::Accepted, &onaccept))
@@ -286,8 +286,7 @@ fn searched(finding: &Finding) -> String {
 
 /// What was found in the same folder before and is not there any more: sentence and file.
 fn fixed(now: &[Finding], before: &[Finding]) -> Vec<(String, String)> {
-    use orrery::collect::Gather as _;
-    let still: BTreeSet<String> = now.iter().map(accepted::key).gather();
+    let still: BTreeSet<String> = now.iter().map(accepted::key).collect();
     before
         .iter()
         .filter(|finding| finding.kind.severity != Severity::Info)
@@ -308,7 +307,7 @@ fn header(shared: &Shared, volume: &Opened) -> Html {
         html! {
             <button type="button" aria-pressed={(look.severity == wanted).to_string()} title={label.clone()} {onclick}>
                 if let Some((icon, class)) = mark { { ui::icon_as(icon, class) }<span class="vh">{ label }</span> } else { { label } }
-                { " " }{ orrery::messages::grouped(count as u64) }
+                { " " }{ orrery::base::messages::grouped(count as u64) }
             </button>
         }
     };
@@ -526,7 +525,6 @@ const FINDINGS_AT_ONCE: usize = 200;
 
 #[cfg(test)]
 mod tests {
-    use orrery::collect::Gather as _;
     use orrery::volume::report::analyze;
     use orrery::volume::{File, FileKind, Volume};
 
@@ -588,7 +586,7 @@ mod tests {
         let torn = findings
             .iter()
             .find(|finding| finding.code() == "offsets-file-refused");
-        let accepted = [accepted::key(torn.unwrap())].into_iter().gather();
+        let accepted = [accepted::key(torn.unwrap())].into_iter().collect();
         let list = List::new(&findings, &accepted, |_, _| true);
         assert_eq!(
             codes(&findings, &list),

@@ -84,7 +84,7 @@ pub fn Groups(shared: &Shared) -> Html {
                 <span class="kinds" role="group" aria-label={t(keys::FILTER)}>{ for KINDS.iter().zip(counts.unwrap_or_default()).map(|((only, name), count)| {
                     let onclick = shared.on(Action::Survey(Survey { only: *only, ..look.clone() }));
                     html! {
-                        <button key={name.id} type="button" class="toggle" aria-pressed={(look.only == *only).to_string()} {onclick}>{ t(*name) }<b>{ orrery::messages::grouped(count as u64) }</b></button>
+                        <button key={name.id} type="button" class="toggle" aria-pressed={(look.only == *only).to_string()} {onclick}>{ t(*name) }<b>{ orrery::base::messages::grouped(count as u64) }</b></button>
                     }
                 }) }</span>
                 <label class="field">{ ui::icon("search") }<input id="find" type="search" aria-label={t(keys::FIND)} placeholder={t(keys::FIND)} value={look.find.to_string()} {oninput} /><kbd>{ "/" }</kbd></label>
@@ -179,7 +179,9 @@ fn cells(volume: &Opened, group: &GroupReport, aside: &Aside) -> Html {
     };
     let offsets = match group.file {
         Some(file) if !file.loads => html! { <span class="un">{ t(keys::DOES_NOT_LOAD) }</span> },
-        Some(file) => html! { {orrery::messages::grouped(u64::from(file.reachable_offsets))} },
+        Some(file) => {
+            html! { {orrery::base::messages::grouped(u64::from(file.reachable_offsets))} }
+        }
         None => dash(),
     };
     let newest = (

@@ -13,6 +13,7 @@ mod zone;
 
 use std::rc::Rc;
 
+pub use progress::progress;
 use yew::prelude::*;
 
 use super::{Shared, app, header};
@@ -21,8 +22,6 @@ use crate::open::Opened;
 use crate::same::Same;
 use crate::state::{Action, Selected};
 use crate::ui;
-
-pub use progress::progress;
 
 /// The view; without a volume it asks for one.
 pub fn snapshot(shared: &Shared) -> Html {
@@ -100,7 +99,7 @@ fn moment(written: &str) -> String {
 fn size(bytes: u64) -> String {
     let tenths = |unit: u64| {
         let tenths = (bytes * 10 + unit / 2) / unit;
-        let whole = orrery::messages::grouped(tenths / 10);
+        let whole = orrery::base::messages::grouped(tenths / 10);
         format!("{whole}.{}", tenths % 10)
     };
     match bytes {

@@ -1,7 +1,7 @@
 //! A file's text at one place: the lines around it, and what the place holds.
 
-use orrery::json::Pos;
-use orrery::messages::disturbs;
+use orrery::base::json::Pos;
+use orrery::base::messages::disturbs;
 
 /// A line, or the part of a long one that matters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

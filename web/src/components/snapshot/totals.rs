@@ -1,8 +1,8 @@
 //! Numbers first: how many groups, how many in trouble, and how they are spread over the brokers.
 
 use orrery::assignment::Health;
-use orrery::collect::grouped;
-use orrery::movement::Move;
+use orrery::base::collect::grouped;
+use orrery::kaas::movement::Move;
 use orrery::ownership::Tier;
 use orrery::volume::report::Report;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn Tiles(shared: &Shared) -> Html {
     let tile = |only: Option<OnlyGroups>, count: usize, is_bad: bool, label: Key, small: String| {
         let inside = html! {
             <>
-                <b class={classes!((is_bad && count > 0).then_some("err"))}>{ orrery::messages::grouped(count as u64) }</b>
+                <b class={classes!((is_bad && count > 0).then_some("err"))}>{ orrery::base::messages::grouped(count as u64) }</b>
                 <span>{ t(label) }</span><small>{ small }</small>
             </>
         };
@@ -106,7 +106,7 @@ fn some_of(names: &[&str]) -> String {
 /// Where groups move, the most first.
 fn destinations(moves: &[Move]) -> String {
     let mut to = grouped(moves.iter().map(|one| (one.to.as_deref(), ())));
-    orrery::collect::sort_by(&mut to, |left, right| right.1.len().cmp(&left.1.len()));
+    to.sort_by(|left, right| right.1.len().cmp(&left.1.len()));
     let to = to.iter().take(NAMED).map(|(broker, moves)| {
         let nobody = t(keys::NOBODY);
         say(keys::TO_BROKER)
@@ -150,7 +150,7 @@ pub fn Coordinators(whose: &Whose) -> Html {
 
 fn row(report: &Report, at: usize, load: &Load, most: usize) -> Html {
     let share = |count: usize| format!("{}%", ui::decimal(100.0 * count as f64 / most as f64));
-    let grouped = |count: usize| orrery::messages::grouped(count as u64);
+    let grouped = |count: usize| orrery::base::messages::grouped(count as u64);
     html! {
         <tr key={at}>
             <td>{ ui::slot_number(load.slot, "sm") }</td>

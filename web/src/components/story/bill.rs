@@ -1,11 +1,11 @@
 //! What moves and rebalances have cost up to the moment that is shown, beside another version.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery::client::{Bill as Paid, Reading};
-use orrery::messages::grouped;
-use orrery::rules::Verdict;
-use orrery::tree::{BTreeMap, BTreeSet};
+use orrery::base::messages::grouped;
+use orrery::client::{Impact as Paid, Reading};
+use orrery::protocol::rules::Verdict;
 use yew::prelude::*;
 
 use super::{Props, letter};
@@ -16,7 +16,7 @@ use crate::ui;
 
 /// The bill.
 #[component]
-pub fn Bill(props: &Props) -> Html {
+pub fn Impact(props: &Props) -> Html {
     let story = &props.story;
     let now = story.now();
     let (shown, other) = (story.version().cloned(), story.other().cloned());
@@ -227,7 +227,7 @@ fn parting(shown: &Version, other: &Version) -> Html {
     let Some(parting) = shown.film.parts_from(&other.film) else {
         return html! { <p class="part">{ t(keys::RUN_SAME) }</p> };
     };
-    let told = |event: Option<&orrery::event::Event>| match event {
+    let told = |event: Option<&orrery::protocol::event::Event>| match event {
         Some(event) => {
             let who: BTreeSet<&Arc<str>> = event.broker.iter().chain(&event.group).collect();
             html! { <>{ ui::clock(event.at) }{ " " }{ for who.iter().map(|who| html! { <><b>{ ui::name(who) }</b>{ " " }</> }) }{ events::sentence(event).html() }</> }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery::json::quoted;
+use orrery::base::json::quoted;
 use orrery::scenario::{Action, Flavor};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery::event::{Event, What};
+use orrery::protocol::event::{Event, EventKind};
 use yew::prelude::*;
 
 use super::Props;
@@ -96,7 +96,7 @@ fn concerns(event: &Event, who: &Subject) -> bool {
         Subject::Client(id) if event.client.is_some() => event.client.as_ref() == Some(id),
         // Requests of clients are named after them.
         Subject::Client(id) => match &event.what {
-            What::Answered { request, .. } | What::Parked { request, .. } => {
+            EventKind::Answered { request, .. } | EventKind::Parked { request, .. } => {
                 let rest = request.strip_prefix(&**id);
                 rest.is_some_and(|rest| rest.starts_with('/'))
             }

@@ -142,7 +142,7 @@ pub fn Running(shared: &Shared) -> Html {
                         { tapes(&props, version) }
                     </section>
                     <aside class="rside" aria-label={t(keys::RUN_COST)}>
-                        <bill::Bill ..props.clone() />
+                        <bill::Impact ..props.clone() />
                         <log::Log ..props.clone() />
                     </aside>
                 </div>

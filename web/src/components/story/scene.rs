@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use orrery::assignment::Health;
+use orrery::base::json::quoted;
 use orrery::client::State;
-use orrery::json::quoted;
 use orrery::scenario::{ClientAt, Flavor};
 use yew::prelude::*;
 

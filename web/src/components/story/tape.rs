@@ -1,6 +1,6 @@
 //! The whole story as a tape: when brokers were down, what state groups were in, when clients were refused.
 
-use orrery::messages::grouped;
+use orrery::base::messages::grouped;
 use yew::prelude::*;
 
 use crate::messages::{keys, say, t};

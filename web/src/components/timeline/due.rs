@@ -12,7 +12,7 @@ use crate::ui;
 pub fn column(props: &Props) -> Html {
     html! {
         <div class="list due">
-            <header><h2>{ t(keys::DUE_NEXT) }</h2><b>{ orrery::messages::grouped(props.due.count as u64) }</b></header>
+            <header><h2>{ t(keys::DUE_NEXT) }</h2><b>{ orrery::base::messages::grouped(props.due.count as u64) }</b></header>
             { list(props, "") }
         </div>
     }

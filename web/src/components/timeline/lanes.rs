@@ -225,7 +225,7 @@ fn words(mark: &Mark) -> (String, String) {
     let count = u64::from(mark.count);
     let number = || match count {
         1 => String::new(),
-        _ => orrery::messages::grouped(count),
+        _ => orrery::base::messages::grouped(count),
     };
     match &mark.sign {
         Sign::Version(version) => {
@@ -246,7 +246,7 @@ fn words(mark: &Mark) -> (String, String) {
             };
             let signed = |sign: char, count: u32| match count {
                 0 => String::new(),
-                _ => format!("{sign}{}", orrery::messages::grouped(count.into())),
+                _ => format!("{sign}{}", orrery::base::messages::grouped(count.into())),
             };
             let title = say(key).count("gained", *gained).count("lost", *lost);
             (signed('+', *gained) + &signed('−', *lost), title.text())

@@ -1,8 +1,8 @@
 //! What `kafka-consumer-groups --list` prints: the answer of each broker, and all of them joined.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::tree::BTreeMap;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -101,7 +101,7 @@ pub fn Lists(shared: &Shared) -> Html {
                     </select>
                     { ui::icon("chev") }
                 </label>
-                <b>{ orrery::messages::grouped(count as u64) }</b>
+                <b>{ orrery::base::messages::grouped(count as u64) }</b>
                 <label class="field">{ ui::icon("filter") }<input type="search" value={(*text).clone()} placeholder={t(keys::FILTER)} aria-label={t(keys::LISTS_FILTER)} {oninput} /></label>
                 <button type="button" class="btn sm" disabled={count == 0} onclick={copy}>{ ui::icon("copy") }{ t(keys::LISTS_COPY) }</button>
             </header>

@@ -63,7 +63,7 @@ pub fn log(props: &Props, search: &Search) -> Html {
         let class = (to == Filter::Due).then_some("narrow");
         html! {
             <button type="button" class={classes!("toggle", class)} {title} aria-pressed={on.to_string()} onclick={Callback::from(move |_: MouseEvent| set.set(to))}>
-                { t(key) }{ " " }<b>{ orrery::messages::grouped(count as u64) }</b>
+                { t(key) }{ " " }<b>{ orrery::base::messages::grouped(count as u64) }</b>
             </button>
         }
     };

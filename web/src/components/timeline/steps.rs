@@ -18,7 +18,7 @@ pub fn steps(shared: &Shared) -> Html {
     };
     html! {
         <div class="list">
-            <header><h2>{ t(keys::STEPS) }</h2><b>{ orrery::messages::grouped(count as u64 - 1) }</b></header>
+            <header><h2>{ t(keys::STEPS) }</h2><b>{ orrery::base::messages::grouped(count as u64 - 1) }</b></header>
             <Rows class="stepl" label={t(keys::STEPS)} {count} undone={count} at={shared.state.model.cursor()} {row} />
         </div>
     }

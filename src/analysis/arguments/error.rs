@@ -1,0 +1,102 @@
+//! Why a request is refused, and where it is at fault.
+
+use std::fmt;
+
+use crate::base::error::ModelError;
+use crate::base::json::{JsonError, Pos};
+use crate::base::messages::Message;
+use crate::scenario::{self, LiveError, ScenarioError};
+
+/// Why a request cannot be answered: one problem or, of a scenario, several.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RequestError {
+    /// At least one.
+    pub problems: Vec<Problem>,
+}
+
+/// One problem and where it is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// What is wrong; its key is the stable code.
+    pub message: Message,
+    /// JSON path of the value, if a text is at fault.
+    pub path: Option<String>,
+    /// Place in the text, if a text is at fault.
+    pub at: Option<Pos>,
+}
+
+impl From<JsonError> for RequestError {
+    fn from(error: JsonError) -> Self {
+        let at = Pos {
+            line: error.line,
+            column: error.column,
+        };
+        Self {
+            problems: vec![Problem {
+                message: error.message,
+                path: Some(error.path),
+                at: Some(at).filter(|at| at.line > 0),
+            }],
+        }
+    }
+}
+
+impl From<ModelError> for RequestError {
+    fn from(error: ModelError) -> Self {
+        error.message().into()
+    }
+}
+
+impl From<Message> for RequestError {
+    fn from(message: Message) -> Self {
+        Self {
+            problems: vec![Problem {
+                message,
+                path: None,
+                at: None,
+            }],
+        }
+    }
+}
+
+impl From<LiveError> for RequestError {
+    fn from(error: LiveError) -> Self {
+        match error {
+            LiveError::Form(error) => error.into(),
+            LiveError::Model(error) => error.into(),
+        }
+    }
+}
+
+impl From<ScenarioError> for RequestError {
+    fn from(error: ScenarioError) -> Self {
+        let problem = |problem: scenario::Problem| Problem {
+            message: problem.message,
+            path: Some(problem.path),
+            at: Some(problem.at).filter(|at| at.line > 0),
+        };
+        Self {
+            problems: error.problems.into_iter().map(problem).collect(),
+        }
+    }
+}
+
+/// One problem a line: the sentence, then its path and place.
+impl fmt::Display for RequestError {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (index, problem) in self.problems.iter().enumerate() {
+            if index > 0 {
+                out.write_str("\n")?;
+            }
+            out.write_str(&problem.message.text())?;
+            match (&problem.path, problem.at) {
+                (Some(path), Some(at)) => write!(out, " ({path}, {}:{})", at.line, at.column)?,
+                (Some(path), None) => write!(out, " ({path})")?,
+                (None, _) => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+impl std::error::Error for RequestError {}

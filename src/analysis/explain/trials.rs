@@ -1,0 +1,118 @@
+//! Every single change of the brokers or of the group's entry, each tried on its own.
+
+use super::{Change, after, answer, candidates};
+use crate::kaas::assignment::{BrokerRow, GroupEntry, Health};
+use crate::kaas::ownership::View;
+use crate::protocol::rules::Rules;
+
+/// A change that was tried, and what it would lead to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trial {
+    /// The change.
+    pub what: Tried,
+    /// Coordinator then; `None`: nobody.
+    pub coordinator: Option<String>,
+}
+
+/// What was tried.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Tried {
+    /// Another health of a broker, or another entry.
+    Change(Change),
+    /// A broker is deregistered: it has no row in the next version.
+    Removed {
+        /// The broker.
+        broker: String,
+    },
+    /// A broker joins, alive.
+    Joined {
+        /// The broker.
+        broker: String,
+    },
+}
+
+/// Tries everything that one act can change, also what changes nothing: by broker, then by entry.
+#[must_use]
+pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Trial> {
+    let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
+    let rows = &view.assignment().brokers;
+    let mut trials: Vec<Trial> = candidates(view, group)
+        .into_iter()
+        .map(|change| Trial {
+            coordinator: after(view, group, &entries, std::slice::from_ref(&change), rules),
+            what: Tried::Change(change),
+        })
+        .collect();
+    let recomputed = |rows| answer(rows, entries.clone(), true, group, rules);
+    let mut ids = view.brokers().ids().to_vec();
+    ids.dedup();
+    trials.extend(ids.into_iter().map(|broker| {
+        let others = rows.iter().filter(|row| row.id != broker);
+        Trial {
+            coordinator: recomputed(others.cloned().collect()),
+            what: Tried::Removed { broker },
+        }
+    }));
+    let joined = BrokerRow {
+        id: newcomer.to_owned(),
+        health: Health::Alive,
+        last_seen: String::new(),
+        extra: Vec::new(),
+    };
+    trials.push(Trial {
+        coordinator: recomputed(rows.iter().cloned().chain([joined]).collect()),
+        what: Tried::Joined {
+            broker: newcomer.to_owned(),
+        },
+    });
+    trials
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kaas::command::Setup;
+    use crate::sim::session::{Edit, Session};
+
+    /// What is promised is what the cluster does.
+    #[test]
+    fn every_trial_ends_where_the_cluster_ends() {
+        for group in ["search", "orders", "billing", "g"] {
+            for is_known in [false, true] {
+                let mut session = Session::new(Setup::default()).unwrap();
+                let dead = |broker: &str| Edit::SetHealth {
+                    broker: broker.to_owned(),
+                    health: Health::Dead,
+                };
+                if is_known {
+                    let groups = vec![group.to_owned()];
+                    session.push(Edit::Touch { groups }).unwrap();
+                }
+                session.push(dead("kaas-2")).unwrap();
+                let view = session.cluster().reference().cloned().unwrap();
+                let trials = trials(&view, group, &Rules::default(), "kaas-3");
+                let mut done = 0;
+                for trial in trials {
+                    let edit = match trial.what.clone() {
+                        Tried::Change(Change::Health { broker, health }) => {
+                            Edit::SetHealth { broker, health }
+                        }
+                        Tried::Removed { broker } => Edit::RemoveBroker { broker },
+                        Tried::Joined { broker } => Edit::AddBroker { broker },
+                        Tried::Change(_) => continue,
+                    };
+                    let mut tried = session.clone();
+                    tried.push(edit).unwrap();
+                    let owner = tried.cluster().owner(group, None).broker;
+                    assert_eq!(
+                        owner.as_deref(),
+                        trial.coordinator.as_deref(),
+                        "{group} {trial:?}"
+                    );
+                    done += 1;
+                }
+                assert_eq!(done, 3 * 2 + 3 + 1);
+            }
+        }
+    }
+}

@@ -1,0 +1,370 @@
+//! What the rules say about a small cluster, asked once for every assignment that is possible.
+//!
+//! No rule stands here: the hash, both tiers, the controller, reports, lists and the takeover pass are those of the
+//! model, on the values that they always work with. The tables only remember what they said.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::base::cast::{u32_of, u64_of, usize_of};
+use crate::base::error::ModelError;
+use crate::base::limits::within;
+use crate::kaas::assignment::{Assignment, GroupEntry, Health};
+use crate::kaas::controller::{self, Inputs};
+use crate::kaas::coordinator::Broker;
+use crate::kaas::ownership::View;
+use crate::kaas::takeover;
+use crate::protocol::rules::Rules;
+
+/// Every assignment that is possible, by number, with what the rules say under it.
+///
+/// A number has two bits for the health of each broker, and above them the entry of each group: none, nobody, or a broker.
+pub(crate) struct Answers {
+    brokers: Vec<Arc<str>>,
+    groups: Vec<Arc<str>>,
+    pub(super) rules: Rules,
+    /// By assignment, then by group.
+    places: Vec<Place>,
+    /// By assignment, then by broker.
+    duties: Vec<Duties>,
+    /// What a recompute writes, by the assignment before with the health of now, then by reported groups.
+    recomputed: Vec<u32>,
+}
+
+/// Where an assignment has a group.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Place {
+    /// Whom both tiers name.
+    pub(crate) coordinator: Option<u32>,
+    /// Whom the hash alone names.
+    pub(crate) by_hash: Option<u32>,
+    /// Whom its entry names; an entry may name nobody.
+    pub(crate) entry: Option<Option<u32>>,
+}
+
+/// What a broker does that works with an assignment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Duties {
+    /// Groups whose requests it takes.
+    pub(crate) accepts: Groups,
+    /// Groups that it lists if they are in memory.
+    pub(crate) lists: Groups,
+    /// Groups that it reports if they are in memory.
+    pub(crate) reports: Groups,
+    /// Groups that its sweep drops if the assignment before had no entry that named it.
+    pub(crate) drops: Groups,
+    /// Groups that its sweep drops if there was one.
+    pub(crate) drops_entered: Groups,
+}
+
+/// Some of the groups, a bit each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Groups(u8);
+
+impl Answers {
+    /// # Errors
+    /// More brokers or groups than there are numbers for.
+    pub(crate) fn new(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
+        within("brokers", brokers.into(), BROKERS_MAX.into())?;
+        within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
+        let ids = (0..brokers).map(|number| Arc::from(["kaas-", &number.to_string()].concat()));
+        let mut answers = Self {
+            brokers: ids.collect(),
+            groups: groups.iter().map(|id| Arc::from(*id)).collect(),
+            rules,
+            places: Vec::new(),
+            duties: Vec::new(),
+            recomputed: Vec::new(),
+        };
+        for number in 0..(brokers + 2).pow(u32_of(groups.len())) << answers.health_bits() {
+            answers.ask(number);
+        }
+        Ok(answers)
+    }
+
+    /// Whether the rules tell one group from the other at all: they do not where the hash has both at the same broker.
+    ///
+    /// Brokers they always tell apart, by the hash of each group.
+    pub(crate) fn are_groups_alike(&self) -> bool {
+        let is_alike = |number: &u32| {
+            let (number, other) = (*number, self.exchanged(*number));
+            let places = self.place(number, 0) == self.place(other, 1)
+                && self.place(number, 1) == self.place(other, 0);
+            let mut reports = (0..1 << GROUPS_MAX).map(Groups);
+            places
+                && reports.all(|reported| {
+                    let written = self.exchanged(self.recomputed(number, reported));
+                    written == self.recomputed(other, reported.exchanged())
+                })
+                && self.each_broker().all(|broker| {
+                    self.duties(number, broker).exchanged() == self.duties(other, broker)
+                })
+        };
+        self.groups.len() == 2
+            && (0..u32_of(self.recomputed.len() >> 2)).all(|number| is_alike(&number))
+    }
+
+    /// The same assignment with the entry of each of two groups for the other.
+    pub(crate) fn exchanged(&self, assignment: u32) -> u32 {
+        let (entries, choices) = (
+            assignment >> self.health_bits(),
+            u32_of(self.brokers.len()) + 2,
+        );
+        let health = assignment & ((1 << self.health_bits()) - 1);
+        (entries % choices * choices + entries / choices) << self.health_bits() | health
+    }
+
+    /// What the controller writes after an assignment: its number.
+    pub(crate) fn recomputed(&self, assignment: u32, reported: Groups) -> u32 {
+        let case = usize_of(assignment) << self.groups.len() | usize::from(reported.0);
+        self.recomputed.get(case).copied().unwrap_or_default()
+    }
+
+    /// The same assignment with another health of one broker.
+    pub(crate) const fn turned(assignment: u32, broker: u32, health: Health) -> u32 {
+        let bits = match health {
+            Health::Alive => 0,
+            Health::Draining => 1,
+            Health::Dead => 2,
+        };
+        assignment & !(3 << (2 * broker)) | bits << (2 * broker)
+    }
+
+    /// The health of a broker when the assignment was written.
+    pub(crate) const fn health(assignment: u32, broker: u32) -> Health {
+        match assignment >> (2 * broker) & 3 {
+            0 => Health::Alive,
+            1 => Health::Draining,
+            _ => Health::Dead,
+        }
+    }
+
+    pub(crate) fn place(&self, assignment: u32, group: u32) -> Place {
+        let at = usize_of(assignment) * self.groups.len() + usize_of(group);
+        self.places.get(at).copied().unwrap_or_default()
+    }
+
+    pub(crate) fn duties(&self, assignment: u32, broker: u32) -> Duties {
+        let at = usize_of(assignment) * self.brokers.len() + usize_of(broker);
+        self.duties.get(at).copied().unwrap_or_default()
+    }
+
+    /// Where the hash has a group when everybody is alive.
+    pub(crate) fn home(&self, group: u32) -> Option<u32> {
+        self.place(0, group).by_hash
+    }
+
+    /// The id of a broker.
+    pub(crate) fn broker(&self, broker: u32) -> &str {
+        self.brokers.get(usize_of(broker)).map_or("", |id| id)
+    }
+
+    /// The id of a group.
+    pub(crate) fn group(&self, group: u32) -> &str {
+        self.groups.get(usize_of(group)).map_or("", |id| id)
+    }
+
+    /// The ids of these groups.
+    pub(crate) fn ids(&self, groups: Groups) -> BTreeSet<Arc<str>> {
+        let ids = self.each_group().zip(&self.groups);
+        ids.filter(|(group, _)| groups.has(*group))
+            .map(|(_, id)| id.clone())
+            .collect()
+    }
+
+    pub(crate) fn each_broker(&self) -> impl DoubleEndedIterator<Item = u32> + use<> {
+        0..u32_of(self.brokers.len())
+    }
+
+    pub(crate) fn each_group(&self) -> impl Iterator<Item = u32> + use<> {
+        0..u32_of(self.groups.len())
+    }
+
+    fn health_bits(&self) -> u32 {
+        2 * u32_of(self.brokers.len())
+    }
+
+    fn assignment(&self, number: u32) -> Assignment {
+        let of = |health| -> BTreeSet<Arc<str>> {
+            let brokers = self.each_broker().zip(&self.brokers);
+            let those = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
+            those.map(|(_, id)| id.clone()).collect()
+        };
+        let (alive, draining) = (of(Health::Alive), of(Health::Draining));
+        let registered = self.brokers.iter().cloned().collect();
+        let (entries, choices) = (number >> self.health_bits(), u32_of(self.brokers.len()) + 2);
+        let entry = |(group, id): (u32, &Arc<str>)| {
+            let choice = entries / choices.pow(group) % choices;
+            let broker = choice.checked_sub(1)?.checked_sub(1);
+            let broker = broker.and_then(|broker| self.brokers.get(usize_of(broker)).cloned());
+            Some(entry_of(id, broker.unwrap_or_default()))
+        };
+        Assignment {
+            consumer_groups: self
+                .each_group()
+                .zip(&self.groups)
+                .filter_map(entry)
+                .collect(),
+            brokers: controller::rows(&registered, &alive, &draining, None, "", &self.rules),
+            ..Assignment::default()
+        }
+    }
+
+    /// The entries that the controller writes for these rows after these entries: their part of the number.
+    fn recompute(&self, before: &Assignment, reported: Groups) -> u32 {
+        let inputs = Inputs {
+            previous: Some(before),
+            rows: before.brokers.clone(),
+            reported: self.ids(reported),
+            partitions: Vec::new(),
+            controller_epoch: 1,
+            version: 1,
+            generated_at: String::new(),
+            controller: String::new(),
+        };
+        let written = controller::recompute(inputs, &self.rules).assignment;
+        let choices = u32_of(self.brokers.len()) + 2;
+        let choice = |id: &Arc<str>| {
+            let entry = written
+                .consumer_groups
+                .iter()
+                .find(|entry| entry.group_id == *id);
+            entry.map_or(0, |entry| {
+                self.number_of(&entry.broker).map_or(1, |broker| broker + 2)
+            })
+        };
+        let groups = self.groups.iter().rev();
+        groups.fold(0, |number, id| number * choices + choice(id))
+    }
+
+    /// Notes what follows an assignment, where it has each group, and what it makes each broker do.
+    fn ask(&mut self, number: u32) {
+        let assignment = self.assignment(number);
+        for reported in 0..1 << self.groups.len() {
+            let entries = self.recompute(&assignment, Groups(reported));
+            let health = number & ((1 << self.health_bits()) - 1);
+            self.recomputed.push(entries << self.health_bits() | health);
+        }
+        let view = &View::new(Arc::new(assignment), &self.rules);
+        for id in &self.groups {
+            let owner = view.owner(id);
+            self.places.push(Place {
+                coordinator: owner.broker.and_then(|broker| self.number_of(broker)),
+                by_hash: owner.hash_broker.and_then(|broker| self.number_of(broker)),
+                entry: view.entry(id).map(|broker| self.number_of(broker)),
+            });
+        }
+        for id in &self.brokers {
+            let mut broker = Broker::fresh(id.clone());
+            broker.swap(Arc::new(view.clone()));
+            let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
+            broker.resident = Arc::new(memory.collect());
+            let entered = self.groups.iter().map(|group| entry_of(group, id.clone()));
+            let entered = Assignment {
+                consumer_groups: entered.collect(),
+                ..Assignment::default()
+            };
+            let entered = View::new(Arc::new(entered), &self.rules);
+            let drops = |previous| {
+                let taken =
+                    takeover::sweep(id, broker.resident.keys(), previous, view, &self.rules);
+                self.set(|group| taken.lost.iter().any(|(lost, _)| lost == group))
+            };
+            let (lists, reports) = (broker.list(self.rules.read_filter), broker.report());
+            self.duties.push(Duties {
+                accepts: self.set(|group| broker.accepts(group)),
+                lists: self.set(|group| lists.contains(group)),
+                reports: self.set(|group| reports.contains(group)),
+                drops: drops(None),
+                drops_entered: drops(Some(&entered)),
+            });
+        }
+    }
+
+    fn number_of(&self, broker: &str) -> Option<u32> {
+        let number = self.brokers.iter().position(|id| **id == *broker)?;
+        Some(u32_of(number))
+    }
+
+    fn set(&self, holds: impl Fn(&Arc<str>) -> bool) -> Groups {
+        let groups = self.each_group().zip(&self.groups);
+        let those = groups.filter(|(_, id)| holds(id));
+        those.fold(Groups::default(), |set, (group, _)| {
+            set.and(Groups::only(group))
+        })
+    }
+}
+
+/// Nobody reads the epoch.
+fn entry_of(group: &Arc<str>, broker: Arc<str>) -> GroupEntry {
+    GroupEntry {
+        group_id: group.clone(),
+        broker,
+        epoch: 1,
+        extra: Vec::new(),
+    }
+}
+
+impl Duties {
+    fn exchanged(self) -> Self {
+        Self {
+            accepts: self.accepts.exchanged(),
+            lists: self.lists.exchanged(),
+            reports: self.reports.exchanged(),
+            drops: self.drops.exchanged(),
+            drops_entered: self.drops_entered.exchanged(),
+        }
+    }
+}
+
+impl Groups {
+    /// Each of two groups for the other.
+    pub(crate) const fn exchanged(self) -> Self {
+        Self((self.0 & 1) << 1 | self.0 >> 1)
+    }
+
+    pub(crate) const fn only(group: u32) -> Self {
+        Self(1 << group)
+    }
+
+    /// As a number.
+    pub(crate) fn bits(self) -> u32 {
+        self.0.into()
+    }
+
+    /// From the lowest bits of a number.
+    pub(crate) fn of(bits: u32) -> Self {
+        let bits = bits & ((1 << GROUPS_MAX) - 1);
+        Self(u8::try_from(bits).unwrap_or_default())
+    }
+
+    pub(crate) const fn has(self, group: u32) -> bool {
+        self.0 >> group & 1 == 1
+    }
+
+    pub(crate) const fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// These and those.
+    pub(crate) const fn and(self, those: Self) -> Self {
+        Self(self.0 | those.0)
+    }
+
+    /// These that are among those.
+    pub(crate) const fn among(self, those: Self) -> Self {
+        Self(self.0 & those.0)
+    }
+
+    /// These less those.
+    pub(crate) const fn less(self, those: Self) -> Self {
+        Self(self.0 & !those.0)
+    }
+}
+
+/// Brokers of an explored cluster.
+pub const BROKERS_MAX: u32 = 4;
+/// Groups of an explored cluster.
+pub const GROUPS_MAX: u32 = 2;
+/// Ids of groups that live at different brokers, if there are three.
+pub(crate) const GROUPS: [&str; usize_of(GROUPS_MAX)] = ["search", "orders"];

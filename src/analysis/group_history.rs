@@ -1,0 +1,145 @@
+//! What a session has seen of one group: who coordinated it, and when it was there.
+
+use std::sync::Arc;
+
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::time::Millis;
+use crate::kaas::cluster::Cluster;
+use crate::kaas::movement::{self, Move};
+use crate::kaas::ownership::Tier;
+use crate::protocol::event::EventKind;
+use crate::sim::session::Session;
+
+/// A broker coordinates a group, or nobody does, until the next term begins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Term {
+    /// When it begins, in virtual ms.
+    pub at: Millis,
+    /// Steps after which it has begun; 0: since the start.
+    pub steps: u32,
+    /// Version of the assignment in force; `None`: there is none.
+    pub version: Option<i64>,
+    /// The coordinator; `None`: nobody.
+    pub broker: Option<Arc<str>>,
+    /// The tier that names it.
+    pub tier: Tier,
+    /// What ended the term before; `None` for the first.
+    pub moved: Option<Move>,
+}
+
+impl Session {
+    /// To whom the clients of a group were sent up to the cursor, after each step, oldest first.
+    #[must_use]
+    pub fn terms(&self, group: &str) -> Vec<Term> {
+        let id = [Arc::from(group)];
+        let mut terms: Vec<Term> = Vec::new();
+        for steps in 0..=self.cursor() {
+            let after = self.after(steps).in_force();
+            let moved = steps.checked_sub(1).and_then(|last| {
+                let before = self.after(last).in_force();
+                let unchanged = match (before, after) {
+                    (Some(before), Some(after)) => Arc::ptr_eq(before, after),
+                    (before, after) => before.is_none() && after.is_none(),
+                };
+                let (before, after) = (before.map(|view| &**view), after.map(|view| &**view));
+                (!unchanged).then(|| movement::moves(before, after, &id).pop())?
+            });
+            if steps > 0 && moved.is_none() {
+                continue;
+            }
+            let owner = after.map(|view| view.owner(group));
+            terms.push(Term {
+                at: self.taken_up(steps),
+                steps,
+                version: after.map(|view| view.assignment().assignment_version),
+                broker: owner.and_then(|owner| owner.broker).map(Arc::from),
+                tier: owner.map_or(Tier::None, |owner| owner.tier),
+                moved,
+            });
+        }
+        terms
+    }
+
+    /// Number of steps after which this holds: the last ones before the cursor, else the first ones after it.
+    #[must_use]
+    pub fn nearest(&self, holds: impl Fn(&Cluster) -> bool) -> Option<u32> {
+        let mut before = (0..=self.cursor()).rev();
+        let mut after = self.cursor()..=u32_of(self.steps().len());
+        let is_there = |steps: &u32| holds(self.after(*steps));
+        before.find(is_there).or_else(|| after.find(is_there))
+    }
+
+    /// When a broker first took up an assignment in the step, else when the step was made.
+    fn taken_up(&self, steps: u32) -> Millis {
+        let step = steps.checked_sub(1).map(usize_of);
+        let Some(step) = step.and_then(|at| self.steps().get(at)) else {
+            return 0;
+        };
+        let mut events = step.events.iter();
+        let taken_up =
+            events.find(|event| matches!(event.what, EventKind::AssignmentApplied { .. }));
+        taken_up.map_or(step.at, |event| event.at)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kaas::assignment::Health;
+    use crate::kaas::command::Setup;
+    use crate::sim::session::Edit;
+
+    #[test]
+    fn a_group_has_one_term_for_each_coordinator() {
+        let mut session = Session::new(Setup::default()).unwrap();
+        let health = |health| Edit::SetHealth {
+            broker: "kaas-1".to_owned(),
+            health,
+        };
+        let groups = vec!["search".to_owned()];
+        for edit in [
+            Edit::Touch { groups },
+            Edit::Advance { ms: 500 },
+            health(Health::Dead),
+            Edit::Advance { ms: 500 },
+            health(Health::Alive),
+        ] {
+            session.push(edit).unwrap();
+        }
+        let told: Vec<_> = session
+            .terms("search")
+            .into_iter()
+            .map(|term| {
+                (
+                    term.at,
+                    term.steps,
+                    term.version,
+                    term.broker.unwrap(),
+                    term.moved.is_some(),
+                )
+            })
+            .collect();
+        assert_eq!(
+            told,
+            [
+                (0, 0, Some(1), "kaas-1".into(), false),
+                (500, 3, Some(2), "kaas-2".into(), true),
+                (1_000, 5, Some(3), "kaas-1".into(), true),
+            ]
+        );
+    }
+
+    #[test]
+    fn the_nearest_step_is_sought_backwards_first() {
+        let mut session = Session::new(Setup::default()).unwrap();
+        for group in ["a", "b"] {
+            let groups = vec![group.to_owned()];
+            session.push(Edit::Touch { groups }).unwrap();
+        }
+        let nearest = |session: &Session, group: &str| session.nearest(|c| c.has_group(group));
+        session.seek(1);
+        assert_eq!(nearest(&session, "a"), Some(1));
+        assert_eq!(nearest(&session, "b"), Some(2));
+        assert_eq!(nearest(&session, "c"), None);
+    }
+}

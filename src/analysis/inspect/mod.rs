@@ -1,0 +1,1 @@
+//! Details of one group or broker in a simulated cluster.

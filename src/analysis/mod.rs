@@ -1,0 +1,12 @@
+//! Questions about a cluster or a volume: explanations, findings, differences, plans and invariants.
+
+pub mod arguments;
+pub mod comparison;
+pub mod explain;
+pub mod explore;
+pub mod group_history;
+pub mod inspect;
+pub mod invariant;
+pub mod plan;
+pub mod redact;
+pub mod volume;

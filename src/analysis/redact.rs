@@ -1,0 +1,552 @@
+//! Results without the names in them: for an issue, or for somebody outside.
+//!
+//! A name is replaced after everything is computed, because the hash of another name would give another
+//! coordinator. Sentences keep their words. Of the values in them only numbers, words of the model and known names have
+//! something to show: whatever else stands there may be a name that nothing else knows, and is left out.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::analysis::arguments::RequestError;
+use crate::analysis::plan::{Load, Rollout};
+use crate::analysis::volume::diff::Diff;
+use crate::analysis::volume::report::{GroupReport, Report, group_ids};
+use crate::analysis::volume::{LAYOUT, Volume};
+use crate::base::cast::u32_of;
+use crate::base::json;
+use crate::base::messages::{Arg, Message};
+use crate::kaas::movement::{Handover, Move};
+
+/// Names, and what stands for them: `group-1`, `topic-3`, `broker-2`. One name is one word wherever it stands.
+#[derive(Default)]
+pub struct Redaction {
+    words: BTreeMap<String, Arc<str>>,
+}
+
+impl Redaction {
+    /// Words for all names in these volumes, numbered in the order of the names.
+    #[must_use]
+    pub fn of(volumes: &[&Volume]) -> Self {
+        let mut all = Self::default();
+        let volumes = || volumes.iter().copied();
+        all.add("broker", volumes().flat_map(brokers));
+        all.add("group", volumes().flat_map(groups));
+        all.add("topic", volumes().flat_map(topics));
+        all.add("transaction", volumes().flat_map(transactions));
+        all.add("file", volumes().flat_map(files));
+        all
+    }
+
+    /// The report with words for names; its findings may name brokers that should have a file and have none.
+    pub fn report(&mut self, report: &mut Report) {
+        let args = report
+            .findings
+            .iter()
+            .flat_map(|finding| &finding.message.args);
+        let brokers = args.filter_map(|(name, value)| match value {
+            Arg::Text(text) if *name == "broker" && text != NOBODY => Some(text.clone()),
+            _ => None,
+        });
+        self.add("broker", brokers.collect::<Vec<_>>());
+        self.maybe(&mut report.controller);
+        for broker in &mut report.brokers {
+            self.replace(&mut broker.id);
+        }
+        for group in &mut report.groups {
+            self.group(group);
+        }
+        for transaction in &mut report.transactions {
+            self.replace(&mut transaction.transactional_id);
+            self.maybe(&mut transaction.coordinator);
+            transaction
+                .groups
+                .iter_mut()
+                .for_each(|group| self.replace(group));
+        }
+        for finding in &mut report.findings {
+            finding.file = self.file(&finding.file);
+            finding.path = finding.path.take().map(|path| self.path(&path));
+            self.message(&mut finding.message);
+            self.maybe(&mut finding.group);
+        }
+    }
+
+    /// The same of one of its groups.
+    pub fn group(&self, group: &mut GroupReport) {
+        self.replace(&mut group.group_id);
+        for broker in [
+            &mut group.owner,
+            &mut group.hash_answer,
+            &mut group.home_broker,
+        ] {
+            self.maybe(broker);
+        }
+        for offset in &mut group.offsets {
+            self.replace(&mut offset.topic);
+            // Clients write there what they like, their own names among it.
+            offset.metadata = offset.metadata.take().map(|_| HIDDEN.to_owned());
+        }
+    }
+
+    /// The diff with words for names.
+    pub fn diff(&self, diff: &mut Diff) {
+        self.moves(&mut diff.moved);
+        for groups in [&mut diff.only_before, &mut diff.only_after] {
+            groups.iter_mut().for_each(|group| self.replace(group));
+        }
+    }
+
+    /// The plan with words for names; its steps may bring brokers, and its assumption groups, that no file knows.
+    pub fn plan(&mut self, rollout: &mut Rollout) {
+        let plan = &mut rollout.plan;
+        let groups = plan.steps.iter().flat_map(|step| &step.moved);
+        self.add(
+            "group",
+            groups
+                .map(|moved| moved.group_id.to_string())
+                .collect::<Vec<_>>(),
+        );
+        self.add(
+            "broker",
+            plan.steps
+                .iter()
+                .flat_map(|step| &step.load)
+                .map(|load| load.broker.to_string())
+                .collect::<Vec<_>>(),
+        );
+        self.moves(&mut plan.moved);
+        self.loads(&mut plan.load);
+        for step in &mut plan.steps {
+            self.message(&mut step.action);
+            for broker in &mut step.brokers {
+                self.replace(broker);
+            }
+            self.moves(&mut step.moved);
+            self.loads(&mut step.load);
+        }
+        if let Some(order) = &mut rollout.order {
+            self.message(&mut order.text);
+            for broker in &mut order.brokers {
+                self.replace(broker);
+            }
+        }
+    }
+
+    /// Why there is no result, without the names in it.
+    #[must_use]
+    pub fn refusal(&self, mut error: RequestError) -> RequestError {
+        for problem in &mut error.problems {
+            self.message(&mut problem.message);
+        }
+        error
+    }
+
+    fn add(&mut self, kind: &str, names: impl IntoIterator<Item = String>) {
+        let names: BTreeSet<String> = names.into_iter().collect();
+        let taken = self.words.values().filter(|word| word.starts_with(kind));
+        let mut number = u32_of(taken.count());
+        for name in names.into_iter().filter(|name| !name.is_empty()) {
+            self.words.entry(name).or_insert_with(|| {
+                number += 1;
+                let word = [kind, "-", &number.to_string()].concat();
+                Arc::from(word)
+            });
+        }
+    }
+
+    fn moves(&self, moves: &mut [Move]) {
+        // Groups that fare alike share a handover, and go on sharing it. The old ones stay until all are replaced, so
+        // that no new one has the address of an old one.
+        let mut known: BTreeMap<usize, (Arc<Handover>, Arc<Handover>)> = BTreeMap::new();
+        for moved in moves {
+            moved.group_id = self.word(&moved.group_id);
+            let old = &moved.handover;
+            let address = Arc::as_ptr(old).addr();
+            let new = match known.get(&address) {
+                Some((_, new)) => new.clone(),
+                None => {
+                    let new = Arc::new(self.handover(old));
+                    known.insert(address, (old.clone(), new.clone()));
+                    new
+                }
+            };
+            moved.handover = new;
+        }
+    }
+
+    fn handover(&self, old: &Handover) -> Handover {
+        let mut new = old.clone();
+        for broker in [&mut new.from, &mut new.to] {
+            *broker = broker.take().map(|broker| self.word(&broker));
+        }
+        self.message(&mut new.reason);
+        new
+    }
+
+    fn loads(&self, loads: &mut [Load]) {
+        for load in loads {
+            load.broker = self.word(&load.broker);
+        }
+    }
+
+    fn message(&self, message: &mut Message) {
+        for (name, value) in &mut message.args {
+            match value {
+                Arg::Text(text) if WORDS.contains(name) || text == NOBODY => {}
+                Arg::Text(text) if EXCERPTS.contains(name) => HIDDEN.clone_into(text),
+                Arg::Text(text) if *name == "field" => *text = self.member(text),
+                Arg::Text(text) if FILES.contains(name) => *text = self.file(text),
+                Arg::Text(text) => *text = self.list(text),
+                Arg::Sentences(sentences) => {
+                    sentences.iter_mut().for_each(|inner| self.message(inner));
+                }
+                Arg::Count(_) => {}
+            }
+        }
+    }
+
+    /// The path of a file below `__cluster`, or its name.
+    fn file(&self, path: &str) -> String {
+        if path.is_empty() || LAYOUT.files.contains(&path) || LAYOUT.folders.contains(&path) {
+            return path.to_owned();
+        }
+        let below = path.split_once('/');
+        let (folder, name) = below
+            .filter(|(folder, _)| LAYOUT.folders.contains(folder))
+            .unwrap_or(("", path));
+        let mut endings = LAYOUT.endings.iter();
+        let cut = endings.find_map(|ending| Some((name.strip_suffix(ending)?, *ending)));
+        let (stem, ending) = cut.unwrap_or((name, ""));
+        let shown = match self.words.get(stem) {
+            Some(word) => word.to_string(),
+            None => {
+                let parts = stem.split('/').map(|part| self.part(part));
+                parts.collect::<Vec<_>>().join("/")
+            }
+        };
+        let slash = if folder.is_empty() { "" } else { "/" };
+        [folder, slash, &shown, ending].concat()
+    }
+
+    /// Of the path of a file that has no name of its own: a slot, a marker, or something of a broker.
+    fn part(&self, part: &str) -> String {
+        let slot = part.strip_prefix("slot-").unwrap_or(part);
+        let of_broker = ["from-", "to-"].into_iter();
+        let mut of_broker =
+            of_broker.filter_map(|prefix| Some((prefix, part.strip_prefix(prefix)?)));
+        match of_broker.next() {
+            _ if is_number(slot) => part.to_owned(),
+            Some((prefix, broker)) => [prefix, &self.name(broker)].concat(),
+            None => self.name(part),
+        }
+    }
+
+    /// A JSON path. In a text that was refused, it may have names that nothing else knows.
+    fn path(&self, path: &str) -> String {
+        let (mut out, mut rest) = ("$".to_owned(), path.strip_prefix('$').unwrap_or(path));
+        while !rest.is_empty() {
+            if let Some((name, after)) = in_quotes(rest) {
+                out.extend(["[\"", &self.member(&name), "\"]"]);
+                rest = after;
+            } else if let Some((index, after)) = between(rest, "[", "]") {
+                out.extend(["[", index, "]"]);
+                rest = after;
+            } else {
+                let steps = rest.strip_prefix('.').unwrap_or(rest);
+                let end = steps.find(['.', '[']).unwrap_or(steps.len());
+                let (name, after) = steps.split_at(end);
+                out.extend([".", &self.member(name)]);
+                rest = after;
+            }
+        }
+        out
+    }
+
+    /// A member of an object: a field of kaas, a name, or `topic/partition`.
+    fn member(&self, name: &str) -> String {
+        if FIELDS.contains(&name) {
+            return name.to_owned();
+        }
+        match (self.words.get(name), name.rsplit_once('/')) {
+            (Some(word), _) => word.to_string(),
+            (None, Some((topic, partition))) => {
+                [&self.name(topic), "/", &hidden_unless(partition, is_number)].concat()
+            }
+            (None, None) => HIDDEN.to_owned(),
+        }
+    }
+
+    /// Names with commas between them, and with what is said of each.
+    fn list(&self, text: &str) -> String {
+        if text.is_empty() || self.words.contains_key(text) {
+            return self.name(text);
+        }
+        let items = text.split(", ").map(|item| self.item(item));
+        items.collect::<Vec<_>>().join(", ")
+    }
+
+    fn item(&self, item: &str) -> String {
+        let unquoted = item
+            .strip_prefix('"')
+            .and_then(|rest| rest.strip_suffix('"'));
+        let counted = item
+            .rsplit_once([' ', '='])
+            .filter(|(_, count)| is_number(count));
+        match (unquoted, counted) {
+            _ if self.words.contains_key(item) => self.name(item),
+            (Some(name), _) => ["\"", &self.name(name), "\""].concat(),
+            (None, Some((name, count))) => {
+                let sign = item.get(name.len()..=name.len()).unwrap_or_default();
+                [&self.member(name), sign, count].concat()
+            }
+            _ if item.starts_with('$') => self.path(item),
+            _ => self.member(item),
+        }
+    }
+
+    fn maybe(&self, name: &mut Option<String>) {
+        if let Some(name) = name {
+            self.replace(name);
+        }
+    }
+
+    fn replace(&self, name: &mut String) {
+        *name = self.name(name);
+    }
+
+    fn name(&self, name: &str) -> String {
+        self.word(name).as_ref().to_owned()
+    }
+
+    /// The same for those that many share.
+    fn word(&self, name: &str) -> Arc<str> {
+        let word = self.words.get(name).cloned();
+        word.unwrap_or_else(|| Arc::from(if name.is_empty() { "" } else { HIDDEN }))
+    }
+}
+
+fn brokers(volume: &Volume) -> Vec<String> {
+    let mut names: Vec<&str> = Vec::new();
+    if let Some(assignment) = volume.accepted() {
+        names.push(&assignment.controller);
+        names.extend(assignment.brokers.iter().map(|row| &*row.id));
+        names.extend(assignment.partitions.iter().map(|row| &*row.broker));
+        names.extend(
+            assignment
+                .consumer_groups
+                .iter()
+                .map(|entry| &*entry.broker),
+        );
+    }
+    names.extend(volume.producer_ids.iter().map(|file| file.broker.as_str()));
+    names.extend(volume.fences.iter().map(|file| file.broker.as_str()));
+    names.extend(volume.markers.iter().map(|file| file.broker.as_str()));
+    names.extend(
+        volume
+            .strays
+            .iter()
+            .filter_map(|stray| broker_of(&stray.path)),
+    );
+    names.into_iter().map(str::to_owned).collect()
+}
+
+/// The broker whose leftover this may be.
+fn broker_of(path: &str) -> Option<&str> {
+    let (folder, rest) = path.split_once('/')?;
+    let name = rest.split_once('/').map_or(rest, |(inbox, _)| inbox);
+    let stem = || name.split_once(".json").map_or(name, |(stem, _)| stem);
+    match folder {
+        "producer_ids" => Some(stem()),
+        "producer_fences" => Some(stem().trim_start_matches("from-")),
+        "marker_queue" => Some(name.trim_start_matches("to-")),
+        _ => None,
+    }
+}
+
+fn groups(volume: &Volume) -> Vec<String> {
+    let mut names = group_ids(volume);
+    names.extend(
+        volume
+            .nested_groups
+            .iter()
+            .map(|file| file.group_id.as_str()),
+    );
+    let slots = volume.slots.iter().filter_map(|slot| slot.content.loaded());
+    let transactions = slots.flat_map(|slot| slot.entries.values());
+    names.extend(
+        transactions
+            .flat_map(|transaction| &transaction.groups)
+            .map(String::as_str),
+    );
+    names.into_iter().map(str::to_owned).collect()
+}
+
+fn topics(volume: &Volume) -> Vec<String> {
+    let mut names: Vec<&str> = Vec::new();
+    if let Some(assignment) = volume.accepted() {
+        names.extend(assignment.partitions.iter().map(|row| &*row.topic));
+    }
+    for file in volume.groups.iter().chain(&volume.nested_groups) {
+        let Some(offsets) = file.content.loaded() else {
+            continue;
+        };
+        for committed in &offsets.offsets {
+            let place = committed.place();
+            names.push(place.map_or_else(|| start(&committed.key), |(topic, _)| topic));
+        }
+        // Keys that are no offsets to kaas.
+        let odd = offsets.oddities.iter().flat_map(|oddity| &oddity.items);
+        names.extend(odd.map(|item| start(item)));
+    }
+    for slot in volume.slots.iter().filter_map(|slot| slot.content.loaded()) {
+        let partitions = slot
+            .entries
+            .values()
+            .flat_map(|transaction| &transaction.partitions);
+        names.extend(partitions.map(|of| of.topic.as_str()));
+    }
+    for marker in volume
+        .markers
+        .iter()
+        .filter_map(|file| file.content.loaded())
+    {
+        names.extend(marker.partitions.iter().map(|of| of.topic.as_str()));
+    }
+    names
+        .into_iter()
+        .filter(|name| !FIELDS.contains(name))
+        .map(str::to_owned)
+        .collect()
+}
+
+fn transactions(volume: &Volume) -> Vec<String> {
+    let slots = volume.slots.iter().filter_map(|slot| slot.content.loaded());
+    let markers = volume
+        .markers
+        .iter()
+        .filter_map(|file| file.content.loaded());
+    let markers = markers.map(|marker| &marker.transactional_id);
+    slots
+        .flat_map(|slot| slot.entries.keys())
+        .chain(markers)
+        .cloned()
+        .collect()
+}
+
+/// Files beside those of the groups: copies and leftovers have names of groups that may be gone.
+fn files(volume: &Volume) -> Vec<String> {
+    let strays = volume.strays.iter().map(|stray| stray.path.as_str());
+    let names = strays.filter_map(|path| path.strip_prefix("__consumer_offsets/"));
+    let stem = |name: &str| {
+        let name = name.strip_suffix(".tmp").unwrap_or(name);
+        name.strip_suffix(".json").unwrap_or(name).to_owned()
+    };
+    names
+        .map(stem)
+        .chain(volume.outside.iter().cloned())
+        .collect()
+}
+
+/// The topic in a key, which Kafka lets have no slash.
+fn start(key: &str) -> &str {
+    key.split(['/', '=']).next().unwrap_or(key)
+}
+
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<(&'a str, &'a str)> {
+    text.strip_prefix(start)?.split_once(end)
+}
+
+/// The name of a member at the start of a JSON path, where that is no plain word.
+fn in_quotes(path: &str) -> Option<(String, &str)> {
+    let text = path.strip_prefix('[')?;
+    let mut is_escaped = false;
+    let end = text.char_indices().skip(1).find(|(_, sign)| {
+        let ends = *sign == '"' && !is_escaped;
+        is_escaped = *sign == '\\' && !is_escaped;
+        ends
+    });
+    let (name, after) = text.split_at_checked(end?.0 + 1)?;
+    let name = json::parse(name).ok()?.as_str()?.to_owned();
+    Some((name, after.strip_prefix(']')?))
+}
+
+fn hidden_unless(text: &str, is_harmless: fn(&str) -> bool) -> String {
+    let text = if is_harmless(text) { text } else { HIDDEN };
+    text.to_owned()
+}
+
+/// Also two with a dash between them, as markers are called.
+fn is_number(text: &str) -> bool {
+    !text.is_empty()
+        && text
+            .chars()
+            .all(|sign| sign.is_ascii_digit() || sign == '-')
+}
+
+const HIDDEN: &str = "…";
+/// Values of sentences that show a piece of a text, or where the volume was.
+const EXCERPTS: [&str; 3] = ["codes", "found", "root"];
+/// What sentences call a missing broker.
+const NOBODY: &str = "nobody";
+/// Values of sentences that are paths or names of files.
+const FILES: [&str; 2] = ["blockfile", "target"];
+/// Values of sentences that are numbers or words of the model.
+const WORDS: [&str; 22] = [
+    "age",
+    "assignment",
+    "block",
+    "comes",
+    "epoch",
+    "groups",
+    "health",
+    "high",
+    "limit",
+    "low",
+    "missing",
+    "number",
+    "present",
+    "producer",
+    "reason",
+    "rule",
+    "stamp",
+    "state",
+    "timeout",
+    "variant",
+    "version",
+    "which",
+];
+/// What kaas calls the members of its objects.
+const FIELDS: [&str; 32] = [
+    "assignmentVersion",
+    "assignment_version",
+    "broker",
+    "brokers",
+    "commit",
+    "consumerGroups",
+    "controller",
+    "controllerEpoch",
+    "controller_epoch",
+    "coordinatorEpoch",
+    "epoch",
+    "fence",
+    "generatedAt",
+    "groupId",
+    "groups",
+    "health",
+    "id",
+    "lastSeen",
+    "metadata",
+    "nextBlock",
+    "offsets",
+    "ongoingSinceMs",
+    "partition",
+    "partitions",
+    "pid",
+    "producerEpoch",
+    "producerId",
+    "role",
+    "state",
+    "topic",
+    "transactionTimeoutMs",
+    "transactionalId",
+];

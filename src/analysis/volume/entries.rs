@@ -1,0 +1,70 @@
+//! `assignment.json` with very many entries, decoded some at a time.
+
+use std::sync::Arc;
+
+use crate::analysis::volume::AssignmentFile;
+use crate::base::json::{Json, Kind, Members, Path};
+use crate::kaas::assignment::{Assignment, GroupEntry};
+
+/// What has been decoded so far.
+#[derive(Default)]
+pub(super) struct Decoder {
+    text: Members,
+    /// The file without its entries, and those.
+    parts: Option<(AssignmentFile, Vec<Json>)>,
+    is_done: bool,
+}
+
+impl Decoder {
+    /// Goes on in a text, which is always the same. False: it is done, or this text is odd, and whoever reads it at once
+    /// learns why.
+    pub fn step(&mut self, text: &str) -> bool {
+        self.go_on(text).unwrap_or(false)
+    }
+
+    /// The file, if all of it is decoded.
+    pub fn finish(self) -> Option<AssignmentFile> {
+        let (mut file, rows) = self.parts.filter(|_| self.is_done)?;
+        *entries_of(Arc::get_mut(&mut file.json)?)? = rows;
+        Some(file)
+    }
+
+    fn go_on(&mut self, text: &str) -> Option<bool> {
+        let Some((file, rows)) = &mut self.parts else {
+            if !self.text.step(text)? {
+                let mut json = std::mem::take(&mut self.text).finish();
+                let rows = std::mem::take(entries_of(&mut json)?);
+                let assignment = Arc::new(Assignment::of(&json).ok()?);
+                let json = Arc::new(json);
+                self.parts = Some((AssignmentFile { assignment, json }, rows));
+            }
+            return Some(true);
+        };
+        let entries = &mut Arc::get_mut(&mut file.assignment)?.consumer_groups;
+        let path = Path::root().member("consumerGroups");
+        for at in entries.len()..rows.len().min(entries.len() + STEP) {
+            let entry = GroupEntry::of(rows.get(at)?, path.element(at));
+            entries.push(entry.ok()?);
+        }
+        self.is_done = entries.len() == rows.len();
+        Some(!self.is_done)
+    }
+}
+
+fn entries_of(json: &mut Json) -> Option<&mut Vec<Json>> {
+    let Kind::Object(members) = &mut json.kind else {
+        return None;
+    };
+    let mut members = members.iter_mut();
+    match &mut members
+        .find(|member| member.key == "consumerGroups")?
+        .value
+        .kind
+    {
+        Kind::Array(rows) => Some(rows),
+        _ => None,
+    }
+}
+
+/// Entries at a time.
+const STEP: usize = 500;

@@ -1,0 +1,165 @@
+//! Findings about the names of groups and files: rows A7, O15 to O24.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::unicode::{decomposed, folded};
+use super::*;
+use crate::analysis::volume::{Stray, StrayKind};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::hash::fnv1a_32;
+use crate::base::lookup::Lookup;
+use crate::kaas::files::NAME_MAX;
+
+/// The names of the groups looked at so far.
+pub(super) struct Names {
+    /// Hash of each name as file systems fold it.
+    forms: Vec<u32>,
+    /// Whether a second name has this hash.
+    seen: Lookup<u32, bool>,
+}
+
+impl Names {
+    pub fn with_capacity(groups: usize) -> Self {
+        Self {
+            forms: Vec::with_capacity(groups),
+            seen: Lookup::with_capacity(groups),
+        }
+    }
+
+    pub fn of_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+        let form = fnv1a_32(folded(&decomposed(group.id)).as_bytes());
+        self.forms.push(form);
+        let again = self.seen.get(&form).is_some();
+        self.seen.insert(form, again);
+        of_group(volume, group)
+    }
+
+    /// What needs all names, and files that are no group's.
+    pub fn findings(&self, volume: &Volume, groups: &[Known]) -> Vec<Finding> {
+        let alike = groups.iter().zip(&self.forms);
+        let alike = alike.filter(|(_, form)| self.seen.get(*form) == Some(&true));
+        let alike: Vec<Group<'_>> = alike.map(|(group, _)| group.of(volume)).collect();
+        let mut found = collisions(volume, &alike);
+        for file in &volume.nested_groups {
+            found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).group(&file.group_id));
+        }
+        found.extend(volume.strays.iter().filter_map(of_stray));
+        found
+    }
+}
+
+/// A finding where it belongs: at the file of its group, or else at its entry.
+fn about(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
+    if let Some(file) = group.file {
+        return Finding::new(kind, &file.path).group(group.id);
+    }
+    let finding = Finding::new(kind, ASSIGNMENT).group(group.id);
+    match (group.entries, &volume.assignment) {
+        (Some(entries), Some(Content::Loaded(file))) => {
+            let entry = Path::root().member("consumerGroups");
+            let entry = entry.element(usize_of(entries.first));
+            finding.within(&file.json, &entry.member("groupId"))
+        }
+        _ => finding,
+    }
+}
+
+fn of_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+    let (id, mut found) = (group.id, Vec::new());
+    let mut add = |kind: &'static Kind| found.push(about(volume, kind, group));
+    if (id.is_empty() || id.starts_with('.')) && group.file.is_some() {
+        add(DOT_FILE_GROUP);
+    }
+    if id.ends_with(".json") {
+        add(GROUP_ID_ENDS_IN_JSON);
+    }
+    if id.trim() != id {
+        add(GROUP_ID_ENDS_IN_BLANK);
+    }
+    if id.contains('/') {
+        add(GROUP_ID_IS_A_PATH);
+    }
+    let bytes = id.len();
+    if bytes >= NAME_MAX {
+        let (kind, limit) = if bytes == NAME_MAX {
+            (GROUP_ID_AT_LENGTH_LIMIT, NAME_BYTES_MAX)
+        } else {
+            (GROUP_ID_TOO_LONG, u32_of(NAME_MAX))
+        };
+        let finding = about(volume, kind, group);
+        found.push(finding.with("bytes", u32_of(bytes)).with("limit", limit));
+    }
+    found
+}
+
+/// Names that some file systems take for one.
+fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
+    let mut by_case: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    let mut by_form: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    for group in groups.iter().map(|group| group.id) {
+        let form = decomposed(group);
+        by_case.entry(folded(&form)).or_default().insert(group);
+        by_form.entry(form).or_default().insert(group);
+    }
+    let finding = |kind: &'static Kind, same: &BTreeSet<&str>| {
+        let first = groups.iter().find(|group| same.contains(group.id))?;
+        let names: Vec<String> = same.iter().map(|group| format!("\"{group}\"")).collect();
+        let codes: Vec<String> = same.iter().map(|group| code_points(group)).collect();
+        let finding = about(volume, kind, first).items(&names);
+        Some(finding.with("codes", codes.join(" / ")))
+    };
+    let forms = by_form.values().filter(|same| same.len() > 1);
+    let mut found: Vec<Finding> = forms
+        .filter_map(|same| finding(GROUPS_LOOK_ALIKE, same))
+        .collect();
+    for same in by_case.values().filter(|same| same.len() > 1) {
+        // One of each normal form: what differs in form alone is told above.
+        let mut forms = BTreeSet::new();
+        let one_each: BTreeSet<&str> = same
+            .iter()
+            .copied()
+            .filter(|group| forms.insert(decomposed(group)))
+            .collect();
+        if one_each.len() > 1 {
+            found.extend(finding(GROUPS_DIFFER_IN_CASE, &one_each));
+        }
+    }
+    found
+}
+
+/// The characters beyond ASCII by number: what tells look-alikes apart.
+fn code_points(text: &str) -> String {
+    let codes: Vec<String> = text
+        .chars()
+        .filter(|sign| !sign.is_ascii())
+        .map(|sign| format!("U+{:04X}", u32::from(sign)))
+        .collect();
+    codes.join(" ")
+}
+
+fn of_stray(stray: &Stray) -> Option<Finding> {
+    let path = stray.path.as_str();
+    let offsets = path.starts_with("__consumer_offsets/");
+    if let Some(reason) = &stray.problem {
+        return Some(Finding::new(FILE_UNREADABLE, path).with("reason", reason.as_str()));
+    }
+    match stray.kind {
+        StrayKind::Leftover if path == "assignment.json.tmp" => None,
+        StrayKind::Leftover => {
+            let target = path
+                .strip_suffix(".tmp")
+                .and_then(|path| path.rsplit('/').next());
+            let finding = Finding::new(LEFTOVER_TEMPORARY_FILE, path);
+            Some(finding.with("target", target.unwrap_or_default()))
+        }
+        StrayKind::NfsTombstone => Some(Finding::new(NFS_TOMBSTONE, path)),
+        StrayKind::NoSlot => {
+            let last = crate::kaas::routing::TXN_SLOTS.get() - 1;
+            Some(Finding::new(SLOT_NEVER_READ, path).with("last", last))
+        }
+        StrayKind::Other if offsets => Some(Finding::new(NOT_A_GROUP_FILE, path)),
+        StrayKind::Other => None,
+    }
+}
+
+const NAME_BYTES_MAX: u32 = 255;

@@ -1,0 +1,107 @@
+//! The groups of a volume, those with a file and those with an entry brought together.
+
+use crate::analysis::volume::{GroupFile, Volume};
+use crate::base::cast::{u32_of, usize_of};
+use crate::kaas::assignment::GroupEntry;
+
+/// A group that a volume knows.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Group<'a> {
+    /// Its id.
+    pub id: &'a str,
+    /// The file that its coordinator opens.
+    pub file: Option<&'a GroupFile>,
+    /// Its entries, if it has any.
+    pub entries: Option<Entries>,
+}
+
+/// The entries of a group: places in `consumerGroups`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Entries {
+    /// The first one, which readers take.
+    pub first: u32,
+    /// The last one.
+    pub last: u32,
+    /// How many there are.
+    pub count: u32,
+}
+
+/// A group by the places of what belongs to it, which last as long as the volume is the same.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Known {
+    file: Option<u32>,
+    entries: Option<Entries>,
+}
+
+impl Known {
+    /// Every group with an entry or a file, sorted by the bytes of its id.
+    pub fn all(volume: &Volume) -> Vec<Self> {
+        let rows = rows(volume);
+        let mut files = (0..).zip(&volume.groups).peekable();
+        let mut all = Vec::with_capacity(Self::about(volume));
+        let alone = |(at, _): (u32, &GroupFile)| Self {
+            file: Some(at),
+            entries: None,
+        };
+        for entries in entries_by_group(rows) {
+            let id = id(rows, entries.first);
+            while let Some(file) = files.next_if(|(_, file)| *file.group_id < *id) {
+                all.push(alone(file));
+            }
+            let file = files.next_if(|(_, file)| *file.group_id == *id);
+            all.push(Self {
+                file: file
+                    .map(|(at, _)| at)
+                    .or_else(|| volume.place_of_file(id).filter(|_| id.contains('/'))),
+                entries: Some(entries),
+            });
+        }
+        all.extend(files.map(alone));
+        all
+    }
+
+    /// Room for so many groups is mostly enough.
+    pub fn about(volume: &Volume) -> usize {
+        volume.groups.len().max(rows(volume).len())
+    }
+
+    /// The group itself.
+    pub fn of(self, volume: &Volume) -> Group<'_> {
+        let rows = rows(volume);
+        let named = self.entries.map(|entries| id(rows, entries.first));
+        let files = volume.files_like(named.unwrap_or_default());
+        let file = self.file.and_then(|at| files.get(usize_of(at)));
+        let id = named.or(file.map(|file| file.group_id.as_str()));
+        Group {
+            id: id.unwrap_or_default(),
+            file,
+            entries: self.entries,
+        }
+    }
+}
+
+/// The entries of each group, sorted by the bytes of its id.
+pub(crate) fn entries_by_group(rows: &[GroupEntry]) -> Vec<Entries> {
+    let id = |at: usize| id(rows, u32_of(at));
+    let mut order: Vec<usize> = (0..rows.len()).collect();
+    order.sort_by_key(|row| id(*row));
+    let same = order.chunk_by(|left, right| id(*left) == id(*right));
+    let entries = same.filter_map(|places| {
+        Some(Entries {
+            first: u32_of(*places.first()?),
+            last: u32_of(*places.last()?),
+            count: u32_of(places.len()),
+        })
+    });
+    entries.collect()
+}
+
+fn rows(volume: &Volume) -> &[GroupEntry] {
+    volume
+        .accepted()
+        .map_or(&[], |assignment| assignment.consumer_groups.as_slice())
+}
+
+fn id(rows: &[GroupEntry], at: u32) -> &str {
+    rows.get(usize_of(at)).map_or("", |row| &row.group_id)
+}

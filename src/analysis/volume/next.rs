@@ -1,0 +1,131 @@
+//! What the next recompute would move if nothing else changed before it.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::Arc;
+
+use crate::analysis::volume::Volume;
+use crate::analysis::volume::groups::Group;
+use crate::analysis::volume::report::Analyzed;
+use crate::base::cast::usize_of;
+use crate::kaas::assignment::{Assignment, Health};
+use crate::kaas::controller::{Inputs, recompute, rows};
+use crate::kaas::movement::{Move, moves};
+use crate::kaas::ownership::View;
+use crate::protocol::rules::Rules;
+
+/// Those of the groups with these places in the order of their ids that the next recompute gives another coordinator.
+/// What becomes of a group depends on no other group, so that a caller may ask for some at a time.
+///
+/// A volume shows no memory. Assumed is that a group with an entry is reported by the broker that
+/// the entry names, if that broker runs, and that no other group is reported.
+#[must_use]
+pub fn next_recompute(volume: &Volume, analyzed: &Analyzed, range: Range<usize>) -> Vec<Move> {
+    let (Some(view), Some(known)) = (analyzed.view.as_deref(), analyzed.groups.get(range)) else {
+        return Vec::new();
+    };
+    let groups: Vec<Group<'_>> = known.iter().map(|group| group.of(volume)).collect();
+    let next = recomputed(view, &groups);
+    let ids: Vec<Arc<str>> = groups.iter().map(|group| Arc::from(group.id)).collect();
+    moves(Some(view), Some(&next), &ids)
+}
+
+fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
+    let old = view.assignment();
+    let rules = Rules::default();
+    let with = |health: Option<Health>| {
+        let rows = old.brokers.iter();
+        let ids = rows.map(|row| row.id.as_str());
+        let ids = ids.filter(|id| health.is_none() || view.health(id) == health);
+        ids.map(Arc::from).collect::<BTreeSet<Arc<str>>>()
+    };
+    let (alive, draining) = (with(Some(Health::Alive)), with(Some(Health::Draining)));
+    let entry = |at| old.consumer_groups.get(usize_of(at));
+    let entries = groups.iter().filter_map(|group| group.entries);
+    let reported = entries.clone().filter_map(|entries| entry(entries.first));
+    let reported = reported.filter(|entry| view.serves(&entry.broker));
+    // The controller knows the last entry, readers take the first.
+    let previous = entries.filter_map(|entries| entry(entries.last));
+    let inputs = Inputs {
+        previous: Some(&Assignment {
+            consumer_groups: previous.cloned().collect(),
+            ..Assignment::default()
+        }),
+        rows: rows(
+            &with(None),
+            &alive,
+            &draining,
+            Some(old),
+            &old.generated_at,
+            &rules,
+        ),
+        reported: reported.map(|entry| entry.group_id.clone()).collect(),
+        partitions: Vec::new(),
+        controller_epoch: old.controller_epoch,
+        version: old.assignment_version.saturating_add(1),
+        generated_at: old.generated_at.clone(),
+        controller: old.controller.clone(),
+    };
+    View::new(Arc::new(recompute(inputs, &rules).assignment), &rules)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::analysis::volume::report::Analysis;
+    use crate::analysis::volume::{File, FileKind};
+
+    /// Of all groups, asked for so many at a time.
+    fn all(volume: &Volume, piece: usize) -> Vec<Move> {
+        let mut analysis = Analysis::new(volume);
+        while analysis.step(volume) {}
+        let analyzed = analysis.finish(volume);
+        let starts = (0..analyzed.len()).step_by(piece);
+        let ranges = starts.map(|start| start..analyzed.len().min(start + piece));
+        let moves = ranges.flat_map(|range| next_recompute(volume, &analyzed, range));
+        moves.collect()
+    }
+
+    #[test]
+    fn groups_leave_brokers_that_do_not_stay_and_follow_their_last_entry() {
+        let text = r#"{"controllerEpoch":1,"assignmentVersion":1,"generatedAt":"t","controller":"b-0",
+            "brokers":[{"id":"b-0","health":"alive","lastSeen":"t"},{"id":"b-1","health":"draining","lastSeen":"t"},
+                {"id":"b-2","health":"dead","lastSeen":"t"}],
+            "partitions":[],
+            "consumerGroups":[{"groupId":"stays","broker":"b-0","epoch":1},{"groupId":"drains","broker":"b-1","epoch":1},
+                {"groupId":"dead","broker":"b-2","epoch":1},{"groupId":"no-row","broker":"b-9","epoch":1},
+                {"groupId":"twice","broker":"b-1","epoch":1},{"groupId":"twice","broker":"b-0","epoch":2}]}"#;
+        let file = |path: &str, text: &str| File {
+            path: path.to_owned(),
+            kind: FileKind::File,
+            text: Some(text.to_owned()),
+            problem: None,
+        };
+        let volume = Volume::read(vec![
+            file("assignment.json", text),
+            file("__consumer_offsets/quiet.json", "{}"),
+        ]);
+        assert_eq!(all(&volume, 2), all(&volume, 100));
+        let moved: Vec<_> = all(&volume, 100)
+            .iter()
+            .map(|one| (one.group_id.to_string(), one.from.clone(), one.to.clone()))
+            .collect();
+        let to_the_living = |group: &str, from: &str| {
+            (
+                group.to_owned(),
+                Some(Arc::from(from)),
+                Some(Arc::from("b-0")),
+            )
+        };
+        assert_eq!(
+            moved,
+            [
+                to_the_living("dead", "b-2"),
+                to_the_living("drains", "b-1"),
+                to_the_living("no-row", "b-9"),
+                to_the_living("twice", "b-1"),
+            ]
+        );
+        assert_eq!(all(&Volume::default(), 1), []);
+    }
+}

@@ -1,0 +1,131 @@
+//! Who coordinates how many groups, counted group by group.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::volume::findings::Items;
+use crate::analysis::volume::groups::Group;
+use crate::analysis::volume::report::{Totals, file_report};
+use crate::base::cast::usize_of;
+use crate::base::limits::BROKERS_MAX;
+use crate::kaas::assignment::Health;
+use crate::kaas::ownership::{Tier, View};
+use crate::kaas::routing::Brokers;
+
+/// What is known after some groups.
+#[derive(Default)]
+pub(crate) struct Tally {
+    /// Counts of these groups; those of transactions and findings are 0.
+    pub totals: Totals,
+    /// Groups by coordinator, also those with an entry at a broker without a row.
+    pub loads: BTreeMap<String, Load>,
+    /// Groups with an entry that nobody serves.
+    pub unserved_entries: u32,
+    /// Groups without an entry.
+    pub by_hash: Items,
+    /// Groups without an entry that are not at home, by the places of home and coordinator among the rows.
+    pub on_fallback: BTreeMap<(u32, u32), Items>,
+    /// For each broker that is down: what it would coordinate after its return.
+    pub returns: Vec<Return>,
+}
+
+/// What one broker has to do.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Load {
+    /// Groups that it coordinates.
+    pub groups: u32,
+    /// Those of them with an entry.
+    pub explicit: u32,
+}
+
+/// A broker as if it were back.
+pub(crate) struct Return {
+    /// Its id.
+    pub broker: String,
+    /// Its health now.
+    pub health: Health,
+    /// All brokers, this one alive.
+    brokers: Brokers,
+    /// Groups that it would coordinate.
+    pub groups: u32,
+}
+
+impl Tally {
+    /// Of no group yet.
+    pub fn new(view: Option<&View>) -> Self {
+        let ids = view.map(distinct).unwrap_or_default();
+        // Each of them costs a hash for each group.
+        let ids = ids.into_iter().take(usize_of(BROKERS_MAX));
+        let back = ids.filter_map(|id| {
+            let view = view?;
+            let health = view.health(id).filter(|health| *health != Health::Alive)?;
+            Some(Return {
+                broker: id.to_owned(),
+                health,
+                brokers: view.brokers().clone().with_alive(id, true),
+                groups: 0,
+            })
+        });
+        Self {
+            returns: back.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Counts one more group.
+    pub fn add(&mut self, view: Option<&View>, group: &Group<'_>) {
+        let totals = &mut self.totals;
+        totals.groups += 1;
+        totals.entries += group.entries.map_or(0, |entries| entries.count);
+        if let Some(file) = group.file {
+            totals.files += 1;
+            totals.offsets += file_report(file).reachable_offsets;
+        }
+        let Some(view) = view else {
+            totals.unserved += 1;
+            return;
+        };
+        let owner = view.owner(group.id);
+        let is_served = owner.broker.is_some_and(|broker| view.serves(broker));
+        let is_explicit = owner.tier == Tier::Explicit;
+        totals.unserved += u32::from(!is_served);
+        totals.explicit += u32::from(is_explicit);
+        totals.hash += u32::from(owner.tier == Tier::Hash);
+        if let Some(broker) = owner.broker {
+            let load = match self.loads.get_mut(broker) {
+                Some(load) => load,
+                None => self.loads.entry(broker.to_owned()).or_default(),
+            };
+            load.groups += 1;
+            load.explicit += u32::from(is_explicit);
+        }
+        for back in &mut self.returns {
+            let coordinates = if is_explicit {
+                owner.broker == Some(&back.broker)
+            } else {
+                let route = back.brokers.route(group.id);
+                route.coordinator.and_then(|at| back.brokers.id(at)) == Some(&back.broker)
+            };
+            back.groups += u32::from(coordinates);
+        }
+        if is_explicit {
+            self.unserved_entries += u32::from(!is_served);
+            return;
+        }
+        self.by_hash.add_group(group.id);
+        let at = |broker| view.brokers().index_of(broker);
+        let (home, broker) = (view.home(group.id), owner.broker);
+        if home != broker
+            && let (Some(home), Some(broker)) = (home.and_then(at), broker.and_then(at))
+        {
+            let groups = self.on_fallback.entry((home, broker)).or_default();
+            groups.add_group(group.id);
+        }
+    }
+}
+
+/// The ids of all rows in the order of slots, each once.
+pub(crate) fn distinct(view: &View) -> Vec<&str> {
+    let mut ids: Vec<&str> = view.brokers().ids().iter().map(String::as_str).collect();
+    ids.dedup();
+    ids
+}

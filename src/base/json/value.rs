@@ -1,0 +1,259 @@
+//! Values with their places, and errors about them.
+
+use std::fmt;
+
+use serde::{Serialize, Serializer, ser::SerializeStruct};
+
+use super::writer::{shortened, write_value};
+use super::{Path, Step};
+use crate::base::cast::usize_of;
+use crate::base::messages::{Message, keys};
+
+/// A JSON value and where it stands. Equality looks at the value only, not at the place.
+#[derive(Clone, Debug)]
+pub struct Json {
+    /// The value.
+    pub kind: Kind,
+    /// Where its first character stands.
+    pub at: Pos,
+}
+
+/// Line and column, both from 1; the column counts characters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub struct Pos {
+    /// Line, from 1; 0 for a value that was not read from a text.
+    pub line: u32,
+    /// Column in characters, from 1.
+    pub column: u32,
+}
+
+/// What a JSON value is.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Kind {
+    /// `null`
+    Null,
+    /// `true` or `false`
+    Bool(bool),
+    /// A number as written: 64-bit values must not pass through a float.
+    Number(String),
+    /// A string, unescaped.
+    String(String),
+    /// An array.
+    Array(Vec<Json>),
+    /// An object: members in file order, duplicates kept.
+    Object(Vec<Member>),
+    /// Text that serde_json skips but could not hold as a value: a string or a member name with
+    /// a lone surrogate, a number beyond a float, nesting beyond 127 levels.
+    /// Only [`parse_skipping`] makes it.
+    Raw(String),
+}
+
+/// A member of an object. Equality looks at name and value, not at the place.
+#[derive(Clone, Debug)]
+pub struct Member {
+    /// The name, unescaped.
+    pub key: String,
+    /// Where the name stands.
+    pub at: Pos,
+    /// The value.
+    pub value: Json,
+}
+
+/// Why a text was refused, and where.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JsonError {
+    /// What is wrong, naming the thing, the value and the limit.
+    pub message: Message,
+    /// Path of the value, e.g. `$.consumerGroups[3].broker` or `$["odd key"]`.
+    pub path: String,
+    /// Line, from 1.
+    pub line: u32,
+    /// Column in characters, from 1.
+    pub column: u32,
+}
+
+impl Json {
+    /// A value that stands nowhere.
+    #[must_use]
+    pub const fn new(kind: Kind) -> Self {
+        Self {
+            kind,
+            at: Pos { line: 0, column: 0 },
+        }
+    }
+
+    /// A string that stands nowhere.
+    #[must_use]
+    pub fn string(text: &str) -> Self {
+        Self::new(Kind::String(text.to_owned()))
+    }
+
+    /// An integer that stands nowhere.
+    #[must_use]
+    pub fn integer(number: impl Into<i64>) -> Self {
+        Self::new(Kind::Number(number.into().to_string()))
+    }
+
+    /// An object that stands nowhere.
+    #[must_use]
+    pub fn object(members: Vec<(String, Self)>) -> Self {
+        let member = |(key, value)| Member {
+            key,
+            at: Pos::default(),
+            value,
+        };
+        Self::new(Kind::Object(members.into_iter().map(member).collect()))
+    }
+
+    /// The member with this name. Of several the last, as maps of serde_json keep it.
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&Self> {
+        let members = self.as_object()?;
+        members
+            .iter()
+            .rfind(|member| member.key == name)
+            .map(|member| &member.value)
+    }
+
+    /// The element at this index, from 0.
+    #[must_use]
+    pub fn element(&self, index: u32) -> Option<&Self> {
+        self.as_array()?.get(usize_of(index))
+    }
+
+    /// The value at the end of a path.
+    #[must_use]
+    pub fn at_path(&self, path: &Path) -> Option<&Self> {
+        path.steps().iter().try_fold(self, |json, step| match step {
+            Step::Member(name) => json.get(name),
+            Step::Element(index) => json.element(*index),
+        })
+    }
+
+    /// The text of a string.
+    #[must_use]
+    pub fn as_str(&self) -> Option<&str> {
+        match &self.kind {
+            Kind::String(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    /// A boolean.
+    #[must_use]
+    pub const fn as_bool(&self) -> Option<bool> {
+        match self.kind {
+            Kind::Bool(value) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// An integer that fits, exactly as serde reads one: no fraction, no exponent, not `-0`.
+    #[must_use]
+    pub fn as_integer<T: std::str::FromStr>(&self) -> Option<T> {
+        match &self.kind {
+            Kind::Number(text) if text != "-0" => text.parse().ok(),
+            _ => None,
+        }
+    }
+
+    /// The elements of an array.
+    #[must_use]
+    pub fn as_array(&self) -> Option<&[Self]> {
+        match &self.kind {
+            Kind::Array(elements) => Some(elements),
+            _ => None,
+        }
+    }
+
+    /// The members of an object, in file order, duplicates included.
+    #[must_use]
+    pub fn as_object(&self) -> Option<&[Member]> {
+        match &self.kind {
+            Kind::Object(members) => Some(members),
+            _ => None,
+        }
+    }
+
+    /// JSON without white space. Lossless: order, duplicates and number text stay.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        let mut out = String::new();
+        write_value(&mut out, self, None);
+        out
+    }
+
+    /// JSON with two spaces of indentation a level, without a final line end. Lossless.
+    #[must_use]
+    pub fn to_pretty(&self) -> String {
+        let mut out = String::new();
+        write_value(&mut out, self, Some(0));
+        out
+    }
+
+    /// The value in at most about 60 characters, for messages.
+    #[must_use]
+    pub fn excerpt(&self) -> String {
+        match &self.kind {
+            Kind::Array(elements) if !elements.is_empty() => "[…]".to_owned(),
+            Kind::Object(members) if !members.is_empty() => "{…}".to_owned(),
+            _ => shortened(&self.to_text()),
+        }
+    }
+
+    /// An error about this value.
+    #[must_use]
+    pub fn error(&self, path: &Path, message: Message) -> JsonError {
+        JsonError {
+            message,
+            path: path.to_string(),
+            line: self.at.line,
+            column: self.at.column,
+        }
+    }
+}
+
+impl PartialEq for Json {
+    fn eq(&self, other: &Self) -> bool {
+        self.kind == other.kind
+    }
+}
+
+impl PartialEq for Member {
+    fn eq(&self, other: &Self) -> bool {
+        self.key == other.key && self.value == other.value
+    }
+}
+
+impl fmt::Display for JsonError {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            message,
+            path,
+            line,
+            column,
+        } = self;
+        let message = Message::new(keys::JSON_ERROR_WITH_PLACE)
+            .with("message", message.text())
+            .with("path", path.as_str())
+            .with("line", line.to_string())
+            .with("column", column.to_string());
+        out.write_str(&message.text())
+    }
+}
+
+impl std::error::Error for JsonError {}
+
+/// `{code, message, path, line, column, args}`.
+impl Serialize for JsonError {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut out = serializer.serialize_struct("JsonError", 6)?;
+        out.serialize_field("code", self.message.key.id)?;
+        out.serialize_field("message", &self.message.text())?;
+        out.serialize_field("path", &self.path)?;
+        out.serialize_field("line", &self.line)?;
+        out.serialize_field("column", &self.column)?;
+        out.serialize_field("args", &self.message)?;
+        out.end()
+    }
+}

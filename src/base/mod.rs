@@ -1,0 +1,11 @@
+//! Building blocks with no knowledge of consumer groups: virtual time, hashes, limits, JSON positions, messages.
+
+pub mod cast;
+pub mod collect;
+pub mod error;
+pub mod hash;
+pub mod json;
+pub mod limits;
+pub mod lookup;
+pub mod messages;
+pub mod time;

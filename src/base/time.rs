@@ -1,0 +1,157 @@
+//! Virtual time. The core never asks for the time; it is told.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use time::{Duration, UtcDateTime, format_description::well_known::Rfc3339};
+
+/// Virtual milliseconds since the start of a run.
+pub type Millis = u64;
+
+/// The wall time of virtual millisecond 0, for the timestamps in files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WallTime(UtcDateTime);
+
+impl WallTime {
+    /// Reads an RFC 3339 time.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let time = UtcDateTime::parse(text, &Rfc3339).ok()?;
+        // The offset may lead out of the years that have four digits.
+        (0..=9999).contains(&time.year()).then_some(Self(time))
+    }
+
+    /// The time `at` ms later, as kaas writes it: nine digits and `Z`.
+    #[must_use]
+    pub fn after(self, at: Millis) -> String {
+        let at = Duration::milliseconds(i64::try_from(at).unwrap_or(i64::MAX));
+        let time = self.0.saturating_add(at);
+        // By hand: the formatter of the crate leaves out zeros at the end, and weighs more.
+        let (year, month, day) = time.to_calendar_date();
+        let (hour, minute, second, nano) = time.as_hms_nano();
+        let month = u8::from(month);
+        format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{nano:09}Z")
+    }
+
+    /// Milliseconds since 1970-01-01T00:00:00Z.
+    #[must_use]
+    pub fn unix_ms(self) -> i64 {
+        self.0.unix_timestamp() * 1000 + i64::from(self.0.millisecond())
+    }
+}
+
+/// 2026-01-01T00:00:00Z, the default of the scenario format.
+impl Default for WallTime {
+    fn default() -> Self {
+        Self(UtcDateTime::UNIX_EPOCH + Duration::seconds(1_767_225_600))
+    }
+}
+
+/// Timers in a total order: by deadline, those of one instant by creation.
+///
+/// A clone shares everything until one of the two changes.
+#[derive(Clone, Debug)]
+pub(crate) struct TimerQueue<Timer> {
+    /// In `Arc`s: a map moves what it holds when something before it goes.
+    due: Arc<BTreeMap<TimerId, Arc<Timer>>>,
+    created: u64,
+}
+
+/// Names one timer; as ordered as the queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct TimerId {
+    deadline: Millis,
+    created: u64,
+}
+
+impl TimerId {
+    /// When it is due.
+    pub(crate) const fn deadline(self) -> Millis {
+        self.deadline
+    }
+}
+
+impl<Timer: Clone> TimerQueue<Timer> {
+    /// Sets a timer.
+    pub(crate) fn set(&mut self, deadline: Millis, timer: Timer) -> TimerId {
+        let id = TimerId {
+            deadline,
+            created: self.created,
+        };
+        self.created += 1;
+        Arc::make_mut(&mut self.due).insert(id, Arc::new(timer));
+        id
+    }
+
+    /// Takes a timer back, if it is still there.
+    pub(crate) fn cancel(&mut self, id: Option<TimerId>) {
+        if let Some(id) = id {
+            Arc::make_mut(&mut self.due).remove(&id);
+        }
+    }
+
+    /// Takes the next timer if it is due by then.
+    pub(crate) fn pop(&mut self, by: Millis) -> Option<(Millis, Timer)> {
+        let (id, _) = self.due.first_key_value()?;
+        if id.deadline > by {
+            return None;
+        }
+        let (id, timer) = Arc::make_mut(&mut self.due).pop_first()?;
+        Some((id.deadline, Arc::unwrap_or_clone(timer)))
+    }
+
+    /// When the next timer is due.
+    pub(crate) fn next_due(&self) -> Option<Millis> {
+        self.due.first_key_value().map(|(id, _)| id.deadline)
+    }
+
+    /// Takes back all but those that `keep` names.
+    pub(crate) fn retain(&mut self, keep: impl Fn(&Timer) -> bool) {
+        Arc::make_mut(&mut self.due).retain(|_, timer| keep(timer));
+    }
+
+    /// All timers in the order in which they will fire.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Millis, &Timer)> {
+        self.due.iter().map(|(id, timer)| (id.deadline, &**timer))
+    }
+}
+
+impl<Timer> Default for TimerQueue<Timer> {
+    fn default() -> Self {
+        Self {
+            due: Arc::default(),
+            created: 0,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn timers_fire_by_deadline_and_then_by_creation() {
+        let mut queue = TimerQueue::default();
+        queue.set(5, "late");
+        queue.set(3, "first");
+        let gone = queue.set(3, "cancelled");
+        queue.set(3, "second");
+        queue.cancel(Some(gone));
+        queue.cancel(Some(gone));
+        let fired: Vec<_> = std::iter::from_fn(|| queue.pop(4)).collect();
+        assert_eq!(fired, [(3, "first"), (3, "second")]);
+        assert_eq!(queue.iter().collect::<Vec<_>>(), [(5, &"late")]);
+    }
+
+    #[test]
+    fn times_are_written_with_nine_digits() {
+        assert_eq!(
+            WallTime::default().after(1_500),
+            "2026-01-01T00:00:01.500000000Z"
+        );
+        let parsed = WallTime::parse("2026-09-02T09:41:07.318224518Z").map(|t| t.after(0));
+        assert_eq!(parsed.as_deref(), Some("2026-09-02T09:41:07.318224518Z"));
+        assert_eq!(WallTime::parse("yesterday"), None);
+        assert_eq!(WallTime::default().after(u64::MAX).len(), 30);
+    }
+}

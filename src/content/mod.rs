@@ -1,0 +1,4 @@
+//! Lessons and claims, with their data.
+
+pub mod claim;
+pub mod lesson;

@@ -1,0 +1,183 @@
+//! What an archive has shown so far. Its volume may come late, after other files with the same names.
+
+use std::collections::BTreeMap;
+use std::io::Read;
+
+use super::place::Place;
+use super::{Entry, Limits, Problem, Refusal};
+use crate::analysis::volume::{FileKind, may_open};
+use crate::base::cast::u64_of;
+
+/// Entries by the folder of their volume, and what they take.
+pub struct Found<'a> {
+    limits: &'a Limits,
+    volumes: BTreeMap<String, BTreeMap<String, Entry>>,
+    has_cluster: bool,
+    files: u64,
+    bytes: u64,
+}
+
+impl<'a> Found<'a> {
+    pub const fn new(limits: &'a Limits) -> Self {
+        Self {
+            limits,
+            volumes: BTreeMap::new(),
+            has_cluster: false,
+            files: 0,
+            bytes: 0,
+        }
+    }
+
+    /// Where an entry belongs; nothing if nobody wants it.
+    pub fn place(&self, name: &[u8]) -> Option<Place> {
+        Place::of(name).filter(|place| place.is_cluster || !self.has_cluster)
+    }
+
+    /// Takes an entry. An error ends the reading.
+    pub fn take(
+        &mut self,
+        place: Place,
+        kind: Result<FileKind, Problem>,
+        size: u64,
+        content: &mut dyn Read,
+    ) -> Result<(), Problem> {
+        if place.is_cluster && !self.has_cluster {
+            *self = Self {
+                has_cluster: true,
+                ..Self::new(self.limits)
+            };
+        }
+        let is_refused = place.problem.is_some();
+        let kind = place.problem.map_or(kind, Err);
+        if place.path.is_empty() {
+            if kind == Ok(FileKind::Dir) && self.volumes.get(&place.root).is_none() {
+                self.count(&place.root)?;
+                self.volumes.insert(place.root, BTreeMap::new());
+            }
+            return Ok(());
+        }
+        if let Some(known) = self.entry(&place.root, &place.path) {
+            let is_dir = kind == Ok(FileKind::Dir) && known.kind == FileKind::Dir;
+            if is_dir || is_refused {
+                return Ok(());
+            }
+            // What only claims the name of another does not keep it from being read.
+            if !matches!(known.problem, Some(Problem::Absolute | Problem::LeadsOut)) {
+                known.text = None;
+                known.problem = Some(Problem::Twice);
+                return Ok(());
+            }
+        }
+        let (kind, text) = match kind {
+            Ok(FileKind::File) if may_open(&place.path) => {
+                (FileKind::File, self.text(size, content).map(Some))
+            }
+            Ok(kind) => (kind, Ok(None)),
+            Err(problem) => (FileKind::File, Err(problem)),
+        };
+        if !is_refused {
+            self.folders_above(&place.root, &place.path)?;
+        }
+        self.list(&place.root, place.path, kind, text)
+    }
+
+    /// The entries of the one volume; `ended` says why there may be more.
+    pub fn finish(self, ended: Option<Problem>) -> Result<Vec<Entry>, Refusal> {
+        if self.volumes.len() > 1 {
+            let folders = self.volumes.into_keys();
+            return Err(Refusal::Several {
+                folders: folders.take(FOLDERS_NAMED).collect(),
+            });
+        }
+        let Some((_, entries)) = self.volumes.into_iter().next() else {
+            return Err(ended.map_or(Refusal::NoVolume, |problem| Refusal::Unread { problem }));
+        };
+        let about_all = ended.map(|problem| entry(".".to_owned(), FileKind::Dir, Err(problem)));
+        let entries = entries.into_values();
+        Ok(about_all.into_iter().chain(entries).collect())
+    }
+
+    fn text(&mut self, size: u64, content: &mut dyn Read) -> Result<String, Problem> {
+        let Limits {
+            file_bytes: limit,
+            total_bytes,
+            ..
+        } = *self.limits;
+        if size > limit {
+            return Err(Problem::Size { bytes: size, limit });
+        }
+        if size > total_bytes.saturating_sub(self.bytes) {
+            return Err(Problem::Total { limit: total_bytes });
+        }
+        let mut bytes = Vec::new();
+        // What an archive says about a size need not be true.
+        let read = content.take(size.saturating_add(1)).read_to_end(&mut bytes);
+        // Refused ones count as well: many entries may share their bytes.
+        self.bytes += u64_of(bytes.len());
+        if read.is_err() || u64_of(bytes.len()) != size {
+            return Err(Problem::Damaged);
+        }
+        String::from_utf8(bytes).map_err(|_| Problem::Utf8)
+    }
+
+    /// Archives may leave out the folders of their files.
+    fn folders_above(&mut self, root: &str, path: &str) -> Result<(), Problem> {
+        let mut rest = path;
+        while let Some((folder, _)) = rest.rsplit_once('/') {
+            if self.entry(root, folder).is_some() {
+                break;
+            }
+            self.list(root, folder.to_owned(), FileKind::Dir, Ok(None))?;
+            rest = folder;
+        }
+        Ok(())
+    }
+
+    fn list(
+        &mut self,
+        root: &str,
+        path: String,
+        kind: FileKind,
+        text: Result<Option<String>, Problem>,
+    ) -> Result<(), Problem> {
+        self.count(&path)?;
+        let entries = self.volumes.entry(root.to_owned()).or_default();
+        entries.insert(path.clone(), entry(path, kind, text));
+        Ok(())
+    }
+
+    /// Makes room for one more file or directory.
+    fn count(&mut self, name: &str) -> Result<(), Problem> {
+        let Limits {
+            files, total_bytes, ..
+        } = *self.limits;
+        self.files += 1;
+        self.bytes += u64_of(name.len());
+        if self.files > files {
+            return Err(Problem::Count { limit: files });
+        }
+        if self.bytes > total_bytes {
+            return Err(Problem::Total { limit: total_bytes });
+        }
+        Ok(())
+    }
+
+    fn entry(&mut self, root: &str, path: &str) -> Option<&mut Entry> {
+        self.volumes.get_mut(root)?.get_mut(path)
+    }
+}
+
+fn entry(path: String, kind: FileKind, text: Result<Option<String>, Problem>) -> Entry {
+    let (text, problem) = match text {
+        Ok(text) => (text, None),
+        Err(problem) => (None, Some(problem)),
+    };
+    Entry {
+        path,
+        kind,
+        text,
+        problem,
+    }
+}
+
+const FOLDERS_NAMED: usize = 10;

@@ -1,0 +1,158 @@
+//! Where in a volume an entry belongs, by its name alone.
+
+use std::fmt::Write as _;
+
+use super::Problem;
+use crate::analysis::volume::is_at_top;
+use crate::base::cast::u64_of;
+
+/// Something that belongs to a volume.
+pub struct Place {
+    /// The volume's folder in the archive.
+    pub root: String,
+    /// Whether that folder is called `__cluster`. Another one is taken for a volume only where there is no such folder.
+    pub is_cluster: bool,
+    /// Path below it; empty for the folder itself.
+    pub path: String,
+    /// What is wrong with the name.
+    pub problem: Option<Problem>,
+}
+
+impl Place {
+    /// Nothing for what is outside of every volume, and for what kaas does not keep there for coordination:
+    /// credentials among it.
+    pub fn of(name: &[u8]) -> Option<Self> {
+        let mut problem = name.starts_with(b"/").then_some(Problem::Absolute);
+        let short = name.get(..NAME_BYTES_MAX).unwrap_or(name);
+        let mut parts = Vec::new();
+        for part in short.split(|byte| *byte == b'/') {
+            match str::from_utf8(part) {
+                Ok("" | ".") => {}
+                Ok("..") => {
+                    problem = Some(Problem::LeadsOut);
+                    parts.push("..".to_owned());
+                }
+                Ok(part) => parts.push(part.to_owned()),
+                Err(_) => {
+                    problem = Some(Problem::Name);
+                    parts.push(with_bytes(part));
+                }
+            }
+        }
+        if name.len() > NAME_BYTES_MAX {
+            problem = Some(Problem::LongName {
+                limit: u64_of(NAME_BYTES_MAX),
+            });
+        }
+        // Finder puts a second tree beside the files, with what other systems have no place for.
+        if parts.first().is_some_and(|part| part == "__MACOSX") {
+            return None;
+        }
+        let (depth, is_cluster) = parts.iter().enumerate().find_map(|(at, part)| {
+            if part == "__cluster" {
+                return Some((at + 1, true));
+            }
+            is_at_top(part, at + 1 == parts.len()).then_some((at, false))
+        })?;
+        let (root, inside) = parts.split_at_checked(depth)?;
+        let belongs = |(top, below): (&String, &[String])| is_at_top(top, below.is_empty());
+        let root: Vec<&str> = root
+            .iter()
+            .map(String::as_str)
+            .filter(|part| *part != "..")
+            .collect();
+        inside.split_first().is_none_or(belongs).then(|| Self {
+            root: root.join("/"),
+            is_cluster,
+            path: inside.join("/"),
+            problem,
+        })
+    }
+}
+
+/// A name that is not UTF-8, so that no other looks the same.
+fn with_bytes(name: &[u8]) -> String {
+    let mut shown = String::from_utf8_lossy(name).into_owned();
+    shown.push_str(" (");
+    for byte in name {
+        // Writing to a string never fails.
+        let _ = write!(shown, "{byte:02x}");
+    }
+    shown.push(')');
+    shown
+}
+
+/// The longest path that Linux takes.
+const NAME_BYTES_MAX: usize = 4096;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_volume_is_found_wherever_it_lies() {
+        let cluster = |root, path| Some((root, true, path));
+        let other = |root, path| Some((root, false, path));
+        let places = [
+            ("__cluster", cluster("__cluster", "")),
+            (
+                "./__cluster/assignment.json",
+                cluster("__cluster", "assignment.json"),
+            ),
+            (
+                "data/__cluster/txn_state/slot-1.json",
+                cluster("data/__cluster", "txn_state/slot-1.json"),
+            ),
+            ("./assignment.json", other("", "assignment.json")),
+            (
+                "old//__consumer_offsets/a/b.json",
+                other("old", "__consumer_offsets/a/b.json"),
+            ),
+            (
+                "__consumer_offsets/__cluster/x.json",
+                other("", "__consumer_offsets/__cluster/x.json"),
+            ),
+            (
+                "__cluster/__consumer_offsets/credentials.json",
+                cluster("__cluster", "__consumer_offsets/credentials.json"),
+            ),
+            ("__cluster/credentials.json", None),
+            ("__cluster/acls.json", None),
+            ("__cluster/notes/assignment.json", None),
+            ("__cluster/assignment.json/x", None),
+            ("data/orders-0/00000000000000000000.log", None),
+            ("__MACOSX/__cluster/._assignment.json", None),
+            ("", None),
+            ("/", None),
+        ];
+        for (name, expected) in places {
+            let place = Place::of(name.as_bytes());
+            let found = place
+                .as_ref()
+                .map(|place| (place.root.as_str(), place.is_cluster, place.path.as_str()));
+            assert_eq!(found, expected, "{name}");
+        }
+    }
+
+    #[test]
+    fn a_name_that_leads_elsewhere_is_refused() {
+        let long = format!(
+            "__cluster/__consumer_offsets/{}.json",
+            "x".repeat(NAME_BYTES_MAX)
+        );
+        let limit = u64_of(NAME_BYTES_MAX);
+        let names: [(&[u8], Problem); 5] = [
+            (b"/data/__cluster/assignment.json", Problem::Absolute),
+            (
+                b"__cluster/__consumer_offsets/../../../etc/passwd",
+                Problem::LeadsOut,
+            ),
+            (b"../__cluster/assignment.json", Problem::LeadsOut),
+            (b"__cluster/__consumer_offsets/caf\xe9.json", Problem::Name),
+            (long.as_bytes(), Problem::LongName { limit }),
+        ];
+        for (name, problem) in names {
+            assert_eq!(Place::of(name).unwrap().problem, Some(problem));
+        }
+    }
+}

@@ -1,0 +1,279 @@
+//! Tar archives of every age: v7, ustar, GNU and PAX.
+//!
+//! The headers are read here and not by `tar::Archive`, which takes names of any length into memory and ends at the first
+//! odd entry.
+
+use std::io::{self, BufRead as _, BufReader, ErrorKind, Read};
+
+use rawzip::{RangeReader, ReaderAt};
+use tar::{EntryType, Header};
+
+use super::Problem;
+use super::found::Found;
+use crate::analysis::volume::FileKind;
+use crate::base::cast::u64_of;
+
+/// Bytes in order, and past what nobody wants.
+pub trait Stream: Read {
+    /// Goes on behind these bytes; they have to be there.
+    fn skip(&mut self, bytes: u64) -> io::Result<()>;
+
+    /// Fails if what was read is not what was packed: that is known at the very end, behind the archive.
+    fn check(&mut self) -> io::Result<()>;
+}
+
+/// Whether this begins as a tar archive does.
+pub fn is_one(mut stream: impl Read) -> bool {
+    let mut block = BLOCK;
+    stream.read_exact(&mut block).is_ok() && (block == BLOCK || is_header(&block))
+}
+
+/// Reads entries until the archive ends. An error says why it was not read to its end.
+pub fn read(stream: &mut impl Stream, found: &mut Found) -> Result<(), Problem> {
+    let mut at = 0;
+    loop {
+        let broken = Problem::Broken { at };
+        match entry(stream, found) {
+            Ok(Some(bytes)) => at = bytes.saturating_add(at),
+            Ok(None) => return stream.check().map_err(|_| broken),
+            Err(Stop::Broken) => return Err(broken),
+            Err(Stop::Full(problem)) => return Err(problem),
+        }
+    }
+}
+
+/// Why the entries end before the archive does.
+enum Stop {
+    Broken,
+    Full(Problem),
+}
+
+impl From<io::Error> for Stop {
+    fn from(_: io::Error) -> Self {
+        Self::Broken
+    }
+}
+
+/// Reads one entry with the headers before it; the value is the bytes that it takes.
+fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Stop> {
+    let mut extension = Extension::default();
+    let mut bytes = 0;
+    loop {
+        let mut block = BLOCK;
+        if !filled(stream, &mut block)? || block == BLOCK {
+            return Ok(None);
+        }
+        if !is_header(&block) {
+            return Err(Stop::Broken);
+        }
+        let header = Header::from_byte_slice(&block);
+        let is_sparse = header.as_gnu().is_some_and(tar::GnuHeader::is_extended);
+        let kind = header.entry_type();
+        if kind.is_gnu_sparse() && is_sparse {
+            bytes += sparse_map(stream)?;
+        }
+        let is_last = !matches!(
+            kind,
+            EntryType::GNULongName
+                | EntryType::GNULongLink
+                | EntryType::XHeader
+                | EntryType::XGlobalHeader
+        );
+        let size = match extension.size {
+            _ if !has_content(kind) => 0,
+            Some(size) if is_last => size,
+            _ => header.entry_size()?,
+        };
+        let padded = size
+            .checked_next_multiple_of(BLOCK_BYTES)
+            .ok_or(Stop::Broken)?;
+        bytes = padded.saturating_add(BLOCK_BYTES).saturating_add(bytes);
+        let mut content = Read::take(&mut *stream, size);
+        if kind.is_gnu_longname() {
+            let name = extension.text(&mut content)?;
+            let name = name.split(|byte| *byte == 0).next();
+            extension.name = name.filter(|name| !name.is_empty()).map(<[u8]>::to_vec);
+        } else if kind.is_pax_local_extensions() {
+            let records = extension.text(&mut content)?;
+            extension.take(&records);
+        } else if is_last {
+            let short = header.path_bytes();
+            let name = extension.name.as_deref().unwrap_or(&short);
+            if let Some(place) = found.place(name) {
+                let problem = extension.problem.take();
+                let kind = problem.map_or_else(|| kind_of(kind, name), Err);
+                found
+                    .take(place, kind, size, &mut content)
+                    .map_err(Stop::Full)?;
+            }
+        }
+        let unread = content.limit();
+        stream.skip(unread + (padded - size))?;
+        if is_last {
+            return Ok(Some(bytes));
+        }
+    }
+}
+
+/// What headers before an entry say about it.
+#[derive(Default)]
+struct Extension {
+    name: Option<Vec<u8>>,
+    size: Option<u64>,
+    problem: Option<Problem>,
+}
+
+impl Extension {
+    /// The text of such a header; of one that is too long nothing, and the entry keeps the short name before it.
+    fn text(&mut self, content: &mut io::Take<impl Read>) -> Result<Vec<u8>, Stop> {
+        let size = content.limit();
+        if size > EXTENSION_BYTES_MAX {
+            self.problem = Some(Problem::LongName {
+                limit: EXTENSION_BYTES_MAX,
+            });
+            return Ok(Vec::new());
+        }
+        let mut text = Vec::new();
+        content.read_to_end(&mut text)?;
+        if u64_of(text.len()) < size {
+            return Err(Stop::Broken);
+        }
+        Ok(text)
+    }
+
+    /// Takes PAX records, `LENGTH KEY=VALUE` and a line feed each. Values may hold line feeds too.
+    fn take(&mut self, mut records: &[u8]) {
+        while !records.is_empty() {
+            let Some((key, value, rest)) = record(records) else {
+                self.problem = Some(Problem::Damaged);
+                return;
+            };
+            match key {
+                b"path" | b"GNU.sparse.name" => self.name = Some(value.to_vec()),
+                b"size" => self.size = number(value),
+                _ => {}
+            }
+            if key.starts_with(b"GNU.sparse.") {
+                self.problem = Some(Problem::Sparse);
+            }
+            records = rest;
+        }
+    }
+}
+
+fn record(records: &[u8]) -> Option<(&[u8], &[u8], &[u8])> {
+    let blank = records.iter().position(|byte| *byte == b' ')?;
+    let length = usize::try_from(number(records.get(..blank)?)?).ok()?;
+    let record = records.get(blank + 1..length.checked_sub(1)?)?;
+    let equals = record.iter().position(|byte| *byte == b'=')?;
+    let rest = records.get(length..)?;
+    Some((record.get(..equals)?, record.get(equals + 1..)?, rest))
+}
+
+fn number(digits: &[u8]) -> Option<u64> {
+    str::from_utf8(digits).ok()?.parse().ok()
+}
+
+fn kind_of(kind: EntryType, name: &[u8]) -> Result<FileKind, Problem> {
+    match kind {
+        // The oldest archives know a directory by its slash alone.
+        EntryType::Regular if name.ends_with(b"/") => Ok(FileKind::Dir),
+        EntryType::Regular | EntryType::Continuous => Ok(FileKind::File),
+        EntryType::Directory => Ok(FileKind::Dir),
+        EntryType::Link | EntryType::Symlink => Err(Problem::Link),
+        EntryType::GNUSparse => Err(Problem::Sparse),
+        _ => Err(Problem::Special),
+    }
+}
+
+/// Links, devices and directories may name a size, but nothing follows them; the label of an archive has none.
+fn has_content(kind: EntryType) -> bool {
+    kind.as_byte() != b'V'
+        && !matches!(
+            kind,
+            EntryType::Link
+                | EntryType::Symlink
+                | EntryType::Char
+                | EntryType::Block
+                | EntryType::Directory
+                | EntryType::Fifo
+        )
+}
+
+/// Goes past the blocks that go on with the map of a sparse file.
+fn sparse_map(stream: &mut impl Stream) -> Result<u64, Stop> {
+    let mut bytes = 0;
+    let mut block = BLOCK;
+    loop {
+        stream.read_exact(&mut block)?;
+        bytes += BLOCK_BYTES;
+        if block.get(504).is_none_or(|goes_on| *goes_on == 0) {
+            return Ok(bytes);
+        }
+    }
+}
+
+/// The sum of all bytes, those of the sum itself taken as blanks.
+fn is_header(block: &[u8; 512]) -> bool {
+    let sum = |bytes: &[u8]| bytes.iter().copied().map(u32::from).sum::<u32>();
+    let written = sum(block.get(148..156).unwrap_or_default());
+    let expected = sum(block) - written + 8 * u32::from(b' ');
+    Header::from_byte_slice(block)
+        .cksum()
+        .is_ok_and(|found| found == expected)
+}
+
+/// Fills the block; false where the archive ends before it.
+fn filled(stream: &mut impl Read, block: &mut [u8; 512]) -> Result<bool, Stop> {
+    let mut first = [0];
+    if stream.read(&mut first)? == 0 {
+        return Ok(false);
+    }
+    let [start, rest @ ..] = block;
+    [*start] = first;
+    stream.read_exact(rest)?;
+    Ok(true)
+}
+
+impl<S: ReaderAt> Stream for BufReader<RangeReader<&S>> {
+    fn skip(&mut self, bytes: u64) -> io::Result<()> {
+        let buffered = self.buffer().len();
+        if let Ok(few) = usize::try_from(bytes)
+            && few <= buffered
+        {
+            self.consume(few);
+            return Ok(());
+        }
+        self.consume(buffered);
+        let (at, end) = (self.get_ref().position(), self.get_ref().end_offset());
+        let next = at.checked_add(bytes - u64_of(buffered));
+        let next = next
+            .filter(|next| *next <= end)
+            .ok_or(ErrorKind::UnexpectedEof)?;
+        *self.get_mut() = RangeReader::new(*self.get_ref().get_ref(), next..end);
+        Ok(())
+    }
+
+    fn check(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl<R: Read> Stream for BufReader<io::Take<R>> {
+    fn skip(&mut self, bytes: u64) -> io::Result<()> {
+        let passed = io::copy(&mut Read::take(self, bytes), &mut io::sink())?;
+        if passed < bytes {
+            return Err(ErrorKind::UnexpectedEof.into());
+        }
+        Ok(())
+    }
+
+    fn check(&mut self) -> io::Result<()> {
+        io::copy(self, &mut io::sink()).map(drop)
+    }
+}
+
+const BLOCK: [u8; 512] = [0; 512];
+const BLOCK_BYTES: u64 = 512;
+/// Attributes of a file may stand beside its name.
+const EXTENSION_BYTES_MAX: u64 = 1 << 20;

@@ -1,0 +1,89 @@
+//! Zip archives. The directory at their end counts; what lies before, between or behind the entries is passed over.
+
+use std::borrow::Cow;
+use std::io::{self, Read};
+
+use flate2::read::DeflateDecoder;
+use rawzip::{
+    CompressionMethod, MAX_CENTRAL_DIRECTORY_RECORD_SIZE, ReaderAt, ZipArchive,
+    ZipFileHeaderRecord, ZipLocator,
+};
+
+use super::Problem;
+use super::found::Found;
+use super::sum::Checked;
+use crate::analysis::volume::FileKind;
+
+/// The archive, if there is one.
+pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
+    let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
+    ZipLocator::new()
+        .locate_in_reader(source, &mut buffer, length)
+        .ok()
+}
+
+/// Reads all entries. An error says why it was not all.
+pub fn read<S: ReaderAt>(archive: &ZipArchive<&S>, found: &mut Found) -> Result<(), Problem> {
+    let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
+    let mut entries = archive.entries(&mut buffer);
+    let mut at = archive.directory_offset();
+    while let Some(entry) = entries.next_entry().map_err(|_| Problem::Broken { at })? {
+        at = entry.central_directory_offset();
+        let name = slashed(entry.file_path().as_bytes());
+        if let Some(place) = found.place(&name) {
+            let size = entry.uncompressed_size_hint();
+            match content(archive, &entry) {
+                Ok(mut content) => found.take(place, kind_of(&entry), size, &mut *content)?,
+                Err(problem) => found.take(place, Err(problem), size, &mut io::empty())?,
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Old programs of Windows put backslashes between folders. Elsewhere a name may hold some.
+fn slashed(name: &[u8]) -> Cow<'_, [u8]> {
+    if name.contains(&b'/') || !name.contains(&b'\\') {
+        return name.into();
+    }
+    let slash = |byte: &u8| if *byte == b'\\' { b'/' } else { *byte };
+    name.iter().map(slash).collect::<Vec<_>>().into()
+}
+
+fn kind_of(entry: &ZipFileHeaderRecord) -> Result<FileKind, Problem> {
+    match entry.mode().value() & TYPE {
+        LINK => Err(Problem::Link),
+        _ if entry.is_dir() => Ok(FileKind::Dir),
+        0 | FILE | FOLDER => Ok(FileKind::File),
+        _ => Err(Problem::Special),
+    }
+}
+
+/// What is in an entry, checked against its sum at the end.
+fn content<'a, S: ReaderAt>(
+    archive: &'a ZipArchive<&S>,
+    entry: &ZipFileHeaderRecord,
+) -> Result<Box<dyn Read + 'a>, Problem> {
+    if entry.flags().is_encrypted() {
+        return Err(Problem::Encrypted);
+    }
+    let found = archive.get_entry(entry.wayfinder());
+    let found = found.map_err(|_| Problem::Damaged)?;
+    let sum = entry.crc32();
+    match entry.compression_method() {
+        CompressionMethod::STORE => Ok(Box::new(Checked::new(found.reader(), sum))),
+        CompressionMethod::DEFLATE => {
+            let unpacked = DeflateDecoder::new(found.reader());
+            Ok(Box::new(Checked::new(unpacked, sum)))
+        }
+        other => Err(Problem::Method {
+            method: other.as_u16(),
+        }),
+    }
+}
+
+// Kinds of files, as Unix writes them.
+const TYPE: u32 = 0o170_000;
+const LINK: u32 = 0o120_000;
+const FILE: u32 = 0o100_000;
+const FOLDER: u32 = 0o040_000;

@@ -1,0 +1,3 @@
+//! What users bring: archives and volumes.
+
+pub mod archive;

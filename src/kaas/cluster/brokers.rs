@@ -1,0 +1,205 @@
+//! Processes of brokers and their links, and what somebody outside does to them.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::cast::u64_of;
+use crate::base::error::ModelError;
+use crate::base::limits::{BROKERS_MAX, within};
+use crate::kaas::command::Config;
+use crate::kaas::coordinator::{Broker, Quiet};
+use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::rules::RuleId;
+
+impl Cluster {
+    /// Ids of the brokers that run, sorted.
+    #[must_use]
+    pub fn live(&self) -> Vec<Arc<str>> {
+        self.brokers
+            .values()
+            .filter(|b| b.up)
+            .map(|b| b.id.clone())
+            .collect()
+    }
+
+    /// Whether a broker's process runs and whether it drains; `None`: no such broker.
+    #[must_use]
+    pub fn process(&self, broker: &str) -> Option<(bool, bool)> {
+        self.brokers.get(broker).map(|b| (b.up, b.draining))
+    }
+
+    /// Ids of all brokers that are registered or run, sorted.
+    #[must_use]
+    pub fn broker_ids(&self) -> Vec<Arc<str>> {
+        self.brokers.keys().cloned().collect()
+    }
+
+    pub(super) fn kill(&mut self, broker: &str) -> Result<(), ModelError> {
+        let id = self.running(broker)?;
+        self.stop(&id);
+        Ok(())
+    }
+
+    pub(super) fn restart(&mut self, broker: &str) -> Result<(), ModelError> {
+        if self.removed.contains(broker) {
+            self.admit(broker, false)?;
+        }
+        let id = self.known(broker)?;
+        self.stop(&id);
+        self.start(&id);
+        Ok(())
+    }
+
+    /// Restarts a broker with other settings.
+    pub(super) fn reconfigure(
+        &mut self,
+        broker: &str,
+        config: &[(String, u64)],
+    ) -> Result<(), ModelError> {
+        self.restart(broker)?;
+        let id = self.known(broker)?;
+        let changed = config
+            .iter()
+            .fold(self.config_of(&id), |config, (key, value)| {
+                config.with(key, *value)
+            });
+        self.own_configs.insert(id, changed);
+        Ok(())
+    }
+
+    /// The settings of a broker.
+    pub(super) fn config_of(&self, broker: &str) -> Config {
+        self.own_configs.get(broker).copied().unwrap_or(self.config)
+    }
+
+    pub(super) fn drain(&mut self, broker: &str) -> Result<(), ModelError> {
+        let id = self.running(broker)?;
+        let drain = |broker: &mut Broker| !std::mem::replace(&mut broker.draining, true);
+        self.alter(&id, drain, EventKind::BrokerDrains);
+        Ok(())
+    }
+
+    pub(super) fn add(&mut self, broker: &str) -> Result<(), ModelError> {
+        if self.brokers.contains_key(broker) {
+            return Err(ModelError::BrokerExists {
+                broker: broker.to_owned(),
+            });
+        }
+        let id = self.admit(broker, true)?;
+        self.note(Some(broker), EventKind::BrokerRegistered);
+        self.start(&id);
+        Ok(())
+    }
+
+    pub(super) fn remove(&mut self, broker: &str) -> Result<(), ModelError> {
+        let id = self.known(broker)?;
+        self.stop(&id);
+        let deregister = |broker: &mut Broker| std::mem::take(&mut broker.registered);
+        self.alter(&id, deregister, EventKind::BrokerDeregistered);
+        self.brokers.remove(&id);
+        self.removed.insert(id);
+        Ok(())
+    }
+
+    pub(super) fn keep_quiet(
+        &mut self,
+        broker: &str,
+        groups: Option<&[String]>,
+    ) -> Result<(), ModelError> {
+        let names = groups.unwrap_or_default().iter();
+        let names: Vec<Arc<str>> = names.map(|group| Arc::from(group.as_str())).collect();
+        let quiet = match groups {
+            None => Quiet::All,
+            Some(_) => Quiet::Groups(Arc::new(names.iter().cloned().collect())),
+        };
+        let what = EventKind::ReportsQuiet { groups: names };
+        self.change(broker, move |b| b.keep_quiet(quiet), what)?;
+        Ok(())
+    }
+
+    /// Changes a broker by name; only what changed something is an event.
+    pub(super) fn change(
+        &mut self,
+        broker: &str,
+        change: impl FnOnce(&mut Broker) -> bool,
+        what: EventKind,
+    ) -> Result<Arc<str>, ModelError> {
+        let id = self.known(broker)?;
+        self.alter(&id, change, what);
+        Ok(id)
+    }
+
+    fn alter(&mut self, id: &Arc<str>, change: impl FnOnce(&mut Broker) -> bool, what: EventKind) {
+        if self.brokers.get_mut(id).is_some_and(change) {
+            self.emit(Some(id), None, what, &Cause::Command, RuleId::Outside);
+        }
+    }
+
+    pub(super) fn stop(&mut self, id: &Arc<str>) {
+        let stop = |broker: &mut Broker| {
+            let was_up = broker.up;
+            if was_up {
+                broker.stop();
+            }
+            was_up
+        };
+        self.alter(id, stop, EventKind::BrokerStopped);
+        self.hang_up(id, &Cause::Command);
+    }
+
+    /// A fresh process reads the file that is there, before it knows any lease epoch.
+    fn start(&mut self, id: &Arc<str>) {
+        let Some(broker) = self.brokers.get_mut(id) else {
+            return;
+        };
+        broker.start();
+        self.note(Some(id), EventKind::BrokerStarted);
+        if self.lease.holder.as_ref() == Some(id) {
+            // Takes its own lease again: same epoch, memory from the file, the next look recomputes.
+            self.remember_file();
+        }
+        self.read(id, false);
+    }
+
+    /// A place for a process that is still to start.
+    fn admit(&mut self, broker: &str, registered: bool) -> Result<Arc<str>, ModelError> {
+        within(
+            "brokers",
+            u64_of(self.brokers.len()) + 1,
+            BROKERS_MAX.into(),
+        )?;
+        let id: Arc<str> = Arc::from(broker);
+        self.removed.remove(&id);
+        let mut fresh = Broker::fresh(id.clone());
+        fresh.registered = registered;
+        fresh.stop();
+        self.brokers.insert(id.clone(), fresh);
+        Ok(id)
+    }
+
+    pub(super) fn known(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+        let found = self.brokers.get_key_value(broker).map(|(id, _)| id.clone());
+        found.ok_or_else(|| ModelError::UnknownBroker {
+            broker: broker.to_owned(),
+            known: self.brokers.keys().map(ToString::to_string).collect(),
+        })
+    }
+
+    pub(super) fn running(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+        let id = self.known(broker)?;
+        if self.is_up(&id) {
+            return Ok(id);
+        }
+        Err(ModelError::BrokerDown {
+            broker: broker.to_owned(),
+        })
+    }
+
+    pub(super) fn all_running(&self, brokers: &[String]) -> Result<Vec<Arc<str>>, ModelError> {
+        brokers.iter().map(|id| self.running(id)).collect()
+    }
+
+    pub(super) fn is_up(&self, id: &str) -> bool {
+        self.brokers.get(id).is_some_and(|b| b.up)
+    }
+}

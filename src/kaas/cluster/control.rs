@@ -1,0 +1,208 @@
+//! The lease, the controller's memory, and when it recomputes.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::kaas::assignment::Assignment;
+use crate::kaas::command::{Apply, Clock};
+use crate::kaas::controller::{self, Decision, Inputs, Known};
+use crate::kaas::files::{ASSIGNMENT, Content};
+use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::rules::RuleId;
+
+#[derive(Clone, Debug)]
+pub(super) struct Lease {
+    pub(super) holder: Option<Arc<str>>,
+    pub(super) epoch: i64,
+}
+
+/// Memory of the broker that holds the lease.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Controller {
+    pub(super) previous: Option<Arc<Assignment>>,
+    pub(super) version: i64,
+    /// The brokers that were alive when it looked last.
+    pub(super) alive: BTreeSet<Arc<str>>,
+}
+
+impl Cluster {
+    /// Broker that holds the lease, and the number of lease transitions.
+    #[must_use]
+    pub fn lease(&self) -> (Option<Arc<str>>, i64) {
+        (self.lease.holder.clone(), self.lease.epoch)
+    }
+
+    /// Decisions of the last recompute.
+    #[must_use]
+    pub fn decisions(&self) -> &Arc<[Decision]> {
+        &self.decisions
+    }
+
+    pub(super) fn recompute_now(
+        &mut self,
+        apply: Option<&Apply>,
+        coalesced: bool,
+    ) -> Result<(), ModelError> {
+        let readers = self.readers(apply)?;
+        // The topic event before it has just written what this would write.
+        if !coalesced {
+            self.recompute(&Cause::Command)?;
+        }
+        self.read_all(&readers);
+        Ok(())
+    }
+
+    pub(super) fn crash_controller(
+        &mut self,
+        to: Option<&str>,
+        apply: Option<&Apply>,
+    ) -> Result<(), ModelError> {
+        let old = self.lease.holder.clone().ok_or(ModelError::NoController)?;
+        let to = match to {
+            Some(to) => self.running(to)?,
+            None => {
+                let mut others = self.live().into_iter().filter(|id| *id != old);
+                others.next().ok_or(ModelError::NoController)?
+            }
+        };
+        if to == old {
+            return Err(ModelError::BrokerDown {
+                broker: to.to_string(),
+            });
+        }
+        let mut readers = self.readers(apply)?;
+        readers.retain(|id| *id != old);
+        self.stop(&old);
+        self.take_office(&to)?;
+        self.read_all(&readers);
+        Ok(())
+    }
+
+    pub(super) fn move_controller(
+        &mut self,
+        to: &str,
+        apply: Option<&Apply>,
+    ) -> Result<(), ModelError> {
+        let to = self.running(to)?;
+        let readers = self.readers(apply)?;
+        self.take_office(&to)?;
+        self.read_all(&readers);
+        Ok(())
+    }
+
+    pub(super) fn elect_first(&mut self, apply: Option<&Apply>) -> Result<(), ModelError> {
+        let readers = self.readers(apply)?;
+        self.take_office(self.live().first().ok_or(ModelError::NoController)?)?;
+        self.read_all(&readers);
+        Ok(())
+    }
+
+    fn take_office(&mut self, to: &Arc<str>) -> Result<(), ModelError> {
+        // The very first controller starts at epoch 1; each later transition counts.
+        if self.lease.holder.is_some() {
+            self.lease.epoch = self.lease.epoch.saturating_add(1);
+        }
+        self.lease.holder = Some(to.clone());
+        self.remember_file();
+        let epoch = self.lease.epoch;
+        let what = EventKind::ControllerElected { epoch };
+        self.emit(Some(to), None, what, &Cause::Command, RuleId::Lease);
+        self.recompute(&Cause::BecameController)
+    }
+
+    /// A starting controller knows only what the file says; an unreadable one counts as version 0.
+    pub(super) fn remember_file(&mut self) {
+        let previous = self.file_view().map(|view| view.assignment().clone());
+        self.controller = Some(Controller {
+            version: previous
+                .as_ref()
+                .map_or(0, |previous| previous.assignment_version),
+            previous,
+            alive: BTreeSet::new(),
+        });
+    }
+
+    /// A topic has changed.
+    pub(super) fn hear_of_topic(&mut self) {
+        // Without a controller the event waits for nobody: the next one reads all topics.
+        if self.clock == Clock::Auto && self.recompute(&Cause::TopicEvent).is_ok() {
+            self.topic_event = Some(self.now);
+        }
+    }
+
+    /// What the controller knows of the brokers.
+    pub(super) fn known_brokers(&self) -> Known<'_> {
+        Known {
+            brokers: &self.brokers,
+            controller: self.lease.holder.as_ref(),
+            reports_are_fresh: self.clock == Clock::Manual,
+        }
+    }
+
+    pub(super) fn recompute(&mut self, because: &Cause) -> Result<(), ModelError> {
+        let holder = self.lease.holder.clone().filter(|id| self.is_up(id));
+        let (Some(holder), Some(memory)) = (holder, &self.controller) else {
+            return Err(ModelError::NoController);
+        };
+        let (alive, inputs) = self.inputs(&holder, memory);
+        let version = inputs.version;
+        let computed = controller::recompute(inputs, &self.rules);
+        let what = EventKind::Recomputed { version };
+        self.emit(Some(&holder), None, what, because, RuleId::Report);
+        let caused = Cause::Recompute { version };
+        for decision in &computed.decisions {
+            if let Some(what) = decision.what() {
+                let group = Some(&decision.group_id);
+                self.emit(Some(&holder), group, what, &caused, decision.rule);
+            }
+        }
+        let assignment = Arc::new(computed.assignment);
+        self.decisions = Arc::from(computed.decisions);
+        self.controller = Some(Controller {
+            previous: Some(assignment.clone()),
+            version,
+            alive,
+        });
+        let content = Content::Assignment(assignment);
+        self.write(&holder, ASSIGNMENT, content, &caused);
+        Ok(())
+    }
+
+    /// The alive set, and all that a recompute reads.
+    fn inputs<'a>(
+        &self,
+        holder: &Arc<str>,
+        memory: &'a Controller,
+    ) -> (BTreeSet<Arc<str>>, Inputs<'a>) {
+        let known = self.known_brokers();
+        let alive = known.alive();
+        let now = self.started_at.after(self.now);
+        let previous = memory.previous.as_deref();
+        let partitions = previous.map_or_else(Vec::new, |previous| {
+            let kept = previous.partitions.iter();
+            kept.filter(|row| self.topics.contains_key(row.topic.as_str()))
+                .cloned()
+                .collect()
+        });
+        let inputs = Inputs {
+            previous,
+            rows: controller::rows(
+                &known.registered(),
+                &alive,
+                &known.draining(),
+                previous,
+                &now,
+                &self.rules,
+            ),
+            reported: known.reported(),
+            partitions,
+            controller_epoch: self.lease.epoch,
+            version: memory.version.saturating_add(1),
+            generated_at: now,
+            controller: holder.to_string(),
+        };
+        (alive, inputs)
+    }
+}

@@ -1,0 +1,81 @@
+//! What is done to the files of the shared volume, and the assignment as it stands there.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::kaas::files::{AssignmentFile, Content};
+use crate::kaas::ownership::View;
+use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::rules::RuleId;
+
+impl Cluster {
+    /// The assignment as it stands on the volume; `None` if it is missing or unreadable.
+    #[must_use]
+    pub fn file_view(&self) -> Option<&Arc<View>> {
+        match &self.files.assignment {
+            AssignmentFile::Read(view) => Some(view),
+            AssignmentFile::Missing | AssignmentFile::Unreadable => None,
+        }
+    }
+
+    /// A file under `__cluster`.
+    #[must_use]
+    pub fn file_text(&self, path: &str) -> Option<Arc<str>> {
+        self.files.text(path)
+    }
+
+    /// Paths of the files under `__cluster`, sorted.
+    #[must_use]
+    pub fn file_paths(&self) -> Vec<Arc<str>> {
+        self.files.paths().cloned().collect()
+    }
+
+    /// A broker writes; its write can fail.
+    pub(super) fn write(&mut self, by: &Arc<str>, path: &str, content: Content, because: &Cause) {
+        let isolated = self.brokers.get(by).is_some_and(|b| b.volume_lost());
+        if isolated || self.files.fails(by, path) {
+            let path = Arc::from(path);
+            let what = EventKind::FileWriteFailed { path };
+            self.emit(Some(by), None, what, because, RuleId::Outside);
+            return;
+        }
+        self.put(path, content, because);
+    }
+
+    /// Somebody outside writes.
+    pub(super) fn put_text(&mut self, path: &str, text: &str) {
+        self.put(path, Content::Text(Arc::from(text)), &Cause::Command);
+    }
+
+    fn put(&mut self, path: &str, content: Content, because: &Cause) {
+        let path: Arc<str> = Arc::from(path);
+        self.files.put(&path, content, &self.rules);
+        self.emit(
+            None,
+            None,
+            EventKind::FileWritten { path },
+            because,
+            RuleId::Outside,
+        );
+    }
+
+    pub(super) fn remove_file(&mut self, path: &str) {
+        if !self.files.remove(path, &self.rules) {
+            return;
+        }
+        let path = Arc::from(path);
+        self.note(None, EventKind::FileRemoved { path });
+    }
+
+    pub(super) fn fail_writes(&mut self, path: &str, broker: Option<&str>, times: Option<u32>) {
+        let path: Arc<str> = Arc::from(path);
+        self.files.fail_writes(&path, broker, times);
+        self.note(broker, EventKind::WritesFail { path });
+    }
+
+    pub(super) fn let_writes_work(&mut self, path: &str, broker: Option<&str>) {
+        self.files.let_writes_work(path, broker);
+        let path = Arc::from(path);
+        self.note(broker, EventKind::WritesWork { path });
+    }
+}

@@ -1,0 +1,63 @@
+//! How groups come into the memory of brokers.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::kaas::coordinator::Source;
+use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::rules::RuleId;
+
+impl Cluster {
+    pub(super) fn touch(&mut self, group: &str, broker: Option<&str>) -> Result<(), ModelError> {
+        let unserved = || ModelError::Unserved {
+            group: group.to_owned(),
+        };
+        let id = match broker {
+            Some(broker) => self.running(broker)?,
+            None => self.server_of(group).ok_or_else(unserved)?,
+        };
+        let Some(broker) = self.brokers.get(&id) else {
+            return Err(unserved());
+        };
+        // Where the file names the group, both share one text: looking a group up then costs half.
+        let entry = broker
+            .applied
+            .as_ref()
+            .and_then(|view| view.entry_of(group));
+        let name = entry.map_or_else(|| Arc::from(group), |entry| entry.group_id.clone());
+        if !broker.accepts(group) {
+            let rule = RuleId::OwnershipCheck;
+            self.emit(
+                Some(&id),
+                Some(&name),
+                EventKind::JoinRefused,
+                &Cause::Join,
+                rule,
+            );
+            return Ok(());
+        }
+        self.turn(&id, Cause::Join, |broker, turn| broker.create(turn, &name));
+        Ok(())
+    }
+
+    /// The broker that would take the group's first join now; `None`: nobody runs that does.
+    #[must_use]
+    pub fn takes_join(&self, group: &str) -> Option<Arc<str>> {
+        let id = self.server_of(group)?;
+        let accepts = self.brokers.get(&id)?.accepts(group);
+        accepts.then_some(id)
+    }
+
+    /// The live broker a client would be served by: the coordinator that the lowest live broker
+    /// names, if it runs; before any assignment, the lowest that accepts everything.
+    fn server_of(&self, group: &str) -> Option<Arc<str>> {
+        let lowest = self.brokers.values().find(|b| b.up)?;
+        let named = match (&lowest.applied, lowest.source) {
+            (Some(view), _) => view.owner(group).broker.map(Arc::from),
+            (None, Source::AlwaysTrue) => Some(lowest.id.clone()),
+            (None, Source::Cluster { .. }) => None,
+        };
+        named.filter(|id| self.is_up(id))
+    }
+}

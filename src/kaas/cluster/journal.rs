@@ -1,0 +1,74 @@
+//! What happened, and the state at every moment of it.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::rules::RuleId;
+
+impl Cluster {
+    /// What happened since the last call, in order.
+    pub fn take_events(&mut self) -> Vec<Event> {
+        std::mem::take(&mut self.out.events)
+    }
+
+    /// Adds what has happened to clients.
+    pub(crate) fn tell(&mut self, events: Vec<Event>) {
+        self.out.events.extend(events);
+    }
+
+    /// Whether the state after each event is kept for [`Cluster::take_moments`].
+    pub fn keep_moments(&mut self, keep: bool) {
+        self.moments = keep.then(|| self.moments.take().unwrap_or_default());
+    }
+
+    /// The states after each event since the last call, in order; none unless they are kept.
+    pub fn take_moments(&mut self) -> Vec<Self> {
+        self.moments
+            .as_mut()
+            .map(std::mem::take)
+            .unwrap_or_default()
+    }
+
+    pub(super) fn emit(
+        &mut self,
+        broker: Option<&Arc<str>>,
+        group: Option<&Arc<str>>,
+        what: EventKind,
+        because: &Cause,
+        rule: RuleId,
+    ) {
+        self.out.events.push(Event {
+            at: self.now,
+            broker: broker.cloned(),
+            client: None,
+            group: group.cloned(),
+            what,
+            because: because.clone(),
+            rule,
+        });
+        self.moment();
+    }
+
+    /// Keeps the present state, if somebody wants to look at every moment.
+    pub(super) fn moment(&mut self) {
+        if let Some(mut moments) = self.moments.take() {
+            let events = std::mem::take(&mut self.out.events);
+            moments.push(self.clone());
+            self.out.events = events;
+            self.moments = Some(moments);
+        }
+    }
+
+    /// An event that somebody outside caused.
+    pub(super) fn note(&mut self, broker: Option<&str>, what: EventKind) {
+        let broker = broker.map(Arc::from);
+        self.emit(
+            broker.as_ref(),
+            None,
+            what,
+            &Cause::Command,
+            RuleId::Outside,
+        );
+    }
+}

@@ -1,0 +1,264 @@
+//! A group from near: its members, their votes, what the leader gave them, and its offsets.
+
+use std::sync::Arc;
+
+use super::{Cluster, GroupState};
+use crate::base::cast::u32_of;
+use crate::base::json::JsonError;
+use crate::base::time::Millis;
+use crate::kaas::coordinator::Broker;
+use crate::kaas::group::{Member, Waiting};
+use crate::kaas::offsets::{Fence, OffsetsFile};
+use crate::protocol::api::{Bytes, JoinedMember, Protocol};
+use crate::protocol::event::PartitionOffset;
+
+/// A member as its coordinator knows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MemberView<'g> {
+    /// Its id.
+    pub id: &'g str,
+    /// Set for a static member.
+    pub instance: Option<&'g str>,
+    /// What its client calls itself.
+    pub client_id: &'g str,
+    /// How long it may be silent, in ms.
+    pub session_timeout_ms: u32,
+    /// How long a rebalance waits for it, in ms.
+    pub rebalance_timeout_ms: u32,
+    /// When its session ends if it stays silent, in virtual ms.
+    pub session_ends: Millis,
+    /// Protocols that it has, the one that it likes best first.
+    pub protocols: &'g [Protocol],
+    /// Its request that waits for others.
+    pub waits: Option<&'static str>,
+}
+
+/// A protocol, and how many members have it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Vote<'g> {
+    /// Its name.
+    pub protocol: &'g str,
+    /// How many members list it.
+    pub members: u32,
+}
+
+/// The offsets of a group, at one broker and on the volume.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupOffsets {
+    /// What the broker answers with; `None`: its process has neither read nor written any.
+    pub memory: Option<Vec<PartitionOffset>>,
+    /// Offsets that wait for transactions there, by producer id.
+    pub pending: Vec<(i64, Vec<PartitionOffset>)>,
+    /// The file as a coordinator loads it; `None`: there is none.
+    pub file: Option<Result<OffsetsFile, JsonError>>,
+    /// The stamp that the broker would write.
+    pub stamp: Fence,
+}
+
+impl<'g> GroupState<'g> {
+    /// Its members, by id.
+    #[must_use]
+    pub fn roll(&self) -> Vec<MemberView<'g>> {
+        let waits = |list: &[Waiting], id: &str| list.iter().any(|waiting| *waiting.member == *id);
+        let members = self.group.members.iter();
+        let view = |(id, member): (&'g Arc<str>, &'g Arc<Member>)| MemberView {
+            id,
+            instance: member.instance.as_deref(),
+            client_id: &member.client_id,
+            session_timeout_ms: member.session_timeout_ms,
+            rebalance_timeout_ms: member.rebalance_timeout_ms,
+            session_ends: member.session.deadline(),
+            protocols: &member.protocols,
+            waits: if waits(&self.group.joins, id) {
+                Some("JoinGroup")
+            } else {
+                waits(&self.group.syncs, id).then_some("SyncGroup")
+            },
+        };
+        members.map(view).collect()
+    }
+
+    /// Every protocol that a member has, in the order of the leader's list, then of the others'.
+    /// The first that all have is chosen.
+    #[must_use]
+    pub fn votes(&self) -> Vec<Vote<'g>> {
+        let members = &self.group.members;
+        let leader = members.get(&self.group.leader);
+        let mut votes: Vec<Vote<'g>> = Vec::new();
+        for own in leader
+            .into_iter()
+            .chain(members.values())
+            .flat_map(|member| member.protocols.iter())
+        {
+            if votes.iter().any(|vote| vote.protocol == &*own.name) {
+                continue;
+            }
+            let lists =
+                |member: &&Arc<Member>| member.protocols.iter().any(|other| other.name == own.name);
+            votes.push(Vote {
+                protocol: &own.name,
+                members: u32_of(members.values().filter(lists).count()),
+            });
+        }
+        votes
+    }
+
+    /// What the leader of the last round was told of the members, in the order of its answer.
+    #[must_use]
+    pub fn told(&self) -> &'g [JoinedMember] {
+        &self.group.told
+    }
+
+    /// What the leader of the last round gave, by member id.
+    pub fn assignments(&self) -> impl Iterator<Item = (&'g Arc<str>, &'g Bytes)> {
+        self.group.assignments.iter()
+    }
+}
+
+impl Cluster {
+    /// The offsets of a group on the volume and, if one is named, at a broker.
+    #[must_use]
+    pub fn group_offsets(&self, group: &str, broker: Option<&str>) -> GroupOffsets {
+        let broker = broker.and_then(|broker| self.brokers.get(broker));
+        let path = self.files.offsets_path(group);
+        let text = path.and_then(|path| self.files.text(&path));
+        let knows = broker.filter(|broker| broker.offsets.has(group));
+        GroupOffsets {
+            memory: knows.map(|broker| broker.offsets.offsets(group)),
+            pending: broker.map_or_else(Vec::new, |broker| broker.offsets.pending(group)),
+            file: text.map(|text| OffsetsFile::parse(&text)),
+            stamp: broker.map_or_else(Fence::default, Broker::stamp),
+        }
+    }
+
+    /// Whether an entry, the memory of a broker or an offsets file names the group.
+    #[must_use]
+    pub fn has_group(&self, group: &str) -> bool {
+        let has_entry = |cluster: &Self| cluster.reference()?.entry(group).map(|_| ());
+        let path = || self.files.offsets_path(group);
+        has_entry(self).is_some()
+            || self
+                .brokers
+                .values()
+                .any(|b| b.resident.contains_key(group))
+            || path().is_some_and(|path| self.files.text(&path).is_some())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kaas::command::{Command, Setup};
+    use crate::protocol::api::{
+        CommittedOffset, Identity, JoinGroup, Request, Topic, TxnOffsetCommit,
+    };
+    use crate::protocol::handler::Message;
+
+    #[test]
+    fn members_have_their_timeouts_their_votes_and_what_they_wait_for() {
+        let mut cluster = Cluster::new(&Setup::default()).unwrap();
+        for (client, protocols) in [("a", &["range", "sticky"][..]), ("b", &["sticky"])] {
+            let protocols = protocols.iter().map(|name| Protocol {
+                name: Arc::from(*name),
+                metadata: Arc::default(),
+            });
+            let join = JoinGroup {
+                group_id: Arc::from("search"),
+                member_id: Arc::from(format!("{client}-1")),
+                session_timeout_ms: 10_000,
+                rebalance_timeout_ms: 60_000,
+                protocol_type: Arc::from("consumer"),
+                protocols: protocols.collect(),
+                group_instance_id: None,
+            };
+            send(&mut cluster, client, Request::JoinGroup(join));
+        }
+        let group = cluster.group("search", None).unwrap();
+        let members: Vec<_> = group
+            .roll()
+            .iter()
+            .map(|m| (m.id, m.client_id, m.session_ends, m.waits))
+            .collect();
+        assert_eq!(
+            members,
+            [
+                ("a-1", "a", 10_000, Some("JoinGroup")),
+                ("b-1", "b", 10_000, Some("JoinGroup"))
+            ]
+        );
+        let votes: Vec<_> = group
+            .votes()
+            .iter()
+            .map(|v| (v.protocol, v.members))
+            .collect();
+        assert_eq!(votes, [("range", 1), ("sticky", 2)]);
+        assert!(group.told().is_empty());
+
+        cluster.advance_to(3_000).unwrap();
+        let group = cluster.group("search", None).unwrap();
+        assert_eq!((group.protocol_name(), group.leader()), ("sticky", "a-1"));
+        let told: Vec<_> = group.told().iter().map(|m| &*m.member_id).collect();
+        assert_eq!(told, ["a-1", "b-1"]);
+    }
+
+    #[test]
+    fn offsets_are_told_as_memory_and_file_have_them() {
+        let mut cluster = Cluster::new(&Setup::default()).unwrap();
+        let text = r#"{"offsets":{"t/0":5},"fence":{"controller_epoch":1,"assignment_version":1}}"#;
+        let path = "__consumer_offsets/search.json".to_owned();
+        let text = text.to_owned();
+        assert!(!cluster.has_group("search"));
+        cluster.apply(&Command::PutFile { path, text }).unwrap();
+        assert!(cluster.has_group("search"));
+        let offsets = |cluster: &Cluster| cluster.group_offsets("search", Some("kaas-1"));
+        let cold = offsets(&cluster);
+        assert_eq!((cold.memory, cold.pending), (None, Vec::new()));
+        let file = cold.file.unwrap().unwrap();
+        assert_eq!((file.fence, file.offsets.len()), (cold.stamp, 1));
+
+        let group = "search".to_owned();
+        let touch = Command::Touch {
+            group,
+            broker: None,
+        };
+        cluster.apply(&touch).unwrap();
+        let commit = TxnOffsetCommit {
+            group_id: Arc::from("search"),
+            who: Identity::default(),
+            producer_id: 7_001,
+            topics: vec![Topic {
+                name: Arc::from("t"),
+                partitions: vec![CommittedOffset {
+                    partition_index: 0,
+                    committed_offset: 9,
+                    committed_leader_epoch: -1,
+                    committed_metadata: None,
+                    commit_timestamp: -1,
+                }],
+            }],
+        };
+        send(&mut cluster, "p", Request::TxnOffsetCommit(commit));
+        let at = |offset| PartitionOffset {
+            topic: Arc::from("t"),
+            partition: 0,
+            offset: Some(offset),
+        };
+        let warm = offsets(&cluster);
+        assert_eq!(
+            (warm.memory, warm.pending),
+            (Some(vec![at(5)]), vec![(7_001, vec![at(9)])])
+        );
+    }
+
+    fn send(cluster: &mut Cluster, client: &str, request: Request) {
+        let message = Message {
+            broker: Arc::from("kaas-1"),
+            name: None,
+            version: 5,
+            client_id: Arc::from(client),
+            request,
+            delay_ms: 0,
+        };
+        cluster.send(message).unwrap();
+    }
+}

@@ -1,0 +1,135 @@
+//! What brokers will do with `assignment.json` as soon as they look.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::cast::u32_of;
+use crate::base::time::Millis;
+use crate::kaas::command::Clock;
+use crate::kaas::coordinator::Broker;
+use crate::kaas::files::AssignmentFile;
+use crate::kaas::ownership::View;
+use crate::kaas::takeover;
+
+/// What a running broker has still to do with an assignment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Upcoming {
+    /// The broker.
+    pub broker: Arc<str>,
+    /// The version that it takes up with its next read; `None`: it has, and only the sweep is left.
+    pub version: Option<i64>,
+    /// Groups that leave its memory then.
+    pub drops: u32,
+    /// When, in virtual ms; `None`: when somebody has it done.
+    pub at: Option<Millis>,
+}
+
+impl Cluster {
+    /// Reads that will bring a broker another version, and sweeps that are still to come, by broker.
+    #[must_use]
+    pub fn upcoming(&self) -> Vec<Upcoming> {
+        let file = match &self.files.assignment {
+            AssignmentFile::Read(view) => Some(view),
+            AssignmentFile::Missing | AssignmentFile::Unreadable => None,
+        };
+        let running = self.brokers.values().filter(|broker| broker.up);
+        running
+            .filter_map(|broker| {
+                let unread = file.filter(|view| {
+                    let accepted = broker.accepts_file(view.assignment(), self.lease.epoch);
+                    broker.reads() && accepted.is_ok()
+                });
+                let (previous, next) = match (unread, &broker.unswept) {
+                    (Some(view), _) => (broker.applied.as_deref(), view),
+                    (None, Some(previous)) => (previous.as_deref(), broker.applied.as_ref()?),
+                    (None, None) => return None,
+                };
+                Some(Upcoming {
+                    broker: broker.id.clone(),
+                    version: unread.map(|view| view.assignment().assignment_version),
+                    drops: self.drops(broker, previous, next),
+                    at: unread.and_then(|_| self.next_read(&broker.id)),
+                })
+            })
+            .collect()
+    }
+
+    fn drops(&self, broker: &Broker, previous: Option<&View>, next: &View) -> u32 {
+        let resident = broker.resident.keys();
+        let taken = takeover::sweep(&broker.id, resident, previous, next, &self.rules);
+        u32_of(taken.lost.len())
+    }
+
+    /// When a broker next looks at the file by itself.
+    fn next_read(&self, broker: &str) -> Option<Millis> {
+        let interval =
+            Some(self.config_of(broker).file_poll_ms).filter(|_| self.clock == Clock::Auto)?;
+        self.now
+            .checked_div(interval)?
+            .checked_add(1)?
+            .checked_mul(interval)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kaas::command::{Apply, ApplyWord, Command, Setup};
+
+    #[test]
+    fn a_version_that_nobody_read_and_a_sweep_that_nobody_did_are_still_to_come() {
+        let mut cluster = Cluster::new(&Setup::default()).unwrap();
+        assert_eq!(cluster.upcoming(), []);
+        for command in [
+            Command::Touch {
+                group: "search".to_owned(),
+                broker: None,
+            },
+            Command::Drain {
+                broker: "kaas-1".to_owned(),
+            },
+            Command::Recompute {
+                apply: Some(Apply::Word(ApplyWord::None)),
+            },
+        ] {
+            cluster.apply(&command).unwrap();
+        }
+        let told = |cluster: &Cluster| -> Vec<_> {
+            let upcoming = cluster.upcoming().into_iter();
+            upcoming
+                .map(|next| (next.broker.to_string(), next.version, next.drops, next.at))
+                .collect()
+        };
+        let read = |broker: &str, drops| (broker.to_owned(), Some(2), drops, None);
+        assert_eq!(
+            told(&cluster),
+            [read("kaas-0", 0), read("kaas-1", 1), read("kaas-2", 0)]
+        );
+        cluster.apply(&Command::Read).unwrap();
+        let sweep = |broker: &str, drops| (broker.to_owned(), None, drops, None);
+        assert_eq!(
+            told(&cluster),
+            [sweep("kaas-0", 0), sweep("kaas-1", 1), sweep("kaas-2", 0)]
+        );
+        cluster.apply(&Command::Sweep).unwrap();
+        assert_eq!(told(&cluster), []);
+    }
+
+    #[test]
+    fn with_the_clock_running_a_read_has_its_time() {
+        let setup = Setup {
+            clock: Clock::Auto,
+            ..Setup::default()
+        };
+        let mut cluster = Cluster::new(&setup).unwrap();
+        cluster.advance_to(10_100).unwrap();
+        cluster
+            .apply(&Command::Recompute {
+                apply: Some(Apply::Word(ApplyWord::None)),
+            })
+            .unwrap();
+        let times: Vec<_> = cluster.upcoming().iter().map(|next| next.at).collect();
+        let poll = setup.config.file_poll_ms;
+        assert_eq!(times, [Some((10_100 / poll + 1) * poll); 3]);
+    }
+}

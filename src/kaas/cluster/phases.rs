@@ -1,0 +1,124 @@
+//! What happens by itself with clock `auto`: reports, the controller's look, reads.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::base::limits::{INSTANTS_MAX, within};
+use crate::base::time::Millis;
+use crate::kaas::command::{Clock, Config};
+use crate::protocol::event::Cause;
+
+impl Cluster {
+    /// Plays every instant up to and at `t` at which something is due: timers before phases.
+    pub(super) fn play(&mut self, t: Millis) -> Result<(), ModelError> {
+        let shortest = self.intervals().min();
+        let instants = shortest.map_or(0, |interval| (t - self.now) / interval);
+        let most = |instants| within("instants at which something is due", instants, INSTANTS_MAX);
+        most(instants)?;
+        let mut fired = 0;
+        loop {
+            if self.step_timer(t) {
+                fired += 1;
+                most(fired)?;
+            } else if !self.step_phases(t) {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Plays the next timer if it is due by then and before any phases. Returns whether there was one.
+    pub(crate) fn step_timer(&mut self, t: Millis) -> bool {
+        self.groups.take();
+        let phase = self.next_phase().filter(|due| *due <= t);
+        let Some((due, timer)) = self.out.timers.pop(phase.unwrap_or(t)) else {
+            return false;
+        };
+        self.now = due;
+        self.fire(&timer);
+        true
+    }
+
+    /// Plays the phases of the next instant that has some, if it comes by then. Returns whether there was one.
+    pub(crate) fn step_phases(&mut self, t: Millis) -> bool {
+        self.groups.take();
+        let Some(due) = self.next_phase().filter(|due| *due <= t) else {
+            return false;
+        };
+        self.now = due;
+        self.phases();
+        self.phased = Some(due);
+        true
+    }
+
+    /// Lets time pass in which nothing is due, so that somebody outside can act before the phases of `t`.
+    pub(crate) fn pass(&mut self, t: Millis) {
+        self.now = t;
+    }
+
+    pub(crate) fn next_phase(&self) -> Option<Millis> {
+        let due = self.intervals().filter_map(|interval| match self.phased {
+            None => Some(0),
+            // No instant after the end of time.
+            Some(done) => (done / interval).checked_add(1)?.checked_mul(interval),
+        });
+        due.min()
+    }
+
+    /// Intervals of the phases that are not switched off, in ms; with the clock `manual` all are.
+    fn intervals(&self) -> impl Iterator<Item = Millis> {
+        let is_auto = self.clock == Clock::Auto;
+        let configs = self.own_configs.values().chain([&self.config]);
+        let intervals = configs.flat_map(|config| {
+            [
+                config.status_ms,
+                config.alive_check_ms,
+                config.file_poll_ms,
+                config.reaper_ms,
+            ]
+        });
+        intervals.filter(move |interval| is_auto && *interval > 0)
+    }
+
+    /// The phases of one instant, brokers in order: reports, alive look, reads, reaper.
+    fn phases(&mut self) {
+        self.pump_reports(&self.due(|config| config.status_ms));
+        let office = self.lease.holder.as_deref().unwrap_or_default();
+        if is_due(self.config_of(office).alive_check_ms, self.now) {
+            let alive = self.known_brokers().alive();
+            let seen = self.controller.as_ref().map(|controller| &controller.alive);
+            if seen.is_some_and(|seen| *seen != alive) {
+                // Fails only while the lease holder is down, and then nobody looks.
+                let _ = self.recompute(&Cause::AliveSetChanged);
+            }
+        }
+        self.read_all(&self.due(|config| config.file_poll_ms));
+        self.reap(&self.due(|config| config.reaper_ms));
+    }
+
+    /// Live brokers for which an interval ends now.
+    fn due(&self, interval: impl Fn(&Config) -> Millis) -> Vec<Arc<str>> {
+        let mut live = self.live();
+        live.retain(|id| is_due(interval(&self.config_of(id)), self.now));
+        live
+    }
+
+    pub(super) fn reap(&mut self, brokers: &[Arc<str>]) {
+        for id in brokers {
+            let because = Cause::Timer { timer: "reaper" };
+            self.turn(id, because, |broker, turn| broker.reap(turn));
+        }
+    }
+
+    fn pump_reports(&mut self, brokers: &[Arc<str>]) {
+        for id in brokers {
+            if let Some(broker) = self.brokers.get_mut(id).filter(|broker| broker.linked()) {
+                broker.pump();
+            }
+        }
+    }
+}
+
+fn is_due(interval: Millis, now: Millis) -> bool {
+    interval > 0 && now.is_multiple_of(interval)
+}

@@ -1,0 +1,158 @@
+//! How brokers take up the assignment: read, accept or refuse, swap, sweep.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::kaas::command::{Apply, ApplyWord, Clock};
+use crate::kaas::coordinator::{Moved, Source};
+use crate::kaas::files::AssignmentFile;
+use crate::kaas::{rules, takeover};
+use crate::protocol::event::{Cause, EventKind, Refusal};
+use crate::protocol::rules::{RuleId, Sweep};
+
+impl Cluster {
+    /// Who reads at once after a write.
+    pub(super) fn readers(&self, apply: Option<&Apply>) -> Result<Vec<Arc<str>>, ModelError> {
+        match apply {
+            None if self.clock == Clock::Auto => Ok(Vec::new()),
+            None | Some(Apply::Word(ApplyWord::All)) => Ok(self.live()),
+            Some(Apply::Word(ApplyWord::None)) => Ok(Vec::new()),
+            Some(Apply::Brokers(ids)) => self.all_running(ids),
+        }
+    }
+
+    pub(super) fn read_now(&mut self, brokers: Option<&[String]>) -> Result<(), ModelError> {
+        let readers = match brokers {
+            None => self.live(),
+            Some(ids) => self.all_running(ids)?,
+        };
+        self.read_all(&readers);
+        Ok(())
+    }
+
+    pub(super) fn read_all(&mut self, readers: &[Arc<str>]) {
+        for id in readers {
+            self.read(id, false);
+        }
+    }
+
+    pub(super) fn hot_swap(&mut self, broker: &str) -> Result<(), ModelError> {
+        let id = self.running(broker)?;
+        if let Some(broker) = self.brokers.get_mut(&id) {
+            broker.source = Source::Cluster { swapped: true };
+        }
+        self.emit(
+            Some(&id),
+            None,
+            EventKind::SourceSwapped,
+            &Cause::Command,
+            RuleId::Bootstrap,
+        );
+        self.read(&id, false);
+        Ok(())
+    }
+
+    /// A broker reads the file and, if it accepts it, works with it from now on. The swap comes
+    /// first, then the sweep.
+    pub(super) fn read(&mut self, id: &Arc<str>, sweep_later: bool) {
+        if self.clock == Clock::Manual || self.now.is_multiple_of(MARKER_POLL_MS) {
+            self.turn(id, Cause::FileRead, |broker, turn| {
+                broker.take_markers(turn)
+            });
+        }
+        let Some(broker) = self.brokers.get_mut(id).filter(|b| b.reads()) else {
+            return;
+        };
+        let verdict = match &self.files.assignment {
+            AssignmentFile::Missing => Err(Refusal::Missing),
+            AssignmentFile::Unreadable => Err(Refusal::Unreadable),
+            AssignmentFile::Read(view) => broker
+                .accepts_file(view.assignment(), self.lease.epoch)
+                .map(|()| view.clone()),
+        };
+        match verdict {
+            Err(reason) => self.refuse(id, reason),
+            Ok(view) => {
+                let assignment = view.assignment();
+                let what = EventKind::AssignmentApplied {
+                    epoch: assignment.controller_epoch,
+                    version: assignment.assignment_version,
+                };
+                broker.swap(view);
+                self.emit(Some(id), None, what, &Cause::FileRead, RuleId::Acceptance);
+                if !sweep_later {
+                    self.sweep(id);
+                }
+            }
+        }
+    }
+
+    /// A refusal changes nothing, so only a new reason is an event.
+    fn refuse(&mut self, id: &Arc<str>, reason: Refusal) {
+        let Some(broker) = self.brokers.get_mut(id) else {
+            return;
+        };
+        broker.first_read = false;
+        if reason == Refusal::NotNewer || broker.refusal == Some(reason) {
+            return;
+        }
+        broker.refusal = Some(reason);
+        let what = EventKind::AssignmentRefused { reason };
+        self.emit(Some(id), None, what, &Cause::FileRead, RuleId::Acceptance);
+    }
+
+    pub(super) fn sweep(&mut self, id: &Arc<str>) {
+        let Some(broker) = self.brokers.get_mut(id) else {
+            return;
+        };
+        let (Some(previous), Some(next)) = (broker.unswept.take(), broker.applied.clone()) else {
+            return;
+        };
+        let version = next.assignment().assignment_version;
+        let taken = takeover::sweep(
+            id,
+            broker.resident.keys(),
+            previous.as_deref(),
+            &next,
+            &self.rules,
+        );
+        let because = Cause::Applied { version };
+        // The older sweep drops groups without a word.
+        let logs = self.rules.sweep == Sweep::Resident;
+        for (group, to) in taken.lost {
+            let what = if logs {
+                EventKind::GroupLost {
+                    to: to.clone(),
+                    version,
+                }
+            } else {
+                EventKind::GroupRelinquished { version }
+            };
+            if let Some(broker) = self.brokers.get_mut(id).filter(|_| logs) {
+                broker.log_line(Moved::Away, &group, Some(id.clone()), to, version);
+            }
+            self.emit(Some(id), Some(&group), what, &because, RuleId::Sweep);
+            self.turn(id, because.clone(), |broker, turn| {
+                broker.relinquish(turn, &group, rules::RELINQUISH);
+            });
+        }
+        // Nor does it say what it gains.
+        for (group, from) in taken.gained.into_iter().filter(|_| logs) {
+            if let Some(broker) = self.brokers.get_mut(id) {
+                broker.log_line(Moved::Here, &group, from.clone(), Some(id.clone()), version);
+            }
+            let what = EventKind::GroupGained { from, version };
+            self.emit(
+                Some(id),
+                Some(&group),
+                what,
+                &because,
+                RuleId::ExplicitEntryWins,
+            );
+        }
+    }
+}
+
+const MARKER_POLL_MS: Millis = 2000;

@@ -1,0 +1,252 @@
+//! Requests and timers: how they reach a broker, and what comes back.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::kaas::coordinator::{Broker, Source};
+use crate::kaas::group::{Group, State};
+use crate::kaas::rules;
+use crate::kaas::turn::{Due, HandlerContext, Place, Timer};
+use crate::protocol::api::{self, ErrorCode, FindCoordinator, Request, Response};
+use crate::protocol::event::{Cause, PartitionOffset};
+use crate::protocol::handler::{Answer, Deadline, InboundRequest, Message};
+use crate::protocol::rules::RuleRef;
+
+/// A group in the memory of a broker.
+#[derive(Clone, Copy, Debug)]
+pub struct GroupState<'g> {
+    id: &'g str,
+    pub(super) group: &'g Group,
+    broker: &'g Broker,
+}
+
+impl Cluster {
+    /// Sends a request to a broker; its answer comes with [`Cluster::take_answers`], now or later.
+    /// Returns its number.
+    ///
+    /// # Errors
+    /// A broker that never was in the cluster.
+    pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+        let broker = if self.removed.contains(&*message.broker) {
+            message.broker.clone()
+        } else {
+            self.known(&message.broker)?
+        };
+        self.groups.take();
+        let delay = message.delay_ms;
+        let ask = self.out.post(message);
+        let id = ask.ticket.id;
+        if delay == 0 {
+            self.arrive(&broker, &ask);
+        } else {
+            let what = Due::Arrival(Box::new(ask));
+            let timer = Timer { broker, what };
+            self.out.timers.set(self.now.saturating_add(delay), timer);
+        }
+        Ok(id)
+    }
+
+    fn arrive(&mut self, broker: &Arc<str>, ask: &InboundRequest) {
+        self.out.arrived(broker, &ask.ticket);
+        let because = Cause::Request {
+            request: ask.ticket.name.clone(),
+        };
+        if !self.is_up(broker) {
+            return self.hang_up(broker, &because);
+        }
+        let found = match &ask.request {
+            Request::FindCoordinator(find) => Some(self.find(find, broker)),
+            _ => None,
+        };
+        self.turn(broker, because, |broker, turn| match found {
+            Some((found, rule)) => turn.answer(&ask.ticket, None, found, rule, Vec::new()),
+            None => broker.handle(turn, ask),
+        });
+    }
+
+    /// Plays a timer that is due.
+    pub(super) fn fire(&mut self, timer: &Timer) {
+        if let Due::Arrival(ask) = &timer.what {
+            return self.arrive(&timer.broker, ask);
+        }
+        let because = Cause::Timer {
+            timer: timer.what.told().0,
+        };
+        self.turn(&timer.broker, because, |broker, turn| {
+            broker.due(turn, &timer.what)
+        });
+    }
+
+    /// Lets a broker do something; `None`: there is no such broker.
+    pub(super) fn turn<Outcome>(
+        &mut self,
+        id: &Arc<str>,
+        because: Cause,
+        run: impl FnOnce(&mut Broker, &mut HandlerContext<'_>) -> Outcome,
+    ) -> Option<Outcome> {
+        let slots = self.config_of(id).txn_slots;
+        let broker = self.brokers.get_mut(id)?;
+        let (happened, answered) = (self.out.events.len(), self.out.answers.len());
+        let mut turn = HandlerContext {
+            now: self.now,
+            wall: self
+                .started_at
+                .unix_ms()
+                .saturating_add(i64::try_from(self.now).unwrap_or(i64::MAX)),
+            broker: id,
+            because,
+            place: Place {
+                files: &mut self.files,
+                rules: &self.rules,
+                slots,
+                volume_lost: broker.volume_lost(),
+            },
+            out: &mut self.out,
+        };
+        let outcome = run(broker, &mut turn);
+        self.out.settle(answered);
+        if self.out.events.len() > happened {
+            self.moment();
+        }
+        Some(outcome)
+    }
+
+    /// A process is gone: its timers, and the connections of everybody who waits for it.
+    pub(super) fn hang_up(&mut self, broker: &Arc<str>, because: &Cause) {
+        let is_arrival = |timer: &Timer| matches!(timer.what, Due::Arrival(_));
+        self.out
+            .timers
+            .retain(|timer| timer.broker != *broker || is_arrival(timer));
+        let answered = self.out.answers.len();
+        for ticket in self.out.waiting_at(broker) {
+            self.out
+                .disconnect(self.now, broker, &ticket, because, rules::CLOSED);
+        }
+        self.out.settle(answered);
+    }
+
+    /// What FindCoordinator answers: an address only of brokers that are registered, up or not.
+    fn find(&self, ask: &FindCoordinator, via: &Arc<str>) -> (Response, &'static RuleRef) {
+        let view = self.applied(via);
+        let source = self.brokers.get(via).map(|broker| broker.source);
+        // Before the swap every broker names itself.
+        let own = Some(&**via).filter(|_| source == Some(Source::AlwaysTrue));
+        let mut rule = rules::FIND;
+        let found = ask.coordinator_keys.iter().map(|key| {
+            let named = match (ask.key_type, view) {
+                (0 | 1, _) if own.is_some() => own,
+                (0, Some(view)) => view.owner(key).broker,
+                (1, Some(view)) => view.transaction_owner(key).broker,
+                _ => None,
+            };
+            let is_registered = |id: &&str| {
+                self.brokers
+                    .get(*id)
+                    .is_some_and(|broker| broker.registered)
+            };
+            let mut found = api::Coordinator::of(key, named.filter(is_registered));
+            if found.error_code != ErrorCode::None {
+                rule = rules::NO_ADDRESS;
+                found.node_id = 0;
+            }
+            if !matches!(ask.key_type, 0 | 1) {
+                found.error_code = ErrorCode::InvalidRequest;
+            }
+            found
+        });
+        (Response::FindCoordinator(found.collect()), rule)
+    }
+
+    /// Answers since the last call, in order.
+    pub fn take_answers(&mut self) -> Vec<Answer> {
+        std::mem::take(&mut self.out.answers)
+    }
+
+    /// Requests that wait for an answer.
+    #[must_use]
+    pub fn waiting(&self) -> u64 {
+        self.out.waiting()
+    }
+
+    /// What will happen if nobody speaks, in order; the intervals of the clock `auto` aside.
+    pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
+        self.out.timers.iter().map(|(at, timer)| {
+            let (what, group, member) = timer.what.told();
+            Deadline {
+                at,
+                broker: timer.broker.clone(),
+                what,
+                group,
+                member,
+            }
+        })
+    }
+
+    /// When the first of them is.
+    pub(crate) fn next_timer(&self) -> Option<Millis> {
+        self.out.timers.next_due()
+    }
+
+    /// A group in the memory of a broker; `None`: of its coordinator, as the file names it.
+    #[must_use]
+    pub fn group(&self, id: &str, broker: Option<&str>) -> Option<GroupState<'_>> {
+        let broker = match broker {
+            Some(broker) => self.brokers.get(broker)?,
+            None => self.brokers.get(self.reference()?.owner(id).broker?)?,
+        };
+        let (id, group) = broker.resident.get_key_value(id)?;
+        Some(GroupState { id, group, broker })
+    }
+}
+
+impl<'g> GroupState<'g> {
+    /// Its state.
+    #[must_use]
+    pub fn state(&self) -> State {
+        self.group.state
+    }
+
+    /// Rounds that were completed.
+    #[must_use]
+    pub fn generation(&self) -> i32 {
+        self.group.generation
+    }
+
+    /// Of whoever joined last.
+    #[must_use]
+    pub fn protocol_type(&self) -> &'g str {
+        &self.group.protocol_type
+    }
+
+    /// The protocol chosen; empty: none.
+    #[must_use]
+    pub fn protocol_name(&self) -> &'g str {
+        &self.group.protocol
+    }
+
+    /// Who leads.
+    #[must_use]
+    pub fn leader(&self) -> &'g str {
+        &self.group.leader
+    }
+
+    /// Ids of its members, sorted.
+    #[must_use]
+    pub fn members(&self) -> Vec<Arc<str>> {
+        self.group.members.keys().cloned().collect()
+    }
+
+    /// The offsets that its coordinator has in memory.
+    #[must_use]
+    pub fn offsets(&self) -> Vec<PartitionOffset> {
+        self.broker.offsets.offsets(self.id)
+    }
+
+    /// Offsets that wait for a transaction, by producer id.
+    #[must_use]
+    pub fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
+        self.broker.offsets.pending(self.id)
+    }
+}

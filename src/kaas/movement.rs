@@ -1,0 +1,457 @@
+//! Who moved between two assignments, and why.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use serde::{Serialize, Serializer, ser::SerializeStruct};
+
+use crate::base::cast::u32_of;
+use crate::base::messages::{Key, Message, keys};
+use crate::kaas::assignment::Health;
+use crate::kaas::ownership::{Ownership, Tier, View};
+use crate::protocol::rules::RuleId;
+
+/// A group whose coordinator is another one than before.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Move {
+    /// The group.
+    pub group_id: Arc<str>,
+    /// What happens to it, and to others that fare alike: its fields read as those of the move.
+    pub handover: Arc<Handover>,
+}
+
+/// From whom to whom, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Handover {
+    /// Coordinator before; `None`: nobody.
+    pub from: Option<Arc<str>>,
+    /// Coordinator after; `None`: nobody.
+    pub to: Option<Arc<str>>,
+    /// Why, as a sentence.
+    pub reason: Message,
+    /// The rule that moved it.
+    pub rule: RuleId,
+}
+
+impl Deref for Move {
+    type Target = Handover;
+
+    fn deref(&self) -> &Handover {
+        &self.handover
+    }
+}
+
+/// The moves of these groups, in their order.
+///
+/// `None` stands for "no assignment that can be read": then nobody coordinates anything.
+#[must_use]
+pub fn moves<'a>(
+    before: Option<&View>,
+    after: Option<&View>,
+    groups: impl IntoIterator<Item = &'a Arc<str>>,
+) -> Vec<Move> {
+    groups
+        .into_iter()
+        .filter_map(|group| moved(before, after, group))
+        .collect()
+}
+
+/// `{groupId, from, to, code, args, reason, rule}`.
+impl Serialize for Move {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut out = serializer.serialize_struct("Move", 7)?;
+        out.serialize_field("groupId", &self.group_id)?;
+        self.handover.fields(&mut out)?;
+        out.end()
+    }
+}
+
+/// `{from, to, code, args, reason, rule}`.
+impl Serialize for Handover {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut out = serializer.serialize_struct("Handover", 6)?;
+        self.fields(&mut out)?;
+        out.end()
+    }
+}
+
+impl Handover {
+    fn fields<S: SerializeStruct>(&self, out: &mut S) -> Result<(), S::Error> {
+        out.serialize_field("from", &self.from)?;
+        out.serialize_field("to", &self.to)?;
+        out.serialize_field("code", self.reason.key.id)?;
+        out.serialize_field("args", &self.reason)?;
+        out.serialize_field("reason", &self.reason.text())?;
+        out.serialize_field("rule", &self.rule)
+    }
+}
+
+/// The move of one group; `None`: it has the same coordinator on both sides.
+pub(crate) fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> Option<Move> {
+    let was = owner(before, group);
+    let is = owner(after, group);
+    if was.broker == is.broker {
+        return None;
+    }
+    let (reason, rule) = match (before, after) {
+        (Some(before), Some(after)) => why(before, after, group, was, is),
+        (None, _) => (
+            Message::new(keys::MOVE_ASSIGNMENT_READABLE),
+            RuleId::Acceptance,
+        ),
+        (_, None) => (
+            Message::new(keys::MOVE_ASSIGNMENT_UNREADABLE),
+            RuleId::Acceptance,
+        ),
+    };
+    Some(Move {
+        group_id: group.clone(),
+        handover: Arc::new(Handover {
+            from: was.broker.map(Arc::from),
+            to: is.broker.map(Arc::from),
+            reason,
+            rule,
+        }),
+    })
+}
+
+fn owner<'a>(view: Option<&'a View>, group: &str) -> Ownership<'a> {
+    let nobody = Ownership {
+        broker: None,
+        tier: Tier::None,
+        hash_broker: None,
+    };
+    view.map_or(nobody, |view| view.owner(group))
+}
+
+fn why(
+    before: &View,
+    after: &View,
+    group: &str,
+    was: Ownership<'_>,
+    is: Ownership<'_>,
+) -> (Message, RuleId) {
+    let from = was.broker.unwrap_or_default();
+    let to = is.broker.unwrap_or_default();
+    if let Some(why) = nobody(was, is) {
+        return why;
+    }
+    match (was.tier, is.tier) {
+        (Tier::Explicit, Tier::Explicit) => match state(after, from) {
+            Some(state) if is.agrees() => (
+                by_hash(keys::MOVE_ENTRY_REPICKED, after, group, from, state),
+                RuleId::FirstEntry,
+            ),
+            Some(state) => (
+                Message::new(keys::MOVE_ENTRY_REPICKED_ELSEWHERE)
+                    .with("broker", from)
+                    .with("state", state)
+                    .with("to", to)
+                    .with("hash", is.hash_broker.unwrap_or("nobody")),
+                RuleId::FirstEntry,
+            ),
+            // Entries that follow the hash differ where the rules of the hash do.
+            None if was.agrees() && is.agrees() && divisors_differ(before, after) => {
+                why_hash(before, after, group)
+            }
+            None => (
+                Message::new(keys::MOVE_ENTRY_CHANGED)
+                    .with("from", from)
+                    .with("to", to),
+                RuleId::ExplicitEntryWins,
+            ),
+        },
+        (Tier::Explicit, _) => match state(after, from) {
+            Some(state) => (
+                by_hash(keys::MOVE_ENTRY_RETIRED, after, group, from, state),
+                RuleId::RetireEntry,
+            ),
+            None => (
+                Message::new(keys::MOVE_ENTRY_LOST).with("broker", from),
+                RuleId::ExplicitEntryWins,
+            ),
+        },
+        // A first entry that confirms the hash is not what moved the group.
+        (_, Tier::Explicit) if !is.agrees() => (
+            Message::new(keys::MOVE_ENTRY_DIFFERS)
+                .with("to", to)
+                .with("hash", is.hash_broker.unwrap_or("nobody")),
+            RuleId::FirstEntry,
+        ),
+        _ => why_hash(before, after, group),
+    }
+}
+
+/// Why somebody coordinates a group that nobody did, or the reverse, unless an entry says it all.
+fn nobody(was: Ownership<'_>, is: Ownership<'_>) -> Option<(Message, RuleId)> {
+    let said = |key: Key, rule| Some((Message::new(key), rule));
+    match (was.broker, is.broker) {
+        (_, None) if is.hash_broker.is_some() => {
+            said(keys::MOVE_HASH_NOT_ASKED, RuleId::OwnershipCheck)
+        }
+        (_, None) => said(keys::MOVE_NOBODY_ALIVE, RuleId::Alternate),
+        (None, Some(_)) if was.hash_broker.is_some() && is.tier == Tier::Hash => {
+            said(keys::MOVE_HASH_ASKED, RuleId::OwnershipCheck)
+        }
+        (None, Some(to)) if was.hash_broker.is_some() && is.agrees() => Some((
+            Message::new(keys::MOVE_ENTRY_NEW).with("to", to),
+            RuleId::FirstEntry,
+        )),
+        _ => None,
+    }
+}
+
+/// A sentence on an entry whose broker is not alive, and on what the hash says instead.
+fn by_hash(key: Key, view: &View, group: &str, broker: &str, state: &str) -> Message {
+    let (slot, preferred) = preferred(view, group);
+    Message::new(key)
+        .with("broker", broker)
+        .with("state", state)
+        .with("slot", slot)
+        .with("health", self::state(view, preferred).unwrap_or("alive"))
+        .with("alive", alive(view))
+}
+
+/// Why the hash tier gives another answer.
+fn why_hash(before: &View, after: &View, group: &str) -> (Message, RuleId) {
+    if before.brokers().ids() != after.brokers().ids() {
+        let message = Message::new(keys::MOVE_ROWS_CHANGED)
+            .with("before", before.brokers().len())
+            .with("after", after.brokers().len());
+        return (message, RuleId::Divisor);
+    }
+    if divisors_differ(before, after) {
+        let message = Message::new(keys::MOVE_DIVISOR_CHANGED)
+            .with("before", before.brokers().slots())
+            .with("after", after.brokers().slots());
+        return (message, RuleId::Divisor);
+    }
+    if before.brokers().alive().is_empty() {
+        let message = Message::new(keys::MOVE_FIRST_ALIVE).with("alive", alive(after));
+        return (message, RuleId::Alternate);
+    }
+    let (slot, home) = preferred(after, group);
+    let Some(home_state) = state(after, home) else {
+        let message = Message::new(keys::MOVE_HOME_BACK)
+            .with("broker", home)
+            .with("slot", slot);
+        return (message, RuleId::Divisor);
+    };
+    let from = before.hash_answer(group).unwrap_or_default();
+    let (key, broker, broker_state) = match state(after, from) {
+        Some(_) if from == home => (keys::MOVE_HOME_DOWN, home, home_state),
+        Some(state) => (keys::MOVE_ALTERNATE_DOWN, from, state),
+        None if alive(before) == alive(after) => (keys::MOVE_ALTERNATES_OTHERS, home, home_state),
+        None => (keys::MOVE_ALTERNATES_CHANGED, home, home_state),
+    };
+    let message = Message::new(key)
+        .with("broker", broker)
+        .with("state", broker_state)
+        .with("slot", slot)
+        .with("alive", alive(after))
+        .with("before", alive(before));
+    (message, RuleId::Alternate)
+}
+
+/// Whether the same rows are counted in another way.
+fn divisors_differ(before: &View, after: &View) -> bool {
+    before.brokers().ids() == after.brokers().ids()
+        && before.brokers().slots() != after.brokers().slots()
+}
+
+/// The slot of a group and the broker there, whatever its health.
+fn preferred<'a>(view: &'a View, group: &str) -> (u32, &'a str) {
+    let route = view.brokers().route(group);
+    let broker = route.preferred.and_then(|index| view.brokers().id(index));
+    (route.slot.unwrap_or_default(), broker.unwrap_or_default())
+}
+
+fn alive(view: &View) -> u32 {
+    u32_of(view.brokers().alive().len())
+}
+
+/// What keeps a broker from being alive; `None` if it is alive.
+fn state(view: &View, broker: &str) -> Option<&'static str> {
+    match view.health(broker) {
+        Some(Health::Alive) => None,
+        Some(health) => Some(health.as_str()),
+        None => Some("gone"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
+    use crate::protocol::rules::{Divisor, OwnershipCheck, Rules};
+
+    #[test]
+    fn a_group_that_nobody_coordinated_is_not_said_to_come_from_somebody() {
+        use Health::{Alive, Dead};
+        let nobody = view(&[Dead, Dead, Dead], None);
+        let groups = [Arc::from("search")];
+        let reasons = |after: &View| {
+            let moves = moves(Some(&nobody), Some(after), &groups);
+            moves
+                .iter()
+                .map(|moved| moved.reason.text())
+                .collect::<Vec<_>>()
+        };
+        // "search" is at home in slot 1.
+        assert_eq!(
+            reasons(&view(&[Alive, Dead, Dead], None)),
+            ["Nobody was alive; now 1 is, and the hash has an answer again."]
+        );
+        assert_eq!(
+            reasons(&view(&[Alive, Dead, Dead], Some("kaas-2"))),
+            ["Its first entry names kaas-2, where the hash says kaas-0."]
+        );
+    }
+
+    /// Health and entry before, health and entry after, and the reason.
+    type Case<'c> = (
+        &'c [Health],
+        Option<&'c str>,
+        &'c [Health],
+        Option<&'c str>,
+        &'c str,
+    );
+
+    #[test]
+    fn a_reason_says_what_became_of_the_entry_and_where_the_hash_falls() {
+        use Health::{Alive, Dead, Draining};
+        // "search" is at home in slot 1 of 3, and in slot 3 of 5.
+        let cases: [Case<'_>; 9] = [
+            (
+                &[Alive, Alive, Alive],
+                Some("kaas-1"),
+                &[Alive, Draining, Alive],
+                Some("kaas-2"),
+                "Its broker is draining, so the entry is picked again; slot 1 is draining: alive[1 mod 2].",
+            ),
+            (
+                &[Alive, Alive, Alive],
+                Some("kaas-0"),
+                &[Dead, Alive, Alive],
+                Some("kaas-1"),
+                "Its broker is dead, so the entry is picked again; slot 1 is alive.",
+            ),
+            (
+                &[Alive, Alive, Alive],
+                Some("kaas-1"),
+                &[Alive, Dead, Alive],
+                Some("kaas-0"),
+                "Its broker is dead, so the entry is picked again: kaas-0, where the hash says kaas-2.",
+            ),
+            (
+                &[Alive, Alive, Alive],
+                Some("kaas-1"),
+                &[Alive, Draining, Alive],
+                None,
+                "Its broker is draining and the entry is dropped; slot 1 is draining: alive[1 mod 2].",
+            ),
+            (
+                &[Alive, Alive, Alive],
+                None,
+                &[Alive, Dead, Alive],
+                None,
+                "kaas-1 in slot 1 is dead: the hash falls to alive[1 mod 2].",
+            ),
+            (
+                &[Alive, Alive, Alive, Dead, Alive],
+                None,
+                &[Alive, Draining, Alive, Dead, Alive],
+                None,
+                "Slot 3 is dead: the hash falls to alive[3 mod 3], before to alive[3 mod 4].",
+            ),
+            (
+                &[Alive, Alive, Alive, Dead, Alive],
+                None,
+                &[Alive, Alive, Alive, Dead, Dead],
+                None,
+                "kaas-4, the alternate of slot 3, is dead: the hash falls to alive[3 mod 3].",
+            ),
+            (
+                &[Alive, Dead, Alive],
+                None,
+                &[Alive, Dead, Dead],
+                None,
+                "kaas-2, the alternate of slot 1, is dead: the hash falls to alive[1 mod 1].",
+            ),
+            (
+                &[Alive, Alive],
+                None,
+                &[Dead, Dead],
+                None,
+                "Nobody is alive, so the hash has no answer.",
+            ),
+        ];
+        for (before, entry_before, after, entry_after, expected) in cases {
+            let (before, after) = (view(before, entry_before), view(after, entry_after));
+            let moves = moves(Some(&before), Some(&after), &[Arc::from("search")]);
+            let reasons: Vec<_> = moves.iter().map(|moved| moved.reason.text()).collect();
+            assert_eq!(reasons, [expected]);
+        }
+    }
+
+    #[test]
+    fn under_rules_that_ask_for_entries_only_the_hash_is_not_blamed() {
+        let rules = Rules {
+            ownership_check: OwnershipCheck::ExplicitEverywhere,
+            ..Rules::default()
+        };
+        let real = view(&[Health::Alive; 3], None);
+        let wrong = View::new(real.assignment().clone(), &rules);
+        let reason = |before, after| {
+            let moves = moves(Some(before), Some(after), &[Arc::from("search")]);
+            let reasons = moves.iter().map(|moved| (moved.rule, moved.reason.text()));
+            reasons.collect::<Vec<_>>()
+        };
+        let said = |text: &str| [(RuleId::OwnershipCheck, text.to_owned())];
+        assert_eq!(
+            reason(&real, &wrong),
+            said("It has no entry, and the hash is not asked.")
+        );
+        assert_eq!(
+            reason(&wrong, &real),
+            said("It has no entry, and the hash is asked again.")
+        );
+    }
+
+    #[test]
+    fn entries_that_follow_another_divisor_are_told_by_it() {
+        use Health::{Alive, Dead};
+        let counted = Rules {
+            divisor: Divisor::AliveCount,
+            ..Rules::default()
+        };
+        // Slot 3 of 5 is kaas-3; among four alive ones 2,150,836,393 mod 4 is 1.
+        let health = [Alive, Alive, Alive, Alive, Dead];
+        let before = view(&health, Some("kaas-3"));
+        let after = View::new(view(&health, Some("kaas-1")).assignment().clone(), &counted);
+        let moves = moves(Some(&before), Some(&after), &[Arc::from("search")]);
+        let reasons: Vec<_> = moves.iter().map(|moved| moved.reason.text()).collect();
+        assert_eq!(reasons, ["The divisor changed from 5 to 4."]);
+    }
+
+    fn view(health: &[Health], entry: Option<&str>) -> View {
+        let rows = (0..).zip(health).map(|(at, health)| BrokerRow {
+            id: format!("kaas-{at}"),
+            health: *health,
+            last_seen: String::new(),
+            extra: Vec::new(),
+        });
+        let entries = entry.map(|broker| GroupEntry {
+            group_id: Arc::from("search"),
+            broker: Arc::from(broker),
+            epoch: 1,
+            extra: Vec::new(),
+        });
+        let assignment = Assignment {
+            brokers: rows.collect(),
+            consumer_groups: entries.into_iter().collect(),
+            ..Assignment::default()
+        };
+        View::new(Arc::new(assignment), &Rules::default())
+    }
+}

@@ -1,0 +1,375 @@
+//! The bytes that Java consumers put into the metadata and assignments of their groups.
+//!
+//! Source: apache/kafka 1eb7644, ConsumerProtocolSubscription.json, ConsumerProtocolAssignment.json,
+//! ConsumerProtocol.java. A version number comes first; later versions only add fields at the end.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use crate::base::collect::grouped;
+
+/// Topics with their partitions, both sorted.
+pub type Partitions = BTreeMap<String, Vec<i32>>;
+
+/// What a consumer tells its leader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Subscription {
+    /// Version of the bytes.
+    pub version: i16,
+    /// Topics that it reads.
+    pub topics: Vec<String>,
+    /// What its assignor adds; see [`crate::assignor::user_data`].
+    pub user_data: Option<Vec<u8>>,
+    /// What it owns, from version 1 on.
+    pub owned_partitions: Partitions,
+    /// The generation in which it was given that, from version 2 on; -1: none.
+    pub generation_id: i32,
+    /// Its client.rack, from version 3 on.
+    pub rack_id: Option<String>,
+}
+
+/// What a leader gives to a consumer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// Version of the bytes.
+    pub version: i16,
+    /// Its partitions by topic, in the order of the bytes.
+    pub partitions: Vec<(String, Vec<i32>)>,
+    /// Bytes of the assignor.
+    pub user_data: Option<Vec<u8>>,
+}
+
+/// Bytes that are no message of the consumer protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProtocolError {
+    /// The version is negative.
+    Version {
+        /// What is said.
+        version: i16,
+    },
+    /// They end before the field does.
+    CutShort {
+        /// The field.
+        field: &'static str,
+    },
+    /// A length or a count that cannot be.
+    Length {
+        /// The field.
+        field: &'static str,
+        /// What is said.
+        length: i32,
+    },
+    /// Text that is not UTF-8.
+    Text {
+        /// The field.
+        field: &'static str,
+    },
+}
+
+impl Subscription {
+    /// The bytes that a Java client writes.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let mut out = Writer::default();
+        out.int16(self.version);
+        let mut topics: Vec<&String> = self.topics.iter().collect();
+        topics.sort();
+        out.count(topics.len());
+        topics.into_iter().for_each(|topic| out.text(topic));
+        out.bytes(self.user_data.as_deref());
+        if self.version >= 1 {
+            let owned = self.owned_partitions.iter();
+            out.partitions(
+                owned.map(|(topic, partitions)| (topic.as_str(), partitions.as_slice())),
+            );
+        }
+        if self.version >= 2 {
+            out.int32(self.generation_id);
+        }
+        if self.version >= 3 {
+            match &self.rack_id {
+                Some(rack) => out.text(rack),
+                None => out.int16(-1),
+            }
+        }
+        out.0
+    }
+
+    /// Reads bytes of any version; what a later version adds is ignored.
+    ///
+    /// # Errors
+    /// Bytes that end early or say something impossible.
+    pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
+        let mut from = Reader(bytes);
+        let version = from.version()?;
+        let topics = from.list("topics", |from| from.text("topics"))?;
+        let user_data = from.bytes("userData")?;
+        Ok(Self {
+            version,
+            topics,
+            user_data,
+            owned_partitions: if version >= 1 {
+                let mut owned = Partitions::new();
+                for (topic, partitions) in from.partitions("ownedPartitions")? {
+                    let of_topic = owned.entry(topic).or_default();
+                    of_topic.extend(partitions);
+                    of_topic.sort();
+                }
+                owned
+            } else {
+                Partitions::new()
+            },
+            generation_id: if version >= 2 {
+                from.int32("generationId")?.max(-1)
+            } else {
+                -1
+            },
+            rack_id: if version >= 3 {
+                from.nullable_text("rackId")?
+                    .filter(|rack| !rack.is_empty())
+            } else {
+                None
+            },
+        })
+    }
+
+    /// The topics alone, as the coordinator reads them: as version 0, whatever the version says.
+    ///
+    /// # Errors
+    /// As [`Subscription::decode`].
+    pub fn topics(bytes: &[u8]) -> Result<Vec<String>, ProtocolError> {
+        let mut from = Reader(bytes);
+        from.int16("version")?;
+        let topics = from.list("topics", |from| from.text("topics"))?;
+        from.bytes("userData")?;
+        Ok(topics)
+    }
+}
+
+impl Assignment {
+    /// The bytes that a Java client writes.
+    #[must_use]
+    pub fn encode(&self) -> Vec<u8> {
+        let mut out = Writer::default();
+        out.int16(self.version);
+        let topics = self.partitions.iter();
+        out.partitions(topics.map(|(topic, partitions)| (topic.as_str(), partitions.as_slice())));
+        out.bytes(self.user_data.as_deref());
+        out.0
+    }
+
+    /// Reads bytes of any version.
+    ///
+    /// # Errors
+    /// Bytes that end early or say something impossible.
+    pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
+        let mut from = Reader(bytes);
+        Ok(Self {
+            version: from.version()?,
+            partitions: from.partitions("assignedPartitions")?,
+            user_data: from.bytes("userData")?,
+        })
+    }
+}
+
+impl fmt::Display for ProtocolError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Version { version } => write!(f, "there is no version {version}"),
+            Self::CutShort { field } => write!(f, "the bytes end within {field}"),
+            Self::Length { field, length } => {
+                write!(f, "{field} has the impossible length {length}")
+            }
+            Self::Text { field } => write!(f, "{field} is not UTF-8"),
+        }
+    }
+}
+
+impl std::error::Error for ProtocolError {}
+
+/// Big endian, as everything in Kafka.
+#[derive(Default)]
+pub(crate) struct Writer(pub(crate) Vec<u8>);
+
+impl Writer {
+    fn int16(&mut self, number: i16) {
+        self.0.extend(number.to_be_bytes());
+    }
+
+    pub(crate) fn int32(&mut self, number: i32) {
+        self.0.extend(number.to_be_bytes());
+    }
+
+    fn count(&mut self, count: usize) {
+        self.int32(i32::try_from(count).unwrap_or(i32::MAX));
+    }
+
+    fn text(&mut self, text: &str) {
+        self.int16(i16::try_from(text.len()).unwrap_or(i16::MAX));
+        self.0.extend(text.as_bytes());
+    }
+
+    fn bytes(&mut self, bytes: Option<&[u8]>) {
+        match bytes {
+            None => self.int32(-1),
+            Some(bytes) => {
+                self.count(bytes.len());
+                self.0.extend(bytes);
+            }
+        }
+    }
+
+    pub(crate) fn partitions<'t>(&mut self, topics: impl Iterator<Item = (&'t str, &'t [i32])>) {
+        let topics: Vec<_> = topics.collect();
+        self.count(topics.len());
+        for (topic, partitions) in topics {
+            self.text(topic);
+            self.count(partitions.len());
+            partitions
+                .iter()
+                .for_each(|partition| self.int32(*partition));
+        }
+    }
+}
+
+pub(crate) struct Reader<'b>(pub(crate) &'b [u8]);
+
+impl<'b> Reader<'b> {
+    fn take(&mut self, length: usize, field: &'static str) -> Result<&'b [u8], ProtocolError> {
+        let (taken, rest) = self
+            .0
+            .split_at_checked(length)
+            .ok_or(ProtocolError::CutShort { field })?;
+        self.0 = rest;
+        Ok(taken)
+    }
+
+    fn int16(&mut self, field: &'static str) -> Result<i16, ProtocolError> {
+        let bytes = self.take(2, field)?.try_into();
+        bytes
+            .map(i16::from_be_bytes)
+            .map_err(|_| ProtocolError::CutShort { field })
+    }
+
+    pub(crate) fn int32(&mut self, field: &'static str) -> Result<i32, ProtocolError> {
+        let bytes = self.take(4, field)?.try_into();
+        bytes
+            .map(i32::from_be_bytes)
+            .map_err(|_| ProtocolError::CutShort { field })
+    }
+
+    fn version(&mut self) -> Result<i16, ProtocolError> {
+        let version = self.int16("version")?;
+        if version < 0 {
+            return Err(ProtocolError::Version { version });
+        }
+        Ok(version)
+    }
+
+    fn nullable_text(&mut self, field: &'static str) -> Result<Option<String>, ProtocolError> {
+        let length = self.int16(field)?;
+        let Ok(length) = usize::try_from(length) else {
+            return Ok(None);
+        };
+        let text = std::str::from_utf8(self.take(length, field)?);
+        text.map(|text| Some(text.to_owned()))
+            .map_err(|_| ProtocolError::Text { field })
+    }
+
+    fn text(&mut self, field: &'static str) -> Result<String, ProtocolError> {
+        let text = self.nullable_text(field)?;
+        text.ok_or(ProtocolError::Length { field, length: -1 })
+    }
+
+    fn bytes(&mut self, field: &'static str) -> Result<Option<Vec<u8>>, ProtocolError> {
+        match usize::try_from(self.int32(field)?) {
+            Ok(length) => Ok(Some(self.take(length, field)?.to_vec())),
+            Err(_) => Ok(None),
+        }
+    }
+
+    fn list<Item>(
+        &mut self,
+        field: &'static str,
+        item: impl Fn(&mut Self) -> Result<Item, ProtocolError>,
+    ) -> Result<Vec<Item>, ProtocolError> {
+        let length = self.int32(field)?;
+        // Every item has at least two bytes, so an absurd count ends with the bytes.
+        let count = usize::try_from(length).map_err(|_| ProtocolError::Length { field, length })?;
+        (0..count).map(|_| item(self)).collect()
+    }
+
+    /// By topic, in the order of the bytes; a topic that comes again is one with what came before.
+    pub(crate) fn partitions(
+        &mut self,
+        field: &'static str,
+    ) -> Result<Vec<(String, Vec<i32>)>, ProtocolError> {
+        let all = self.list(field, |from| {
+            let topic = from.text(field)?;
+            Ok((topic, from.list(field, |from| from.int32(field))?))
+        })?;
+        let topics = grouped(all).into_iter();
+        Ok(topics
+            .map(|(topic, partitions)| (topic, partitions.concat()))
+            .collect())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_version_reads_back_without_the_fields_it_lacks() {
+        let full = Subscription {
+            version: 3,
+            topics: vec!["t".to_owned(), "u".to_owned()],
+            user_data: Some(vec![1, 2]),
+            owned_partitions: Partitions::from_iter([("t".to_owned(), vec![0, 3])]),
+            generation_id: 7,
+            rack_id: Some("r1".to_owned()),
+        };
+        for version in 0..=3 {
+            let written = Subscription {
+                version,
+                ..full.clone()
+            };
+            let read = Subscription::decode(&written.encode()).unwrap();
+            let expected = Subscription {
+                version,
+                owned_partitions: if version >= 1 {
+                    full.owned_partitions.clone()
+                } else {
+                    Partitions::new()
+                },
+                generation_id: if version >= 2 { 7 } else { -1 },
+                rack_id: full.rack_id.clone().filter(|_| version >= 3),
+                ..full.clone()
+            };
+            assert_eq!(read, expected);
+            assert_eq!(
+                Subscription::topics(&written.encode()).unwrap(),
+                full.topics
+            );
+        }
+    }
+
+    #[test]
+    fn bytes_that_are_no_message_say_where() {
+        assert_eq!(
+            Subscription::decode(b"m1"),
+            Err(ProtocolError::CutShort { field: "topics" })
+        );
+        assert_eq!(
+            Assignment::decode(&[0, 0, 255, 255, 255, 255]),
+            Err(ProtocolError::Length {
+                field: "assignedPartitions",
+                length: -1
+            })
+        );
+        assert_eq!(
+            Subscription::decode(&[0, 0, 127, 255, 255, 255]),
+            Err(ProtocolError::CutShort { field: "topics" })
+        );
+    }
+}

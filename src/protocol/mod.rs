@@ -1,0 +1,7 @@
+//! What both systems share: requests, responses, error codes and events.
+
+pub mod api;
+pub mod consumer_protocol;
+pub mod event;
+pub mod handler;
+pub mod rules;

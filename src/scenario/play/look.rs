@@ -1,0 +1,360 @@
+//! What an expectation looks at: the state of a cluster as JSON values.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::assignor::Partition;
+use crate::base::cast::u64_of;
+use crate::base::collect::grouped;
+use crate::base::json::{self, Json};
+use crate::base::time::Millis;
+use crate::client::positions::name;
+use crate::client::{Clients, Consumer, Positions};
+use crate::kaas::assignment::Assignment;
+use crate::kaas::cluster::{Answer, Cluster, GroupState};
+use crate::kaas::coordinator::Moved;
+use crate::kaas::ownership::Tier;
+use crate::kafka::cluster as kafka;
+use crate::kafka::view::GroupView;
+use crate::protocol::api::ErrorCode;
+use crate::protocol::event::{Event, EventKind, PartitionOffset};
+use crate::scenario::step::{Counted, Follow, StateQuery};
+use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
+
+/// The value looked at.
+pub(crate) enum Seen {
+    /// The value.
+    One(Json),
+    /// Brokers that are up see different coordinators; all their views.
+    Split(Json),
+}
+
+impl Seen {
+    /// The value, or the differing views.
+    pub(crate) const fn value(&self) -> &Json {
+        match self {
+            Self::One(value) | Self::Split(value) => value,
+        }
+    }
+}
+
+impl StateQuery {
+    /// The present value.
+    pub(crate) fn at(&self, cluster: &Cluster) -> Seen {
+        Seen::One(match self {
+            Self::Owner { id, via, txn } => return owner(cluster, id, via.as_deref(), *txn),
+            Self::Group { group, broker } => {
+                let group = cluster.group(group, broker.as_deref());
+                group.map_or(NULL, |group| kaas_group_json(&group))
+            }
+            Self::Entry { group } => cluster
+                .file_view()
+                .and_then(|view| view.entry_of(group))
+                .map_or(NULL, |entry| {
+                    object([
+                        ("broker", string(&*entry.broker)),
+                        ("epoch", number(entry.epoch)),
+                    ])
+                }),
+            Self::Resident { broker } => ids(&cluster.resident(broker)),
+            Self::List { broker } => ids(&cluster.list(broker)),
+            Self::Log { broker } => log(cluster, broker),
+            Self::Applied { broker } => cluster
+                .applied(broker)
+                .map_or(NULL, |view| Assignment::to_json(view.assignment())),
+            Self::File { path, .. } => cluster.file_text(path).map_or(NULL, |text| file(&text)),
+            // Neither clients nor the past are in the cluster.
+            Self::Client { .. }
+            | Self::Readers { .. }
+            | Self::Timeline { .. }
+            | Self::Count { .. } => NULL,
+        })
+    }
+
+    /// The present value at clients; what is not about them is not there.
+    pub(crate) fn at_clients(&self, clients: &Clients, now: Millis) -> Seen {
+        Seen::One(match self {
+            Self::Client { id } => clients
+                .get(id)
+                .map_or(NULL, |client| client_json(client, now)),
+            Self::Readers { group } => readers(clients, group),
+            _ => NULL,
+        })
+    }
+
+    /// The present value in a Kafka cluster; what only kaas has is not there.
+    pub(crate) fn at_kafka(&self, cluster: &kafka::Cluster) -> Seen {
+        Seen::One(match self {
+            Self::Owner { id, via, .. } => return kafka_owner(cluster, id, via.as_deref()),
+            Self::Group { group, broker } => {
+                let group = cluster.group(group, broker.as_deref());
+                group.map_or(NULL, |group| group_json(&group))
+            }
+            Self::Resident { broker } | Self::List { broker } => {
+                array(cluster.resident(broker).iter().map(|id| string(&**id)))
+            }
+            _ => NULL,
+        })
+    }
+
+    /// Whether an event belongs to what is looked at.
+    pub(crate) fn concerns(&self, event: &Event) -> bool {
+        match self {
+            Self::Owner { id, txn: false, .. }
+            | Self::Entry { group: id }
+            | Self::Group { group: id, .. } => event.group.as_deref() == Some(id),
+            // Transactional ids move with the rows alone.
+            Self::Owner { .. } => matches!(
+                event.what,
+                EventKind::AssignmentApplied { .. } | EventKind::Recomputed { .. }
+            ),
+            Self::Timeline { follow, .. } => match follow {
+                Follow::Coordinator { of, .. }
+                | Follow::Claimants { of }
+                | Follow::State { of, .. } => event.group.as_deref() == Some(of),
+                Follow::Readers { group, .. } => {
+                    group.is_none() || event.group.as_deref() == group.as_deref()
+                }
+                Follow::Client { of } => is_of_client(event, of),
+            },
+            Self::Readers { group } => event.group.as_deref() == Some(group),
+            Self::Client { id } => is_of_client(event, id),
+            Self::Count { what, .. } => match what {
+                Counted::Requests(_) => matches!(event.what, EventKind::Answered { .. }),
+                Counted::Events { kind, .. } => kind.is(&event.what),
+            },
+            Self::Resident { broker }
+            | Self::List { broker }
+            | Self::Log { broker }
+            | Self::Applied { broker } => event.broker.as_deref() == Some(broker),
+            Self::File { path, .. } => match &event.what {
+                EventKind::FileWritten { path: written }
+                | EventKind::FileWriteFailed { path: written }
+                | EventKind::FileRemoved { path: written } => **written == **path,
+                _ => false,
+            },
+        }
+    }
+}
+
+/// Whether it happened to this client, or is the answer to a request of it.
+fn is_of_client(event: &Event, id: &str) -> bool {
+    let EventKind::Answered { request, .. } = &event.what else {
+        return event.client.as_deref() == Some(id);
+    };
+    let rest = request.strip_prefix(id);
+    rest.is_some_and(|rest| rest.starts_with('/'))
+}
+
+fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Seen {
+    let ask = |via: &str| {
+        if txn {
+            cluster.transaction_owner(id, Some(via))
+        } else {
+            cluster.owner(id, Some(via))
+        }
+    };
+    let live = cluster.live();
+    let claimants = if txn {
+        let claims = live
+            .iter()
+            .filter(|broker| ask(broker).broker.as_ref() == Some(*broker));
+        array(claims.map(|broker| string(&**broker)))
+    } else {
+        ids(&cluster.claimants(id))
+    };
+    let nobody = Answer {
+        broker: None,
+        tier: Tier::None,
+    };
+    let answers: Vec<_> = match via {
+        Some(via) => vec![ask(via)],
+        None => live.iter().map(|broker| ask(broker)).collect(),
+    };
+    let first = answers.first().unwrap_or(&nobody);
+    if answers.iter().all(|answer| answer == first) {
+        let [broker, tier] = answer_fields(first);
+        return Seen::One(object([broker, tier, ("claimants", claimants)]));
+    }
+    let views = live.iter().zip(&answers).map(|(via, answer)| {
+        object(std::iter::once(("via", string(&**via))).chain(answer_fields(answer)))
+    });
+    Seen::Split(object([("views", array(views)), ("claimants", claimants)]))
+}
+
+fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Seen {
+    let live: Vec<_> = match via {
+        Some(via) => vec![via],
+        None => cluster.live().map(|id| &**id).collect(),
+    };
+    let answers: Vec<_> = live.iter().map(|via| cluster.leader_via(id, via)).collect();
+    let claimants = ("claimants", ids(&cluster.claimants(id)));
+    let broker =
+        |leader: Option<&Arc<str>>| ("broker", string_or_null(leader.map(|leader| &**leader)));
+    let first = answers.first().copied().flatten();
+    if answers.iter().all(|answer| *answer == first) {
+        let partition = ("partition", number(cluster.partition(id)));
+        return Seen::One(object([broker(first), partition, claimants]));
+    }
+    let views = live.iter().zip(answers);
+    let views = views.map(|(via, leader)| object([("via", string(*via)), broker(leader)]));
+    Seen::Split(object([("views", array(views)), claimants]))
+}
+
+/// A group of kaas as `expectGroup` looks at it.
+pub(crate) fn kaas_group_json(group: &GroupState<'_>) -> Json {
+    let pending = group.pending_offsets().into_iter();
+    object([
+        ("state", string(group.state().as_str())),
+        ("generationId", number(group.generation())),
+        ("protocolType", string(group.protocol_type())),
+        ("protocolName", string(group.protocol_name())),
+        ("leader", string(group.leader())),
+        ("members", ids(&group.members())),
+        ("offsets", offsets(group.offsets())),
+        (
+            "pendingOffsets",
+            object(pending.map(|(producer, all)| (producer.to_string(), offsets(all)))),
+        ),
+    ])
+}
+
+/// A group of Kafka as `expectGroup` looks at it.
+pub(crate) fn group_json(group: &GroupView<'_>) -> Json {
+    let pending = group.pending_offsets().into_iter();
+    object([
+        ("state", string(group.state().as_str())),
+        ("generationId", number(group.generation())),
+        ("protocolType", string_or_null(group.protocol_type())),
+        ("protocolName", string_or_null(group.protocol_name())),
+        ("leader", string_or_null(group.leader())),
+        ("members", ids(&group.members())),
+        ("offsets", offsets(group.offsets())),
+        (
+            "pendingOffsets",
+            object(pending.map(|(producer, all)| (producer.to_string(), offsets(all)))),
+        ),
+    ])
+}
+
+/// A client as `expectClient` looks at it.
+fn client_json(client: &Consumer, now: Millis) -> Json {
+    let of_each = |offsets: Vec<(Partition, i64)>| {
+        let offsets = offsets.into_iter();
+        object(offsets.map(|(partition, offset)| (name(&partition), number(offset))))
+    };
+    let held = client.held();
+    let mut fields = members(&client_facts(client)).to_vec();
+    let more = [
+        ("state", string(client.state().as_str())),
+        ("assignment", assignment(held)),
+        ("rebalances", number(client.rebalances())),
+        (
+            "lastError",
+            string_or_null(client.last_error().map(ErrorCode::as_str)),
+        ),
+        ("positions", of_each(held.offsets(now))),
+        (
+            "committed",
+            of_each(
+                held.commits()
+                    .map(|(at, offset)| (at.clone(), offset))
+                    .collect(),
+            ),
+        ),
+    ];
+    fields.extend(members(&object(more)).iter().cloned());
+    object(fields.into_iter().map(|field| (field.key, field.value)))
+}
+
+/// What requests can take from a client.
+pub(crate) fn client_facts(client: &Consumer) -> Json {
+    object([
+        ("memberId", string(&**client.member_id())),
+        ("generationId", number(client.generation())),
+        (
+            "coordinator",
+            string_or_null(client.coordinator().map(|broker| &**broker)),
+        ),
+    ])
+}
+
+fn assignment(held: &Positions) -> Json {
+    let topics = grouped(held.partitions().map(|at| (&at.topic, at.partition)));
+    let topics = topics.into_iter();
+    object(
+        topics.map(|(topic, partitions)| {
+            (topic.to_string(), array(partitions.into_iter().map(number)))
+        }),
+    )
+}
+
+fn readers(clients: &Clients, group: &str) -> Json {
+    let own = || {
+        clients
+            .iter()
+            .filter(|(_, client)| *client.settings().group == *group)
+    };
+    let held = own().flat_map(|(id, client)| {
+        let partitions = client.held().partitions();
+        partitions.map(move |partition| (partition.clone(), id.clone()))
+    });
+    let mut held = grouped(held);
+    held.sort_by(|(left, _), (right, _)| left.cmp(right));
+    let most = held.iter().map(|(_, readers)| readers.len()).max();
+    let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).collect();
+    let wanted: BTreeSet<Partition> = own().flat_map(|(_, client)| client.wanted()).collect();
+    let unread = wanted.iter().filter(|partition| !read.contains(partition));
+    object([
+        ("unread", number(u64_of(unread.count()))),
+        ("maxReaders", number(most.unwrap_or_default())),
+        (
+            "partitions",
+            object(
+                held.iter()
+                    .map(|(partition, readers)| (name(partition), ids(readers))),
+            ),
+        ),
+    ])
+}
+
+fn offsets(all: Vec<PartitionOffset>) -> Json {
+    object(all.into_iter().map(|at| {
+        let key = format!("{}/{}", at.topic, at.partition);
+        (key, number(at.offset.unwrap_or_default()))
+    }))
+}
+
+fn answer_fields(answer: &Answer) -> [(&'static str, Json); 2] {
+    [
+        ("broker", string_or_null(answer.broker.as_deref())),
+        ("tier", string(answer.tier.as_str())),
+    ]
+}
+
+fn log(cluster: &Cluster, broker: &str) -> Json {
+    array(cluster.log(broker).iter().map(|line| {
+        let event = match line.event {
+            Moved::Away => "moved-away",
+            Moved::Here => "moved-here",
+        };
+        object([
+            ("event", string(event)),
+            ("group", string(&*line.group)),
+            ("from", string(&*line.from)),
+            ("to", string(&*line.to)),
+            ("assignmentVersion", number(line.assignment_version)),
+        ])
+    }))
+}
+
+fn file(text: &str) -> Json {
+    match json::parse(text) {
+        Ok(value) => value,
+        Err(_) => object([("unparsable", truth(true))]),
+    }
+}
+
+fn ids<T: AsRef<str>>(ids: &[T]) -> Json {
+    array(ids.iter().map(|id| string(id.as_ref())))
+}

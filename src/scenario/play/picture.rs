@@ -1,0 +1,186 @@
+//! A cluster with its clients at one moment: what pictures and tables show of either system.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::world::World;
+use crate::assignor::Partition;
+use crate::base::cast::u32_of;
+use crate::base::time::Millis;
+use crate::client::{Clients, Consumer, State};
+use crate::kaas::assignment::Health;
+use crate::kaas::cluster::Cluster;
+use crate::kafka::cluster as kafka;
+use crate::protocol::handler::Deadline;
+
+/// Everything as it is at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Picture {
+    /// Virtual time in ms.
+    pub at: Millis,
+    /// Brokers in slot order.
+    pub brokers: Vec<BrokerAt>,
+    /// Groups that anybody knows, by id.
+    pub groups: Vec<GroupAt>,
+    /// Clients that act by themselves, by id.
+    pub clients: Vec<ClientAt>,
+    /// What happens at brokers if nobody speaks, in order.
+    pub next: Vec<Deadline>,
+}
+
+/// A broker at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BrokerAt {
+    /// Its id.
+    pub id: Arc<str>,
+    /// What its process does.
+    pub health: Health,
+    /// Whether it is kaas' controller.
+    pub controller: bool,
+    /// Version of `assignment.json` that it works with; `None` in Kafka, and before its first one.
+    pub version: Option<i64>,
+}
+
+/// A group at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupAt {
+    /// Its id.
+    pub id: Arc<str>,
+    /// Who coordinates it: as the file says in kaas, by partition leadership in Kafka.
+    pub coordinator: Option<Arc<str>>,
+    /// Brokers that have it in memory.
+    pub resident_on: Vec<Arc<str>>,
+    /// Kafka's name of its state at its coordinator; `None`: not in that memory.
+    pub state: Option<&'static str>,
+    /// Its generation there.
+    pub generation_id: i32,
+    /// Number of its members there.
+    pub members: u32,
+}
+
+/// A client at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientAt {
+    /// Its id.
+    pub id: Arc<str>,
+    /// Its group.
+    pub group: Arc<str>,
+    /// What it is doing.
+    pub state: State,
+    /// The broker that it takes for its coordinator.
+    pub coordinator: Option<Arc<str>>,
+    /// Partitions that it reads.
+    pub reads: Vec<Partition>,
+    /// Kafka's name of the last error that it was answered.
+    pub last_error: Option<&'static str>,
+}
+
+impl Picture {
+    pub(crate) fn of(world: &World, clients: &Clients) -> Self {
+        let (brokers, mut groups, next) = match world {
+            World::Kaas(cluster) => of_kaas(cluster),
+            World::Kafka(cluster) => of_kafka(cluster),
+        };
+        // Clients know their group also while no broker does.
+        let wanted: BTreeSet<&Arc<str>> = clients
+            .iter()
+            .map(|(_, client)| &client.settings().group)
+            .collect();
+        for group in wanted {
+            if let Err(at) = groups.binary_search_by(|known| known.id.cmp(group)) {
+                groups.insert(at, GroupAt::unknown(group, world.coordinator(group)));
+            }
+        }
+        Self {
+            at: world.now(),
+            brokers,
+            groups,
+            clients: clients.iter().map(ClientAt::of).collect(),
+            next,
+        }
+    }
+}
+
+type Shown = (Vec<BrokerAt>, Vec<GroupAt>, Vec<Deadline>);
+
+fn of_kaas(cluster: &Cluster) -> Shown {
+    let (brokers, groups) = cluster.views();
+    let brokers = brokers.into_iter().map(|broker| BrokerAt {
+        health: match (broker.up, broker.draining) {
+            (false, _) => Health::Dead,
+            (true, true) => Health::Draining,
+            (true, false) => Health::Alive,
+        },
+        controller: broker.controller,
+        version: broker.applied_version,
+        id: broker.id,
+    });
+    let groups = groups.into_iter().map(|group| {
+        let life = group.life.as_ref();
+        GroupAt {
+            state: life.map(|life| life.state),
+            generation_id: life.map_or(0, |life| life.generation_id),
+            members: life.map_or(0, |life| u32_of(life.members.len())),
+            id: group.id,
+            coordinator: group.coordinator,
+            resident_on: group.resident_on,
+        }
+    });
+    let next = cluster.deadlines().collect();
+    (brokers.collect(), groups.collect(), next)
+}
+
+fn of_kafka(cluster: &kafka::Cluster) -> Shown {
+    let live: Vec<_> = cluster.live().collect();
+    let brokers = cluster.broker_ids().map(|id| BrokerAt {
+        id: id.clone(),
+        health: match live.contains(&id) {
+            true => Health::Alive,
+            false => Health::Dead,
+        },
+        controller: false,
+        version: None,
+    });
+    let groups = cluster.group_ids().into_iter().map(|id| {
+        let coordinator = cluster.leader(&id);
+        let holds = |broker: &&&Arc<str>| cluster.group(&id, Some(broker)).is_some();
+        let group = cluster.group(&id, None);
+        GroupAt {
+            coordinator: coordinator.cloned(),
+            resident_on: live.iter().filter(holds).map(|id| (*id).clone()).collect(),
+            state: group.map(|group| group.state().as_str()),
+            generation_id: group.map_or(0, |group| group.generation()),
+            members: group.map_or(0, |group| u32_of(group.members().len())),
+            id,
+        }
+    });
+    let next = cluster.deadlines().collect();
+    (brokers.collect(), groups.collect(), next)
+}
+
+impl GroupAt {
+    /// A group that no broker has in memory.
+    fn unknown(id: &Arc<str>, coordinator: Option<Arc<str>>) -> Self {
+        Self {
+            id: id.clone(),
+            coordinator,
+            resident_on: Vec::new(),
+            state: None,
+            generation_id: 0,
+            members: 0,
+        }
+    }
+}
+
+impl ClientAt {
+    fn of((id, consumer): (&Arc<str>, &Consumer)) -> Self {
+        Self {
+            id: id.clone(),
+            group: consumer.settings().group.clone(),
+            state: consumer.state(),
+            coordinator: consumer.coordinator().cloned(),
+            reads: consumer.held().partitions().cloned().collect(),
+            last_error: consumer.last_error().map(|error| error.as_str()),
+        }
+    }
+}

@@ -1,0 +1,303 @@
+//! What a run found, for people and for machines.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
+use crate::client::Impact;
+use crate::client::positions::name;
+use crate::protocol::event::Event;
+use crate::scenario::pattern::Difference;
+use crate::scenario::value::{
+    OneLine, array, for_javascript, number, object, string, string_or_null, truth,
+};
+
+/// The outcome of a run.
+///
+/// As JSON its keys stand in this order: `name`, `ok`, `failures`, `supported`, `notSupported`,
+/// `stopped` (null or why the run ended early), `bills`, `trace`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RunReport {
+    /// Name of the scenario.
+    pub name: String,
+    /// What was not as expected.
+    pub failures: Vec<Failure>,
+    /// Steps that this version checks and does not play; nothing from the first of them on was
+    /// played.
+    pub not_supported: Vec<NotSupported>,
+    /// Why the run ended early: a limit.
+    pub stopped: Option<Message>,
+    /// What happened, in order.
+    pub events: Vec<Event>,
+    /// How many steps were played.
+    pub played: u32,
+    /// What moves and rebalances have cost the consumers of each group, if the scenario has any.
+    pub bills: BTreeMap<Arc<str>, Impact>,
+}
+
+/// An expectation that was not met, or a step that was not possible.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Failure {
+    /// Step number, from 0.
+    pub step: u32,
+    /// Its time.
+    pub at: Millis,
+    /// Its kind, e.g. `expectOwner`.
+    pub kind: &'static str,
+    /// In what the value differs.
+    pub differences: Vec<Difference>,
+    /// The whole value looked at.
+    pub actual: Json,
+    /// The step as written, on one line.
+    pub written: String,
+    /// When it was not met, for an interval.
+    pub moment: Option<Millis>,
+    /// The last events of what was looked at.
+    pub last_events: Vec<String>,
+}
+
+/// A step of a later version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NotSupported {
+    /// Step number, from 0.
+    pub step: u32,
+    /// Its time.
+    pub at: Millis,
+    /// Its kind, e.g. `request`.
+    pub kind: &'static str,
+    /// What exactly, e.g. `SyncGroup`.
+    pub what: String,
+}
+
+/// The three ways a run can end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// Played to its end and all as expected.
+    Passed,
+    /// Something was not as expected.
+    Failed,
+    /// Not played to its end: it has steps of a later version, and nothing before them failed.
+    NotYetSupported,
+}
+
+impl RunReport {
+    pub(crate) fn new(name: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            failures: Vec::new(),
+            not_supported: Vec::new(),
+            stopped: None,
+            events: Vec::new(),
+            played: 0,
+            bills: BTreeMap::new(),
+        }
+    }
+
+    /// What happened, one event a line. A long run has hundreds of thousands, so nobody keeps them as text.
+    #[must_use]
+    pub fn trace(&self) -> String {
+        let mut lines = String::new();
+        for event in &self.events {
+            // Writing to a string cannot fail.
+            let _ = writeln!(lines, "{event}");
+        }
+        lines
+    }
+
+    /// How the run ended.
+    #[must_use]
+    pub fn outcome(&self) -> Outcome {
+        if !self.failures.is_empty() || self.stopped.is_some() {
+            Outcome::Failed
+        } else if self.not_supported.is_empty() {
+            Outcome::Passed
+        } else {
+            Outcome::NotYetSupported
+        }
+    }
+
+    /// The report as one JSON object on one line; `file` is added where the caller read one.
+    #[must_use]
+    pub fn to_json(&self, file: Option<&str>, with_trace: bool) -> String {
+        let mut fields = vec![
+            ("name", string(&self.name)),
+            ("ok", truth(self.outcome() == Outcome::Passed)),
+            ("failures", array(self.failures.iter().map(Failure::json))),
+        ];
+        if let Some(file) = file {
+            fields.push(("file", string(file)));
+        }
+        let stopped = self.stopped.as_ref().map(Message::text);
+        fields.extend([
+            ("supported", truth(self.not_supported.is_empty())),
+            (
+                "notSupported",
+                array(self.not_supported.iter().map(NotSupported::json)),
+            ),
+            ("stopped", string_or_null(stopped.as_deref())),
+            (
+                "bills",
+                array(self.bills.iter().map(|(group, bill)| bill.json(group))),
+            ),
+        ]);
+        if with_trace {
+            fields.push((
+                "trace",
+                array(self.events.iter().map(|event| string(event.to_string()))),
+            ));
+        }
+        object(fields).to_text()
+    }
+
+    /// The failures and the steps not yet supported, for a terminal. Empty if all went well.
+    #[must_use]
+    pub fn to_text(&self, file: &str) -> String {
+        let mut out = String::new();
+        let line = |out: &mut String, text: String| {
+            // Writing to a string cannot fail.
+            let _ = writeln!(out, "{text}");
+        };
+        for failure in &self.failures {
+            let place = Message::new(keys::SCENARIO_RUN_STEP).with("file", file);
+            let place = place
+                .with("step", failure.step.to_string())
+                .with("at", failure.at.to_string());
+            line(&mut out, place.text());
+            line(&mut out, format!("  {}", failure.written));
+            if let Some(moment) = failure.moment {
+                let text = Message::new(keys::SCENARIO_RUN_MOMENT)
+                    .with("at", moment.to_string())
+                    .text();
+                line(&mut out, format!("  {text}"));
+            }
+            for difference in &failure.differences {
+                let text = Message::new(keys::SCENARIO_RUN_DIFFERENCE)
+                    .with("path", difference.path.as_str())
+                    .with("expected", OneLine(&difference.expected).to_string())
+                    .with("got", OneLine(&difference.got).to_string());
+                line(&mut out, format!("  {}", text.text()));
+            }
+            let value = Message::new(keys::SCENARIO_RUN_VALUE)
+                .with("value", OneLine(&failure.actual).to_string());
+            line(&mut out, format!("  {}", value.text()));
+            for event in &failure.last_events {
+                line(&mut out, format!("    {event}"));
+            }
+        }
+        if let Some(stopped) = &self.stopped {
+            let text = Message::new(keys::SCENARIO_RUN_STOPPED)
+                .with("file", file)
+                .with("reason", stopped.text());
+            line(&mut out, text.text());
+        }
+        if let Some(first) = self.not_supported.first() {
+            let text = Message::new(keys::SCENARIO_RUN_LATER)
+                .with("file", file)
+                .with("count", crate::base::cast::u64_of(self.not_supported.len()))
+                .with("step", first.step.to_string())
+                .with("at", first.at.to_string())
+                .with("kind", first.kind)
+                .with("what", first.what.as_str());
+            line(&mut out, text.text());
+        }
+        out
+    }
+}
+
+impl Impact {
+    fn json(&self, group: &str) -> Json {
+        let partitions = self.partitions.iter().map(|(partition, reading)| {
+            object([
+                ("partition", string(name(partition))),
+                ("unreadMs", number(reading.unread_ms)),
+                ("contestedMs", number(reading.contested_ms)),
+                ("moved", number(reading.moved)),
+                ("returned", number(reading.returned)),
+            ])
+        });
+        let refusals = self.refusals.iter().map(|(refusal, times)| {
+            object([
+                ("broker", string(&*refusal.broker)),
+                ("request", string(refusal.request)),
+                ("error", string(refusal.error)),
+                ("times", number(*times)),
+            ])
+        });
+        object([
+            ("group", string(group)),
+            ("partitions", array(partitions)),
+            ("refusals", array(refusals)),
+        ])
+    }
+}
+
+impl Failure {
+    fn json(&self) -> Json {
+        object([
+            ("step", number(self.step)),
+            ("at", number(self.at)),
+            ("kind", string(self.kind)),
+            (
+                "differences",
+                array(self.differences.iter().map(Difference::json)),
+            ),
+            ("actual", for_javascript(&self.actual)),
+        ])
+    }
+}
+
+impl Difference {
+    fn json(&self) -> Json {
+        object([
+            ("path", string(&self.path)),
+            ("expected", for_javascript(&self.expected)),
+            ("got", for_javascript(&self.got)),
+        ])
+    }
+}
+
+impl NotSupported {
+    fn json(&self) -> Json {
+        object([
+            ("step", number(self.step)),
+            ("at", number(self.at)),
+            ("kind", string(self.kind)),
+            ("what", string(&self.what)),
+        ])
+    }
+}
+
+/// The last line of a run over several files: `N scenarios, F failed`, and how many could not be
+/// played to their end.
+#[must_use]
+pub fn total<'r>(reports: impl IntoIterator<Item = &'r RunReport>) -> String {
+    let (mut all, mut failed, mut later) = (0_u64, 0_u64, 0_u64);
+    for report in reports {
+        all += 1;
+        match report.outcome() {
+            Outcome::Passed => {}
+            Outcome::Failed => failed += 1,
+            Outcome::NotYetSupported => later += 1,
+        }
+    }
+    total_of(all, failed, later)
+}
+
+/// [`total`] of reports that were counted: all, failed, not yet supported.
+#[must_use]
+pub fn total_of(all: u64, failed: u64, later: u64) -> String {
+    let mut out = String::new();
+    if later > 0 {
+        out = Message::new(keys::SCENARIO_RUN_TOTAL_LATER)
+            .with("count", later)
+            .text();
+        out.push('\n');
+    }
+    out + &Message::new(keys::SCENARIO_RUN_TOTAL)
+        .with("count", all.to_string())
+        .with("failed", failed.to_string())
+        .text()
+}

@@ -1,0 +1,220 @@
+//! The same story in the other system: the same clients, brokers and failures, told in its words.
+
+use super::record::problem;
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
+use crate::kaas::routing::OFFSETS_PARTITIONS;
+use crate::scenario::step::Action;
+use crate::scenario::value::{self, array, number, object, string, text_of};
+use crate::scenario::{Flavor, ParseOptions, Scenario, ScenarioError, checked};
+
+/// A story in the other system.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Twin {
+    /// The story.
+    pub scenario: Scenario,
+    /// Steps that only the first system has, by number. Expectations are not among them: each system has its own.
+    pub left_out: Vec<u32>,
+}
+
+/// Tells a scenario in the other system.
+///
+/// A broker that dies in Kafka loses its partitions after [`ELECTED_AFTER_MS`], unless it is back by then; one that
+/// drains in kaas hands them over at once in Kafka. Settings, files and rules of the first system are left out.
+///
+/// # Errors
+/// A step that needs one that was left out, or nothing left to tell.
+pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
+    let brokers_of_kaas = scenario.head.setup.brokers.iter().cycle();
+    let mut story = Story {
+        scenario,
+        down: Vec::new(),
+        leaders: brokers_of_kaas
+            .take(usize_of(OFFSETS_PARTITIONS.get()))
+            .map(|id| &**id)
+            .collect(),
+        steps: Vec::new(),
+    };
+    let mut left_out = Vec::new();
+    for index in 0..scenario.steps.len() {
+        if !story.tell(index) {
+            left_out.push(u32_of(index));
+        }
+    }
+    let mut steps = story.steps;
+    if steps.is_empty() {
+        let message = Message::new(keys::SCENARIO_TWIN_EMPTY);
+        return Err(ScenarioError {
+            problems: vec![problem(scenario, 0, message)],
+        });
+    }
+    // In the order of time, those of one ms as they were told.
+    steps.sort_by_key(|(one, _)| *one);
+    let head = &scenario.head;
+    let is_kafka = head.flavor == Flavor::Kafka;
+    let [brokers, topics] = match is_kafka {
+        true => [
+            brokers(&head.kafka.brokers),
+            topics(head.kafka.topics.iter()),
+        ],
+        false => [
+            brokers(&head.setup.brokers),
+            topics(head.setup.topics.iter().flatten()),
+        ],
+    };
+    let mut fields = vec![
+        ("scenario", number(1)),
+        ("name", string(&*head.name)),
+        ("title", string(&*head.title)),
+        ("flavor", string(if is_kafka { "kaas" } else { "kafka" })),
+        ("brokers", brokers),
+        ("topics", topics),
+    ];
+    if is_kafka {
+        fields.push(("clock", string("auto")));
+    }
+    fields.extend(head.seed.map(|seed| ("seed", number(seed))));
+    fields.push(("steps", array(steps.into_iter().map(|(_, step)| step))));
+    Ok(Twin {
+        scenario: checked(&object(fields), ParseOptions::default())?,
+        left_out,
+    })
+}
+
+struct Story<'s> {
+    scenario: &'s Scenario,
+    /// Brokers that have died or drained and are not back.
+    down: Vec<&'s str>,
+    /// Who leads each offsets partition in Kafka.
+    leaders: Vec<&'s str>,
+    steps: Vec<(Millis, Json)>,
+}
+
+impl<'s> Story<'s> {
+    /// Tells a step. False: the other system has no word for it.
+    fn tell(&mut self, index: usize) -> bool {
+        let Some(step) = self.scenario.steps.get(index) else {
+            return true;
+        };
+        let (at, source) = (step.at, &step.source);
+        let broker = text_of(source, "broker").unwrap_or_default();
+        match &step.action {
+            Action::Expect(_) | Action::Answer(_) => return true,
+            Action::Client { .. } | Action::NetworkFault(_) | Action::Heal(_) => {}
+            Action::Request(request) if !ONE_SYSTEM.contains(&&*request.rpc) => {}
+            Action::Cluster(_) | Action::Kafka(_) => match text_of(source, "cluster") {
+                Some("kill") => {
+                    self.down.push(broker);
+                    self.add(at, "kill", broker);
+                    if !self.returns(index, broker) {
+                        self.hand_over(at + ELECTED_AFTER_MS, broker);
+                    }
+                    return true;
+                }
+                Some("restart") => {
+                    self.down.retain(|down| *down != broker);
+                    self.add(at, "restart", broker);
+                    return true;
+                }
+                Some("drain") => {
+                    self.down.push(broker);
+                    self.hand_over(at, broker);
+                    return true;
+                }
+                Some("leader") => {
+                    // In kaas others take over from a broker that is down without being told.
+                    if let Some(from) = text_of(source, "from") {
+                        self.add(at, "drain", from);
+                    } else if self.down.is_empty() {
+                        return false;
+                    }
+                    return true;
+                }
+                Some("isolate" | "rejoin" | "createTopic" | "addPartitions" | "deleteTopic") => {}
+                _ => return false,
+            },
+            _ => return false,
+        }
+        // What is expected of an answer belongs to one system, and so does the volume.
+        let step = step.moved_to(at);
+        let fields = value::members(&step.source).iter();
+        let kept = fields.filter(|field| !["response", "pending", "volume"].contains(&&*field.key));
+        let kept = kept.map(|field| (field.key.clone(), field.value.clone()));
+        self.steps.push((at, object(kept)));
+        true
+    }
+
+    fn add(&mut self, at: Millis, what: &str, broker: &str) {
+        let fields = [
+            ("at", number(at)),
+            ("cluster", string(what)),
+            ("broker", string(broker)),
+        ];
+        self.steps.push((at, object(fields)));
+    }
+
+    /// Whether the broker is started again before others take over.
+    fn returns(&self, killed: usize, broker: &str) -> bool {
+        let later = self.scenario.steps.iter().skip(killed);
+        let by = later
+            .clone()
+            .next()
+            .map_or(0, |step| step.at + ELECTED_AFTER_MS);
+        later.take_while(|step| step.at <= by).any(|step| {
+            text_of(&step.source, "cluster") == Some("restart")
+                && text_of(&step.source, "broker") == Some(broker)
+        })
+    }
+
+    /// In Kafka the next broker that runs leads the partitions from then on; in kaas nobody has to say so.
+    fn hand_over(&mut self, at: Millis, broker: &str) {
+        if self.scenario.head.flavor == Flavor::Kafka {
+            return;
+        }
+        let all = &self.scenario.head.setup.brokers;
+        let own = all.iter().position(|id| *id == broker).unwrap_or_default();
+        let others = all.iter().cycle().skip(own + 1).take(all.len());
+        let Some(next) = others.map(|id| &**id).find(|id| !self.down.contains(id)) else {
+            return;
+        };
+        let mut partitions = Vec::new();
+        for (partition, leader) in self.leaders.iter_mut().enumerate() {
+            if *leader == broker {
+                *leader = next;
+                partitions.push(number(partition));
+            }
+        }
+        // It had handed them over before.
+        if partitions.is_empty() {
+            return;
+        }
+        let fields = [
+            ("at", number(at)),
+            ("cluster", string("leader")),
+            ("partition", array(partitions)),
+            ("broker", string(next)),
+        ];
+        self.steps.push((at, object(fields)));
+    }
+}
+
+fn brokers(ids: &[String]) -> Json {
+    array(ids.iter().map(|id| string(&**id)))
+}
+
+fn topics<'t>(topics: impl Iterator<Item = (&'t String, &'t u32)>) -> Json {
+    object(topics.map(|(topic, partitions)| (topic.clone(), number(partitions))))
+}
+
+/// `broker.session.timeout.ms`: then Kafka's controller lets others lead.
+pub const ELECTED_AFTER_MS: Millis = 9_000;
+/// Requests that only one of the two takes in scenarios.
+const ONE_SYSTEM: &[&str] = &[
+    "WriteTxnMarkers",
+    "InitProducerId",
+    "AddOffsetsToTxn",
+    "AddPartitionsToTxn",
+    "EndTxn",
+];

@@ -1,0 +1,216 @@
+//! What a crash and an orderly stop of each broker cost 20 consumers: played on the model, written into docs/MODEL.md.
+//!
+//! `cargo xtask bless` writes the table anew.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery::plan::bill::{self, FailoverEstimate};
+use orrery::scenario::{self, Outcome, RunReport};
+use serde_json::{Value, json};
+use support::table_of_model;
+
+use crate::support;
+
+#[test]
+fn the_table_of_bills_is_what_the_model_charges() {
+    let mut table = String::new();
+    for (flavor, event, steps) in EVENTS {
+        let quiet = play(flavor, &[]);
+        for broker in BROKERS {
+            let cost = Cost::of(&play(flavor, &steps(broker)), &quiet);
+            table += &format!("\n| {event} | {broker} | {cost} |");
+        }
+    }
+    table_of_model(START, &table);
+}
+
+/// A plan cannot simulate its groups: it multiplies what two consumers paid here.
+#[test]
+fn plans_charge_what_the_simulation_charges() {
+    let kill = |at| json!({"at": at, "cluster": "kill", "broker": "kaas-1"});
+    let drain = |at| json!({"at": at, "cluster": "drain", "broker": "kaas-1"});
+    let back = |at| json!({"at": at, "cluster": "restart", "broker": "kaas-1"});
+    // "search" is at home at kaas-1.
+    let ways: [Way; 3] = [
+        ("dies", vec![], kill, bill::DIED),
+        ("drains", vec![], drain, bill::LEFT),
+        ("comes back", vec![kill(0)], back, bill::LEFT),
+    ];
+    for (way, start, event, fare) in ways {
+        let bill = |event: &[Value]| {
+            let mut steps = start.clone();
+            for id in ["a", "b"] {
+                let consumer = json!({"at": 0, "client": "start", "id": id, "group": "search", "heartbeatIntervalMs": 3000, "sessionTimeoutMs": 45000});
+                steps.push(consumer);
+            }
+            steps.extend_from_slice(event);
+            played("kaas", steps, "search")
+                .bills
+                .remove("search")
+                .unwrap()
+        };
+        let quiet = bill(&[]);
+        let mut refusals: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut unread = BTreeSet::new();
+        // Reports, looks of the controller and heartbeats begin anew after 6 s.
+        for play in 0..bill::PLAYS {
+            let paid = bill(&[event(60_000 + play * 6_000 / bill::PLAYS)]);
+            for (refusal, times) in &paid.refusals {
+                let usual = quiet.refusals.get(refusal).copied().unwrap_or_default();
+                *refusals.entry(refusal.error).or_default() += times - usual;
+            }
+            for (partition, reading) in paid.partitions.iter() {
+                unread
+                    .insert(reading.unread_ms - quiet.partitions.get(partition).unwrap().unread_ms);
+            }
+        }
+        refusals.retain(|_, times| *times > 0);
+        let fare_of: BTreeMap<&str, u64> = fare.refusals.iter().copied().collect();
+        assert_eq!(
+            (refusals, unread),
+            (fare_of, BTreeSet::from([fare.unread_ms])),
+            "{way}"
+        );
+    }
+}
+
+/// A way to another coordinator: what was done before, what is done at a moment, and what plans charge for it.
+type Way = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimate);
+
+/// A flavour, what happens in it, and the steps that bring it about at a broker.
+type Event = (&'static str, &'static str, fn(&str) -> Vec<Value>);
+
+const EVENTS: &[Event] = &[
+    ("kaas", "kaas: dies", |broker| {
+        vec![match broker {
+            "kaas-0" => json!({"at": 60_000, "cluster": "crashController", "to": "kaas-1"}),
+            _ => json!({"at": 60_000, "cluster": "kill", "broker": broker}),
+        }]
+    }),
+    ("kaas", "kaas: drains for 10 s, then ends", |broker| {
+        vec![
+            json!({"at": 60_000, "cluster": "drain", "broker": broker}),
+            match broker {
+                "kaas-0" => json!({"at": 70_000, "cluster": "crashController", "to": "kaas-1"}),
+                _ => json!({"at": 70_000, "cluster": "kill", "broker": broker}),
+            },
+        ]
+    }),
+    ("kafka", "Kafka: dies, another leads after 9 s", |broker| {
+        vec![
+            json!({"at": 60_000, "cluster": "kill", "broker": broker}),
+            lead_instead_of(broker, 69_000),
+        ]
+    }),
+    ("kafka", "Kafka: hands over, then ends", |broker| {
+        vec![
+            lead_instead_of(broker, 60_000),
+            json!({"at": 60_000, "cluster": "kill", "broker": broker}),
+        ]
+    }),
+];
+
+/// The next broker leads the partitions of `__consumer_offsets` that were this one's.
+fn lead_instead_of(broker: &str, at: u64) -> Value {
+    let own = BROKERS.iter().position(|id| *id == broker).unwrap();
+    let partitions: Vec<usize> = (0..50).filter(|partition| partition % 3 == own).collect();
+    json!({"at": at, "cluster": "leader", "partition": partitions, "broker": BROKERS[(own + 1) % 3]})
+}
+
+const BROKERS: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
+
+/// Two consumers in each of ten groups, for three minutes.
+fn play(flavor: &str, events: &[Value]) -> RunReport {
+    let mut steps = Vec::new();
+    for group in GROUPS {
+        for id in ["a", "b"] {
+            steps.push(
+                json!({"at": 0, "client": "start", "id": format!("{group}-{id}"), "group": group}),
+            );
+        }
+    }
+    steps.extend_from_slice(events);
+    played(flavor, steps, "orders")
+}
+
+/// Until three minutes have passed and the group reads all its partitions.
+fn played(flavor: &str, mut steps: Vec<Value>, group: &str) -> RunReport {
+    steps.push(json!({"at": 180_000, "expectReaders": group, "is": {"unread": 0}}));
+    let mut scenario = json!({
+        "scenario": 1,
+        "name": "bill",
+        "title": "bill",
+        "flavor": flavor,
+        "brokers": BROKERS,
+        "steps": steps,
+    });
+    if flavor == "kaas" {
+        scenario["clock"] = json!("auto");
+    }
+    let scenario = scenario::parse(&scenario.to_string()).unwrap();
+    let report = scenario::run(&scenario, None);
+    assert_eq!(
+        report.outcome(),
+        Outcome::Passed,
+        "{}",
+        report.to_text("bill")
+    );
+    report
+}
+
+const GROUPS: [&str; 10] = [
+    "audit", "billing", "clicks", "fraud", "invoices", "mail", "orders", "payments", "search",
+    "shipping",
+];
+
+/// What a run cost more than the same one without the event.
+#[derive(Default)]
+struct Cost {
+    rebalanced: u32,
+    most_unread_ms: u64,
+    contested_ms: u64,
+    refusals: BTreeMap<&'static str, u64>,
+}
+
+impl Cost {
+    fn of(report: &RunReport, quiet: &RunReport) -> Self {
+        let mut cost = Self::default();
+        for (group, bill) in &report.bills {
+            let usual = &quiet.bills.get(group).unwrap();
+            let mut changes = 0;
+            for (partition, reading) in &bill.partitions {
+                let usual = usual.partitions.get(partition).unwrap();
+                let unread_ms = reading.unread_ms - usual.unread_ms;
+                cost.most_unread_ms = cost.most_unread_ms.max(unread_ms);
+                cost.contested_ms += reading.contested_ms - usual.contested_ms;
+                changes += reading.moved + reading.returned - usual.moved - usual.returned;
+            }
+            cost.rebalanced += u32::from(changes > 0);
+            for (refusal, times) in &bill.refusals {
+                let usual = usual.refusals.get(refusal).copied().unwrap_or_default();
+                *cost.refusals.entry(refusal.error).or_default() += times - usual;
+            }
+        }
+        cost.refusals.retain(|_, times| *times > 0);
+        cost
+    }
+}
+
+impl std::fmt::Display for Cost {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let refusals = self.refusals.iter();
+        let refusals: Vec<_> = refusals
+            .map(|(error, times)| format!("{times} {error}"))
+            .collect();
+        write!(
+            f,
+            "{} | {} ms | {} ms | {}",
+            self.rebalanced,
+            self.most_unread_ms,
+            self.contested_ms,
+            refusals.join(", ")
+        )
+    }
+}
+
+const START: &str = "| event | broker | groups that rebalance | most without a reader, of any partition | read by two | refused |\n|---|---|---|---|---|---|";

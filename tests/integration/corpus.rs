@@ -1,0 +1,31 @@
+//! What the fuzz targets have found, or start from, replayed without them.
+
+use crate::properties;
+
+type Property = fn(&[u8]);
+
+/// Each target with what it looks at.
+const TARGETS: [(&str, Property); 6] = [
+    ("assignment", properties::assignment),
+    ("offsets", properties::offsets),
+    ("slot", properties::slot),
+    ("tar", properties::archive),
+    ("zip", properties::archive),
+    ("scenario", properties::scenario),
+];
+
+#[test]
+fn every_input_of_the_corpus_keeps_the_properties() {
+    for (name, property) in TARGETS {
+        let folder = format!("{}/fuzz/corpus/{name}", env!("CARGO_MANIFEST_DIR"));
+        let inputs = std::fs::read_dir(&folder).unwrap();
+        let mut replayed = 0;
+        for input in inputs {
+            let path = input.unwrap().path();
+            println!("{}", path.display());
+            property(&std::fs::read(path).unwrap());
+            replayed += 1;
+        }
+        assert!(replayed > 0, "{folder} is empty");
+    }
+}

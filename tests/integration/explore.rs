@@ -1,0 +1,199 @@
+//! What the design rules promise, in every order of events: held against every wrong variant, and against another checker.
+//!
+//! `cargo xtask bless` writes the table of docs/MODEL.md and the counterexamples anew.
+
+use checker::Checked;
+use orrery::analysis::explore::{self, Bounds, Explorer, Model, Report};
+use orrery::protocol::rules::Rules;
+use orrery::routing::Brokers;
+use orrery::scenario::{self, Outcome};
+use support::{files, golden, parse, stem, table_of_model};
+
+use crate::support;
+use crate::support::checker;
+
+#[test]
+fn each_variant_breaks_what_the_table_says_and_a_cluster_shows_it() {
+    let rules: Vec<Rules> = variants().map(|(_, rules)| rules).collect();
+    let both = |rules| [WIDE, WHOLE].map(|bounds| search(bounds, rules));
+    let columns = rules.chunks(2).flat_map(|pair| {
+        std::thread::scope(|scope| {
+            let searches = pair.iter().map(|rules| scope.spawn(|| both(*rules)));
+            let searches: Vec<_> = searches.collect();
+            let reports = searches.into_iter().map(|search| search.join().unwrap());
+            reports.collect::<Vec<_>>()
+        })
+    });
+    let columns: Vec<[Report; 2]> = columns.collect();
+    let mut rows = String::new();
+    let mut names = Vec::new();
+    for (at, invariant) in columns[0][0].verdicts.iter().enumerate() {
+        rows += &format!("\n| {} |", invariant.sentence.text());
+        for [wide, whole] in &columns {
+            let (verdict, mark) = match &wide.verdicts[at] {
+                holds if holds.steps.is_empty() => (&whole.verdicts[at], "\\*"),
+                broken => (broken, ""),
+            };
+            let steps = verdict.steps.len();
+            rows += &match steps {
+                0 => " |".to_owned(),
+                _ => format!(" {steps}{mark} |"),
+            };
+            // What the real rules break needs no broken one.
+            let real = format!("{}.json", verdict.invariant);
+            if let Some(story) = verdict.scenario.as_ref().filter(|_| !names.contains(&real)) {
+                let name = scenario::parse(story).unwrap().head.name;
+                golden(&format!("scenarios/explored/{name}.json"), story);
+                names.push(format!("{name}.json"));
+            }
+        }
+    }
+    rows += "\n| *states* |";
+    for [wide, whole] in &columns {
+        assert!(whole.is_complete);
+        rows += &format!(" {} |", wide.states);
+    }
+    let heads = variants()
+        .map(|(name, _)| format!(" {name} |"))
+        .collect::<String>();
+    let lines = "---|".repeat(columns.len() + 1);
+    table_of_model(
+        &format!("| in every order of events |{heads}\n|{lines}"),
+        &rows,
+    );
+    names.sort();
+    let files = files("scenarios/explored");
+    let found = files.iter().map(|file| format!("{}.json", stem(file)));
+    assert_eq!(found.collect::<Vec<_>>(), names);
+}
+
+#[test]
+fn a_whole_cluster_breaks_what_the_explorer_breaks() {
+    for file in files("scenarios/explored") {
+        let story = parse(&file);
+        let report = scenario::run(&story, None);
+        let failed: Vec<_> = report.failures.iter().map(|failure| failure.step).collect();
+        let last = u32::try_from(story.steps.len()).unwrap() - 1;
+        let found = (report.outcome(), failed);
+        assert_eq!(found, (Outcome::Failed, vec![last]), "{}", stem(&file));
+    }
+}
+
+/// The rules see of a group only where the hash has it, so every two groups fare like some of these.
+#[test]
+fn what_holds_holds_whichever_groups_there_are() {
+    let ids = ["kaas-0", "kaas-1", "kaas-2"];
+    let brokers = Brokers::from_ids(&ids, &ids);
+    let ids: Vec<String> = (0..40).map(|number| format!("group-{number}")).collect();
+    let at = |slot, nth| {
+        let mut ids = ids
+            .iter()
+            .filter(|id| brokers.route(id).coordinator == Some(slot));
+        ids.nth(nth).unwrap().as_str()
+    };
+    let usual = broken(&search(WIDE, Rules::default()));
+    for pairs in [[(0, 0), (0, 1)], [(0, 2), (1, 1)], [(1, 2), (2, 2)]] {
+        std::thread::scope(|scope| {
+            for (one, other) in pairs {
+                let groups = [at(one, 0), at(other, 1)];
+                let usual = &usual;
+                scope.spawn(move || {
+                    let explorer = Explorer::with_groups(WIDE, &groups, Rules::default());
+                    assert_eq!(broken(&searched(explorer.unwrap())), *usual, "{groups:?}");
+                });
+            }
+        });
+    }
+}
+
+/// Two groups that the hash has at the same broker can change places, in each state and in each counterexample.
+#[test]
+fn groups_that_nothing_tells_apart_are_searched_once() {
+    let groups = ["group-0", "group-3"];
+    let bounds = Bounds { depth: 6, ..WIDE };
+    for (name, rules) in variants() {
+        let report = searched(Explorer::with_groups(bounds, &groups, rules).unwrap());
+        assert_eq!(broken(&report), broken(&search(bounds, rules)), "{name}");
+        let checked = Checked(Model::of(bounds.brokers, &groups, rules).unwrap());
+        let (all, _) = checked.count(bounds.depth);
+        // Where the alive brokers are counted or ids are weighed, these two fare differently.
+        let least = if TELL_APART.contains(&&*name) {
+            all
+        } else {
+            all / 2
+        };
+        let most = if least == all { all } else { all * 2 / 3 };
+        assert!(
+            (least..=most).contains(&report.states),
+            "{name}: {} of {all}",
+            report.states
+        );
+    }
+}
+
+#[test]
+fn another_checker_finds_as_many_states() {
+    for (brokers, groups, depth) in [(2, 1, 40), (2, 2, 7), (3, 2, 6)] {
+        let bounds = Bounds {
+            brokers,
+            groups,
+            depth,
+            ..WIDE
+        };
+        let report = search(bounds, Rules::default());
+        let checked = Checked(Model::new(brokers, groups, Rules::default()).unwrap());
+        let found = (report.states, report.changes);
+        assert_eq!(found, checked.count(depth), "{bounds:?}");
+    }
+}
+
+fn search(bounds: Bounds, rules: Rules) -> Report {
+    searched(Explorer::new(bounds, rules).unwrap())
+}
+
+fn searched(mut explorer: Explorer) -> Report {
+    while explorer.search(10_000) {}
+    explorer.report()
+}
+
+/// Each invariant with the length of the shortest way to break it, and whether a whole cluster shows it.
+fn broken(report: &Report) -> Vec<(&'static str, usize, bool)> {
+    let verdicts = report.verdicts.iter();
+    let each = verdicts.map(|verdict| {
+        (
+            verdict.invariant,
+            verdict.steps.len(),
+            verdict.scenario.is_some(),
+        )
+    });
+    each.collect()
+}
+
+/// The real rules, then one broken rule at a time.
+fn variants() -> impl Iterator<Item = (String, Rules)> {
+    let broken = explore::variants().map(|(rule, variant)| {
+        let mut rules = Rules::default();
+        rules.set(rule, variant).unwrap();
+        (format!("`{rule}` `{variant}`"), rules)
+    });
+    std::iter::once(("the real rules".to_owned(), Rules::default())).chain(broken)
+}
+
+const WIDE: Bounds = Bounds {
+    brokers: 3,
+    groups: 2,
+    depth: 8,
+    states: 10_000_000,
+};
+const WHOLE: Bounds = Bounds {
+    brokers: 2,
+    groups: 1,
+    depth: 100,
+    states: 10_000_000,
+};
+const TELL_APART: [&str; 4] = [
+    "`divisor` `alive-count`",
+    "`listedBrokers` `alive-only`",
+    "`firstEntry` `rendezvous`",
+    "`ownershipCheck` `explicit-everywhere`",
+];

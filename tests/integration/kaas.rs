@@ -1,0 +1,55 @@
+//! kaas' coordinators against golden vectors of the real ones, and what the documentation says of them.
+
+use orrery::kaas::rules;
+use orrery::protocol::rules::Verdict;
+use orrery::scenario;
+use support::{files, golden, parse, read, stem, tests};
+
+use crate::support;
+
+#[test]
+fn own_scenarios_pass_and_leave_the_same_trace() {
+    for file in files("scenarios/kaas") {
+        let report = scenario::run(&parse(&file), None);
+        assert_eq!(report.to_text(stem(&file)), "");
+        let trace = format!("scenarios/kaas/{}.trace", stem(&file));
+        golden(&trace, &report.trace());
+    }
+}
+
+/// docs/MODEL.md names for each rule its verdict, its source and a scenario in which it decides something.
+#[test]
+fn every_rule_is_documented_with_a_scenario_that_needs_it() {
+    let model = read(&tests().join("../docs/MODEL.md"));
+    let mut wrong = Vec::new();
+    for rule in rules::ALL {
+        let start = format!("| `{}` |", rule.id);
+        let Some(row) = model.lines().find(|line| line.starts_with(&start)) else {
+            wrong.push(format!("{}: no row", rule.id));
+            continue;
+        };
+        let cells: Vec<_> = row.split('|').map(str::trim).collect();
+        let verdict = rule.verdict.map_or("", Verdict::as_str);
+        if cells[3].replace(' ', "-") != verdict || cells[4] != rule.source {
+            wrong.push(format!(
+                "{}: verdict {verdict:?}, source {}",
+                rule.id, rule.source
+            ));
+        }
+        let proof = tests().join(format!("{}.json", cells[6].trim_matches('`')));
+        let decides = format!(" rule={}", rule.id);
+        let is_decided = |line: &str| {
+            let end = line.split_once(&decides).map(|(_, end)| end);
+            end.is_some_and(|end| end.is_empty() || end.starts_with(' '))
+        };
+        if !proof.exists()
+            || !scenario::run(&parse(&proof), None)
+                .trace()
+                .lines()
+                .any(is_decided)
+        {
+            wrong.push(format!("{}: it decides nothing in {}", rule.id, cells[6]));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
+}

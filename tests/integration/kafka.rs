@@ -1,0 +1,79 @@
+//! Kafka's coordinator against golden vectors of the real one, and what the documentation says of it.
+
+use orrery::kafka::rules;
+use orrery::scenario::{self, ParseOptions};
+use support::{files, golden, parse, read, stem, tests};
+
+use crate::support;
+
+#[test]
+fn own_scenarios_pass_and_leave_the_same_trace() {
+    for file in files("scenarios/kafka") {
+        let report = scenario::run(&parse(&file), None);
+        assert_eq!(report.to_text(stem(&file)), "");
+        let trace = format!("scenarios/kafka/{}.trace", stem(&file));
+        golden(&trace, &report.trace());
+    }
+}
+
+/// Expectations that were written by a run hold in the next, whatever the seed; so do those in holes.
+#[test]
+fn what_is_recorded_holds_with_every_seed() {
+    let mut written = 0;
+    for file in files("vectors/kafka")
+        .iter()
+        .chain(&files("scenarios/kafka"))
+    {
+        let text = read(file);
+        let recorded = scenario::record(&text, true, ParseOptions::default()).unwrap();
+        let again = scenario::parse(&recorded)
+            .unwrap_or_else(|error| panic!("{}: {error}\n{recorded}", stem(file)));
+        for seed in [None, Some(7)] {
+            let report = scenario::run(&again, seed);
+            assert_eq!(report.to_text(stem(file)), "", "{recorded}");
+        }
+        written += again.steps.len();
+    }
+    assert!(written > 1_000, "{written} steps");
+    let holes = r#"{"scenario": 1, "name": "holes", "title": "Holes", "flavor": "kafka", "steps": [
+  {"as": "j", "request": "JoinGroup", "body": {"groupId": "g"}, "response": "?"},
+  {"as": "k", "request": "JoinGroup", "member": "j", "response": "?"},
+  {"at": 3000, "expect": "k", "response": {"members": "?"}, "answeredAt": "?"},
+  {"expectGroup": "g", "is": {"state": "?", "leader": "?"}}
+]}"#;
+    let filled = scenario::record(holes, false, ParseOptions::default()).unwrap();
+    let steps: Vec<_> = filled
+        .lines()
+        .filter(|line| line.starts_with("  {"))
+        .collect();
+    golden("scenarios/kafka/recorded.txt", &(steps.join("\n") + "\n"));
+}
+
+/// docs/MODEL.md names for each rule its source and a scenario in which it decides something.
+#[test]
+fn every_rule_is_documented_with_a_scenario_that_needs_it() {
+    let model = read(&tests().join("../docs/MODEL.md"));
+    let mut wrong = Vec::new();
+    for rule in rules::ALL {
+        let start = format!("| `{}` |", rule.id);
+        let Some(row) = model.lines().find(|line| line.starts_with(&start)) else {
+            wrong.push(format!("{}: no row", rule.id));
+            continue;
+        };
+        let cells: Vec<_> = row.split('|').map(str::trim).collect();
+        if cells[3] != rule.source {
+            wrong.push(format!("{}: the source is {}", rule.id, rule.source));
+        }
+        let proof = tests().join(format!("{}.json", cells[5].trim_matches('`')));
+        let decides = format!(" rule={}", rule.id);
+        if !proof.exists()
+            || !scenario::run(&parse(&proof), None)
+                .trace()
+                .lines()
+                .any(|line| line.ends_with(&decides))
+        {
+            wrong.push(format!("{}: it decides nothing in {}", rule.id, cells[5]));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
+}

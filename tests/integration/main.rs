@@ -1,0 +1,51 @@
+//! All integration tests, in one binary so that they are compiled and linked once.
+#![allow(
+    clippy::as_conversions,
+    clippy::disallowed_methods,
+    clippy::disallowed_types,
+    clippy::expect_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    clippy::string_slice,
+    clippy::unreachable,
+    clippy::unwrap_used,
+    reason = "tests read files and fail by panicking"
+)]
+
+#[path = "../../build/messages.rs"]
+#[allow(dead_code, reason = "shared with the build script")]
+mod build;
+#[path = "../../fuzz/properties.rs"]
+mod properties;
+mod support;
+
+mod archives;
+mod assignors;
+mod assignors_random;
+mod bills;
+mod claims;
+mod controller;
+mod corpus;
+mod explore;
+mod film;
+mod findings;
+mod json;
+mod kaas;
+mod kaas_random;
+mod kafka;
+mod kafka_random;
+mod lessons;
+mod messages;
+mod offsets;
+mod plan;
+mod plan_random;
+mod redact;
+mod rollout;
+mod rules;
+mod scenarios;
+mod tables;
+mod twins;
+mod vectors;
+mod volume;
+mod walks;
+mod windows;

@@ -1,0 +1,272 @@
+//! What becomes of committed offsets and of generations, in every order of events, in whole clusters.
+//!
+//! `cargo xtask bless` writes the table of docs/MODEL.md and the counterexamples anew.
+
+use std::collections::BTreeSet;
+
+use orrery::analysis::explore;
+use orrery::cluster::Cluster;
+use orrery::scenario::{self, Live, Outcome};
+use support::{golden, table_of_model};
+
+use crate::support;
+
+#[test]
+fn each_edge_has_its_shortest_story() {
+    let variants: Vec<_> = explore::variants().collect();
+    let mut rows = String::new();
+    for (name, says, edge) in EDGES {
+        let (way, expected) = shortest("{}", *edge).unwrap();
+        let steps = [way.steps.join(",\n  "), expected].join(",\n  ");
+        let head = format!(r#""name": "{name}", "title": "{says}", "flavor": "kaas", {BROKERS}"#);
+        let file = format!("{{\"scenario\": 1, {head}, \"steps\": [\n  {steps}\n ]}}");
+        let story = scenario::parse(&file).unwrap();
+        golden(&format!("scenarios/offsets/{name}.json"), &story.to_text());
+        let report = scenario::run(&story, None);
+        let failed: Vec<_> = report.failures.iter().map(|failure| failure.step).collect();
+        let last = u32::try_from(way.steps.len()).unwrap();
+        assert_eq!((report.outcome(), failed), (Outcome::Failed, vec![last]));
+        rows += &format!(
+            "\n| {says} | `{name}`: {} | {} |",
+            way.events.join(", "),
+            way.events.len()
+        );
+        for (rule, variant) in &variants {
+            let found = shortest(&format!(r#"{{"{rule}": "{variant}"}}"#), *edge);
+            rows += &found.map_or_else(
+                || " |".to_owned(),
+                |(way, _)| format!(" {} |", way.events.len()),
+            );
+        }
+    }
+    let heads = variants
+        .iter()
+        .map(|(rule, variant)| format!(" `{rule}` `{variant}` |"));
+    let heads = heads.collect::<String>();
+    let lines = "---|".repeat(variants.len() + 3);
+    let start = "| in whole clusters | scenario and events | the real rules |";
+    table_of_model(&format!("{start}{heads}\n|{lines}"), &rows);
+}
+
+/// What nobody would expect, and how a scenario says so.
+const EDGES: &[(&str, &str, Edge)] = &[
+    (
+        "a-commit-is-forgotten",
+        "Whoever joins is told the last committed offset.",
+        |way, broker| {
+            let last = way
+                .committed
+                .filter(|last| way.told(broker) != Some(*last))?;
+            Some(format!(r#""offsets": {{"t/0": {last}}}"#))
+        },
+    ),
+    (
+        "a-deleted-offset-returns",
+        "Whoever joins a deleted group finds no offsets.",
+        |way, broker| {
+            let is_told = way.committed.is_none() && way.told(broker).is_some();
+            is_told.then(|| r#""offsets": {}"#.to_owned())
+        },
+    ),
+    (
+        "a-generation-returns",
+        "The generation of a group never goes back.",
+        |way, broker| {
+            let least = way.generation;
+            (way.generation_at(broker) < least)
+                .then(|| format!(r#""generationId": {{"$atLeast": {least}}}"#))
+        },
+    ),
+];
+
+/// Looks at a broker on which somebody has just joined; what the group there should be instead.
+type Edge = fn(&Way, &str) -> Option<String>;
+
+/// The shortest way to an edge with these rules, and the step that shows it; `None` if there is none so short.
+fn shortest(rules: &str, edge: Edge) -> Option<(Way, String)> {
+    let mut ways = vec![Way::start(rules)];
+    let mut seen = BTreeSet::new();
+    for _ in 0..EVENTS_MAX {
+        let mut next = Vec::new();
+        for (way, event) in ways
+            .iter()
+            .flat_map(|way| EVENTS.iter().map(move |event| (way, event)))
+        {
+            for broker in event.brokers {
+                let Some(way) = way.with(event, broker) else {
+                    continue;
+                };
+                let joined = event.word == "join";
+                if let Some(is) = joined.then(|| edge(&way, broker)).flatten() {
+                    let step = format!(
+                        r#"{{"expectGroup": "search", "broker": "{broker}", "is": {{{is}}}}}"#
+                    );
+                    return Some((way, step));
+                }
+                if seen.insert(way.state()) {
+                    next.push(way);
+                }
+            }
+        }
+        ways = next;
+    }
+    None
+}
+
+/// What has happened, and what came of it.
+#[derive(Clone)]
+struct Way {
+    live: Live,
+    /// Every offset is one higher than the one before.
+    commits: i64,
+    /// The last one that a broker took since the group was deleted.
+    committed: Option<i64>,
+    /// The highest one since then.
+    generation: i32,
+    events: Vec<String>,
+    steps: Vec<String>,
+}
+
+impl Way {
+    fn start(rules: &str) -> Self {
+        Self {
+            live: Live::new(&format!(r#"{{"rules": {rules}, {BROKERS}}}"#)).unwrap(),
+            commits: 0,
+            committed: None,
+            generation: 0,
+            events: Vec::new(),
+            steps: Vec::new(),
+        }
+    }
+
+    /// `None` if a broker refuses.
+    fn with(&self, event: &Event, broker: &str) -> Option<Self> {
+        let mut way = self.clone();
+        // Only the last generation counts, not that of this join.
+        way.generation = ["kaas-0", "kaas-1"]
+            .map(|broker| self.generation_at(broker))
+            .into_iter()
+            .fold(self.generation, i32::max);
+        way.commits += i64::from(event.word == "commit");
+        for step in event.steps {
+            let step = step.replace("BROKER", broker);
+            let step = step.replace("OFFSET", &way.commits.to_string());
+            let now = way.cluster().now();
+            way.live.apply(&format!("{{{step}}}")).ok()?;
+            way.steps.push(format!(r#"{{"at": {now}, {step}}}"#));
+            // The first round of a group takes its time.
+            let wait = if step.contains("JoinGroup") { 3000 } else { 0 };
+            way.live.advance_to(now + wait).unwrap();
+        }
+        let answers = way.live.take_answers();
+        let refusals = ["NOT_COORDINATOR", "GROUP_ID_NOT_FOUND", "disconnected"];
+        if refusals.iter().any(|refusal| answers.contains(refusal)) {
+            return None;
+        }
+        match event.word {
+            "commit" => way.committed = Some(way.commits),
+            "delete" => (way.committed, way.generation) = (None, 0),
+            _ => {}
+        }
+        way.events.push(format!("{} {broker}", event.word));
+        Some(way)
+    }
+
+    /// What a broker tells members.
+    fn told(&self, broker: &str) -> Option<i64> {
+        let offsets = self.cluster().group_offsets("search", Some(broker));
+        offsets.memory?.first()?.offset
+    }
+
+    fn generation_at(&self, broker: &str) -> i32 {
+        let group = self.cluster().group("search", Some(broker));
+        group.map_or(0, |group| group.generation())
+    }
+
+    /// All that the future depends on.
+    fn state(&self) -> String {
+        let cluster = self.cluster();
+        let view = cluster.file_view().unwrap();
+        let version =
+            |view: &std::sync::Arc<orrery::ownership::View>| view.assignment().assignment_version;
+        let brokers = ["kaas-0", "kaas-1"].map(|id| {
+            let applied = cluster.applied(id).map(version);
+            let memory = (cluster.resident(id), self.generation_at(id), self.told(id));
+            (cluster.process(id), view.health(id), applied, memory)
+        });
+        let file = (version(view), view.entry("search"));
+        let offsets = cluster.file_text("__consumer_offsets/search.json");
+        format!(
+            "{brokers:?} {file:?} {offsets:?} {:?} {}",
+            self.committed, self.generation
+        )
+    }
+
+    fn cluster(&self) -> &Cluster {
+        self.live.kaas().unwrap()
+    }
+}
+
+struct Event {
+    word: &'static str,
+    brokers: &'static [&'static str],
+    steps: &'static [&'static str],
+}
+
+const EVENTS: &[Event] = &[
+    Event {
+        word: "join",
+        brokers: &["kaas-0", "kaas-1"],
+        steps: &[
+            r#""request": "JoinGroup", "broker": "BROKER", "body": {"groupId": "search", "memberId": "c1"}"#,
+            r#""request": "LeaveGroup", "broker": "BROKER", "body": {"groupId": "search", "members": [{"memberId": "c1"}]}"#,
+        ],
+    },
+    Event {
+        word: "commit",
+        brokers: &["kaas-0", "kaas-1"],
+        steps: &[
+            r#""request": "OffsetCommit", "broker": "BROKER", "body": {"groupId": "search", "topics": [{"name": "t", "partitions": [{"partitionIndex": 0, "committedOffset": OFFSET}]}]}"#,
+        ],
+    },
+    Event {
+        word: "delete",
+        brokers: &["kaas-0", "kaas-1"],
+        steps: &[
+            r#""request": "DeleteGroups", "broker": "BROKER", "body": {"groupsNames": ["search"]}"#,
+        ],
+    },
+    Event {
+        word: "read",
+        brokers: &["kaas-0", "kaas-1"],
+        steps: &[r#""cluster": "apply", "broker": "BROKER""#],
+    },
+    // kaas-1 is at home for the group, and kaas-0 takes its place.
+    Event {
+        word: "drain",
+        brokers: &["kaas-1"],
+        steps: &[
+            r#""cluster": "drain", "broker": "BROKER""#,
+            r#""cluster": "recompute", "apply": "none""#,
+        ],
+    },
+    Event {
+        word: "kill",
+        brokers: &["kaas-1"],
+        steps: &[
+            r#""cluster": "kill", "broker": "BROKER""#,
+            r#""cluster": "recompute", "apply": "none""#,
+        ],
+    },
+    Event {
+        word: "restart",
+        brokers: &["kaas-1"],
+        steps: &[
+            r#""cluster": "restart", "broker": "BROKER""#,
+            r#""cluster": "recompute", "apply": ["BROKER"]"#,
+        ],
+    },
+];
+
+const BROKERS: &str = r#""brokers": ["kaas-0", "kaas-1"]"#;
+const EVENTS_MAX: usize = 8;

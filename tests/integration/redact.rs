@@ -1,0 +1,224 @@
+//! Redacted results say the same of the same things, and name none of them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery::analysis::arguments::{RequestError, changes_of, plan_of_volume};
+use orrery::analysis::redact::Redaction;
+use orrery::plan::Active;
+use orrery::protocol::rules::Rules;
+use orrery::volume::{File, FileKind, Volume, diff::diff, report::analyze};
+use serde_json::Value;
+
+use crate::support;
+
+#[test]
+fn no_name_is_left_and_nothing_else_has_changed() {
+    for name in ["healthy", "mid-rollout", "messy"] {
+        let volume = volume(name);
+        let names = names(&volume);
+        let mut redaction = Redaction::of(&[&volume]);
+        let mut report = analyze(&volume);
+        let before = serde_json::to_value(&report).unwrap();
+        assert!(names.len() > 30 && names.iter().all(|name| holds(&before, name)));
+        redaction.report(&mut report);
+        compare(&names, &before, &serde_json::to_value(&report).unwrap());
+
+        let empty = Volume::default();
+        let mut moved = diff(&volume, &empty);
+        let before = serde_json::to_value(&moved).unwrap();
+        Redaction::of(&[&volume, &empty]).diff(&mut moved);
+        compare(&names, &before, &serde_json::to_value(&moved).unwrap());
+
+        let changes = r#"[{"restart":"all","batch":2},{"add":"acme-9"},{"down":"acme-9"}]"#;
+        let mut plan = plan_of_volume(
+            &volume,
+            &changes_of(changes, volume.accepted().unwrap()).unwrap(),
+            &Active::All,
+            Rules::default(),
+        )
+        .unwrap();
+        let before = serde_json::to_value(&plan).unwrap();
+        Redaction::of(&[&volume]).plan(&mut plan);
+        let names = names.iter().cloned().chain(["acme-9".to_owned()]).collect();
+        compare(&names, &before, &serde_json::to_value(&plan).unwrap());
+    }
+}
+
+#[test]
+fn a_refusal_names_nobody() {
+    let volume = volume("healthy");
+    let changes = changes_of(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
+    let error = plan_of_volume(&volume, &changes, &Active::All, Rules::default()).unwrap_err();
+    let text = |error: &RequestError| error.problems[0].message.text();
+    assert!(text(&error).starts_with("Broker \"secret\" is not in the cluster (kaas-0, "));
+    let redacted = Redaction::of(&[&volume]).refusal(error);
+    let known = "(broker-1, broker-2, broker-3, broker-4, broker-5)";
+    assert_eq!(
+        text(&redacted),
+        format!("Broker \"…\" is not in the cluster {known}.")
+    );
+}
+
+/// Nothing else in the volume knows the names in a file that kaas refuses.
+#[test]
+fn names_in_refused_texts_are_hidden() {
+    let volume = Volume::read(vec![
+        file(
+            "__consumer_offsets/a.json",
+            r#"{"offsets":{"acme, inc/0":"acme"}}"#,
+        ),
+        file(
+            "__consumer_offsets/a\"b.json",
+            r#"{"metadata":{"t\"/0":"x"}}"#,
+        ),
+        file("__consumer_offsets/acme.json.bak", ""),
+        file("txn_state/slot-0.json", r#"{"acme":{"state":"acme"}}"#),
+    ]);
+    assert_eq!(
+        redacted(&volume),
+        [
+            "__consumer_offsets/group-2.json $ The file of group \"group-2\" loads as \"no offsets\".",
+            "__consumer_offsets/group-2.json $.metadata[\"topic-1/0\"] Metadata without an offset in the file of group \
+             \"group-2\": topic-1/0. It survives every rewrite and is served with offset -1.",
+            "__consumer_offsets/group-1.json $.offsets[\"…/0\"] kaas cannot load the offsets of group \"group-1\": Expected an \
+             integer from -9223372036854775808 to 9223372036854775807, found …. The error is swallowed, the group starts at -1 \
+             and its next commit replaces the file.",
+            "__consumer_offsets/file-1  Not a group's file: kaas takes only names in UTF-8 that end in \".json\".",
+            "assignment.json  There is no assignment.json: no broker coordinates anything before a controller writes one.",
+            "txn_state/slot-0.json $.… kaas cannot read slot 0: The required field \"pid\" is missing. Every transactional \
+             request for an id of this slot answers COORDINATOR_NOT_AVAILABLE, and the reaper skips the slot.",
+        ]
+    );
+}
+
+/// No row names them, and groups are called as other things are.
+#[test]
+fn names_that_only_leftovers_have_are_hidden_and_numbers_stay() {
+    let file = |path: &str, text: &str| file(&format!("acme-prod/{path}"), text);
+    let assignment = r#"{"assignmentVersion":3,"controller":"acme-0","controllerEpoch":1,"generatedAt":"2026-01-01T00:00:00Z","acmeTenant":1,"partitions":[],
+        "brokers":[{"id":"acme-0","health":"alive","lastSeen":"2026-01-01T00:00:00Z"}],
+        "consumerGroups":[{"groupId":"3","broker":"acme-0","epoch":1},{"groupId":" ","broker":"acme-0","epoch":1},
+        {"groupId":"a\"][x]","broker":"acme-9","epoch":1}]}"#;
+    let volume = Volume::read(vec![
+        file("__cluster/assignment.json", assignment),
+        file(
+            "__cluster/__consumer_offsets/json.json",
+            r#"{"offsets":{"orders/acme":5,"orders/3":1}}"#,
+        ),
+        file("__cluster/producer_ids/acme-7.json.tmp", ""),
+        file(
+            "__cluster/producer_fences/from-acme-1.json",
+            r#"{"acme":1}"#,
+        ),
+        file("__cluster/marker_queue/to-acme-8/acme.json.tmp", ""),
+        file(
+            "__cluster/txn_state/slot-4.json",
+            r#"{"t":{"pid":7696581394433,"epoch":1,"state":"CompleteCommit"}}"#,
+        ),
+        file("notes.txt", ""),
+    ]);
+    support::golden("redacted.txt", &(redacted(&volume).join("\n") + "\n"));
+}
+
+/// Its findings without names, a line each.
+fn redacted(volume: &Volume) -> Vec<String> {
+    let mut report = analyze(volume);
+    Redaction::of(&[volume]).report(&mut report);
+    let shown = report.findings.iter().map(|finding| {
+        let path = finding.path.as_deref().unwrap_or_default();
+        format!("{} {path} {}", finding.file, finding.message.text())
+    });
+    shown.collect()
+}
+
+fn file(path: &str, text: &str) -> File {
+    File {
+        path: path.to_owned(),
+        kind: FileKind::File,
+        text: Some(text.to_owned()),
+        problem: None,
+    }
+}
+
+fn compare(names: &BTreeSet<String>, before: &Value, after: &Value) {
+    let left: Vec<&String> = names.iter().filter(|name| holds(after, name)).collect();
+    assert_eq!(left, Vec::<&String>::new());
+    let mut words = BTreeMap::new();
+    same(before, after, &mut words);
+}
+
+/// Numbers and lists are equal, and a name has one word.
+fn same(before: &Value, after: &Value, words: &mut BTreeMap<String, String>) {
+    match (before, after) {
+        (Value::Object(before), Value::Object(after)) => {
+            assert!(before.keys().eq(after.keys()));
+            for (key, value) in before {
+                same(value, &after[key], words);
+            }
+        }
+        (Value::Array(before), Value::Array(after)) => {
+            assert_eq!(before.len(), after.len());
+            for (before, after) in before.iter().zip(after) {
+                same(before, after, words);
+            }
+        }
+        (Value::String(before), Value::String(after)) => {
+            let word = words.entry(before.clone()).or_insert_with(|| after.clone());
+            assert_eq!(word, after, "{before}");
+        }
+        _ => assert_eq!(before, after),
+    }
+}
+
+/// Whether a name stands anywhere, not as a part of a longer word.
+fn holds(value: &Value, name: &str) -> bool {
+    match value {
+        Value::Object(members) => members.values().any(|value| holds(value, name)),
+        Value::Array(items) => items.iter().any(|value| holds(value, name)),
+        Value::String(text) => text.match_indices(name).any(|(at, _)| {
+            let part =
+                |sign: Option<char>| sign.is_some_and(|sign| sign.is_alphanumeric() || sign == '_');
+            !part(text[..at].chars().next_back()) && !part(text[at + name.len()..].chars().next())
+        }),
+        _ => false,
+    }
+}
+
+fn names(volume: &Volume) -> BTreeSet<String> {
+    let report = analyze(volume);
+    let mut names = BTreeSet::new();
+    names.extend(report.brokers.iter().map(|broker| broker.id.clone()));
+    names.extend(
+        report
+            .transactions
+            .iter()
+            .map(|transaction| transaction.transactional_id.clone()),
+    );
+    for group in &report.groups {
+        names.insert(group.group_id.clone());
+        names.extend(group.offsets.iter().map(|offset| offset.topic.clone()));
+    }
+    names.retain(|name| !name.is_empty());
+    names
+}
+
+fn volume(name: &str) -> Volume {
+    let bytes = std::fs::read(support::tests().join(format!("snapshots/{name}.tar"))).unwrap();
+    let mut archive = tar::Archive::new(bytes.as_slice());
+    let files = archive.entries().unwrap().map(|entry| {
+        let mut entry = entry.unwrap();
+        let path = String::from_utf8(entry.path_bytes().into_owned()).unwrap();
+        let is_dir = entry.header().entry_type().is_dir();
+        File {
+            path,
+            kind: if is_dir {
+                FileKind::Dir
+            } else {
+                FileKind::File
+            },
+            text: (!is_dir).then(|| std::io::read_to_string(&mut entry).unwrap()),
+            problem: None,
+        }
+    });
+    Volume::read(files.collect())
+}

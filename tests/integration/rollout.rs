@@ -1,0 +1,117 @@
+//! A plan beside those that could have been, against the numbers that kaas' own functions gave.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
+use std::sync::Arc;
+
+use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
+use orrery::command::Setup;
+use orrery::plan::bill::Refused;
+use orrery::plan::{Active, AllWord, Change, How, Known, Rollout, Which, rollout};
+
+#[test]
+fn ten_thousand_groups_on_the_hash_lose_one_of_five_brokers() {
+    let down = Change::Down {
+        down: "kaas-1".to_owned(),
+    };
+    let rollout = played(5, 10_000, 0, &[down]);
+    let told: Vec<String> = rollout
+        .wrong
+        .iter()
+        .map(|wrong| wrong.text.text())
+        .collect();
+    assert_eq!(rollout.plan.moves, 2_023);
+    assert_eq!(
+        told,
+        [
+            "With the modulus over alive brokers it would have been 7,986 instead of 2,023 moves.",
+            "If only alive brokers had rows it would have been 7,986 instead of 2,023 moves.",
+            "If first entries were picked by another hash it would have been as many moves.",
+            "If quiet groups lost their entries it would have been as many moves.",
+            "With ownershipCheck: explicit-only it would have been as many moves.",
+            "If only entries counted it would have been 0 instead of 2,023 moves; groups that nobody serves: 10,000.",
+            "With sweep: owned it would have been as many moves.",
+            "With sweep: none it would have been as many moves.",
+            "With readFilter: off it would have been as many moves.",
+            "With bootstrap: none it would have been as many moves.",
+        ]
+    );
+    assert_eq!(rollout.order, None);
+}
+
+#[test]
+fn the_best_order_of_a_restart_is_found_among_all() {
+    let restart = |restart| Change::Restart {
+        restart,
+        how: How::Drain,
+        batch: NonZeroU32::MIN,
+    };
+    let all = played(4, 60, 60, &[restart(Which::All(AllWord::All))]);
+    let order = all.order.unwrap();
+    assert_eq!(
+        order.text.text(),
+        "In the order kaas-0, kaas-3, kaas-2, kaas-1 it costs 74 instead of 106 moves: the best of all 24 orders."
+    );
+    let again = played(4, 60, 60, &[restart(Which::These(order.brokers.clone()))]);
+    assert_eq!(again.plan.moves, order.moves);
+    assert_eq!(
+        again.order.unwrap().text.text(),
+        "No other order costs less: all 24 were tried."
+    );
+}
+
+#[test]
+fn groups_with_members_pay_and_the_others_do_not() {
+    let down = Change::Down {
+        down: "kaas-1".to_owned(),
+    };
+    let rollout = played(3, 30, 12, &[down]);
+    let bill = rollout.plan.bill;
+    assert_eq!(
+        (rollout.plan.moves, bill.rebalances, bill.unowned_seconds),
+        (9, 4, 24)
+    );
+    let refused = |error, count| Refused { error, count };
+    assert_eq!(
+        bill.refusals,
+        [refused("DISCONNECTED", 21), refused("UNKNOWN_MEMBER_ID", 8)]
+    );
+}
+
+/// So many brokers and groups, of which so many have an entry where the hash says, and members. Each reads two partitions.
+fn played(brokers: u32, groups: u32, entries: usize, changes: &[Change]) -> Rollout {
+    let ids: Vec<String> = (0..brokers).map(|at| format!("kaas-{at}")).collect();
+    let groups: BTreeSet<Arc<str>> = (0..groups)
+        .map(|at| Arc::from(format!("group-{at}")))
+        .collect();
+    let places = orrery::routing::Brokers::from_ids(&ids, &ids);
+    let entries = groups.iter().take(entries).map(|group| {
+        let at = places.route(group).coordinator.unwrap();
+        GroupEntry {
+            group_id: group.clone(),
+            broker: Arc::from(places.id(at).unwrap()),
+            epoch: 1,
+            extra: Vec::new(),
+        }
+    });
+    let rows = ids.iter().map(|id| BrokerRow {
+        id: id.clone(),
+        health: Health::Alive,
+        last_seen: String::new(),
+        extra: Vec::new(),
+    });
+    let assignment = Assignment {
+        controller: "kaas-0".to_owned(),
+        consumer_groups: entries.collect(),
+        brokers: rows.collect(),
+        ..Assignment::default()
+    };
+    let partitions: BTreeMap<&str, u32> = groups.iter().map(|group| (&**group, 2)).collect();
+    let known = Known {
+        assignment: &assignment,
+        groups: &groups,
+        partitions: &partitions,
+        active: &Active::Entries,
+    };
+    rollout(&known, changes, &Setup::default()).unwrap()
+}

@@ -1,0 +1,66 @@
+//! Every wrong variant of a design rule hurts somebody, in a scenario that the real rule passes.
+//!
+//! `cargo xtask bless` writes the table of docs/MODEL.md anew.
+
+use orrery::protocol::rules::RULES;
+use orrery::scenario::{self, Outcome, Scenario};
+use support::{files, parse, stem, table_of_model, tests};
+
+use crate::support;
+
+#[test]
+fn every_wrong_variant_hurts_where_the_real_rule_does_not() {
+    let mut rows = String::new();
+    let mut wrong = Vec::new();
+    let mut names = Vec::new();
+    for rule in RULES {
+        for variant in &rule.variants[1..] {
+            let name = format!("{}-{variant}", kebab(rule.id));
+            let scenario = parse(&tests().join(format!("scenarios/rules/{name}.json")));
+            let real = scenario::run(&scenario, None);
+            if real.outcome() != Outcome::Passed {
+                wrong.push(format!("{name}, real rule: {}", real.to_text(&name)));
+            }
+            let mut head = scenario.head.clone();
+            head.setup.rules.set(rule.id, variant).unwrap();
+            let broken = Scenario::compose(&head, &scenario.steps).unwrap();
+            let report = scenario::run(&broken, None);
+            let Some(failure) = report.failures.first() else {
+                wrong.push(format!("{name} hurts nobody"));
+                continue;
+            };
+            let difference = &failure.differences[0];
+            rows += &format!(
+                "\n| `{}` | `{variant}` | {} | {} {}: {} instead of {} |",
+                rule.id,
+                scenario.head.title,
+                failure.kind,
+                difference.path.trim_start_matches("$."),
+                difference.got.to_text(),
+                difference.expected.to_text(),
+            );
+            names.push(name);
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let mut all: Vec<String> = files("scenarios/rules")
+        .iter()
+        .map(|file| stem(file).to_owned())
+        .collect();
+    all.sort();
+    names.sort();
+    assert_eq!(all, names, "a scenario for each variant, and no other");
+    table_of_model(START, &rows);
+}
+
+/// `listedBrokers` as `listed-brokers`.
+fn kebab(id: &str) -> String {
+    let parts = id.chars().map(|c| match c.is_ascii_uppercase() {
+        true => format!("-{}", c.to_ascii_lowercase()),
+        false => c.to_string(),
+    });
+    parts.collect()
+}
+
+const START: &str =
+    "| rule | wrong variant | what somebody sees | what differs |\n|---|---|---|---|";

@@ -1,0 +1,548 @@
+//! The scenario format and every scenario of `tests/`.
+
+use orrery::client;
+use orrery::command::{Apply, ApplyWord, Command};
+use orrery::protocol::rules::{RULES, RuleId, Rules};
+use orrery::scenario::{self, Action, Flavor, Outcome, ParseOptions, Scenario, Step};
+use sha2::{Digest as _, Sha256};
+use support::{files, golden, parse, read, stem, tests, try_parse};
+
+use crate::support;
+
+#[test]
+fn valid_files_are_accepted_and_invalid_ones_refused_with_their_place() {
+    let mut told = String::new();
+    for kind in ["invalid", "valid"] {
+        for file in files(&format!("format-cases/{kind}")) {
+            let verdict = match try_parse(&file) {
+                Ok(_) => "accepted".to_owned(),
+                Err(error) => error.to_string(),
+            };
+            told.push_str(&format!("{kind}/{}: {verdict}\n", stem(&file)));
+        }
+    }
+    golden("format-cases/verdicts.txt", &told);
+}
+
+/// How many of the first steps are expectations.
+fn expectations(scenario: &Scenario, steps: usize) -> usize {
+    let steps = scenario.steps.iter().take(steps);
+    steps
+        .filter(|step| matches!(step.action, Action::Expect(_)))
+        .count()
+}
+
+#[test]
+fn a_written_scenario_reads_back_as_the_same() {
+    for file in SETS
+        .iter()
+        .flat_map(|set| files(&format!("vectors/{set}")))
+        .chain(files("format-cases/valid"))
+    {
+        let scenario = parse(&file);
+        let text = scenario.to_text();
+        let options = ParseOptions {
+            file_stem: Some(stem(&file)),
+            ..ParseOptions::default()
+        };
+        let again = scenario::parse_with(&text, options)
+            .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        assert!(again == scenario, "{}", file.display());
+        assert_eq!(again.to_text(), text, "{}", file.display());
+        let lines = text.lines().filter(|line| line.starts_with("  {")).count();
+        assert_eq!(
+            lines,
+            scenario.steps.len(),
+            "one step a line: {}",
+            file.display()
+        );
+    }
+}
+
+/// What a run tells, in text and as JSON, of files that fail or cannot be played to their end.
+#[test]
+fn failing_runs_tell_what_and_where() {
+    let mut told = String::new();
+    let mut reports = Vec::new();
+    for file in files("scenarios/failing") {
+        let report = scenario::run(&parse(&file), None);
+        told += &report.to_text(&format!("{}.json", stem(&file)));
+        told += &report.to_json(Some(&format!("{}.json", stem(&file))), false);
+        told.push('\n');
+        let with_trace: serde_json::Value =
+            serde_json::from_str(&report.to_json(None, true)).unwrap();
+        assert_eq!(
+            with_trace["trace"].as_array().unwrap().len(),
+            report.events.len()
+        );
+        reports.push(report);
+    }
+    told += &scenario::total(&reports);
+    golden("scenarios/failing/report.txt", &(told + "\n"));
+}
+
+#[test]
+fn recording_fills_holes_with_what_is_there() {
+    let file = read(&tests().join("scenarios/matchers-on-real-state.json"));
+    let recorded = scenario::record(&file, false, ParseOptions::default()).unwrap();
+    assert_eq!(
+        scenario::parse(&recorded).unwrap().steps,
+        scenario::parse(&file).unwrap().steps
+    );
+    let holes = [
+        (
+            r#""is": {"$exactly": {"broker": "kaas-1", "epoch": 1}}"#,
+            r#""is": "?""#,
+            r#""is": {"broker": "kaas-1", "epoch": 1}"#,
+        ),
+        (
+            r#""via": "kaas-2", "is": {"broker": "kaas-1"}"#,
+            r#""via": "kaas-2", "is": {"broker": "?"}"#,
+            r#""via": "kaas-2", "is": {"broker": "kaas-1"}"#,
+        ),
+        (
+            r#""is": ["search", "$$b", "billing"]"#,
+            r#""is": ["search", "?", "billing"]"#,
+            r#""is": ["search", "$$b", "billing"]"#,
+        ),
+        (
+            r#""exact": true, "is": {"offsets": {"t/0": 42, "t/1": "9007199254740993"}"#,
+            r#""exact": true, "is": {"offsets": "?""#,
+            r#""exact": true, "is": {"offsets": {"t/0": 42, "t/1": 9007199254740993}"#,
+        ),
+        (
+            r#""expectEntry": "nobody", "is": null"#,
+            r#""expectEntry": "nobody", "is": "?""#,
+            r#""expectEntry": "nobody", "is": null"#,
+        ),
+    ];
+    for (written, hole, filled) in holes {
+        let with_hole = file.replacen(written, hole, 1);
+        assert!(
+            scenario::parse(&with_hole).is_err(),
+            "a plain run refuses {hole}"
+        );
+        let recorded = scenario::record(&with_hole, false, ParseOptions::default()).unwrap();
+        assert_eq!(
+            recorded.matches(filled).count(),
+            scenario::parse(&file)
+                .unwrap()
+                .to_text()
+                .replacen(written, filled, 1)
+                .matches(filled)
+                .count(),
+            "{filled}"
+        );
+        assert!(recorded.contains(filled), "{recorded}");
+    }
+    let refused = |written: &str, hole: &str| {
+        scenario::record(
+            &file.replacen(written, hole, 1),
+            false,
+            ParseOptions::default(),
+        )
+        .unwrap_err()
+        .to_string()
+    };
+    assert_eq!(
+        refused(r#"{"$not": {"$contains": "orders"}}"#, r#"{"$not": "?"}"#),
+        "line 18, column 3: $.steps[9]: No single value fills the hole of this step."
+    );
+}
+
+/// The new text would have one of the two values.
+#[test]
+fn a_file_with_a_key_twice_is_not_recorded() {
+    let text = r#"{"scenario":1,"name":"twice","title":"Twice","about":"a","about":"b","flavor":"kaas","steps":[
+{"cluster":"kill","broker":"kaas-1","broker":"kaas-1"}]}"#;
+    assert!(scenario::parse(text).is_ok());
+    let refused = scenario::record(text, true, ParseOptions::default()).unwrap_err();
+    assert_eq!(
+        refused.to_string(),
+        "line 1, column 58: $.about: The field \"about\" is there twice.\n\
+         line 2, column 37: $.steps[0].broker: The field \"broker\" is there twice."
+    );
+}
+
+#[test]
+fn clients_act_while_a_file_is_recorded() {
+    let file = "scenarios/clients/client-joins-with-the-id-it-is-given.json";
+    let file = read(&tests().join(file));
+    let (written, hole) = (r#""state": "Stable""#, r#""state": "?""#);
+    let recorded = file.replacen(written, hole, 1);
+    let recorded = scenario::record(&recorded, false, ParseOptions::default()).unwrap();
+    assert!(recorded.contains(written), "{recorded}");
+}
+
+/// What `record --all` writes holds, for the commands of every scenario of ours.
+#[test]
+fn everything_recorded_holds() {
+    for file in files("scenarios") {
+        let recorded = scenario::record(&read(&file), true, ParseOptions::default()).unwrap();
+        let scenario = scenario::parse(&recorded).unwrap();
+        let report = scenario::run(&scenario, None);
+        assert_eq!(report.to_text(stem(&file)), "");
+        assert!(
+            expectations(&scenario, scenario.steps.len()) > 0,
+            "{}",
+            file.display()
+        );
+        assert_eq!(
+            scenario::record(&recorded, true, ParseOptions::default()).unwrap(),
+            recorded
+        );
+    }
+}
+
+#[test]
+fn own_scenarios_pass_and_leave_the_same_trace() {
+    for file in files("scenarios") {
+        let scenario = parse(&file);
+        let report = scenario::run(&scenario, None);
+        assert_eq!(report.to_text(stem(&file)), "");
+        assert_eq!(report.outcome(), Outcome::Passed, "{}", file.display());
+        let trace = format!("scenarios/{}.trace", stem(&file));
+        golden(&trace, &report.trace());
+    }
+    for file in std::fs::read_dir(tests().join("scenarios")).unwrap() {
+        let file = file.unwrap().path();
+        assert!(
+            file.is_dir() || file.with_extension("json").exists(),
+            "a trace without its scenario: {}",
+            file.display()
+        );
+    }
+}
+
+/// One scenario for each thing that consumers do by themselves.
+#[test]
+fn clients_do_what_those_of_java_do() {
+    let mut failures = String::new();
+    let mut traces = String::new();
+    let mut reports = String::new();
+    let mut noticed = String::new();
+    for file in files("scenarios/clients") {
+        let scenario = parse(&file);
+        for seed in [Some(1), Some(9_007_199_254_740_991), None] {
+            let report = scenario::run(&scenario, seed);
+            failures += &report.to_text(stem(&file));
+            if report.outcome() != Outcome::Passed {
+                failures += &format!("{}: {:?}\n", file.display(), report.outcome());
+            }
+            if seed.is_none() {
+                let trace = Sha256::digest(report.trace().trim_end());
+                let hash: String = trace.iter().map(|byte| format!("{byte:02x}")).collect();
+                traces += &format!("{hash}  {}\n", stem(&file));
+                reports += &format!("{}\n", report.to_json(None, false));
+                let events = report.events.iter().filter(|event| event.client.is_some());
+                noticed += &format!("== {}\n", stem(&file));
+                noticed.extend(events.map(|event| format!("{event}\n")));
+            }
+        }
+    }
+    assert_eq!(failures, "");
+    golden("scenarios/clients/traces.sha256", &traces);
+    golden("scenarios/clients/reports.jsonl", &reports);
+    golden("scenarios/clients/noticed.txt", &noticed);
+}
+
+#[test]
+fn what_clients_tell_is_documented_with_a_scenario_that_needs_it() {
+    let model = read(&tests().join("../docs/MODEL.md"));
+    let mut wrong = Vec::new();
+    for rule in client::rules::ALL {
+        let start = format!("| `{}` |", rule.id);
+        let row = model.lines().find(|line| line.starts_with(&start));
+        let cells: Vec<_> = row.unwrap_or("||||").split('|').map(str::trim).collect();
+        let proof = format!("scenarios/clients/{}.json", cells[4].trim_matches('`'));
+        let proof = tests().join(proof);
+        let is_told = || {
+            let events = scenario::run(&parse(&proof), None).events;
+            let mut of_clients = events.iter().filter(|event| event.client.is_some());
+            of_clients.any(|event| event.rule == RuleId::Coordinator(rule))
+        };
+        if cells[3] != rule.source || !proof.exists() || !is_told() {
+            wrong.push(format!("{} of {}: {row:?}", rule.id, rule.source));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
+}
+
+#[test]
+fn a_touch_reads_back_whatever_the_group_is_called() {
+    let groups = [
+        "orders",
+        "",
+        " ",
+        "$b",
+        "$$b",
+        "$j1.memberId",
+        "__proto__",
+        "<img onerror=x>",
+        "../x",
+        "👩‍🚀",
+        "a\nb",
+        "touch-1",
+    ];
+    let mut steps = Vec::new();
+    for (number, group) in (0..).zip(groups) {
+        let touch = Command::Touch {
+            group: group.to_owned(),
+            broker: Some("kaas-1".to_owned()),
+        };
+        steps.extend(Step::of(5, &touch, number).unwrap());
+    }
+    let head = parse(&files("scenarios")[0]).head;
+    let scenario = Scenario::compose(&head, &steps).unwrap();
+    let again = scenario::parse(&scenario.to_text()).unwrap();
+    let read: Vec<_> = (0..steps.len())
+        .step_by(2)
+        .map(|index| again.touch_at(index).unwrap().group)
+        .collect();
+    assert_eq!(read, groups);
+    assert_eq!(
+        (1..steps.len())
+            .step_by(2)
+            .find_map(|index| again.touch_at(index)),
+        None
+    );
+}
+
+/// A head made of a setup starts the same cluster.
+#[test]
+fn setups_read_back() {
+    for file in SETS
+        .iter()
+        .flat_map(|set| files(&format!("vectors/{set}")))
+        .chain(files("scenarios"))
+    {
+        let mut head = parse(&file).head;
+        if head.flavor == Flavor::Kafka {
+            continue;
+        }
+        head.setup.volume.extend([
+            ("a.json".to_owned(), r#"{"a":1,"a":2}"#.to_owned()),
+            ("b.json".to_owned(), r#"{"a": 1.50}"#.to_owned()),
+            ("c.json".to_owned(), r#"[1.50,"\u00e9"]"#.to_owned()),
+            ("d.json".to_owned(), "{".to_owned()),
+            (
+                "e.json".to_owned(),
+                r#"{"offsets":{"t/0":9007199254740993}}"#.to_owned(),
+            ),
+        ]);
+        let steps = Step::of(0, &Command::Recompute { apply: None }, 0).unwrap();
+        let again = Scenario::compose(&head, &steps).unwrap();
+        assert_eq!(again.head, head, "{}", file.display());
+        assert!(
+            again
+                .to_text()
+                .contains(r#""e.json": {"offsets": {"t/0": 9007199254740993}}"#)
+        );
+    }
+}
+
+/// A command that a file can say is the same after writing and reading.
+#[test]
+fn commands_read_back() {
+    let text = |text: &str| text.to_owned();
+    let some = |id: &str| Some(id.to_owned());
+    let brokers = || Some(Apply::Brokers(vec![text("kaas-0"), text("kaas-2")]));
+    let broker = || text("kaas-1");
+    let assignment = r#"{"controllerEpoch":1,"a":[1.50,"x"]}"#;
+    let commands = [
+        Command::Kill { broker: broker() },
+        Command::Reconfigure {
+            broker: broker(),
+            config: vec![(text("filePollMs"), 3000), (text("txnNumSlots"), 7)],
+        },
+        Command::Restart { broker: broker() },
+        Command::Drain { broker: broker() },
+        Command::Disconnect { broker: broker() },
+        Command::Reconnect { broker: broker() },
+        Command::Isolate {
+            broker: broker(),
+            volume: true,
+        },
+        Command::Isolate {
+            broker: broker(),
+            volume: false,
+        },
+        Command::Rejoin { broker: broker() },
+        Command::Add {
+            broker: text("kaas-3"),
+        },
+        Command::Remove {
+            broker: text("kaas-3"),
+        },
+        Command::Quiet {
+            broker: broker(),
+            groups: None,
+        },
+        Command::Quiet {
+            broker: broker(),
+            groups: Some(vec![text("$b"), text("")]),
+        },
+        Command::Report { broker: broker() },
+        Command::Recompute { apply: None },
+        Command::Recompute {
+            apply: Some(Apply::Word(ApplyWord::None)),
+        },
+        Command::Recompute { apply: brokers() },
+        Command::Apply { broker: None },
+        Command::Apply {
+            broker: Some(vec![broker()]),
+        },
+        Command::CrashController {
+            to: None,
+            apply: None,
+        },
+        Command::CrashController {
+            to: some("kaas-2"),
+            apply: brokers(),
+        },
+        Command::MoveController {
+            to: broker(),
+            apply: Some(Apply::Word(ApplyWord::All)),
+        },
+        Command::SetAssignment {
+            text: text(assignment),
+            apply: brokers(),
+        },
+        Command::PutFile {
+            path: text("a/b.json"),
+            text: text("{torn"),
+        },
+        Command::RemoveFile {
+            path: text("a/b.json"),
+        },
+        Command::WriteFails {
+            path: text("a/*"),
+            broker: some("kaas-1"),
+            times: Some(3),
+        },
+        Command::WriteFails {
+            path: text("a/*"),
+            broker: None,
+            times: None,
+        },
+        Command::WriteWorks {
+            path: text("a/*"),
+            broker: None,
+        },
+        Command::HotSwap { broker: broker() },
+        Command::ElectFirst { apply: None },
+        Command::ElectFirst { apply: brokers() },
+        Command::CreateTopic {
+            topic: text("u"),
+            partitions: 3,
+        },
+        Command::AddPartitions {
+            topic: text("u"),
+            partitions: 5,
+        },
+        Command::DeleteTopic { topic: text("u") },
+    ];
+    let steps: Vec<_> = commands
+        .iter()
+        .flat_map(|command| Step::of(0, command, 0).unwrap())
+        .collect();
+    let head = parse(&files("scenarios")[0]).head;
+    let scenario = Scenario::compose(&head, &steps).unwrap();
+    let read = scenario.steps.iter().map(|step| match &step.action {
+        Action::Cluster(command) => command.clone(),
+        other => panic!("{other:?}"),
+    });
+    assert_eq!(read.collect::<Vec<_>>(), commands);
+    // Each step by itself, without its time, is a command of a session too.
+    let written = scenario.to_text();
+    let lines = written
+        .lines()
+        .filter_map(|line| line.strip_prefix("  {\"at\": 0, "));
+    let read = lines.map(|line| {
+        orrery::analysis::arguments::command_of(&format!("{{{}", line.trim_end_matches(',')))
+            .unwrap()
+    });
+    assert_eq!(read.collect::<Vec<_>>(), commands);
+    let several = Step::of(
+        0,
+        &Command::Apply {
+            broker: Some(vec![text("kaas-0"), text("kaas-1")]),
+        },
+        0,
+    )
+    .unwrap();
+    assert_eq!(several.len(), 2);
+    let unsayable = [
+        Command::Read,
+        Command::Sweep,
+        Command::Touch {
+            group: text("g"),
+            broker: None,
+        },
+    ];
+    assert_eq!(
+        unsayable.map(|command| Step::of(0, &command, 0).is_some()),
+        [false, false, false]
+    );
+    for (torn, apply) in [("{torn", brokers()), (r#"{"a":1,"a":2}"#, None)] {
+        let readers = if apply.is_some() { 2 } else { 1 };
+        let steps = Step::of(
+            0,
+            &Command::SetAssignment {
+                text: text(torn),
+                apply,
+            },
+            0,
+        )
+        .unwrap();
+        let put = Command::PutFile {
+            path: text("assignment.json"),
+            text: text(torn),
+        };
+        assert_eq!(
+            (&steps[0].action, steps.len()),
+            (&Action::Cluster(put), 1 + readers)
+        );
+    }
+}
+
+/// A scenario that names broken rules must show them: with the real rules it must fail. And each
+/// variant of each rule must have one that names it alone or with others.
+#[test]
+fn every_rule_variant_has_a_scenario_that_tells_it_from_the_real_rule() {
+    let mut missing = Vec::new();
+    for rule in RULES {
+        for variant in rule.variants.iter().skip(1) {
+            let told = files("scenarios").iter().any(|file| {
+                let mut scenario = parse(file);
+                let has = scenario.head.setup.rules.get(rule.id) == Some(variant);
+                scenario
+                    .head
+                    .setup
+                    .rules
+                    .set(rule.id, rule.variants[0])
+                    .unwrap();
+                has && scenario::run(&scenario, None).outcome() == Outcome::Failed
+            });
+            let breaks = files("scenarios").iter().any(|file| {
+                let mut scenario = parse(file);
+                let is_real = scenario.head.setup.rules == Rules::default();
+                scenario.head.setup.rules.set(rule.id, variant).unwrap();
+                is_real && scenario::run(&scenario, None).outcome() == Outcome::Failed
+            });
+            if !told || !breaks {
+                missing.push(format!("{} {variant}: named by a scenario {told}, breaks a scenario of the real rules {breaks}", rule.id));
+            }
+        }
+    }
+    assert_eq!(missing, Vec::<String>::new());
+}
+
+/// Sets of golden vectors made by running kaas' own code.
+const SETS: &[&str] = &[
+    "kaas",
+    "kaas-recorded",
+    "kaas-edges",
+    "kaas-sharp-edges",
+    "kaas-rule-variants",
+];

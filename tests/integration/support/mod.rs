@@ -1,0 +1,74 @@
+//! Files of `tests/` and golden files, for the tests of scenarios.
+
+pub mod checker;
+pub mod random;
+
+use std::path::{Path, PathBuf};
+
+use orrery::scenario::{self, ParseOptions, Scenario, ScenarioError};
+
+/// Compares with a file of `tests/`, or rewrites it when ORRERY_BLESS is set.
+pub fn golden(path: &str, text: &str) {
+    let path = tests().join(path);
+    if std::env::var("ORRERY_BLESS").is_ok() {
+        std::fs::write(&path, text).unwrap();
+    }
+    let expected = std::fs::read_to_string(&path).unwrap_or_default();
+    let difference = expected
+        .lines()
+        .zip(text.lines())
+        .enumerate()
+        .find(|(_, (old, new))| old != new);
+    assert!(
+        expected == text,
+        "{} differs, first at {difference:?}; ORRERY_BLESS=1 rewrites it",
+        path.display()
+    );
+}
+
+/// The same for a table of docs/MODEL.md: its head, then its rows, each after a line break.
+#[allow(dead_code, reason = "not every test that reads files measures a table")]
+pub fn table_of_model(head: &str, rows: &str) {
+    let model = read(&tests().join("../docs/MODEL.md"));
+    let (before, rest) = model.split_once(head).unwrap();
+    let (_, after) = rest.split_once("\n\n").unwrap();
+    golden(
+        "../docs/MODEL.md",
+        &format!("{before}{head}{rows}\n\n{after}"),
+    );
+}
+
+pub fn files(directory: &str) -> Vec<PathBuf> {
+    let mut files: Vec<_> = std::fs::read_dir(tests().join(directory))
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .filter(|path| path.extension().is_some_and(|end| end == "json"))
+        .collect();
+    files.sort();
+    files
+}
+
+pub fn stem(file: &Path) -> &str {
+    file.file_stem().unwrap().to_str().unwrap()
+}
+
+pub fn read(file: &Path) -> String {
+    std::fs::read_to_string(file).unwrap()
+}
+
+pub fn tests() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests")
+}
+
+/// A scenario of `tests/`.
+pub fn parse(file: &Path) -> Scenario {
+    try_parse(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()))
+}
+
+pub fn try_parse(file: &Path) -> Result<Scenario, ScenarioError> {
+    let options = ParseOptions {
+        file_stem: Some(stem(file)),
+        ..ParseOptions::default()
+    };
+    scenario::parse_with(&read(file), options)
+}

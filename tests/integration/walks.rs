@@ -1,0 +1,130 @@
+//! Random ways through clusters that are too large to search: the invariants hold, and a whole cluster does the same.
+//!
+//! `SEED=7 cargo test --test walks` plays one way of 100 events and prints it; `RUNS=100000` plays ten million events,
+//! and `FROM=100000 RUNS=100000` the next ones.
+
+use std::sync::LazyLock;
+
+use orrery::analysis::explore::{Model, Walk, variants};
+use orrery::protocol::rules::Rules;
+use orrery::scenario::{self, Outcome};
+use random::{Random, every_seed};
+
+use crate::support::random;
+
+#[test]
+fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
+    every_seed("walks", 2_000, |seed, print| {
+        let mut random = Random::new(seed);
+        // One way in four has a broken rule; what that breaks is in docs/MODEL.md.
+        let is_broken = random.one_of(&[true, false, false, false]);
+        let (_, model) = match is_broken {
+            true => &BROKEN[random.below(BROKEN.len() as u64) as usize],
+            false => &*REAL,
+        };
+        let mut walk = Walk::new(model);
+        while walk.events() < EVENTS {
+            for invariant in walk.step(random.below(1 << 32) as u32) {
+                assert!(
+                    is_broken || NEVER_HELD.contains(&invariant.id),
+                    "{} is broken:\n{}",
+                    invariant.id,
+                    walk.verdict(invariant).scenario.unwrap_or_default()
+                );
+            }
+        }
+        if print {
+            println!("{}", walk.story().unwrap().to_text());
+        }
+        if !is_followed(&walk) {
+            let short = walk.shortened(|walk| !is_followed(walk)).story().unwrap();
+            let report = scenario::run(&short, None).to_text("walk");
+            panic!(
+                "a whole cluster does something else:\n{}{report}",
+                short.to_text()
+            );
+        }
+    });
+}
+
+/// A list that is wrong between reading and sweeping shows in no scenario.
+#[test]
+fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
+    let mut left = Vec::new();
+    for (variant, model) in &*BROKEN {
+        let mut random = Random::new(7);
+        let mut walk = Walk::new(model);
+        let mut seen = Vec::from(NEVER_HELD);
+        while walk.events() < 5 * EVENTS {
+            for invariant in walk.step(random.below(1 << 32) as u32) {
+                if seen.contains(&invariant.id) {
+                    continue;
+                }
+                seen.push(invariant.id);
+                let verdict = walk.verdict(invariant);
+                let failed = verdict.scenario.map(|story| {
+                    let story = scenario::parse(&story).unwrap();
+                    let failures = scenario::run(&story, None).failures;
+                    let failed: Vec<_> = failures
+                        .iter()
+                        .map(|failure| failure.step as usize)
+                        .collect();
+                    failed == [story.steps.len() - 1]
+                });
+                let (long, short) = (walk.events(), verdict.steps.len());
+                left.push((*variant, invariant.id, long, short, failed));
+            }
+        }
+    }
+    // The variant, what it breaks, the events until then, those that are left, and whether a scenario fails at its end.
+    let expected = [
+        ("alive-count", "narrow-moves", 1, 1, Some(true)),
+        ("alive-only", "narrow-moves", 1, 1, Some(true)),
+        ("rendezvous", "narrow-moves", 23, 3, Some(true)),
+        ("rendezvous", "first-entry-confirms", 23, 3, Some(true)),
+        ("group-quiet", "entries-outlive-silence", 31, 3, Some(true)),
+        ("group-quiet", "no-move-without-cause", 85, 7, Some(true)),
+        (
+            "explicit-only",
+            "a-sweep-spares-its-own",
+            178,
+            8,
+            Some(true),
+        ),
+        (
+            "explicit-everywhere",
+            "every-group-is-served",
+            1,
+            1,
+            Some(true),
+        ),
+        ("owned", "no-ghosts-after-a-sweep", 187, 8, Some(true)),
+        ("none", "no-ghosts-after-a-sweep", 121, 7, Some(true)),
+        ("off", "lists-are-filtered", 121, 6, None),
+    ];
+    assert_eq!(left, expected);
+}
+
+fn is_followed(walk: &Walk<'_>) -> bool {
+    scenario::run(&walk.story().unwrap(), None).outcome() == Outcome::Passed
+}
+
+fn model(rules: Rules) -> Model {
+    Model::new(4, 2, rules).unwrap()
+}
+
+static REAL: LazyLock<(&str, Model)> = LazyLock::new(|| ("", model(Rules::default())));
+
+/// By its word, each wrong variant of a rule that the explorer knows.
+static BROKEN: LazyLock<Vec<(&str, Model)>> = LazyLock::new(|| {
+    let broken = variants().map(|(rule, variant)| {
+        let mut rules = Rules::default();
+        rules.set(rule, variant).unwrap();
+        (variant, model(rules))
+    });
+    broken.collect()
+});
+
+/// What the real rules break too: docs/MODEL.md.
+const NEVER_HELD: [&str; 2] = ["one-coordinator", "deleted-stays-deleted"];
+const EVENTS: u32 = 100;

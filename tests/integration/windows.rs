@@ -1,0 +1,209 @@
+//! How long clients notice a change in a kaas cluster: measured on the model, written into docs/MODEL.md.
+//!
+//! `cargo xtask bless` writes the table anew.
+
+use std::sync::Arc;
+
+use orrery::cluster::Cluster;
+use orrery::command::{Clock, Command, Setup};
+use orrery::protocol::api::{
+    ErrorCode, Heartbeat, Identity, InitProducerId, JoinGroup, Producer, Request, Response, Topic,
+};
+use orrery::protocol::handler::Message;
+use support::table_of_model;
+
+use crate::support;
+
+#[test]
+fn the_table_of_windows_is_what_the_model_measures() {
+    let mut table = String::new();
+    for (what, heard, measure) in WINDOWS {
+        // An event can fall anywhere between two of the periods of 1, 2 and 10 s: on their ends, and beside.
+        let phases = [
+            0, 1, 500, 999, 1_000, 1_001, 1_999, 2_000, 2_001, 5_555, 8_999, 9_000, 9_001, 9_999,
+        ];
+        let windows = phases.map(|phase| measure(20_000 + phase));
+        let seconds = |ms: &u64| format!("{}.{:03}", ms / 1000, ms % 1000);
+        let (least, most) = (windows.iter().min().unwrap(), windows.iter().max().unwrap());
+        table += &format!(
+            "\n| {what} | {heard} | {} to {} s |",
+            seconds(least),
+            seconds(most)
+        );
+    }
+    table_of_model(START, &table);
+}
+
+/// What happens, what clients hear meanwhile, and how long that lasts if it happens at a virtual ms.
+type Window = (&'static str, &'static str, fn(u64) -> u64);
+
+const WINDOWS: &[Window] = &[
+    (
+        "The coordinator's process dies",
+        "connections end, FindCoordinator names the dead broker, others say NOT_COORDINATOR",
+        |at| {
+            let mut cluster = served(at);
+            cluster
+                .apply(&Command::Kill {
+                    broker: HOME.to_owned(),
+                })
+                .unwrap();
+            until(&mut cluster, |cluster| !cluster.claimants(GROUP).is_empty())
+        },
+    ),
+    (
+        "The first JoinGroup at the new coordinator",
+        "it waits",
+        |at| {
+            let mut cluster = served(at);
+            cluster
+                .apply(&Command::Kill {
+                    broker: HOME.to_owned(),
+                })
+                .unwrap();
+            until(&mut cluster, |cluster| !cluster.claimants(GROUP).is_empty());
+            let broker = cluster.claimants(GROUP)[0].to_string();
+            ask(&mut cluster, &broker, join());
+            until(&mut cluster, |cluster| !cluster.take_answers().is_empty())
+        },
+    ),
+    (
+        "The dead coordinator is back",
+        "the new one serves on, then NOT_COORDINATOR: a second rebuild",
+        |at| {
+            let mut cluster = served(at);
+            cluster
+                .apply(&Command::Kill {
+                    broker: HOME.to_owned(),
+                })
+                .unwrap();
+            cluster.advance_to(at + 5_000).unwrap();
+            cluster
+                .apply(&Command::Restart {
+                    broker: HOME.to_owned(),
+                })
+                .unwrap();
+            until(&mut cluster, |cluster| {
+                cluster.claimants(GROUP) == [Arc::from(HOME)]
+            })
+        },
+    ),
+    (
+        "The coordinator announces its shutdown",
+        "it serves on, then NOT_COORDINATOR",
+        |at| {
+            let mut cluster = served(at);
+            cluster
+                .apply(&Command::Drain {
+                    broker: HOME.to_owned(),
+                })
+                .unwrap();
+            until(&mut cluster, |cluster| {
+                let who = Identity::default();
+                let group_id = Arc::from(GROUP);
+                ask(
+                    cluster,
+                    HOME,
+                    Request::Heartbeat(Heartbeat { group_id, who }),
+                );
+                let answers = cluster.take_answers();
+                answers.last().map(|answer| answer.response.error())
+                    == Some(ErrorCode::NotCoordinator)
+            })
+        },
+    ),
+    (
+        "A transaction is past its timeout",
+        "it stays open, then PRODUCER_FENCED",
+        |at| {
+            let mut cluster = cluster();
+            cluster.advance_to(at).unwrap();
+            let producer = Producer {
+                transactional_id: Arc::from("pay-0"),
+                producer_id: 1 << 40,
+                producer_epoch: 0,
+            };
+            let init = InitProducerId {
+                transactional_id: Some(producer.transactional_id.clone()),
+                transaction_timeout_ms: 1_000,
+            };
+            let partition = Topic {
+                name: Arc::from("t"),
+                partitions: vec![0],
+            };
+            ask(&mut cluster, "kaas-0", Request::InitProducerId(init));
+            ask(
+                &mut cluster,
+                "kaas-0",
+                Request::AddPartitionsToTxn(producer.clone(), vec![partition]),
+            );
+            cluster.advance_to(at + 1_000).unwrap();
+            cluster.take_answers();
+            until(&mut cluster, |cluster| {
+                ask(
+                    cluster,
+                    "kaas-0",
+                    Request::AddOffsetsToTxn(producer.clone(), Arc::from("g")),
+                );
+                let answers = cluster.take_answers();
+                answers.last().map(|answer| answer.response.clone())
+                    == Some(Response::AddOffsetsToTxn(ErrorCode::ProducerFenced))
+            })
+        },
+    ),
+];
+
+/// A cluster in which the group is served by its home broker at that ms.
+fn served(at: u64) -> Cluster {
+    let mut cluster = cluster();
+    ask(&mut cluster, HOME, join());
+    cluster.advance_to(at).unwrap();
+    cluster.take_answers();
+    cluster
+}
+
+fn cluster() -> Cluster {
+    let setup = Setup {
+        clock: Clock::Auto,
+        ..Setup::default()
+    };
+    Cluster::new(&setup).unwrap()
+}
+
+fn join() -> Request {
+    Request::JoinGroup(JoinGroup {
+        group_id: Arc::from(GROUP),
+        session_timeout_ms: 60_000,
+        rebalance_timeout_ms: 60_000,
+        member_id: Arc::default(),
+        group_instance_id: None,
+        protocol_type: Arc::from("consumer"),
+        protocols: Arc::from([]),
+    })
+}
+
+fn ask(cluster: &mut Cluster, broker: &str, request: Request) {
+    let message = Message {
+        broker: broker.into(),
+        name: None,
+        version: 3,
+        client_id: "c".into(),
+        request,
+        delay_ms: 0,
+    };
+    cluster.send(message).unwrap();
+}
+
+/// How many ms pass until something is so.
+fn until(cluster: &mut Cluster, is_so: impl Fn(&mut Cluster) -> bool) -> u64 {
+    let start = cluster.now();
+    while !is_so(cluster) {
+        assert!(cluster.now() < start + 60_000, "it never is");
+        cluster.advance_to(cluster.now() + 1).unwrap();
+    }
+    cluster.now() - start
+}
+
+const GROUP: &str = "search";
+const HOME: &str = "kaas-1";
+const START: &str = "| event | what clients hear | for |\n|---|---|---|";
