@@ -2,13 +2,11 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen_futures::spawn_local;
 use yew::UseReducerDispatcher;
 
-use crate::later::{self, patiently};
 use crate::messages::{Key, keys};
 use crate::model::Model;
-use crate::state::{Action, State};
+use crate::state::{Action, Notice, State};
 
 /// An example in the menu.
 pub struct Example {
@@ -43,10 +41,9 @@ const fn example(title: Key, hint: Key) -> Example {
 
 /// Puts an example on the stage.
 pub fn open(at: usize, dispatch: &UseReducerDispatcher<State>) {
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        let played = patiently(&dispatch, later::example(at)).await;
-        dispatch.dispatch(played.map_or_else(Action::from, Action::Played));
+    dispatch.dispatch(match played(at) {
+        Ok(model) => Action::Played(model),
+        Err(text) => Action::Notice(Some(Notice { error: true, text })),
     });
 }
 
