@@ -5,6 +5,7 @@
 pub mod cluster;
 pub mod config;
 pub mod coordinator;
+mod driver;
 pub mod group;
 mod join;
 mod leaders;

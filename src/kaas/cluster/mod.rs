@@ -8,6 +8,7 @@
 mod answers;
 mod brokers;
 mod control;
+mod driver;
 mod files;
 mod groups;
 mod journal;

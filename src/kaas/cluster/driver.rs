@@ -1,0 +1,75 @@
+//! The [`protocol::Cluster`] implementation for kaas.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::protocol;
+use crate::protocol::event::Event;
+use crate::protocol::handler::{Answer, Message};
+
+impl protocol::Cluster for Cluster {
+    fn now(&self) -> Millis {
+        self.now
+    }
+
+    fn partition_counts(&self) -> &Arc<BTreeMap<Arc<str>, u32>> {
+        &self.topics
+    }
+
+    fn all_brokers(&self) -> Vec<Arc<str>> {
+        self.broker_ids()
+    }
+
+    fn live_brokers(&self) -> Vec<Arc<str>> {
+        self.live()
+    }
+
+    fn all_groups(&self) -> BTreeSet<Arc<str>> {
+        self.group_ids().clone()
+    }
+
+    fn coordinator_of(&self, group: &str) -> Option<Arc<str>> {
+        self.owner(group, None).broker
+    }
+
+    fn marker_partition(&self, _group: &str) -> Option<(i32, Option<Arc<str>>)> {
+        None
+    }
+
+    fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+        Self::send(self, message)
+    }
+
+    fn next_timer(&self) -> Option<Millis> {
+        self.out.timers.next_due()
+    }
+
+    fn next_periodic_task(&self) -> Option<Millis> {
+        self.next_phase()
+    }
+
+    fn run_next(&mut self, time: Millis) {
+        if !self.step_timer(time) {
+            self.step_phases(time);
+        }
+    }
+
+    fn skip_to(&mut self, time: Millis) {
+        self.now = time;
+    }
+
+    fn advance_to(&mut self, time: Millis) -> Result<(), ModelError> {
+        Self::advance_to(self, time)
+    }
+
+    fn drain_responses(&mut self) -> Vec<Answer> {
+        self.take_answers()
+    }
+
+    fn drain_events(&mut self) -> Vec<Event> {
+        self.take_events()
+    }
+}

@@ -1,0 +1,74 @@
+//! The [`protocol::Cluster`] implementation for Apache Kafka.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::cluster::Cluster;
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::protocol;
+use crate::protocol::event::Event;
+use crate::protocol::handler::{Answer, Message};
+
+impl protocol::Cluster for Cluster {
+    fn now(&self) -> Millis {
+        self.now
+    }
+
+    fn partition_counts(&self) -> &Arc<BTreeMap<Arc<str>, u32>> {
+        &self.topics
+    }
+
+    fn all_brokers(&self) -> Vec<Arc<str>> {
+        self.broker_ids().cloned().collect()
+    }
+
+    fn live_brokers(&self) -> Vec<Arc<str>> {
+        self.live().cloned().collect()
+    }
+
+    fn all_groups(&self) -> BTreeSet<Arc<str>> {
+        self.group_ids()
+    }
+
+    fn coordinator_of(&self, group: &str) -> Option<Arc<str>> {
+        self.leader(group).cloned()
+    }
+
+    fn marker_partition(&self, group: &str) -> Option<(i32, Option<Arc<str>>)> {
+        let partition = i32::try_from(self.partition(group)).unwrap_or_default();
+        Some((partition, self.leader(group).cloned()))
+    }
+
+    fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+        Self::send(self, message)
+    }
+
+    fn next_timer(&self) -> Option<Millis> {
+        self.out.timers.next_due()
+    }
+
+    fn next_periodic_task(&self) -> Option<Millis> {
+        None
+    }
+
+    fn run_next(&mut self, time: Millis) {
+        self.step(time);
+    }
+
+    fn skip_to(&mut self, time: Millis) {
+        self.now = time;
+    }
+
+    fn advance_to(&mut self, time: Millis) -> Result<(), ModelError> {
+        Self::advance_to(self, time)
+    }
+
+    fn drain_responses(&mut self) -> Vec<Answer> {
+        self.take_answers()
+    }
+
+    fn drain_events(&mut self) -> Vec<Event> {
+        self.take_events()
+    }
+}

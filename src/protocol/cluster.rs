@@ -1,0 +1,67 @@
+//! The interface through which the simulation engine drives either system.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::protocol::event::Event;
+use crate::protocol::handler::{Answer, Message};
+
+/// The brokers of one system, as a state machine in virtual time.
+///
+/// Requests and time go in; responses and events come out. Administrative commands differ between
+/// the systems and are not part of this trait.
+pub trait Cluster {
+    /// The virtual time.
+    fn now(&self) -> Millis;
+
+    /// The partition count of each topic.
+    fn partition_counts(&self) -> &Arc<BTreeMap<Arc<str>, u32>>;
+
+    /// The ids of all brokers, sorted.
+    fn all_brokers(&self) -> Vec<Arc<str>>;
+
+    /// The ids of the running brokers, sorted.
+    fn live_brokers(&self) -> Vec<Arc<str>>;
+
+    /// Every group that is in a broker's memory or in storage.
+    fn all_groups(&self) -> BTreeSet<Arc<str>>;
+
+    /// The broker that the cluster's metadata names as the group's coordinator.
+    fn coordinator_of(&self, group: &str) -> Option<Arc<str>>;
+
+    /// The offsets partition that receives the group's transaction markers, and its leader.
+    /// `None` if the system has no offsets topic.
+    fn marker_partition(&self, group: &str) -> Option<(i32, Option<Arc<str>>)>;
+
+    /// Sends a request and returns the id that its response will carry.
+    ///
+    /// # Errors
+    /// The broker is unknown.
+    fn send(&mut self, message: Message) -> Result<u64, ModelError>;
+
+    /// When the next coordinator timer expires.
+    fn next_timer(&self) -> Option<Millis>;
+
+    /// When periodic background tasks run next.
+    fn next_periodic_task(&self) -> Option<Millis>;
+
+    /// Fires one timer that is due by `time` or, if there is none, runs the periodic tasks.
+    fn run_next(&mut self, time: Millis);
+
+    /// Sets the clock without running anything. Nothing may be due before `time`.
+    fn skip_to(&mut self, time: Millis);
+
+    /// Runs everything that is due up to and including `time`.
+    ///
+    /// # Errors
+    /// `time` is in the past, or reaching it exceeds a limit.
+    fn advance_to(&mut self, time: Millis) -> Result<(), ModelError>;
+
+    /// Takes the responses produced since the last call.
+    fn drain_responses(&mut self) -> Vec<Answer>;
+
+    /// Takes the events produced since the last call.
+    fn drain_events(&mut self) -> Vec<Event>;
+}
