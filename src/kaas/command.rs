@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::time::Millis;
 use crate::kaas::routing::TXN_SLOTS;
 use crate::protocol::rules::Rules;
@@ -33,7 +35,8 @@ pub struct Setup {
 }
 
 /// Whether the cluster acts by itself.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Clock {
     /// Nothing happens by itself and reports are always fresh.
     #[default]
@@ -43,7 +46,8 @@ pub enum Clock {
 }
 
 /// How a cluster starts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Start {
     /// All brokers up and connected, an assignment written and applied.
     #[default]
@@ -53,7 +57,8 @@ pub enum Start {
 }
 
 /// Settings. Intervals are those of the clock `auto`, in ms; 0 switches a phase off.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Config {
     /// Brokers report to the controller.
     pub status_ms: Millis,
@@ -64,13 +69,15 @@ pub struct Config {
     /// Brokers look for transactions that are open for too long.
     pub reaper_ms: Millis,
     /// Number of transaction slot files.
+    #[serde(rename = "txnNumSlots")]
     pub txn_slots: NonZeroU32,
 }
 
 /// A command to the cluster: what a person, a machine room or a client does to it.
 ///
 /// In JSON the step of a scenario: `{"cluster":"kill","broker":"kaas-1"}`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "cluster", rename_all = "camelCase")]
 #[allow(missing_docs, reason = "the fields are those of the scenario step")]
 pub enum Command {
     /// The process dies; it stays registered.
@@ -78,6 +85,7 @@ pub enum Command {
     /// Dies if it runs, then a fresh process.
     Restart { broker: String },
     /// The same, with other settings of its own from now on: keys of `config` in scenarios.
+    #[serde(rename = "restart")]
     Reconfigure {
         broker: String,
         config: Vec<(String, u64)>,
@@ -89,7 +97,11 @@ pub enum Command {
     /// Only the heartbeat stream returns.
     Reconnect { broker: String },
     /// No heartbeat, no reading of the file; clients still reach it.
-    Isolate { broker: String, volume: bool },
+    Isolate {
+        broker: String,
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        volume: bool,
+    },
     /// Catches up at once.
     Rejoin { broker: String },
     /// Registers and starts a new broker.
@@ -115,7 +127,11 @@ pub enum Command {
     /// Only the lease moves.
     MoveController { to: String, apply: Option<Apply> },
     /// Somebody writes `assignment.json`; the controller's memory is not touched.
-    SetAssignment { text: String, apply: Option<Apply> },
+    SetAssignment {
+        #[serde(rename = "assignment")]
+        text: String,
+        apply: Option<Apply>,
+    },
     /// Somebody writes a file under `__cluster`.
     PutFile { path: String, text: String },
     /// Somebody removes a file under `__cluster`.
@@ -157,7 +173,8 @@ pub enum Command {
 }
 
 /// Which brokers read the file at once after a write.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
 pub enum Apply {
     /// `"all"` or `"none"`.
     Word(ApplyWord),
@@ -166,7 +183,8 @@ pub enum Apply {
 }
 
 /// The words of [`Apply`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum ApplyWord {
     /// All live brokers.
     All,
