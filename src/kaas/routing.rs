@@ -15,9 +15,12 @@
 use std::num::NonZeroU32;
 
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::hash::{fnv1a_32, java_hash_code, rendezvous_weight};
+use crate::base::hash::{fnv1a_32, rendezvous_weight};
 use crate::kaas::assignment::{BrokerRow, Health};
 use crate::protocol::rules::Divisor;
+
+// Part of the released `orrery::routing` module.
+pub use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 /// A broker set prepared for routing: built once per assignment, then a route costs one hash,
 /// one remainder and two lookups, and allocates nothing.
@@ -288,21 +291,6 @@ impl Brokers {
     }
 }
 
-/// Partition of `__consumer_offsets` that holds a group, and so the broker that coordinates it in Kafka:
-/// `Utils.abs(groupId.hashCode) % partitions`, where Kafka's `abs` makes 0 of the smallest number.
-///
-/// Source: apache/kafka 1eb7644, `GroupMetadataManager` / `GroupCoordinatorService.partitionFor`, `Utils.abs`.
-#[must_use]
-pub fn partition_for(group: &str, partitions: NonZeroU32) -> u32 {
-    let hash = java_hash_code(group);
-    let positive = if hash == i32::MIN {
-        0
-    } else {
-        hash.unsigned_abs()
-    };
-    positive % partitions
-}
-
 /// Number of the file `txn_state/slot-N.json` that holds a transactional id: hash mod slots. Which broker writes it
 /// is another matter: that is [`Brokers::route`], and the two moduli have nothing to do with each other.
 ///
@@ -324,9 +312,7 @@ fn alternate(alive: &[u32], slot: u32) -> u32 {
 /// No broker, in arrays of indexes.
 pub const NONE: u32 = u32::MAX;
 /// Slot files of a kaas volume unless configured otherwise.
-pub const TXN_SLOTS: NonZeroU32 = NonZeroU32::MIN.saturating_add(49);
-/// Partitions of `__consumer_offsets` unless configured otherwise.
-pub const OFFSETS_PARTITIONS: NonZeroU32 = NonZeroU32::MIN.saturating_add(49);
+pub const TXN_SLOTS: NonZeroU32 = NonZeroU32::new(50).unwrap();
 
 #[cfg(test)]
 mod tests {
@@ -417,12 +403,6 @@ mod tests {
             coordinator: Some(2),
         };
         assert_eq!(brokers.route_hash(7), route);
-    }
-
-    #[test]
-    fn kafkas_abs_makes_zero_of_the_smallest_hash() {
-        assert_eq!(partition_for("polygenelubricants", OFFSETS_PARTITIONS), 0);
-        assert_eq!(partition_for("hello", OFFSETS_PARTITIONS), 99_162_322 % 50);
     }
 
     fn row(id: &str, health: Health) -> BrokerRow {

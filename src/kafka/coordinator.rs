@@ -12,7 +12,7 @@ use super::offsets::{Commit, fetch};
 use super::rules;
 use super::shard::{Shard, described};
 use super::turn::{Due, HandlerContext};
-use crate::kaas::routing::partition_for;
+use crate::protocol::api::offsets_topic::{OFFSETS_TOPIC, partition_for};
 use crate::protocol::api::{
     ErrorCode, FetchedGroup, FetchedOffset, GroupOffsets, Joined, Left, Marker, OffsetFetch,
     PartitionError, Request, Response, Synced, Topic,
@@ -385,6 +385,3 @@ fn no_offsets(asked: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffs
         topics: topics.map(each).collect(),
     }
 }
-
-/// Kafka's topic of groups and offsets.
-pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";

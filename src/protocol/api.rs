@@ -3,6 +3,8 @@
 //! Only what a coordinator looks at is here; how messages are written in scenarios and in which
 //! version a field exists is the business of [`crate::scenario`].
 
+pub mod offsets_topic;
+
 use std::fmt;
 use std::sync::Arc;
 

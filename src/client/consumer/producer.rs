@@ -11,7 +11,7 @@ use super::{Asked, Because, Consumer, End, Post, RETRY_MS, Why, broker_of, topic
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
-use crate::kafka::coordinator::OFFSETS_TOPIC;
+use crate::protocol::api::offsets_topic::OFFSETS_TOPIC;
 use crate::protocol::api::{
     self, ErrorCode, FindCoordinator, Identity, InitProducerId, Marker, Request, Response, Topic,
     TxnOffsetCommit,
