@@ -1,4 +1,4 @@
-//! What moves and rebalances cost the consumers of a group. docs/SCENARIO.md, The bill.
+//! Measures the impact of coordinator moves and rebalances on each group's consumers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,59 +8,60 @@ use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::protocol::api::{ErrorCode, Response};
 
-/// What one group has paid since its first consumer began.
+/// The impact on one group since its first consumer started.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Impact {
-    /// What each partition went through that was ever read.
+    /// The statistics of every partition that has been assigned.
     pub partitions: BTreeMap<Partition, Reading>,
-    /// How often its consumers were refused what.
+    /// How often the consumers received each error response.
     pub refusals: BTreeMap<Refusal, u64>,
 }
 
-/// What one partition went through since somebody first read it. Times are in ms.
+/// Consumption statistics of one partition since it was first assigned.
 ///
-/// A consumer reads what it holds, also while it is paused or has no position yet.
+/// A partition counts as consumed while a consumer owns it, even one that is paused or has no
+/// position yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// How long nobody read it.
+    /// The time during which no consumer owned the partition.
     pub unread_ms: Millis,
-    /// How long two or more read it at once.
+    /// The time during which several consumers owned the partition.
     pub contested_ms: Millis,
-    /// How often another consumer began to read it.
+    /// How often the partition was assigned to a different consumer.
     pub moved: u64,
-    /// How often the consumer that had given it up got it back.
+    /// How often the partition was reassigned to the consumer that had revoked it.
     pub returned: u64,
     readers: BTreeSet<Arc<str>>,
-    /// The last one who read it alone or began to; `None`: nobody ever did.
+    /// The last consumer that acquired the partition or was left as its only owner.
     last: Option<Arc<str>>,
-    /// Up to when its times are counted.
+    /// The virtual time up to which the durations are accumulated.
     counted: Millis,
-    /// Whether its topic was deleted: nobody needs to read what does not exist.
+    /// Whether the topic was deleted, which stops the accumulation.
     is_gone: bool,
 }
 
-/// An answer that is an error, to a consumer that still waited for it.
+/// An error response that a consumer received to a request it was still waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Refusal {
-    /// Who answered.
+    /// The responding broker.
     pub broker: Arc<str>,
-    /// Kafka's name of the request.
+    /// The API name.
     pub request: &'static str,
-    /// Kafka's name of the error; `DISCONNECTED` for a connection that broke.
+    /// The error name, or `DISCONNECTED` for a closed connection.
     pub error: &'static str,
 }
 
-/// The bills of all groups. A clone shares every bill that has not changed since.
+/// Accumulates the impact on all groups. Clones share unchanged groups.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Bills {
     groups: Arc<BTreeMap<Arc<str>, Arc<Impact>>>,
-    /// By client.
+    /// The owned partitions, by client id.
     read: Arc<BTreeMap<Arc<str>, Arc<Read>>>,
     /// The topics that exist.
     topics: Arc<Topics>,
 }
 
-/// What a client reads, in order, and for which group.
+/// A consumer's group and the partitions that it owns, sorted.
 #[derive(Debug, Default)]
 struct Read {
     group: Arc<str>,
@@ -68,7 +69,7 @@ struct Read {
 }
 
 impl Bills {
-    /// Takes down which topics exist from now on.
+    /// Records which topics exist.
     pub(super) fn know(&mut self, topics: &Arc<Topics>, now: Millis) {
         if Arc::ptr_eq(&self.topics, topics) {
             return;
@@ -82,7 +83,7 @@ impl Bills {
         }
     }
 
-    /// Takes down what a client reads now.
+    /// Records which partitions a consumer now owns.
     pub(super) fn see(&mut self, consumer: &Consumer, around: &ClusterMetadata<'_>) {
         let now = around.now;
         self.know(around.topics, now);
@@ -108,14 +109,14 @@ impl Bills {
         }
     }
 
-    /// Takes down what a client of a group was refused.
+    /// Counts the error responses that a consumer of `group` received.
     pub(super) fn hear(&mut self, group: &Arc<str>, refusals: Vec<Refusal>) {
         for refusal in refusals {
             *self.bill(group).refusals.entry(refusal).or_default() += 1;
         }
     }
 
-    /// The bills by group, with their times counted up to now.
+    /// Returns the impact on each group, accumulated up to `now`.
     pub(super) fn at(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
         let bills = self.groups.iter().map(|(group, bill)| {
             let mut bill = Impact::clone(bill);
@@ -146,7 +147,7 @@ fn is_gone(partition: &Partition, topics: &Topics) -> bool {
 }
 
 impl Read {
-    /// What it has and the other one has not.
+    /// Returns the partitions that `other` does not own in the same group.
     fn beyond<'r>(&'r self, other: &'r Self) -> impl Iterator<Item = &'r Partition> {
         let is_same = self.group == other.group;
         let partitions = self.partitions.iter();
@@ -155,7 +156,7 @@ impl Read {
 }
 
 impl Refusal {
-    /// `None`: it was none.
+    /// Extracts the error from a response, or returns `None` on success.
     pub(super) fn of(
         broker: &Arc<str>,
         request: &'static str,

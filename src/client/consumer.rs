@@ -24,12 +24,12 @@ use crate::protocol::consumer_protocol::{Assignment, Subscription};
 use crate::protocol::event::{Cause, Event, EventKind, PartitionOffset};
 use crate::protocol::rules::{RuleId, RuleRef};
 
-/// How a consumer is set up. Times are in ms.
+/// A consumer's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// `group.id`.
     pub group: Arc<str>,
-    /// Topics that it subscribes to; `None`: all that it knows.
+    /// The topics to subscribe to, or `None` for all topics in the consumer's metadata.
     pub topics: Option<Vec<Arc<str>>>,
     /// `partition.assignment.strategy`, in order of preference.
     pub assignors: Vec<Assignor>,
@@ -41,28 +41,29 @@ pub struct Settings {
     pub heartbeat_interval_ms: u32,
     /// `max.poll.interval.ms`.
     pub max_poll_interval_ms: u32,
-    /// `client.id`; `None`: the id that it has here.
+    /// `client.id`. Defaults to the consumer's id in the simulation.
     pub client_id: Option<Arc<str>>,
-    /// The broker that it asks first; `None`: the first that runs.
+    /// The bootstrap broker. Defaults to the first running broker.
     pub bootstrap: Option<Arc<str>>,
-    /// How often the application comes back to poll; 0: it is always there.
+    /// The interval between the application's calls to `poll`, or 0 to poll continuously.
     pub poll_ms: u32,
-    /// How fast the position of each of its partitions rises.
+    /// The consumption rate of each assigned partition.
     pub records_per_second: u32,
-    /// `auto.commit.interval.ms`; `None`: `enable.auto.commit` is off.
+    /// `auto.commit.interval.ms`, or `None` if `enable.auto.commit` is off.
     pub auto_commit_interval_ms: Option<u32>,
     /// `metadata.max.age.ms`.
     pub metadata_max_age_ms: u32,
-    /// `transactional.id`: set if it commits its offsets in transactions.
+    /// `transactional.id`, if the application commits offsets in transactions.
     pub transactional_id: Option<Arc<str>>,
-    /// How often it does.
+    /// The interval between transactions.
     pub transaction_ms: u32,
     /// `transaction.timeout.ms`.
     pub transaction_timeout_ms: u32,
 }
 
 impl Settings {
-    /// Those of one of several alike: instance ids and transactional ids are nobody else's.
+    /// Returns the settings for one consumer of a batch, with a unique instance id and
+    /// transactional id.
     pub(super) fn numbered(&self, number: u64) -> Self {
         let own = |name: &Arc<str>| Arc::from(numbered(name, number));
         Self {
@@ -73,86 +74,88 @@ impl Settings {
     }
 }
 
-/// A consumer at one moment.
+/// A simulated consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     id: Arc<str>,
     settings: Settings,
     end: Option<End>,
     pause: Option<Pause>,
-    /// When the application first came to poll, or came back to it.
+    /// The virtual time from which poll intervals are counted. While paused, the time of the last
+    /// poll.
     polls_since: Millis,
     topics: Arc<Topics>,
     refresh_at: Millis,
     coordinator: Option<Arc<str>>,
-    /// Whether it has ever found a coordinator, and so knows all brokers.
+    /// Whether the consumer has ever found a coordinator, and so knows all brokers.
     has_found: bool,
-    /// The broker that did not say last who coordinates.
+    /// The broker that failed to respond to the last FindCoordinator.
     deaf: Option<Arc<str>>,
     member_id: Arc<str>,
     generation: i32,
-    /// The protocol of that generation.
+    /// The protocol selected for the current generation.
     protocol: Arc<str>,
     next: Next,
-    /// Whether it has asked to join and is not in yet: no heartbeats until then.
+    /// Whether a join is in progress, which suspends heartbeats.
     joining: bool,
-    /// Whether its positions are committed for the next round.
+    /// Whether the commit that precedes the next join is done.
     is_flushed: bool,
-    /// Nothing that failed is tried again before.
+    /// The virtual time at which the retry backoff ends.
     retry_at: Millis,
     heartbeat_at: Millis,
     commit_at: Millis,
     held: Positions,
     producer: Option<Box<Producer>>,
-    /// Offsets that somebody wants committed, and that no coordinator could take yet.
+    /// Explicit commits to retry once a coordinator is available.
     unstored: Vec<Vec<(Partition, i64)>>,
-    /// What its assignor remembers: the last assignment and its generation.
+    /// The last assignment and its generation, which sticky assignors remember.
     given: Option<(Vec<Partition>, i32)>,
-    /// Partition counts that it assigned by, while it leads.
+    /// On the group leader, the partition counts used for the current assignment.
     counted: Option<Topics>,
-    /// Topics that its JoinGroup named.
+    /// The subscription in the last JoinGroup request.
     subscribed: Vec<Arc<str>>,
     rebalances: u32,
     last_error: Option<ErrorCode>,
-    /// Requests made so far, also by the processes that had its id before: late answers to those are not its own.
+    /// The number of requests sent. It continues across restarts, so that late responses to an
+    /// earlier process are ignored.
     requests: u64,
     open: Vec<Open>,
-    /// Errors that it was answered and that nobody has asked for yet.
+    /// Error responses that have not been drained yet.
     refusals: Vec<Refusal>,
-    /// The last of them, until something succeeds: what is refused again changes nothing.
+    /// The last error response, until a request succeeds. Suppresses repeated events.
     refused: Option<Refusal>,
-    /// What has happened to it and nobody has asked for yet.
+    /// Events that have not been drained yet.
     events: Vec<Event>,
 }
 
-/// Why it does nothing any more.
+/// Why a consumer terminated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
-    /// Another process has taken its instance id or transactional id.
+    /// Another process took the instance id or transactional id, which terminated the consumer.
     Fenced,
-    /// It was stopped, has crashed, or met an error that is fatal.
+    /// The consumer closed, crashed or hit a fatal error.
     Dead,
 }
 
-/// What a consumer is doing.
+/// A consumer's observable state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It looks for its coordinator.
+    /// The consumer is looking for its coordinator.
     Rediscovering,
-    /// It is on its way to an assignment.
+    /// The consumer is joining the group or waiting for its assignment.
     Rebalancing,
-    /// It reads what it was given.
+    /// The consumer is consuming its assigned partitions.
     Stable,
-    /// Its process or its application stands still.
+    /// The process or its poll loop is paused.
     Paused,
-    /// Another process has taken its instance id or transactional id; it has ended.
+    /// Another process took the instance id or transactional id, which terminated the consumer.
     Fenced,
-    /// It has ended.
+    /// The consumer closed, crashed or hit a fatal error.
     Dead,
 }
 
 impl State {
-    /// The word in scenarios.
+    /// Returns the name used in scenarios.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -166,40 +169,40 @@ impl State {
     }
 }
 
-/// What stands still.
+/// Which part of a consumer is paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pause {
-    /// The whole process: it sends and reads nothing.
+    /// The whole process. It neither sends requests nor reads responses.
     Process,
-    /// The application does not come back to poll; heartbeats go on.
+    /// The application's poll loop. Heartbeats continue.
     Poll,
 }
 
-/// What it has to do for its place in the group.
+/// The consumer's next step in the rebalance protocol.
 #[derive(Clone, Debug)]
 enum Next {
-    /// Nothing.
+    /// No rebalance is in progress.
     Nothing,
-    /// Join, at the next poll.
+    /// Send JoinGroup at the next poll.
     Join,
-    /// Ask for its assignment; the leader brings those of all members.
+    /// Send SyncGroup. On the leader, this holds all members' assignments.
     Sync(Vec<(Arc<str>, Bytes)>),
 }
 
-/// A request without an answer.
+/// A request awaiting its response.
 #[derive(Clone, Debug)]
 struct Open {
     number: u64,
     broker: Arc<str>,
-    /// Kafka's name of the request.
+    /// The API name.
     rpc: &'static str,
     asked: Asked,
-    /// The member and generation that it was sent with.
+    /// The member id and generation at the time of sending.
     who: (Arc<str>, i32),
     expires: Millis,
 }
 
-/// What a request asks for.
+/// The purpose of a request, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Asked {
     Coordinator,
@@ -207,15 +210,15 @@ enum Asked {
     Sync,
     Heartbeat,
     Leave,
-    /// Because somebody wants it.
+    /// An explicit commit by the application.
     Commit(Vec<(Partition, i64)>),
-    /// By itself.
+    /// A commit of the current positions.
     AutoCommit(Vec<(Partition, i64)>),
     Offsets,
     Transaction,
 }
 
-/// When and why something happens to it.
+/// The time, cause and rule to attach to a consumer's events.
 #[derive(Clone, Copy)]
 struct Why {
     now: Millis,
@@ -225,13 +228,13 @@ struct Why {
 
 #[derive(Clone, Copy)]
 enum Because {
-    /// Somebody does it.
+    /// An external command.
     Command,
-    /// The answer to the request with this number.
+    /// The response to the request with this number.
     Answer(u64),
-    /// It joins.
+    /// The consumer joining its group.
     Join,
-    /// Time ran out.
+    /// The timer with this name.
     Timer(&'static str),
 }
 
@@ -253,10 +256,10 @@ impl Why {
     }
 }
 
-/// A request that it sends.
+/// A request that a consumer is ready to send.
 #[derive(Clone, Debug)]
 pub(super) struct Post {
-    /// The number that its answer has to name.
+    /// The consumer's own sequence number, which identifies the response.
     pub(super) number: u64,
     pub(super) broker: Arc<str>,
     pub(super) version: i16,
@@ -264,7 +267,7 @@ pub(super) struct Post {
 }
 
 impl Consumer {
-    /// A consumer that begins to poll now, perhaps under the id of another one.
+    /// Starts a consumer. `former` is the previous process with the same id, if any.
     pub(super) fn new(
         id: Arc<str>,
         settings: Settings,
@@ -311,7 +314,7 @@ impl Consumer {
         started
     }
 
-    /// Does everything that is due, and says what it sends.
+    /// Runs everything that is due and returns the requests to send.
     pub(super) fn act(&mut self, around: &ClusterMetadata<'_>) -> Vec<Post> {
         let now = around.now;
         let mut posts = Vec::new();
@@ -351,7 +354,7 @@ impl Consumer {
             self.commit_at = now + interval(ms);
             posts.extend(self.store(None, now));
         }
-        // Whoever joins gives its partitions up, so its positions are safe before.
+        // Joining can revoke partitions, so wait until their positions are committed.
         if joins && !self.flushes() {
             let join = self.join(around);
             posts.push(self.ask(now, &coordinator, join, Asked::Join));
@@ -370,7 +373,8 @@ impl Consumer {
         posts
     }
 
-    /// When it does something by itself; `None`: never. [`Consumer::act`] does it then, so that the next time is later.
+    /// Returns when the consumer next has work, if ever. Calling [`Consumer::act`] at that time
+    /// moves the deadline forward.
     pub(super) fn due(&self, now: Millis) -> Option<Millis> {
         if self.is_still() {
             return self.transacts_at(now);
@@ -397,7 +401,7 @@ impl Consumer {
             Next::Join if !is_asking && !self.flushes() => {
                 due.extend(self.next_poll(self.retry_at.max(now)))
             }
-            // Whoever waits for its assignment stays in poll.
+            // The application stays inside `poll` while it waits for its assignment.
             Next::Sync(_) if !is_asking && self.pause.is_none() => due.push(self.retry_at),
             _ => {}
         }
@@ -409,12 +413,12 @@ impl Consumer {
         due.into_iter().min()
     }
 
-    /// Whether answers reach it.
+    /// Returns whether the process can read responses.
     pub(super) fn reads(&self) -> bool {
         self.pause != Some(Pause::Process)
     }
 
-    /// An answer arrives, to the request with this number.
+    /// Handles the response to request `number`.
     pub(super) fn receive(
         &mut self,
         number: u64,
@@ -429,7 +433,7 @@ impl Consumer {
         let why = Why::new(now, Because::Answer(number), rules::of(response));
         let refusal = Refusal::of(&open.broker, open.rpc, response);
         self.hear(open.rpc, refusal, why);
-        // Its place may have gone while it waited.
+        // The member id or generation may have changed since the request was sent.
         let is_present = open.who == (self.member_id.clone(), self.generation);
         match (response, &open.asked) {
             (_, Asked::Transaction) => self.transacted(response, around, why),
@@ -462,7 +466,7 @@ impl Consumer {
                     self.held.stored(offsets);
                     self.is_flushed = true;
                 }
-                // The next commit by itself may do better.
+                // Drop this commit. The next auto-commit may succeed.
                 error @ ErrorCode::UnknownTopicOrPartition => {
                     self.last_error = Some(error);
                     self.is_flushed = true;
@@ -485,9 +489,9 @@ impl Consumer {
     }
 }
 
-/// What is done to it from outside.
 impl Consumer {
-    /// Ends it in order: what it has read is committed, and a dynamic member leaves.
+    /// Closes the consumer. It auto-commits its positions and, by default, leaves the group unless
+    /// it is a static member.
     pub(super) fn stop(&mut self, leaves: Option<bool>, around: &ClusterMetadata<'_>) -> Vec<Post> {
         let (now, mut posts) = (around.now, Vec::new());
         if !self.is_still() {
@@ -503,12 +507,12 @@ impl Consumer {
         posts
     }
 
-    /// Ends it without a word.
+    /// Terminates the consumer without committing or leaving the group.
     pub(super) fn crash(&mut self, now: Millis) {
         self.end(End::Dead, Why::outside(now));
     }
 
-    /// Lets the process or the application stand still.
+    /// Pauses the process or its poll loop.
     pub(super) fn pause(&mut self, what: Pause, now: Millis) {
         self.held.hold_on(now);
         if self.pause.is_none() {
@@ -518,7 +522,7 @@ impl Consumer {
         self.tell(Why::outside(now), EventKind::ClientPaused);
     }
 
-    /// Lets it go on. An application that was away comes to poll at once.
+    /// Resumes the consumer. A paused poll loop polls immediately.
     pub(super) fn resume(&mut self, now: Millis) {
         if self.pause.take() == Some(Pause::Poll) {
             self.polls_since = now;
@@ -527,7 +531,7 @@ impl Consumer {
         self.tell(Why::outside(now), EventKind::ClientResumed);
     }
 
-    /// Commits these offsets, or its positions, if it has a place in the group.
+    /// Commits `offsets`, or else the current positions, if the consumer is an active group member.
     pub(super) fn store(
         &mut self,
         offsets: Option<Vec<(Partition, i64)>>,
@@ -552,7 +556,7 @@ impl Consumer {
         Some(self.ask(now, &coordinator, commit, asked))
     }
 
-    /// Subscribes to other topics; it joins again at its next poll.
+    /// Sets the subscription. If it changed, the consumer rejoins at its next poll.
     pub(super) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
         if !is_same_set(&self.subscription(), &topics) {
             self.next = Next::Join;
@@ -562,25 +566,24 @@ impl Consumer {
     }
 }
 
-/// What can be seen of it.
 impl Consumer {
-    /// The errors that it was answered since the last call.
+    /// Drains the error responses received.
     pub(super) fn take_refusals(&mut self) -> Vec<Refusal> {
         std::mem::take(&mut self.refusals)
     }
 
-    /// What has happened to it since the last call.
+    /// Drains the consumer's events.
     pub(super) fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.events)
     }
 
-    /// Its id.
+    /// Returns the consumer's id in the simulation.
     #[must_use]
     pub const fn id(&self) -> &Arc<str> {
         &self.id
     }
 
-    /// What it is doing.
+    /// Returns the consumer's state.
     #[must_use]
     pub const fn state(&self) -> State {
         match (self.end, self.pause, &self.coordinator, &self.next) {
@@ -593,49 +596,49 @@ impl Consumer {
         }
     }
 
-    /// How it is set up.
+    /// Returns the consumer's configuration.
     #[must_use]
     pub const fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// Partitions that it reads, with positions and committed offsets.
+    /// Returns the owned partitions with their positions and committed offsets.
     #[must_use]
     pub const fn held(&self) -> &Positions {
         &self.held
     }
 
-    /// How often it was given an assignment.
+    /// Returns the number of assignments received.
     #[must_use]
     pub const fn rebalances(&self) -> u32 {
         self.rebalances
     }
 
-    /// The last error that it was answered.
+    /// Returns the last error code received.
     #[must_use]
     pub const fn last_error(&self) -> Option<ErrorCode> {
         self.last_error
     }
 
-    /// Its member id; empty without one.
+    /// Returns the member id, or an empty string.
     #[must_use]
     pub const fn member_id(&self) -> &Arc<str> {
         &self.member_id
     }
 
-    /// The generation that it knows; -1: none.
+    /// Returns the consumer's generation, or -1.
     #[must_use]
     pub const fn generation(&self) -> i32 {
         self.generation
     }
 
-    /// The broker that it takes for its coordinator.
+    /// Returns the broker that the consumer considers its coordinator.
     #[must_use]
     pub const fn coordinator(&self) -> Option<&Arc<str>> {
         self.coordinator.as_ref()
     }
 
-    /// Topics that it subscribes to.
+    /// Returns the subscribed topics.
     #[must_use]
     pub fn subscription(&self) -> Vec<Arc<str>> {
         match &self.settings.topics {
@@ -645,9 +648,8 @@ impl Consumer {
     }
 }
 
-/// What it wants.
 impl Consumer {
-    /// Partitions of the topics that it subscribes to, while it lives.
+    /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
     pub(crate) fn wanted(&self) -> Vec<Partition> {
         let topics = self
             .subscription()
@@ -661,7 +663,6 @@ impl Consumer {
     }
 }
 
-/// When it does what.
 impl Consumer {
     fn is_still(&self) -> bool {
         self.end.is_some() || self.pause == Some(Pause::Process)
@@ -671,12 +672,12 @@ impl Consumer {
         !self.member_id.is_empty() && self.generation > NO_GENERATION
     }
 
-    /// Heartbeats go on until it joins again.
+    /// Returns whether heartbeats are enabled. They stop while the consumer rejoins.
     fn beats(&self) -> bool {
         self.is_member() && !self.joining
     }
 
-    /// Whether it waits until its positions are committed.
+    /// Returns whether a commit of the current positions is in flight.
     fn flushes(&self) -> bool {
         let mut open = self.open.iter();
         open.any(|open| matches!(open.asked, Asked::AutoCommit(_)))
@@ -686,7 +687,7 @@ impl Consumer {
         self.open.iter().any(|open| open.asked == *asked)
     }
 
-    /// Neither joining nor waiting for its assignment, and not told to wait.
+    /// Returns whether the retry backoff has ended and no JoinGroup or SyncGroup is in flight.
     fn is_free(&self, now: Millis) -> bool {
         now >= self.retry_at && !self.awaits(&Asked::Join) && !self.awaits(&Asked::Sync)
     }
@@ -695,12 +696,13 @@ impl Consumer {
         matches!(self.next, Next::Join) && self.is_free(now) && self.polls(now)
     }
 
-    /// Whether the application is at its poll.
+    /// Returns whether the application calls `poll` at `now`.
     fn polls(&self, now: Millis) -> bool {
         self.next_poll(now) == Some(now)
     }
 
-    /// The first poll at or after `at`; `None`: the application does not come back.
+    /// Returns the first poll at or after `at`, or `None` while the application is paused or
+    /// committing a transaction.
     fn next_poll(&self, at: Millis) -> Option<Millis> {
         if self.pause.is_some() || self.busy_since().is_some() {
             return None;
@@ -712,7 +714,7 @@ impl Consumer {
         Some(self.polls_since + since.div_ceil(interval) * interval)
     }
 
-    /// Since when the application commits a transaction.
+    /// Returns when the application began committing its open transaction.
     fn busy_since(&self) -> Option<Millis> {
         self.producer.as_ref()?.busy_since()
     }
@@ -727,7 +729,7 @@ impl Consumer {
         }
     }
 
-    /// When `max.poll.interval.ms` is over, if the application does not come to poll before.
+    /// Returns when `max.poll.interval.ms` expires, unless the application polls before then.
     fn away_at(&self, now: Millis) -> Option<Millis> {
         let last = self.last_poll(now);
         let end = last + interval(self.settings.max_poll_interval_ms);
@@ -740,9 +742,8 @@ impl Consumer {
     }
 }
 
-/// What it does.
 impl Consumer {
-    /// Sends a request and waits for its answer.
+    /// Registers a request as in flight and returns it for sending.
     fn ask(&mut self, now: Millis, broker: &Arc<str>, request: Request, asked: Asked) -> Post {
         self.requests += 1;
         let patience = match asked {
@@ -765,7 +766,7 @@ impl Consumer {
         }
     }
 
-    /// Requests that nobody answers count as a broken connection.
+    /// Treats a timed-out request as a closed connection.
     fn give_up_waiting(&mut self, now: Millis) {
         if let Some(late) = self.open.iter().find(|open| open.expires <= now).cloned() {
             let why = Why::new(now, Because::Timer("request-timeout"), rules::PATIENCE);
@@ -773,7 +774,7 @@ impl Consumer {
         }
     }
 
-    /// Looks at the topics again, if its knowledge is old.
+    /// Refreshes topic metadata once it is older than `metadata.max.age.ms`.
     fn refresh(&mut self, around: &ClusterMetadata<'_>) {
         if around.now < self.refresh_at {
             return;
@@ -785,7 +786,8 @@ impl Consumer {
         }
     }
 
-    /// Whether the group assigns by another subscription, or by other topics than there are.
+    /// Returns whether the subscription or, on the leader, the partition counts have changed since
+    /// the last join.
     fn is_outdated(&self) -> bool {
         let counted = self.counted.as_ref();
         let differs = counted.is_some_and(|counted| *counted != self.count(counted.keys()));
@@ -797,7 +799,7 @@ impl Consumer {
         topics.map(|topic| (topic.clone(), count(topic))).collect()
     }
 
-    /// Looks at the topics at once if it has not heard of one of these.
+    /// Refreshes topic metadata immediately if any of `topics` is unknown.
     fn learn<'t>(
         &mut self,
         mut topics: impl Iterator<Item = &'t str>,
@@ -816,7 +818,7 @@ impl Consumer {
         }
     }
 
-    /// The application was away for too long. Only a dynamic member says so; both have no place any more.
+    /// Resets the membership after `max.poll.interval.ms`. Only a dynamic member sends LeaveGroup.
     fn lose_place_by_poll(&mut self, now: Millis) -> Option<Post> {
         let why = Why::new(now, Because::Timer("max-poll-interval"), rules::LEAVES);
         let post = match self.settings.instance {
@@ -851,7 +853,7 @@ impl Consumer {
         let mut others = live.iter();
         let other = others.find(|broker| Some(*broker) != self.deaf.as_ref());
         let broker = named.or(other).or(live.first()).cloned();
-        // Nobody runs: whoever is asked does not answer.
+        // If no broker is running, try one that is down. The connection will fail.
         let Some(broker) = broker.or_else(|| around.brokers.all().first().cloned()) else {
             self.retry_at = around.now + RETRY_MS;
             return None;
@@ -874,7 +876,8 @@ impl Consumer {
         }
     }
 
-    /// Joins; what it holds it gives up before, unless all its assignors are cooperative.
+    /// Builds a JoinGroup request. First revokes all partitions, unless every configured assignor
+    /// is cooperative.
     fn join(&mut self, around: &ClusterMetadata<'_>) -> Request {
         self.joining = true;
         let subscribed = self.subscription();
@@ -916,7 +919,7 @@ impl Consumer {
         })
     }
 
-    /// It is in. The leader says who reads what.
+    /// Handles a successful JoinGroup response. The leader computes the assignment.
     fn joined(&mut self, joined: &Joined, around: &ClusterMetadata<'_>, why: Why) {
         self.joining = false;
         self.is_flushed = false;
@@ -929,7 +932,7 @@ impl Consumer {
         let generation = self.generation;
         self.tell(why, EventKind::ClientJoined { generation, leads });
         let Some(assignor) = Assignor::from_name(&self.protocol) else {
-            // Java's poll throws: there is no assignor of that name.
+            // Java's `poll` throws if no assignor has the selected name.
             return self.end(End::Dead, why);
         };
         if !leads {
@@ -950,7 +953,7 @@ impl Consumer {
         };
         match assigned {
             Ok(assigned) => self.next = Next::Sync(assigned),
-            // Java's poll throws what the assignor throws.
+            // Java's `poll` propagates the assignor's exception.
             Err(_) => self.end(End::Dead, why),
         }
     }
@@ -965,7 +968,7 @@ impl Consumer {
         })
     }
 
-    /// It has its assignment.
+    /// Applies the assignment from a successful SyncGroup response.
     fn synced(&mut self, assignment: &[u8], why: Why) {
         self.rebalances += 1;
         self.heartbeat_at = why.now + interval(self.settings.heartbeat_interval_ms);
@@ -983,7 +986,8 @@ impl Consumer {
         let partitions = named(&given);
         self.tell(why, EventKind::ClientAssigned { partitions });
         self.given = Some((given, self.generation));
-        // Others get what it gives up in a round of its own.
+        // A cooperative consumer rejoins so that a second rebalance can assign the revoked
+        // partitions.
         self.next = match self.is_outdated() || (gives_up && self.is_cooperative()) {
             true => Next::Join,
             false => Next::Nothing,
@@ -1026,7 +1030,7 @@ impl Consumer {
         assignors.all(|one| *one == Assignor::CooperativeSticky)
     }
 
-    /// An error, and what a Java client makes of it.
+    /// Handles an error code as the Java consumer does.
     fn fail(&mut self, error: ErrorCode, open: &Open, why: Why) {
         let is_stale = open.who != (self.member_id.clone(), self.generation);
         let is_of_place = match error {
@@ -1034,7 +1038,7 @@ impl Consumer {
             ErrorCode::FencedInstanceId => !matches!(open.asked, Asked::Join | Asked::Sync),
             _ => false,
         };
-        // A place that it has no longer.
+        // Ignore membership errors that refer to an earlier member id or generation.
         if is_stale && is_of_place {
             return;
         }
@@ -1068,13 +1072,13 @@ impl Consumer {
         self.next = Next::Join;
     }
 
-    /// Everything that waits at a broker is lost with the connection.
+    /// Marks the coordinator unknown and fails all requests in flight.
     fn lose_coordinator(&mut self, open: &Open, why: Why) {
         self.deaf = (open.asked == Asked::Coordinator).then(|| open.broker.clone());
         for lost in std::mem::take(&mut self.open) {
             self.keep_for_later(&lost.asked, why.now);
         }
-        // A round that it missed the end of is over for it.
+        // An interrupted rebalance restarts from JoinGroup.
         if matches!(self.next, Next::Sync(_)) {
             self.next = Next::Join;
         }
@@ -1085,8 +1089,8 @@ impl Consumer {
         self.heartbeat_at = self.heartbeat_at.min(self.retry_at);
     }
 
-    /// Offsets that nobody has taken are sent again: those that somebody wants committed as they are, its own
-    /// positions as they are then.
+    /// Schedules a retry of a failed commit. An explicit commit keeps its offsets; an auto-commit
+    /// uses the positions at the time of the retry.
     fn keep_for_later(&mut self, asked: &Asked, now: Millis) {
         match asked {
             Asked::Commit(offsets) => self.unstored.push(offsets.clone()),
@@ -1115,7 +1119,6 @@ impl Consumer {
     }
 }
 
-/// What it tells of itself.
 impl Consumer {
     fn tell(&mut self, why: Why, what: EventKind) {
         self.events.push(Event {
@@ -1143,10 +1146,10 @@ impl Consumer {
         }
     }
 
-    /// It is answered, perhaps with an error.
+    /// Records a response's error, if any, and emits an event unless it repeats the previous one.
     fn hear(&mut self, rpc: &'static str, refusal: Option<Refusal>, why: Why) {
         let Some(refusal) = refusal else {
-            // That a heartbeat is fine says nothing of another request.
+            // A successful heartbeat does not clear another API's error.
             let stands = |known: &Refusal| rpc == "Heartbeat" && known.request != rpc;
             self.refused = self.refused.take().filter(stands);
             return;
@@ -1165,7 +1168,7 @@ impl Consumer {
     }
 }
 
-/// The broker that an answer to FindCoordinator names.
+/// Returns the broker id for the node id in a successful FindCoordinator response.
 fn broker_of(found: &[api::Coordinator], around: &ClusterMetadata<'_>) -> Option<Arc<str>> {
     let found = found.first()?;
     let is_it = |broker: &Arc<str>| node_id(broker).parse() == Ok(found.node_id);
@@ -1175,7 +1178,7 @@ fn broker_of(found: &[api::Coordinator], around: &ClusterMetadata<'_>) -> Option
         .find(is_it)
 }
 
-/// Offsets as commits have them.
+/// Groups offsets by topic for a commit request.
 fn topics_of(offsets: &[(Partition, i64)]) -> Vec<api::Topic<CommittedOffset>> {
     let committed = |partition_index, committed_offset| CommittedOffset {
         partition_index,
@@ -1195,7 +1198,7 @@ fn topics_of(offsets: &[(Partition, i64)]) -> Vec<api::Topic<CommittedOffset>> {
     topics.collect()
 }
 
-/// Partitions as events name them.
+/// Converts partitions to the form used in events.
 fn named(partitions: &[Partition]) -> Vec<PartitionOffset> {
     let partitions = partitions.iter();
     let named = partitions.map(|partition| PartitionOffset {
@@ -1206,13 +1209,13 @@ fn named(partitions: &[Partition]) -> Vec<PartitionOffset> {
     named.collect()
 }
 
-/// Whether two subscriptions name the same topics, in whatever order.
+/// Returns whether two subscriptions have the same topics, ignoring order.
 fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
     let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().collect() };
     set(one) == set(other)
 }
 
-/// Errors after which the same request may do better.
+/// Returns whether the same request can succeed on retry.
 const fn is_passing(error: ErrorCode) -> bool {
     matches!(
         error,
@@ -1222,7 +1225,7 @@ const fn is_passing(error: ErrorCode) -> bool {
     )
 }
 
-/// The version in which a Java consumer sends it.
+/// Returns the API version that the simulated Java client uses.
 const fn version(request: &Request) -> i16 {
     match request {
         Request::JoinGroup(_) => 9,
@@ -1234,7 +1237,7 @@ const fn version(request: &Request) -> i16 {
     }
 }
 
-/// No time at all would be for ever.
+/// Raises an interval to at least 1 ms, because a zero interval would stall virtual time.
 fn interval(ms: u32) -> Millis {
     Millis::from(ms.max(1))
 }
@@ -1244,11 +1247,11 @@ fn signed(ms: u32) -> i32 {
 }
 
 const CONSUMER: &str = "consumer";
-/// Outside of a group.
+/// The generation of a consumer that is not a group member.
 const NO_GENERATION: i32 = -1;
 /// `retry.backoff.ms`.
 const RETRY_MS: Millis = 100;
 /// `request.timeout.ms`.
 const REQUEST_TIMEOUT_MS: Millis = 30_000;
-/// JoinGroup waits for the slowest member, and a little longer.
+/// Added to the rebalance timeout to get the request timeout of JoinGroup.
 const JOIN_EXTRA_MS: Millis = 5_000;

@@ -1,4 +1,4 @@
-//! What the leader of a group does for the others: it says who reads what.
+//! The group leader's part of a rebalance: running the assignor.
 
 use std::sync::Arc;
 
@@ -7,16 +7,17 @@ use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
 use crate::protocol::api::{Bytes, Joined};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
-/// The assignment of each member, as the bytes of Java's consumers.
+/// Computes each member's assignment, encoded in the consumer protocol.
 ///
 /// # Errors
-/// Where the assignor of Java's leader throws an exception.
+///
+/// Fails where the Java assignor throws an exception.
 pub(crate) fn assignments(
     assignor: Assignor,
     joined: &Joined,
     topics: &Topics,
 ) -> Result<Vec<(Arc<str>, Bytes)>, Exception> {
-    // Metadata that is no subscription asks for nothing.
+    // Skip members whose metadata is not a valid subscription.
     let members = joined.members.iter().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
         let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());

@@ -1,4 +1,4 @@
-//! The partitions that a consumer reads, and how far it is in each.
+//! A consumer's assigned partitions and its position in each.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::consumer_protocol::Partitions;
 
-/// Partitions with their positions, and the offsets that the consumer has committed.
+/// The assigned partitions with their positions, and the offsets that the consumer has committed.
 #[derive(Clone, Debug)]
 pub struct Positions {
     records_per_second: u32,
@@ -16,7 +16,7 @@ pub struct Positions {
     stands: bool,
 }
 
-/// The offset of the next record at some moment; from then on it rises.
+/// The offset of the next record at time `since`. It advances at the consumption rate.
 #[derive(Clone, Copy, Debug)]
 struct Position {
     offset: i64,
@@ -24,7 +24,7 @@ struct Position {
 }
 
 impl Positions {
-    /// No partitions yet.
+    /// Creates an empty assignment.
     pub(super) const fn new(records_per_second: u32) -> Self {
         Self {
             records_per_second,
@@ -34,12 +34,12 @@ impl Positions {
         }
     }
 
-    /// The partitions, in order.
+    /// Returns the assigned partitions, sorted.
     pub fn partitions(&self) -> impl Iterator<Item = &Partition> {
         self.held.keys()
     }
 
-    /// Positions that are known, at this time in ms.
+    /// Returns the known positions at virtual time `now`.
     #[must_use]
     pub fn offsets(&self, now: Millis) -> Vec<(Partition, i64)> {
         let known = self.held.iter();
@@ -49,13 +49,13 @@ impl Positions {
         known.collect()
     }
 
-    /// Offsets that it has committed since it began.
+    /// Returns the latest offset that this consumer has committed for each partition.
     pub fn commits(&self) -> impl Iterator<Item = (&Partition, i64)> {
         let committed = self.committed.iter();
         committed.map(|(partition, offset)| (partition, *offset))
     }
 
-    /// Reads these from now on. Returns what it gives up.
+    /// Replaces the assignment. Returns the revoked partitions.
     pub(super) fn replace(&mut self, given: &[Partition]) -> Vec<Partition> {
         let kept: BTreeSet<&Partition> = given.iter().collect();
         let given_up = self.keep(|partition| kept.contains(partition));
@@ -65,7 +65,7 @@ impl Positions {
         given_up
     }
 
-    /// Gives up the others.
+    /// Revokes and returns the partitions for which `keeps` returns `false`.
     pub(super) fn keep(&mut self, keeps: impl Fn(&Partition) -> bool) -> Vec<Partition> {
         let given_up = self.held.keys().filter(|partition| !keeps(partition));
         let given_up: Vec<Partition> = given_up.cloned().collect();
@@ -75,13 +75,13 @@ impl Positions {
         given_up
     }
 
-    /// Partitions whose position nobody has said yet.
+    /// Returns the partitions that have no position yet.
     pub(super) fn unknown(&self) -> Vec<Partition> {
         let unknown = self.held.iter().filter(|(_, position)| position.is_none());
         unknown.map(|(partition, _)| partition.clone()).collect()
     }
 
-    /// Begins where the group was, else at 0.
+    /// Initializes missing positions to the committed offset, or to 0 if there is none.
     pub(super) fn start<'o>(
         &mut self,
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
@@ -103,19 +103,19 @@ impl Positions {
         }
     }
 
-    /// It will ask the group again where it is.
+    /// Clears all positions, so that the consumer fetches the committed offsets again.
     pub(super) fn forget(&mut self) {
         for position in self.held.values_mut() {
             *position = None;
         }
     }
 
-    /// The group has these offsets now.
+    /// Records a successful commit.
     pub(super) fn stored(&mut self, offsets: &[(Partition, i64)]) {
         self.committed.extend(offsets.iter().cloned());
     }
 
-    /// Nobody reads for now.
+    /// Stops positions from advancing.
     pub(super) fn hold_on(&mut self, now: Millis) {
         self.settle(now);
         self.stands = true;
@@ -126,7 +126,7 @@ impl Positions {
         self.stands = false;
     }
 
-    /// What it says that it owns.
+    /// Returns the owned partitions in the form used by a subscription.
     pub(super) fn by_topic(&self) -> Partitions {
         let mut topics = Partitions::new();
         for Partition { topic, partition } in self.held.keys() {
@@ -157,7 +157,7 @@ impl Positions {
     }
 }
 
-/// The name that scenarios give to a partition.
+/// Formats a partition as `topic/partition`, as scenarios do.
 pub(crate) fn name(partition: &Partition) -> String {
     format!("{}/{}", partition.topic, partition.partition)
 }

@@ -1,39 +1,42 @@
-//! What consumers do, as far as an event names it.
+//! The consumer rules that client events cite.
 //!
-//! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
+//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
 
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::rules::{RuleRef, stated};
 
 stated! {
-    /// It asks for its coordinator, joins with the id that it is given, asks for its assignment.
+    /// The consumer finds its coordinator, joins with the issued member id and requests its
+    /// assignment.
     JOINS = "client-joins", "AbstractCoordinator.java";
-    /// It joins at its next poll when told to, and gives up everything before, unless it is cooperative.
+    /// The consumer rejoins at its next poll. An eager consumer first revokes all partitions.
     REJOINS = "client-rejoins", "ConsumerCoordinator.java";
-    /// It waits for open transactions before it begins.
+    /// The consumer waits for pending transactional offsets before it starts consuming.
     WAITS = "client-waits", "ConsumerCoordinator.java";
-    /// The leader joins again when partition counts have changed.
+    /// The leader rejoins when partition counts change.
     SEES_TOPICS = "client-sees-topics", "ConsumerCoordinator.java";
-    /// UNKNOWN_MEMBER_ID: it begins anew.
+    /// On UNKNOWN_MEMBER_ID, the consumer rejoins as a new member.
     UNKNOWN_MEMBER = "client-unknown-member", "AbstractCoordinator.java";
-    /// ILLEGAL_GENERATION: it joins again under its id.
+    /// On ILLEGAL_GENERATION, the consumer rejoins with its member id.
     ILLEGAL_GENERATION = "client-illegal-generation", "AbstractCoordinator.java";
-    /// NOT_COORDINATOR and broken connections: it asks again after 100 ms.
+    /// On NOT_COORDINATOR or a closed connection, the consumer rediscovers its coordinator after
+    /// 100 ms.
     REDISCOVERS = "client-rediscovers", "AbstractCoordinator.java";
-    /// COORDINATOR_LOAD_IN_PROGRESS: the same request after 100 ms. A commit for a topic that is not there
-    /// is dropped, and the next one that it makes by itself comes after 100 ms.
+    /// On COORDINATOR_LOAD_IN_PROGRESS, the consumer retries after 100 ms. A commit for an unknown
+    /// topic is dropped, and the next auto-commit follows after 100 ms.
     RETRIES = "client-retries", "AbstractCoordinator.java";
-    /// FENCED_INSTANCE_ID ends it, and so do errors that no retry mends.
+    /// FENCED_INSTANCE_ID and other non-retriable errors terminate the consumer.
     FATAL = "client-fatal", "AbstractCoordinator.java";
-    /// It gives a request up after 30 s.
+    /// A request times out after 30 s.
     PATIENCE = "client-patience", "NetworkClient.java";
-    /// It commits its offsets in transactions: what its member may not commit it aborts, and a fenced one ends it.
+    /// The application commits offsets in transactions. It aborts on a membership error and
+    /// terminates if its producer is fenced.
     TRANSACTS = "client-transacts", "TransactionManager.java";
-    /// A dynamic member leaves when it stops, and when its application is away for too long.
+    /// A dynamic member leaves the group when it closes or exceeds `max.poll.interval.ms`.
     LEAVES = "client-leaves", "AbstractCoordinator.java";
 }
 
-/// What it makes of an answer.
+/// Returns the rule by which the consumer handles a response.
 pub(super) fn of(response: &Response) -> &'static RuleRef {
     match response {
         Response::Disconnected => return REDISCOVERS,

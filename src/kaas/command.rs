@@ -1,4 +1,4 @@
-//! What can be done to a cluster, and how one starts.
+//! The initial setup, settings and commands of a kaas cluster.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
@@ -9,192 +9,200 @@ use crate::base::time::Millis;
 use crate::kaas::routing::TXN_SLOTS;
 use crate::protocol::rules::Rules;
 
-/// How a cluster starts. The defaults are those of the scenario format.
+/// The initial state of a cluster. The defaults match the scenario format.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Setup {
-    /// Broker ids; empty: the rows of the volume's assignment, else kaas-0, kaas-1, kaas-2.
+    /// The broker ids. If empty, the brokers in the volume's assignment, or else `kaas-0` to
+    /// `kaas-2`.
     pub brokers: Vec<String>,
-    /// Topic name -> number of partitions; `None`: those of the volume's assignment, else `t` with 4.
+    /// Partition counts by topic. Defaults to the topics in the volume's assignment, or else `t`
+    /// with 4 partitions.
     pub topics: Option<BTreeMap<String, u32>>,
     /// Design-rule variants.
     pub rules: Rules,
-    /// Intervals.
+    /// The settings of all brokers.
     pub config: Config,
-    /// Whether anything happens by itself.
+    /// Whether periodic tasks run as time advances.
     pub clock: Clock,
-    /// Broker that holds the lease; `None`: the one the volume names, else the lowest.
+    /// The initial controller. Defaults to the one in the volume's assignment, or else the lowest
+    /// broker id.
     pub controller: Option<String>,
-    /// Whether the cluster runs or boots.
+    /// Whether the cluster is already running or still bootstrapping.
     pub start: Start,
-    /// Files under `__cluster`: path -> text.
+    /// File contents by path under `__cluster`.
     pub volume: BTreeMap<String, String>,
-    /// RFC 3339 wall time of ms 0; `None`: the volume's `generatedAt`, else 2026-01-01.
+    /// The RFC 3339 time of virtual time 0. Defaults to the volume's `generatedAt`, or else
+    /// 2026-01-01.
     pub started_at: Option<String>,
-    /// Decides the random part of member ids and nothing else.
+    /// Seeds the random part of member ids, and nothing else.
     pub seed: u64,
 }
 
-/// Whether the cluster acts by itself.
+/// Whether periodic tasks run as time advances.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Clock {
-    /// Nothing happens by itself and reports are always fresh.
+    /// Periodic tasks run only on command. The controller always sees each broker's current status.
     #[default]
     Manual,
-    /// Reports, recomputes and reads happen at their intervals.
+    /// Status reports, liveness checks, file polls and the transaction reaper run at their
+    /// intervals.
     Auto,
 }
 
-/// How a cluster starts.
+/// Whether the cluster is already running or still bootstrapping.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Start {
-    /// All brokers up and connected, an assignment written and applied.
+    /// All brokers are up and connected and have loaded an assignment.
     #[default]
     Running,
-    /// Processes up; no controller, no file.
+    /// All brokers are up, but there is no controller or assignment yet.
     Bootstrap,
 }
 
-/// Settings. Intervals are those of the clock `auto`, in ms; 0 switches a phase off.
+/// Broker settings. The intervals apply under [`Clock::Auto`]; 0 disables a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Config {
-    /// Brokers report to the controller.
+    /// How often a broker reports its status to the controller.
     pub status_ms: Millis,
-    /// The controller looks at the alive set.
+    /// How often the controller checks which brokers are alive.
     pub alive_check_ms: Millis,
-    /// Brokers read `assignment.json`.
+    /// How often a broker reads `assignment.json`.
     pub file_poll_ms: Millis,
-    /// Brokers look for transactions that are open for too long.
+    /// How often a broker checks for timed-out transactions.
     pub reaper_ms: Millis,
     /// Number of transaction slot files.
     #[serde(rename = "txnNumSlots")]
     pub txn_slots: NonZeroU32,
 }
 
-/// A command to the cluster: what a person, a machine room or a client does to it.
+/// An operator action or injected fault.
 ///
-/// In JSON the step of a scenario: `{"cluster":"kill","broker":"kaas-1"}`.
+/// In a scenario it is a step such as `{"cluster":"kill","broker":"kaas-1"}`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "cluster", rename_all = "camelCase")]
 #[allow(missing_docs, reason = "the fields are those of the scenario step")]
 pub enum Command {
-    /// The process dies; it stays registered.
+    /// Kills the broker process. The broker stays registered.
     Kill { broker: String },
-    /// Dies if it runs, then a fresh process.
+    /// Starts a new broker process, first killing the running one, if any.
     Restart { broker: String },
-    /// The same, with other settings of its own from now on: keys of `config` in scenarios.
+    /// Restarts the broker with setting overrides, keyed as in a scenario's `config`.
     #[serde(rename = "restart")]
     Reconfigure {
         broker: String,
         config: Vec<(String, u64)>,
     },
-    /// Announces its shutdown; still serves.
+    /// Announces the broker's shutdown. The broker keeps serving requests.
     Drain { broker: String },
-    /// Only the heartbeat stream goes.
+    /// Closes the broker's heartbeat stream to the controller.
     Disconnect { broker: String },
-    /// Only the heartbeat stream returns.
+    /// Reopens the broker's heartbeat stream to the controller.
     Reconnect { broker: String },
-    /// No heartbeat, no reading of the file; clients still reach it.
+    /// Stops the broker's heartbeats and assignment reads, and with `volume` all its file access.
+    /// Clients can still reach it.
     Isolate {
         broker: String,
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         volume: bool,
     },
-    /// Catches up at once.
+    /// Ends the isolation. The broker reads the assignment immediately.
     Rejoin { broker: String },
     /// Registers and starts a new broker.
     Add { broker: String },
-    /// Stops and deregisters it.
+    /// Stops and deregisters the broker.
     Remove { broker: String },
-    /// Its reports leave out all groups, or these.
+    /// Omits the given groups, or all groups, from the broker's status reports.
     Quiet {
         broker: String,
         groups: Option<Vec<String>>,
     },
-    /// Its reports are truthful again.
+    /// Restores the broker's complete status reports.
     Report { broker: String },
-    /// The controller recomputes now and writes.
+    /// Makes the controller compute and write a new assignment.
     Recompute { apply: Option<Apply> },
-    /// Brokers read the file now (none named: all live ones).
+    /// Makes the given brokers, or all running ones, read `assignment.json`.
     Apply { broker: Option<Vec<String>> },
-    /// The controller's broker is killed and another takes the lease.
+    /// Kills the controller and gives the lease to another broker.
     CrashController {
         to: Option<String>,
         apply: Option<Apply>,
     },
-    /// Only the lease moves.
+    /// Moves the controller lease without stopping a broker.
     MoveController { to: String, apply: Option<Apply> },
-    /// Somebody writes `assignment.json`; the controller's memory is not touched.
+    /// Overwrites `assignment.json` without updating the controller's in-memory copy.
     SetAssignment {
         #[serde(rename = "assignment")]
         text: String,
         apply: Option<Apply>,
     },
-    /// Somebody writes a file under `__cluster`.
+    /// Writes a file under `__cluster`.
     PutFile { path: String, text: String },
-    /// Somebody removes a file under `__cluster`.
+    /// Removes a file under `__cluster`.
     RemoveFile { path: String },
-    /// Writes to this path (or `dir/*`) fail, by this broker only if one is named.
+    /// Makes writes to a path or `dir/*` fail, optionally for one broker or a limited number of
+    /// times.
     WriteFails {
         path: String,
         broker: Option<String>,
         times: Option<u32>,
     },
-    /// Writes work again.
+    /// Clears a write fault.
     WriteWorks {
         path: String,
         broker: Option<String>,
     },
-    /// Boot: swap in the cluster's group source and read the file.
+    /// Ends the broker's bootstrap mode and makes it read `assignment.json`.
     HotSwap { broker: String },
-    /// Boot: the first controller starts.
+    /// Elects the first controller of a bootstrapping cluster.
     ElectFirst { apply: Option<Apply> },
-    /// A topic appears.
+    /// Creates a topic.
     CreateTopic { topic: String, partitions: u32 },
-    /// A topic grows to this number of partitions.
+    /// Increases a topic's partition count to `partitions`.
     AddPartitions { topic: String, partitions: u32 },
-    /// A topic goes.
+    /// Deletes a topic and its committed offsets.
     DeleteTopic { topic: String },
-    /// Every live broker looks for transactions that are open for too long.
+    /// Runs the transaction reaper on every running broker.
     Reap,
-    /// The group's first join: it becomes resident and Empty, without members.
+    /// Creates the group in memory as a first JoinGroup would, but Empty and without members.
     ///
-    /// The broker asked is the group's coordinator unless one is named.
+    /// `broker` defaults to the group's coordinator.
     Touch {
         group: String,
         broker: Option<String>,
     },
-    /// All live brokers read the file, but do not sweep yet: a moment that lasts microseconds.
+    /// Makes all running brokers load `assignment.json` without sweeping. In kaas this state lasts
+    /// microseconds.
     Read,
-    /// All live brokers that have read without sweeping sweep.
+    /// Runs the takeover sweeps that [`Command::Read`] deferred.
     Sweep,
 }
 
-/// Which brokers read the file at once after a write.
+/// Which brokers read `assignment.json` immediately after it is written.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum Apply {
     /// `"all"` or `"none"`.
     Word(ApplyWord),
-    /// These.
+    /// The given brokers.
     Brokers(Vec<String>),
 }
 
-/// The words of [`Apply`].
+/// The keywords of [`Apply`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ApplyWord {
-    /// All live brokers.
+    /// All running brokers.
     All,
-    /// Nobody.
+    /// No broker.
     None,
 }
 
 impl Config {
-    /// These settings with another value for one, by its key in scenarios. Unknown keys and impossible values change
-    /// nothing.
+    /// Overrides one setting, by its key in the scenario format. Unknown keys and out-of-range
+    /// values change nothing.
     #[must_use]
     pub fn with(mut self, key: &str, value: u64) -> Self {
         let interval = match key {

@@ -1,4 +1,5 @@
-//! Who counts as alive, and what the controller writes: broker rows and the entries of groups.
+//! The controller's logic: broker liveness, and the broker list and group entries of the next
+//! `assignment.json`.
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs, balancer.rs and assignment_writer.rs.
 
@@ -14,27 +15,27 @@ use crate::kaas::routing::Brokers;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rules};
 
-/// The brokers as the controller knows them.
+/// The controller's view of the brokers.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Known<'a> {
-    /// All that are registered or run.
+    /// All registered or running brokers.
     pub(crate) brokers: &'a BTreeMap<Arc<str>, Broker>,
     /// Broker that holds the lease.
     pub(crate) controller: Option<&'a Arc<str>>,
-    /// Reports tell the present state; else that of their last interval.
+    /// Whether to use each broker's current state instead of its last status report.
     pub(crate) reports_are_fresh: bool,
 }
 
-/// What a recompute reads.
+/// The inputs of [`recompute`].
 #[derive(Clone, Debug)]
 pub struct Inputs<'a> {
-    /// The assignment in the controller's memory; `None` before its first one.
+    /// The assignment in the controller's memory, if it has one.
     pub previous: Option<&'a Assignment>,
-    /// Rows about to be written.
+    /// The broker list to write.
     pub rows: Vec<BrokerRow>,
-    /// Groups that at least one report names.
+    /// The groups in at least one broker's status report.
     pub reported: BTreeSet<Arc<str>>,
-    /// Leaders of partitions, written as they are.
+    /// The partition leaders, which are written unchanged.
     pub partitions: Vec<PartitionEntry>,
     /// Epoch of the lease.
     pub controller_epoch: i64,
@@ -46,66 +47,67 @@ pub struct Inputs<'a> {
     pub controller: String,
 }
 
-/// The assignment to write, and why each entry is as it is.
+/// A new assignment and the decisions that produced it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Recompute {
-    /// The file's content, entries sorted by group id (kaas leaves the order open).
+    /// The assignment. Entries are sorted by group id; kaas does not define their order.
     pub assignment: Assignment,
     /// One decision for each group that has or had an entry or is reported, sorted by group id.
     pub decisions: Vec<Decision>,
 }
 
-/// What became of one group's entry.
+/// The controller's decision on one group's entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Decision {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// What was decided.
+    /// The kind of decision.
     pub decision: Verdict,
     /// Broker of the previous entry.
     pub from: Option<Arc<str>>,
-    /// Broker of the new entry; empty text if an entry is written although nobody is alive.
+    /// Broker of the new entry. Empty if the entry was written while no broker was alive.
     pub to: Option<Arc<str>>,
     /// Epoch of the new entry.
     pub epoch: Option<u32>,
-    /// Whether any report names the group.
+    /// Whether any broker reported the group.
     pub reported: bool,
-    /// Health of the previous entry's broker in the new rows; `None` if it has no row or there was no entry.
+    /// The new health of the previous entry's broker. `None` if it is unlisted or there was no
+    /// entry.
     pub health: Option<Health>,
     /// The rule that decided.
     pub rule: RuleId,
 }
 
-/// The kinds of decision.
+/// What the controller did with a group's entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// No entry, reported: a first entry, epoch 1.
+    /// Created with epoch 1, because the group is reported and had no entry.
     Minted,
-    /// Broker alive, reported: unchanged.
+    /// Unchanged: the broker is alive and the group is reported.
     Kept,
-    /// Broker alive, not reported: unchanged.
+    /// Unchanged: the broker is alive, although the group is not reported.
     CarriedOver,
-    /// Broker not alive, reported: another broker, epoch + 1.
+    /// Reassigned with the next epoch: the broker is not alive and the group is reported.
     RePicked,
-    /// Dropped.
+    /// Removed.
     Retired,
 }
 
 /// Computes the next assignment.
 ///
-/// | entry | broker alive | reported | decision |
+/// | Has entry | Broker alive | Reported | Decision |
 /// |---|---|---|---|
-/// | none | | yes | minted, epoch 1 |
-/// | there | yes | yes | kept |
-/// | there | yes | no | carried over (variant `group-quiet`: retired) |
-/// | there | no | yes | re-picked, epoch + 1 |
-/// | there | no | no | retired |
+/// | no | | yes | minted, epoch 1 |
+/// | yes | yes | yes | kept |
+/// | yes | yes | no | carried over (variant `group-quiet`: retired) |
+/// | yes | no | yes | re-picked, epoch + 1 |
+/// | yes | no | no | retired |
 ///
-/// Without any row nothing gets an entry. With rows but nobody alive a reported group gets an
-/// entry with an empty broker name, as kaas does. Of several entries of one group the
-/// controller knows the last one, while readers take the first.
+/// If no broker is listed, no group gets an entry. If brokers are listed but none is alive, a
+/// reported group gets an entry with an empty broker name, as in kaas. Of duplicate entries, the
+/// controller uses the last while brokers use the first.
 #[must_use]
 pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
     let picker = Picker::new(&inputs.rows, rules);
@@ -125,7 +127,7 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
                 group_id: decision.group_id.clone(),
                 broker: decision.to.clone()?,
                 epoch: decision.epoch?,
-                // kaas writes from its own structs: fields it does not know are lost here.
+                // kaas serializes its own structs, which drops unknown fields.
                 extra: Vec::new(),
             })
         })
@@ -145,10 +147,10 @@ pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
     }
 }
 
-/// The rows to write: all registered and all alive brokers with their health, sorted by id.
+/// Builds the broker list: every registered or alive broker with its health, sorted by id.
 ///
-/// `alive` holds the connected, healthy brokers that do not drain, and the controller itself
-/// always. Draining beats alive beats dead. A row keeps its old `lastSeen` while it is dead.
+/// `alive` holds the controller and all connected brokers that are not draining. Draining takes
+/// precedence over alive, and alive over dead. A dead broker keeps its previous `lastSeen`.
 #[must_use]
 pub fn rows(
     registered: &BTreeSet<Arc<str>>,
@@ -187,8 +189,8 @@ pub fn rows(
 }
 
 impl<'a> Known<'a> {
-    /// Connected and not draining, and the controller itself always; while nobody is connected,
-    /// every registered broker that runs.
+    /// Returns the controller and all connected brokers that are not draining. While no broker is
+    /// connected, every running registered broker counts as alive.
     pub(crate) fn alive(&self) -> BTreeSet<Arc<str>> {
         let mut alive: BTreeSet<Arc<str>> = if self.linked().next().is_none() {
             self.ids(|broker| broker.up && broker.registered)
@@ -199,17 +201,17 @@ impl<'a> Known<'a> {
         alive
     }
 
-    /// Those that say that they drain.
+    /// Returns the connected brokers that report they are draining.
     pub(crate) fn draining(&self) -> BTreeSet<Arc<str>> {
         self.ids(|broker| broker.linked() && self.drains(broker))
     }
 
-    /// Those with an address, and the controller itself always.
+    /// Returns the controller and all brokers with a registered address.
     pub(crate) fn registered(&self) -> BTreeSet<Arc<str>> {
         self.ids(|broker| broker.registered || self.controls(broker))
     }
 
-    /// Groups that at least one report names.
+    /// Returns the groups in at least one broker's status report.
     pub(crate) fn reported(&self) -> BTreeSet<Arc<str>> {
         let mut groups = BTreeSet::new();
         for broker in self.linked() {
@@ -245,7 +247,7 @@ impl<'a> Known<'a> {
 }
 
 impl Decision {
-    /// The event of this decision; `None` where the entry stays as it was.
+    /// Returns the event for this decision, or `None` if the entry is unchanged.
     #[must_use]
     pub fn what(&self) -> Option<EventKind> {
         let name = |name: &Option<Arc<str>>| name.clone().unwrap_or_else(|| Arc::from(""));
@@ -267,7 +269,7 @@ impl Decision {
     }
 }
 
-/// All groups in order, each with its entry and whether it is reported.
+/// Merges both sorted inputs, yielding each group with its entry and whether it is reported.
 fn side_by_side<'a>(
     entries: &'a BTreeMap<Arc<str>, &'a GroupEntry>,
     reported: &'a BTreeSet<Arc<str>>,
@@ -336,7 +338,7 @@ fn decide(
             RuleId::RetireEntry,
         ),
         (false, true) => {
-            // kaas adds with wrapping in release builds; an epoch of u32::MAX cannot come from counting.
+            // Release builds of kaas wrap on overflow. Only an edited file reaches `u32::MAX`.
             let epoch = entry.epoch.wrapping_add(1);
             decided(
                 Verdict::RePicked,
@@ -349,7 +351,7 @@ fn decide(
     }
 }
 
-/// Picks the broker of an entry over the rows about to be written.
+/// Selects the broker for an entry from the broker list being written.
 struct Picker<'a> {
     rows: &'a [BrokerRow],
     health: BTreeMap<&'a str, Health>,

@@ -1,4 +1,4 @@
-//! One broker: its process, its links, the groups in its memory and what it says of them.
+//! The state of one kaas broker: its process, controller connection, loaded assignment and groups.
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs and manager.rs.
 
@@ -13,40 +13,40 @@ use crate::kaas::transactions::Block;
 use crate::protocol::event::Refusal;
 use crate::protocol::rules::ReadFilter;
 
-/// A broker, registered or running.
+/// A registered or running broker.
 #[derive(Clone, Debug)]
 pub(crate) struct Broker {
     pub(crate) id: Arc<str>,
-    /// Its process runs.
+    /// Whether the process is running.
     pub(crate) up: bool,
-    /// Clients can be given its address.
+    /// Whether FindCoordinator can return the broker's address.
     pub(crate) registered: bool,
-    /// It has announced its shutdown.
+    /// Whether the broker has announced its shutdown.
     pub(crate) draining: bool,
     pub(crate) quiet: Quiet,
     pub(crate) source: Source,
-    /// The assignment it works with.
+    /// The loaded assignment.
     pub(crate) applied: Option<Arc<View>>,
-    /// The assignment before, while the sweep for the present one is still to come.
+    /// Set while a takeover sweep is pending. Holds the previous assignment, if there was one.
     pub(crate) unswept: Option<Option<Arc<View>>>,
-    /// No file was read yet by this process.
+    /// Whether this process has yet to read `assignment.json`.
     pub(crate) first_read: bool,
-    /// Why the last read was refused, so that a repeated refusal is told once.
+    /// Why the file was last rejected. Suppresses repeated events.
     pub(crate) refusal: Option<Refusal>,
     /// Groups in memory.
     pub(crate) resident: Arc<BTreeMap<Arc<str>, Arc<Group>>>,
     pub(crate) offsets: OffsetStore,
     pub(crate) producer_ids: Block,
     pub(crate) log: Arc<Vec<LogLine>>,
-    /// Groups in the last report that reached the controller (clock auto).
+    /// The groups in the last status report that reached the controller (clock `auto` only).
     pub(crate) reported: Arc<BTreeSet<Arc<str>>>,
-    /// Whether that report said that it drains (clock auto).
+    /// The draining flag of that report.
     pub(crate) reported_draining: bool,
     connected: bool,
     isolated: Option<Isolation>,
 }
 
-/// Which groups a broker's reports leave out.
+/// Which groups a broker omits from its status reports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Quiet {
     Nothing,
@@ -54,14 +54,14 @@ pub(crate) enum Quiet {
     Groups(Arc<BTreeSet<Arc<str>>>),
 }
 
-/// Whom a broker asks whether it coordinates a group.
+/// How a broker decides whether it coordinates a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// Yes to everything, until the swap.
+    /// Bootstrap mode: the broker accepts every group.
     AlwaysTrue,
-    /// The assignment it works with.
+    /// The broker follows its loaded assignment.
     Cluster {
-        /// Whether its cluster runtime is up, so that it reads the file.
+        /// Whether the cluster runtime has started, so that the broker polls `assignment.json`.
         swapped: bool,
     },
 }
@@ -74,15 +74,15 @@ struct Isolation {
 /// A log line about a coordinator change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// Which way.
+    /// Whether the broker lost or gained the group.
     pub event: Moved,
-    /// The group.
+    /// The group id.
     pub group: Arc<str>,
     /// Old coordinator, or `<none>`.
     pub from: Arc<str>,
     /// New coordinator, or `<none>`.
     pub to: Arc<str>,
-    /// Version that caused the move.
+    /// The assignment version that caused the move.
     pub assignment_version: i64,
 }
 
@@ -96,7 +96,7 @@ pub enum Moved {
 }
 
 impl Broker {
-    /// A registered broker whose process runs and is connected.
+    /// Creates a registered, running and connected broker.
     pub(crate) fn fresh(id: Arc<str>) -> Self {
         Self {
             id,
@@ -120,7 +120,7 @@ impl Broker {
         }
     }
 
-    /// The process ends: memory and links are gone, the log is kept.
+    /// Stops the process. In-memory state and connections are lost; the log is kept.
     pub(crate) fn stop(&mut self) {
         self.up = false;
         self.draining = false;
@@ -133,7 +133,7 @@ impl Broker {
         self.disconnect();
     }
 
-    /// A fresh process.
+    /// Starts a new process.
     pub(crate) fn start(&mut self) {
         self.up = true;
         self.first_read = true;
@@ -141,7 +141,7 @@ impl Broker {
         self.connect();
     }
 
-    /// The stream to the controller is there. Returns whether it was not.
+    /// Opens the heartbeat stream to the controller. Returns whether it was closed.
     pub(crate) fn connect(&mut self) -> bool {
         let changed = !self.connected;
         self.connected = true;
@@ -151,27 +151,27 @@ impl Broker {
         changed
     }
 
-    /// The stream to the controller ends. Returns whether there was one.
+    /// Closes the heartbeat stream to the controller. Returns whether it was open.
     pub(crate) fn disconnect(&mut self) -> bool {
         self.reported = Arc::default();
         self.reported_draining = false;
         std::mem::take(&mut self.connected)
     }
 
-    /// The first status on a stream names no groups.
+    /// Resets the status report. The first report on a stream contains no groups.
     fn new_stream(&mut self) {
         self.reported = Arc::default();
         self.reported_draining = self.draining;
     }
 
-    /// Returns whether it was not isolated in this way already.
+    /// Isolates the broker, with `volume` also from all files. Returns whether anything changed.
     pub(crate) fn isolate(&mut self, volume: bool) -> bool {
         self.reported = Arc::default();
         let isolation = Some(Isolation { volume });
         std::mem::replace(&mut self.isolated, isolation) != isolation
     }
 
-    /// Returns whether it was isolated.
+    /// Ends the isolation. Returns whether the broker was isolated.
     pub(crate) fn rejoin(&mut self) -> bool {
         let changed = self.isolated.take().is_some();
         if changed {
@@ -180,29 +180,29 @@ impl Broker {
         changed
     }
 
-    /// Returns whether its reports leave out other groups than before.
+    /// Sets the groups to omit from status reports. Returns whether they changed.
     pub(crate) fn keep_quiet(&mut self, quiet: Quiet) -> bool {
         let changed = self.quiet != quiet;
         self.quiet = quiet;
         changed
     }
 
-    /// Heartbeats reach the controller.
+    /// Returns whether the broker's heartbeats reach the controller.
     pub(crate) fn linked(&self) -> bool {
         self.up && self.connected && self.isolated.is_none()
     }
 
-    /// Reads `assignment.json`.
+    /// Returns whether the broker polls `assignment.json`.
     pub(crate) fn reads(&self) -> bool {
         self.up && self.isolated.is_none() && self.source == Source::Cluster { swapped: true }
     }
 
-    /// Reads and writes of other files fail.
+    /// Returns whether all of the broker's file access fails.
     pub(crate) fn volume_lost(&self) -> bool {
         self.isolated.is_some_and(|isolation| isolation.volume)
     }
 
-    /// Whether it takes requests of the group: both tiers of the assignment it works with.
+    /// Returns whether the broker considers itself the group's coordinator.
     pub(crate) fn accepts(&self, group: &str) -> bool {
         match (self.source, &self.applied) {
             (Source::AlwaysTrue, _) => true,
@@ -211,7 +211,7 @@ impl Broker {
         }
     }
 
-    /// What ListGroups answers: groups in memory, and only those coordinated here.
+    /// Returns the groups visible to ListGroups: those in memory that pass the read filter.
     pub(crate) fn list(&self, filter: ReadFilter) -> Vec<Arc<str>> {
         let shown = self.resident.keys();
         shown
@@ -220,26 +220,27 @@ impl Broker {
             .collect()
     }
 
-    /// What a status tells the controller: groups in memory and coordinated here, less those it
-    /// keeps quiet about.
+    /// Returns the groups for a status report: those in memory that the broker coordinates and does
+    /// not omit.
     pub(crate) fn report(&self) -> BTreeSet<Arc<str>> {
         let told = self.resident.keys().filter(|group| self.quiet.tells(group));
         told.filter(|group| self.accepts(group)).cloned().collect()
     }
 
-    /// A report reaches the controller.
+    /// Delivers a status report to the controller.
     pub(crate) fn pump(&mut self) {
         self.reported = Arc::new(self.report());
         self.reported_draining = self.draining;
     }
 
-    /// Whether it takes up a file: not below the lease epoch; with the epoch it works with, only
-    /// a higher version; any other epoch, even a lower one.
+    /// Checks whether the broker would load `file`.
     ///
     /// # Errors
-    /// The reason of the refusal.
+    ///
+    /// Rejects a file whose epoch is below the lease epoch, or that has the loaded epoch and no
+    /// higher version. Any other epoch is accepted, even one below the loaded epoch.
     pub(crate) fn accepts_file(&self, file: &Assignment, lease_epoch: i64) -> Result<(), Refusal> {
-        // A fresh process has not polled the lease when it first reads: it knows epoch 0.
+        // A new process reads the file before it polls the lease, so it assumes epoch 0.
         let lease_epoch = if self.first_read { 0 } else { lease_epoch };
         if file.controller_epoch < lease_epoch {
             return Err(Refusal::StaleEpoch);
@@ -255,10 +256,10 @@ impl Broker {
         }
     }
 
-    /// Works with `view` from now on; the sweep follows.
+    /// Loads an assignment and marks the takeover sweep as pending.
     pub(crate) fn swap(&mut self, view: Arc<View>) {
         let before = self.applied.replace(view);
-        // Two reads before one sweep: the sweep compares with what was swept last.
+        // After two loads without a sweep, the sweep compares against the last swept assignment.
         self.unswept.get_or_insert(before);
         self.first_read = false;
         self.refusal = None;
@@ -284,7 +285,7 @@ impl Broker {
 }
 
 impl Quiet {
-    /// Whether a report names the group.
+    /// Returns whether status reports include the group.
     pub(crate) fn tells(&self, group: &str) -> bool {
         match self {
             Self::Nothing => true,

@@ -1,4 +1,5 @@
-//! The shared volume as brokers use it: what is written, what fails, and how a group id becomes a path.
+//! The simulated shared volume: file contents, write faults, and the mapping from group ids to
+//! paths.
 //!
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs, assignment.rs.
 
@@ -16,7 +17,7 @@ pub const ASSIGNMENT: &str = "assignment.json";
 #[derive(Clone, Debug)]
 pub(crate) struct Files {
     contents: Arc<BTreeMap<Arc<str>, Content>>,
-    /// Directories that a file was ever put into; nobody removes one.
+    /// Every directory that has held a file. kaas never removes directories.
     directories: Arc<BTreeSet<Arc<str>>>,
     pub(crate) assignment: AssignmentFile,
     failing: Vec<Failing>,
@@ -25,7 +26,7 @@ pub(crate) struct Files {
 #[derive(Clone, Debug)]
 pub(crate) enum Content {
     Text(Arc<str>),
-    /// What the controller wrote: turned into text only when somebody looks.
+    /// An assignment written by the controller, serialized only on demand.
     Assignment(Arc<Assignment>),
 }
 
@@ -66,7 +67,7 @@ impl Files {
         self.contents.keys()
     }
 
-    /// The text of a file.
+    /// Returns the content of a file.
     pub(crate) fn text(&self, path: &str) -> Option<Arc<str>> {
         Some(match self.contents.get(path)? {
             Content::Text(text) => text.clone(),
@@ -86,7 +87,7 @@ impl Files {
         }
     }
 
-    /// Returns whether the file was there.
+    /// Removes a file. Returns whether it existed.
     pub(crate) fn remove(&mut self, path: &str, rules: &Rules) -> bool {
         if !self.contents.contains_key(path) {
             return false;
@@ -98,7 +99,7 @@ impl Files {
         true
     }
 
-    /// Whether a write by this broker fails; one that does is counted.
+    /// Returns whether a write by this broker fails, and counts it against the matching fault.
     pub(crate) fn fails(&mut self, by: &Arc<str>, path: &str) -> bool {
         let hit = self.failing.iter_mut().find(|failing| {
             failing.times != Some(0)
@@ -106,7 +107,7 @@ impl Files {
                 && matches_path(&failing.path, path)
         });
         match hit {
-            // A directory stands where the file should.
+            // A write also fails if the path is a directory.
             None => self.directories.contains(path),
             Some(failing) => {
                 failing.times = failing.times.map(|times| times.saturating_sub(1));
@@ -133,14 +134,14 @@ impl Files {
             .retain(|failing| *failing.path != *path || failing.broker.as_deref() != broker);
     }
 
-    /// Groups that have an offsets file.
+    /// Returns the groups that have an offsets file.
     pub(crate) fn offsets_groups(&self) -> impl Iterator<Item = Arc<str>> {
         self.paths()
             .filter_map(|path| offsets_group(path))
             .map(Arc::from)
     }
 
-    /// Paths of the transaction slots.
+    /// Returns the paths of the transaction slot files.
     pub(crate) fn slots(&self) -> Vec<Arc<str>> {
         let slots = self
             .paths()
@@ -148,7 +149,7 @@ impl Files {
         slots.cloned().collect()
     }
 
-    /// Paths of the markers that wait for a broker.
+    /// Returns the paths of the transaction markers queued for a broker.
     pub(crate) fn markers(&self, broker: &str) -> Vec<Arc<str>> {
         let directory = format!("marker_queue/to-{broker}");
         if !self.directories.contains(directory.as_str()) {
@@ -161,9 +162,10 @@ impl Files {
         self.paths().filter(is_marker).cloned().collect()
     }
 
-    /// Where the offsets of a group are stored: `__consumer_offsets/`, the id as it is, and `.json`.
-    /// `None`: nowhere, because the id names a directory that is not there, leaves the volume, or is
-    /// longer than a file name may be.
+    /// Resolves `__consumer_offsets/<group>.json`. Like kaas, it does not escape the group id.
+    ///
+    /// Returns `None` if the path has a missing directory, leaves the volume or has an invalid or
+    /// overlong file name.
     pub(crate) fn offsets_path(&self, group: &str) -> Option<String> {
         let (directories, name) = match group.rsplit_once('/') {
             None => ("", group),
@@ -216,8 +218,8 @@ impl Files {
     }
 }
 
-/// Group id of an offsets file, by kaas' own directory scan: names that end in `.json`, no
-/// sub-directories.
+/// Returns the group id of an offsets file. Like kaas' directory scan, it accepts names ending in
+/// `.json` and ignores subdirectories.
 #[must_use]
 pub fn offsets_group(path: &str) -> Option<&str> {
     let name = path
@@ -226,7 +228,7 @@ pub fn offsets_group(path: &str) -> Option<&str> {
     (!name.contains('/')).then_some(name)
 }
 
-/// The offsets file of a group; `None` if no file can have its name.
+/// Returns the path of a group's offsets file, or `None` if the id contains `/` or NUL.
 #[must_use]
 pub fn offsets_path(group: &str) -> Option<String> {
     let path = format!("{OFFSETS}/{group}.json");
@@ -248,7 +250,8 @@ const DIRECTORIES: [&str; 5] = [
     "producer_fences",
     "marker_queue",
 ];
-/// Bytes of a file name, less `.json.tmp`, under which a file is written first.
+/// The longest storable group id in bytes: the file name limit minus the temporary suffix
+/// `.json.tmp`.
 pub(crate) const NAME_MAX: usize = 255 - 9;
 
 #[cfg(test)]

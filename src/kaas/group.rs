@@ -1,4 +1,4 @@
-//! A group in the memory of its coordinator: its state, its members and who waits for an answer.
+//! The in-memory state of a kaas group: members, generation and pending requests.
 //!
 //! Source: kaas-rs/kaas 44f5471, group.rs.
 
@@ -15,11 +15,11 @@ pub enum State {
     /// No members.
     #[default]
     Empty,
-    /// Members are called to join.
+    /// The coordinator is waiting for members to join.
     PreparingRebalance,
     /// Members have joined and wait for the leader's assignments.
     CompletingRebalance,
-    /// Every member can have its assignment.
+    /// The leader's assignments are available to all members.
     Stable,
 }
 
@@ -27,26 +27,26 @@ pub enum State {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Group {
     pub(crate) state: State,
-    /// Rounds that were completed; 0 in the group's first life.
+    /// The number of join phases completed since the group was created in memory.
     pub(crate) generation: i32,
-    /// Of whoever joined last and named one.
+    /// The most recent non-empty protocol type in a JoinGroup request.
     pub(crate) protocol_type: Arc<str>,
-    /// Empty: none chosen.
+    /// The selected protocol, or empty.
     pub(crate) protocol: Arc<str>,
     pub(crate) leader: Arc<str>,
-    /// In `Arc`s: a map moves what it holds when something before it comes or goes.
+    /// The members by id. Checkpoints share the unchanged ones.
     pub(crate) members: BTreeMap<Arc<str>, Arc<Member>>,
-    /// JoinGroup requests that wait for the end of the round, in their order.
+    /// JoinGroup requests awaiting the end of the join phase, in arrival order.
     pub(crate) joins: Vec<Waiting>,
-    /// SyncGroup requests that wait for the leader's, in their order.
+    /// SyncGroup requests awaiting the leader's assignments, in arrival order.
     pub(crate) syncs: Vec<Waiting>,
-    /// What the leader of the round was told of the members, in the order of its answer.
+    /// The member list of the leader's latest JoinGroup response.
     pub(crate) told: Arc<[JoinedMember]>,
-    /// What the leader of the round assigned, by member id.
+    /// The leader's assignments for this generation, by member id.
     pub(crate) assignments: BTreeMap<Arc<str>, Bytes>,
-    /// The timer of the round.
+    /// The timer that ends the join phase. Traces call it `round`.
     pub(crate) round: Option<TimerId>,
-    /// Virtual ms at which the first round ends at the latest.
+    /// The latest virtual time at which the group's first join phase ends.
     pub(crate) first_round_ends: Millis,
 }
 
@@ -61,7 +61,7 @@ pub(crate) struct Member {
     pub(crate) session: TimerId,
 }
 
-/// A request that waits, and whose it is.
+/// A member's request whose response is deferred.
 #[derive(Clone, Debug)]
 pub(crate) struct Waiting {
     pub(crate) member: Arc<str>,
@@ -69,7 +69,7 @@ pub(crate) struct Waiting {
 }
 
 impl State {
-    /// Kafka's name.
+    /// Returns Kafka's name for the state.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -82,7 +82,7 @@ impl State {
 }
 
 impl Group {
-    /// The longest rebalance timeout of its members, in ms.
+    /// Returns the longest rebalance timeout of any member.
     pub(crate) fn rebalance_timeout_ms(&self) -> u32 {
         let timeouts = self
             .members
@@ -91,7 +91,7 @@ impl Group {
         timeouts.max().unwrap_or_default()
     }
 
-    /// The first protocol of the leader's list that everybody who waits has; empty: none.
+    /// Returns the leader's first protocol that every joining member supports, or an empty string.
     pub(crate) fn common_protocol(&self) -> Arc<str> {
         let waiting: Vec<_> = self
             .joins
@@ -114,7 +114,7 @@ impl Group {
             .unwrap_or_default()
     }
 
-    /// Everybody who waits, as the leader is told of them.
+    /// Builds the member list of the leader's JoinGroup response, one item per pending request.
     pub(crate) fn for_leader(&self) -> Vec<JoinedMember> {
         let waiting = self.joins.iter().map(|join| {
             let member = self.members.get(&join.member);

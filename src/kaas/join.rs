@@ -16,7 +16,7 @@ use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
-    /// Admits whoever asks, and answers when the round ends.
+    /// Admits the member without validation and defers the response until the join phase ends.
     pub(crate) fn join(&mut self, ask: &InboundRequest, body: &JoinGroup) {
         let id = if body.member_id.is_empty() {
             self.turn.member_id()
@@ -42,8 +42,10 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Adds or renews a member. Returns whether it was not there. Its session begins before the
-    /// timer of the round, and so ends first if both end in one ms.
+    /// Adds or updates a member. Returns whether it is new.
+    ///
+    /// The session timer is set before the join timer, so it fires first if both have the same
+    /// deadline.
     fn admit(&mut self, id: &Arc<str>, ask: &InboundRequest, body: &JoinGroup) -> bool {
         let known = self.group.members.get(id).map(|member| member.session);
         self.turn.out.timers.cancel(known);
@@ -71,7 +73,7 @@ impl GroupContext<'_, '_> {
         known.is_none()
     }
 
-    /// Begins a round, or gives a newcomer of the first one time.
+    /// Starts a rebalance, or extends the initial delay for a new member.
     fn call_members(&mut self, is_new: bool) {
         let is_first = self.group.generation == 0;
         match self.group.state {
@@ -96,7 +98,7 @@ impl GroupContext<'_, '_> {
         self.event(EventKind::JoinPhaseEnds { by }, rules::FIRST_LIFE);
     }
 
-    /// Calls all members to join again.
+    /// Fails pending SyncGroup requests and starts a rebalance.
     pub(crate) fn rebalance(&mut self, rule: &'static RuleRef) {
         for waiting in std::mem::take(&mut self.group.syncs) {
             let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
@@ -105,14 +107,14 @@ impl GroupContext<'_, '_> {
         self.begin_round(rule);
     }
 
-    /// Members may take as long as the most patient one.
+    /// Starts a join phase limited by the longest rebalance timeout of any member.
     fn begin_round(&mut self, rule: &'static RuleRef) {
         self.become_state(State::PreparingRebalance, rule);
         self.restart_round(self.group.rebalance_timeout_ms());
     }
 
-    /// Ends the round: those who wait are in, and the first of them leads. At the timer whoever is
-    /// absent goes, unless it has an instance id.
+    /// Completes the join phase. The sender of the first pending JoinGroup becomes leader. On
+    /// timeout, dynamic members that have not rejoined are removed.
     pub(crate) fn end_round(&mut self, at_timer: bool) {
         self.turn.out.timers.cancel(self.group.round.take());
         if self.group.joins.is_empty() {
@@ -180,7 +182,8 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// The rule that best says why the round ended as it did.
+    /// Returns the rule that best explains the outcome, given the number of distinct members that
+    /// joined.
     fn rule_of_round(&self, different: u64) -> &'static RuleRef {
         if !self.group.members.contains_key(&self.group.leader) {
             rules::STRANGER_LEADS
@@ -193,13 +196,14 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Answers a waiting JoinGroup whose member is gone.
+    /// Fails the pending JoinGroup of a removed member.
     pub(crate) fn refuse_join(&mut self, waiting: Waiting, rule: &'static RuleRef) {
         self.answer(&waiting.request, refused(&waiting.member), rule, Vec::new());
     }
 }
 
-/// The answer to a JoinGroup whose member is gone. Its generation is 0, where others have -1.
+/// Builds the JoinGroup response for a removed member. Its generation is 0, while other errors use
+/// -1.
 fn refused(member: &Arc<str>) -> Response {
     Response::JoinGroup(Joined {
         generation_id: 0,
@@ -207,7 +211,7 @@ fn refused(member: &Arc<str>) -> Response {
     })
 }
 
-/// kaas takes 30 s for a timeout that is none.
+/// Replaces a zero or negative timeout with kaas' default of 30 s.
 fn timeout_or_default(asked: i32) -> u32 {
     match u32::try_from(asked) {
         Ok(asked) if asked > 0 => asked,

@@ -197,7 +197,7 @@ impl Broker {
             if is_own {
                 rule = rules::COLD_CACHE;
             }
-            // All topics are never told, only those asked for.
+            // kaas returns only the requested partitions, so a request for all topics returns none.
             let topics = asked.topics.iter().flatten().filter(|_| is_own);
             let topics = topics.map(|topic| Topic {
                 name: topic.name.clone(),
@@ -221,7 +221,8 @@ impl Broker {
         (Response::OffsetFetch(groups), rule)
     }
 
-    /// A group coordinated here but not in memory is Empty, where Kafka says Dead.
+    /// Describes a group. One that this broker coordinates but has not loaded is Empty; Kafka
+    /// reports Dead.
     pub(crate) fn describe(&self, id: &Arc<str>, rules: &Rules) -> DescribedGroup {
         let is_shown = rules.read_filter == ReadFilter::Off || self.accepts(id);
         let group = self.resident.get(id).filter(|_| is_shown);
@@ -295,7 +296,7 @@ impl Broker {
         (ErrorCode::None, rules::DELETE_GROUP)
     }
 
-    /// A group comes into memory, and its offsets with it.
+    /// Creates the group in memory and loads its offsets file, unless the group is already present.
     pub(crate) fn create(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) {
         if self.resident.contains_key(id) {
             return;
@@ -305,7 +306,7 @@ impl Broker {
         self.offsets.load(turn, id);
     }
 
-    /// A group leaves memory. Returns whether it was there.
+    /// Drops a group from memory. Returns whether it was present.
     pub(crate) fn relinquish(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -319,7 +320,7 @@ impl Broker {
         there
     }
 
-    /// A timer of this broker fires.
+    /// Handles an expired timer.
     pub(crate) fn due(&mut self, turn: &mut HandlerContext<'_>, due: &Due) {
         match due {
             Due::Session { group, member } => {
@@ -332,7 +333,7 @@ impl Broker {
         }
     }
 
-    /// A topic is gone: its offsets go in all groups that are coordinated here.
+    /// Removes a deleted topic's offsets from every group that this broker coordinates.
     pub(crate) fn purge(&mut self, turn: &mut HandlerContext<'_>, topic: &str) {
         let stamp = self.stamp();
         let mut groups = self.offsets.groups();
@@ -346,7 +347,7 @@ impl Broker {
         }
     }
 
-    /// Works on a group in memory. Returns whether it is there.
+    /// Runs a handler on a group in memory. Returns whether the group is present.
     fn work(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -363,7 +364,8 @@ impl Broker {
         true
     }
 
-    /// The stamp of the assignment that it works with; none before the first.
+    /// Returns the fence to write into offsets files: the loaded assignment's epoch and version, or
+    /// zeros.
     pub(crate) fn stamp(&self) -> Fence {
         let applied = self.applied.as_ref().map(|view| view.assignment());
         applied.map_or_else(Fence::default, |applied| Fence {
@@ -394,7 +396,7 @@ fn nobody(request: &Request) -> (Response, &'static RuleRef) {
     }
 }
 
-/// The same error for every partition.
+/// Builds a result with the same error code for every partition.
 fn each(topics: &[Topic<CommittedOffset>], error_code: ErrorCode) -> Vec<Topic<PartitionError>> {
     let topics = topics.iter().map(|topic| Topic {
         name: topic.name.clone(),
@@ -410,7 +412,7 @@ fn each(topics: &[Topic<CommittedOffset>], error_code: ErrorCode) -> Vec<Topic<P
     topics.collect()
 }
 
-/// For each partition whether its offset was removed.
+/// Builds the per-partition results from one `removed` flag per requested partition.
 fn deleted(
     ask: &OffsetDelete,
     removed: impl IntoIterator<Item = bool>,

@@ -16,7 +16,7 @@ use crate::protocol::handler::{CorrelationId, Refusal};
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
-    /// Brings the leader's assignments, or asks for one's own.
+    /// Stores the leader's assignments, or returns a follower's assignment once it is available.
     pub(crate) fn sync(&mut self, to: &CorrelationId, ask: &SyncGroup) {
         let member = &ask.who.member_id;
         if let Some(refusal) = self.stranger(&ask.who) {
@@ -53,7 +53,8 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// The assignment comes from the round: whoever has left since gets it, too.
+    /// Responds with the member's assignment for this generation, even if the member has since
+    /// left.
     fn answer_sync(&mut self, member: &Arc<str>, to: &CorrelationId) {
         let own = self.group.assignments.get(member).cloned();
         let synced = Synced {
@@ -65,7 +66,7 @@ impl GroupContext<'_, '_> {
         self.answer(to, Response::SyncGroup(synced), rules::ASSIGN, Vec::new());
     }
 
-    /// Begins the member's session anew, also when the answer calls it to join again.
+    /// Restarts the member's session timer, even if the response is `REBALANCE_IN_PROGRESS`.
     pub(crate) fn heartbeat(&mut self, to: &CorrelationId, who: &Identity) {
         if let Some(refusal) = self.stranger(who) {
             let error = Response::Heartbeat(refusal.error);
@@ -91,8 +92,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Why a member's request is refused whatever the state; `None`: it is not. The generation
-    /// matters only to members.
+    /// Checks the member id, then the generation. Returns the first failure.
     fn stranger(&self, who: &Identity) -> Option<Refusal> {
         if !self.group.members.contains_key(&who.member_id) {
             let unknown = Refusal::new(ErrorCode::UnknownMemberId, rules::MEMBER);
@@ -103,8 +103,8 @@ impl GroupContext<'_, '_> {
         (who.generation_id != present).then(|| late.with("generation", present.to_string()))
     }
 
-    /// Takes members out, each by its member id. Before v3 nobody hears that there was none. A Stable
-    /// group rebalances, whoever left.
+    /// Removes members by member id. Before v3, an unknown id is not reported as an error. A Stable
+    /// group rebalances even if no member was removed.
     pub(crate) fn leave(&mut self, to: &CorrelationId, version: i16, ask: &LeaveGroup) {
         let mut rule = rules::LEAVE_GROUP;
         let mut members = Vec::new();
@@ -134,7 +134,7 @@ impl GroupContext<'_, '_> {
         self.answer(to, Response::LeaveGroup(left), rule, Vec::new());
     }
 
-    /// A member was silent for too long.
+    /// Removes a member whose session has timed out.
     pub(crate) fn session_over(&mut self, member: &Arc<str>) {
         let waits = self.group.joins.iter().any(|join| join.member == *member);
         let rule = if waits {
@@ -145,8 +145,8 @@ impl GroupContext<'_, '_> {
         self.remove(member, rule);
     }
 
-    /// Ends a membership. Returns whether there was one. Of its waiting JoinGroup requests only the
-    /// first is answered; a waiting SyncGroup goes on waiting.
+    /// Removes a member and returns whether it existed. Only its first pending JoinGroup gets a
+    /// response; a pending SyncGroup stays pending.
     fn remove(&mut self, id: &Arc<str>, rule: &'static RuleRef) -> bool {
         let Some(member) = self.group.members.remove(id) else {
             return false;
@@ -169,7 +169,7 @@ impl GroupContext<'_, '_> {
         true
     }
 
-    /// The group leaves memory: nothing waits any longer, and no timer runs.
+    /// Fails all pending requests and cancels all timers before the group is dropped.
     pub(crate) fn relinquish(&mut self, rule: &'static RuleRef) {
         for join in std::mem::take(&mut self.group.joins) {
             self.refuse_join(join, rule);

@@ -1,6 +1,7 @@
-//! The offsets that a broker has in memory, and how they come from the volume and go there.
+//! A broker's cache of committed offsets, and the reading and writing of offsets files.
 //!
-//! Memory outlives the group: a broker that no longer coordinates it keeps what it had.
+//! The cache outlives the group: a broker keeps the offsets of groups that it no longer
+//! coordinates.
 //!
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs.
 
@@ -15,12 +16,12 @@ use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::rules::RuleRef;
 
-/// The part of a broker that holds offsets.
+/// The committed and pending offsets in one broker's memory.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OffsetStore {
-    /// By group, whether it is in memory or not.
+    /// Committed offsets by group id, including groups that are not in memory.
     cache: Arc<BTreeMap<Arc<str>, Arc<Cached>>>,
-    /// Offsets that wait for their transaction, by group and producer id.
+    /// Pending transactional offsets, by group id and producer id.
     staged: Arc<BTreeMap<(Arc<str>, i64), Offsets>>,
 }
 
@@ -32,26 +33,26 @@ struct Cached {
     is_unsaved: bool,
 }
 
-/// Offsets and metadata by `topic/partition`, as files have them.
+/// Offsets and metadata keyed by `topic/partition`, as in the file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Offsets {
     pub(crate) offsets: BTreeMap<String, i64>,
     pub(crate) metadata: BTreeMap<String, String>,
 }
 
-/// What became of a write.
+/// The outcome of writing an offsets file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Written {
-    /// The file has what memory has.
+    /// The write succeeded or was unnecessary.
     Saved,
-    /// The file has a newer stamp.
+    /// The write was rejected because the file has a newer fence.
     Fenced,
     /// The write failed.
     Failed,
 }
 
 impl OffsetStore {
-    /// Reads the group's file. What does not load is as if it were not there; then memory stays.
+    /// Loads the group's offsets file. A missing or invalid file leaves the cache unchanged.
     pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
         let path = turn.place.files.offsets_path(group);
         let Some(text) = path.and_then(|path| turn.read(&path)) else {
@@ -84,7 +85,7 @@ impl OffsetStore {
         }
     }
 
-    /// Stores offsets, in memory first; a commit that changes nothing is not written.
+    /// Updates the cache, then the file. Skips the write if nothing changed.
     pub(crate) fn commit(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -109,7 +110,7 @@ impl OffsetStore {
         self.save(turn, group, stamp, rule)
     }
 
-    /// Writes what memory has, unless the file has a newer stamp.
+    /// Writes the cached offsets, unless the file has a newer fence.
     fn save(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -149,7 +150,7 @@ impl OffsetStore {
         written
     }
 
-    /// What OffsetFetch finds for a partition.
+    /// Returns the cached offset of a partition. Never reads the file.
     pub(crate) fn fetch(&self, group: &str, topic: &str, partition: i32) -> FetchedOffset {
         let key = format!("{topic}/{partition}");
         let own = self.cache.get(group).map(|cached| &cached.offsets);
@@ -164,8 +165,8 @@ impl OffsetStore {
         }
     }
 
-    /// Removes offsets and writes the rest; of a group that is not in memory nothing. For each key
-    /// whether it had an offset.
+    /// Deletes offsets and rewrites the file. Returns whether each key was deleted. Does nothing if
+    /// the group is not cached.
     pub(crate) fn delete(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -189,12 +190,12 @@ impl OffsetStore {
         }
         match self.save(turn, group, stamp, rules::OFFSET_DELETE) {
             Written::Saved => removed,
-            // Nobody hears that the offsets are gone from memory all the same.
+            // The client sees a failure although the offsets are already gone from the cache.
             Written::Fenced | Written::Failed => vec![false; keys.len()],
         }
     }
 
-    /// Drops the offsets of a topic, from memory or, where that has none, from the file.
+    /// Removes a topic's offsets, first loading the file if the group is not cached.
     pub(crate) fn purge(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -231,17 +232,17 @@ impl OffsetStore {
         self.save(turn, group, stamp, rules::TOPIC_PURGE);
     }
 
-    /// Whether the group's offsets were read or written by this process.
+    /// Returns whether this process has read or written the group's offsets.
     pub(crate) fn has(&self, group: &str) -> bool {
         self.cache.contains_key(group)
     }
 
-    /// Groups in memory.
+    /// Returns the ids of the cached groups.
     pub(crate) fn groups(&self) -> Vec<Arc<str>> {
         self.cache.keys().cloned().collect()
     }
 
-    /// Forgets a group and removes its file.
+    /// Removes a group's cached offsets and its file.
     pub(crate) fn forget(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
         Arc::make_mut(&mut self.cache).remove(group);
         let path = turn.place.files.offsets_path(group);
@@ -257,7 +258,7 @@ impl OffsetStore {
         }
     }
 
-    /// Holds offsets back until their transaction ends.
+    /// Adds offsets to a producer's open transaction.
     pub(crate) fn stage(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -277,7 +278,7 @@ impl OffsetStore {
         staged.metadata.extend(offsets.metadata);
     }
 
-    /// A transaction of this producer ended: what waits here for it is stored or dropped.
+    /// Commits or discards the producer's offsets that are pending on this broker.
     pub(crate) fn settle(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -302,7 +303,7 @@ impl OffsetStore {
         }
     }
 
-    /// Offsets of a group, sorted by key.
+    /// Returns a group's cached offsets, sorted by key.
     pub(crate) fn offsets(&self, group: &str) -> Vec<PartitionOffset> {
         let cached = self.cache.get(group);
         cached
@@ -310,7 +311,7 @@ impl OffsetStore {
             .unwrap_or_default()
     }
 
-    /// Offsets that wait for transactions, by producer id.
+    /// Returns a group's pending transactional offsets, by producer id.
     pub(crate) fn pending(&self, group: &str) -> Vec<(i64, Vec<PartitionOffset>)> {
         let own = self
             .staged
@@ -329,7 +330,8 @@ impl OffsetStore {
 }
 
 impl Offsets {
-    /// What a request brings. Empty metadata is dropped, so it never clears any.
+    /// Collects the offsets of a commit request. Empty metadata is dropped, so it never clears
+    /// stored metadata.
     pub(crate) fn of(topics: &[Topic<CommittedOffset>]) -> Self {
         let mut offsets = Self::default();
         for topic in topics {
@@ -353,7 +355,7 @@ impl Offsets {
         self.offsets.remove(key).is_some()
     }
 
-    /// The file, with the stamp of the assignment under which it is written.
+    /// Serializes the offsets file with the fence of the writer's assignment.
     fn to_text(&self, stamp: Fence) -> String {
         let offsets = self
             .offsets
@@ -384,7 +386,7 @@ impl Offsets {
     }
 }
 
-/// Whether a file has a newer stamp. What has none, or does not load, may be overwritten.
+/// Returns whether the file has a newer fence. An unfenced or invalid file may be overwritten.
 fn is_newer(text: Option<&str>, stamp: Fence) -> bool {
     let file = text.and_then(|text| OffsetsFile::parse(text).ok());
     file.is_some_and(|file| file.fence > stamp)
@@ -395,7 +397,7 @@ fn told(offsets: &Offsets) -> Vec<PartitionOffset> {
     all.map(|(key, offset)| place(key, Some(*offset))).collect()
 }
 
-/// A key as topic and partition; one of another form has no partition.
+/// Parses a `topic/partition` key. A malformed key yields partition -1.
 fn place(key: &str, offset: Option<i64>) -> PartitionOffset {
     let (topic, partition) = place_of(key).unwrap_or((key, -1));
     PartitionOffset {

@@ -1,7 +1,10 @@
-//! Who coordinates a group: entries first, then the hash.
+//! Coordinator lookup in kaas. A group is either *pinned* by an entry in the `consumerGroups` list
+//! of `assignment.json`, or *placed by hash*. These are the two tiers, and an entry takes
+//! precedence.
 //!
-//! Source: kaas-rs/kaas 44f5471, coordinator.rs (`coordinator_of`). Every broker-side question
-//! goes through [`View`], so that no component can read one tier only.
+//! Every ownership check goes through [`View`], so no caller can miss a tier.
+//!
+//! Source: kaas-rs/kaas 44f5471, coordinator.rs (`coordinator_of`).
 
 use std::sync::Arc;
 
@@ -13,42 +16,42 @@ use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::routing::Brokers;
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
-/// Which tier gave the answer.
+/// How the coordinator was determined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tier {
-    /// An entry of `consumerGroups`.
+    /// Pinned by an entry in `consumerGroups`.
     Explicit,
-    /// The hash over the broker rows.
+    /// Placed by hash over the listed brokers.
     Hash,
-    /// Nobody.
+    /// There is no coordinator.
     None,
 }
 
-/// An assignment prepared for many questions: entries looked up, broker rows sorted.
+/// An assignment indexed for coordinator lookups.
 #[derive(Clone, Debug)]
 pub struct View {
     assignment: Arc<Assignment>,
     brokers: Brokers,
-    /// Group id -> index of its first entry.
+    /// The index of each group's first entry.
     entries: Lookup<Arc<str>, u32>,
-    /// Broker id -> health of its last row.
+    /// Each broker's health, from its last occurrence in the list.
     health: Lookup<Arc<str>, Health>,
     explicit_only: bool,
 }
 
-/// The answer to "who coordinates this group?".
+/// The result of a coordinator lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ownership<'a> {
-    /// The broker that the rules name, whatever its health; `None`: nobody.
+    /// The coordinator, if any. A pinned group's broker may be down.
     pub broker: Option<&'a str>,
-    /// The tier that named it.
+    /// How the coordinator was determined.
     pub tier: Tier,
-    /// What the hash alone says.
+    /// The broker that hash placement selects, ignoring entries.
     pub hash_broker: Option<&'a str>,
 }
 
 impl Tier {
-    /// The word in reports and scenario files.
+    /// Returns the name used in reports and scenario files.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -58,7 +61,7 @@ impl Tier {
         }
     }
 
-    /// Of an answer that the hash has given.
+    /// Returns the tier for a result of hash placement.
     fn of_hash(broker: Option<&str>) -> Self {
         broker.map_or(Self::None, |_| Self::Hash)
     }
@@ -70,24 +73,24 @@ impl Serialize for Tier {
     }
 }
 
-/// A group with everything that decides who coordinates it.
+/// A group's coordinator, with the slot and entry that determine it.
 #[derive(Clone, Copy, Debug)]
 pub struct Place<'a> {
-    /// Who coordinates it, by both tiers.
+    /// The group's coordinator.
     pub owner: Ownership<'a>,
-    /// Its slot; `None` without rows.
+    /// The group's hash slot, or `None` if there are no slots.
     pub slot: Option<u32>,
-    /// Its entry: the first one in file order.
+    /// The group's first entry in file order.
     pub entry: Option<&'a GroupEntry>,
 }
 
 impl View {
-    /// Prepares an assignment under the given rules.
+    /// Indexes an assignment under the given rules.
     #[must_use]
     pub fn new(assignment: Arc<Assignment>, rules: &Rules) -> Self {
         let mut entries = Lookup::with_capacity(assignment.consumer_groups.len());
         for (at, entry) in assignment.consumer_groups.iter().enumerate() {
-            // Readers take the first entry in file order.
+            // Brokers use the first of duplicate entries.
             if entries.get(&*entry.group_id).is_none() {
                 entries.insert(entry.group_id.clone(), u32_of(at));
             }
@@ -105,38 +108,38 @@ impl View {
         }
     }
 
-    /// The assignment this was prepared from.
+    /// Returns the underlying assignment.
     #[must_use]
     pub fn assignment(&self) -> &Arc<Assignment> {
         &self.assignment
     }
 
-    /// The prepared broker rows.
+    /// Returns the routing table for hash placement.
     #[must_use]
     pub fn brokers(&self) -> &Brokers {
         &self.brokers
     }
 
-    /// Broker of the group's entry: the first one in file order.
+    /// Returns the broker to which the group is pinned.
     #[must_use]
     pub fn entry(&self, group: &str) -> Option<&str> {
         self.entry_of(group).map(|entry| &*entry.broker)
     }
 
-    /// The group's entry: the first one in file order.
+    /// Returns the group's first entry in file order.
     #[must_use]
     pub fn entry_of(&self, group: &str) -> Option<&GroupEntry> {
         let index = usize_of(*self.entries.get(group)?);
         self.assignment.consumer_groups.get(index)
     }
 
-    /// Who coordinates the group, by both tiers.
+    /// Looks up the group's coordinator.
     #[must_use]
     pub fn owner(&self, group: &str) -> Ownership<'_> {
         self.place(group).owner
     }
 
-    /// Who coordinates the group, and why, for one hash and one look at the entries.
+    /// Returns the group's coordinator, slot and entry, with one hash and one entry lookup.
     #[must_use]
     pub fn place(&self, group: &str) -> Place<'_> {
         let route = self.brokers.route(group);
@@ -154,14 +157,14 @@ impl View {
         }
     }
 
-    /// The broker of [`View::owner`], without a hash where an entry answers.
+    /// Returns only the broker of [`View::owner`]. Skips hashing for a pinned group.
     #[must_use]
     pub fn coordinator(&self, group: &str) -> Option<&str> {
         self.answer(self.entry_of(group), || self.hash_answer(group))
             .0
     }
 
-    /// The broker that coordinates a group with this entry, and the tier that says so.
+    /// Returns the entry's broker, or else the result of hash placement, with the tier used.
     fn answer<'a>(
         &self,
         entry: Option<&'a GroupEntry>,
@@ -177,32 +180,32 @@ impl View {
         }
     }
 
-    /// Who coordinates a transactional id: the hash tier alone.
+    /// Looks up the coordinator of a transactional id, which is always placed by hash.
     #[must_use]
     pub fn transaction_owner(&self, transactional_id: &str) -> Ownership<'_> {
         Ownership::by_hash(self.hash_answer(transactional_id))
     }
 
-    /// What the hash alone says.
+    /// Returns the broker that hash placement selects, ignoring entries.
     #[must_use]
     pub fn hash_answer(&self, key: &str) -> Option<&str> {
         self.brokers.id(self.brokers.route(key).coordinator?)
     }
 
-    /// Where the hash points when everybody is alive.
+    /// Returns the preferred broker: the result of hash placement when all brokers are alive.
     #[must_use]
     pub fn home(&self, group: &str) -> Option<&str> {
         let hash = self.brokers.route(group).hash;
         self.brokers.id(hash.checked_rem(self.brokers.len())?)
     }
 
-    /// Whether the broker has a row and serves: a draining one still does.
+    /// Returns whether the broker is listed as alive or draining.
     #[must_use]
     pub fn serves(&self, broker: &str) -> bool {
         matches!(self.health(broker), Some(Health::Alive | Health::Draining))
     }
 
-    /// Health of a broker's row, the last one if it has several; `None` without a row.
+    /// Returns the broker's listed health. If it is listed twice, the last occurrence applies.
     #[must_use]
     pub fn health(&self, broker: &str) -> Option<Health> {
         self.health.get(broker).copied()
@@ -218,7 +221,8 @@ impl<'a> Ownership<'a> {
         }
     }
 
-    /// Whether the hash would give the same answer, so that losing the entry would move nothing.
+    /// Returns whether hash placement selects the same broker, so that removing the entry would not
+    /// move the group.
     #[must_use]
     pub fn agrees(&self) -> bool {
         self.broker == self.hash_broker

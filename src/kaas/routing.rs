@@ -1,16 +1,16 @@
-//! The hash tier: which broker coordinates a group when no entry names one, and Kafka's own rule.
+//! Hash placement: which kaas broker coordinates a group that `assignment.json` does not pin.
 //!
-//! kaas' rule, from kaas-rs/kaas 44f5471, `group_hash.rs`:
-//! 1. hash = FNV-1a 32 over the UTF-8 bytes of the id;
-//! 2. the broker rows are sorted by the bytes of their ids (`kaas-10` before `kaas-2`), dead ones included;
-//! 3. slot = hash mod number of rows, and the row in that slot is *preferred*;
-//! 4. if the preferred broker is alive it coordinates; otherwise the *alternate* does: the alive
-//!    rows in the same order, taken at slot mod their number;
-//! 5. no rows, or nobody alive: no coordinator.
+//! 1. Hash the UTF-8 bytes of the id with FNV-1a 32.
+//! 2. Sort the listed brokers, including dead ones, bytewise by id (`kaas-10` before `kaas-2`).
+//! 3. The *slot* is the hash modulo the length of that list. Its broker is *preferred*.
+//! 4. The preferred broker coordinates if it is alive. Otherwise the fallback (*alternate*) does:
+//!    `alive[slot % alive.len()]`, over the alive brokers in the same order.
+//! 5. If no broker is listed or alive, there is no coordinator.
 //!
-//! Only health `alive` is alive; draining and dead are down. A broker with two rows counts twice
-//! in the divisor and twice among the alive; the health of its last row is the health of all.
-//! Transactional ids take the same way and have no other.
+//! Draining and dead brokers both count as down. A broker listed twice counts twice in both lists,
+//! with the health of its last occurrence. Transactional ids are always placed this way.
+//!
+//! Source: kaas-rs/kaas 44f5471, group_hash.rs.
 
 use std::num::NonZeroU32;
 
@@ -22,11 +22,11 @@ use crate::protocol::rules::Divisor;
 // Part of the released `orrery::routing` module.
 pub use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
-/// A broker set prepared for routing: built once per assignment, then a route costs one hash,
-/// one remainder and two lookups, and allocates nothing.
+/// A routing table, built once per assignment. Routing an id then takes one hash, one remainder and
+/// two lookups, without allocating.
 ///
-/// Indexes are `u32` into the rows sorted by the bytes of their ids; two rows of one broker have
-/// two indexes, and [`Brokers::index_of`] gives the first.
+/// Indexes refer to the sorted broker list. A broker listed twice has two indexes, and
+/// [`Brokers::index_of`] returns the first.
 ///
 /// ```
 /// use orrery::routing::Brokers;
@@ -43,35 +43,36 @@ pub struct Brokers {
     is_alive: Vec<bool>,
     alive: Vec<u32>,
     divisor: Divisor,
-    /// Coordinator of each slot, an index or [`NONE`]; its length is what the hash is divided by.
+    /// The coordinator's index, or [`NONE`], for each slot. The length is the hash modulus.
     by_slot: Vec<u32>,
 }
 
-/// Where an id goes, with every number on the way.
+/// The result of routing an id, with the intermediate values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Route {
     /// FNV-1a 32 of the id.
     pub hash: u32,
-    /// Hash mod divisor; none if that is zero (no rows, or under `alive-count` nobody alive).
+    /// The hash modulo the slot count. `None` if no broker is listed or, under `alive-count`,
+    /// alive.
     pub slot: Option<u32>,
-    /// Index of the row that the slot names. Under `alive-count` that is always an alive one.
+    /// The index of the slot's broker. Under `alive-count` that broker is always alive.
     pub preferred: Option<u32>,
-    /// Position in [`Brokers::alive`] of the broker that serves in place of the preferred one;
-    /// none when the preferred one serves or nobody does.
+    /// The fallback broker's position in [`Brokers::alive`], if a fallback is used.
     pub alternate: Option<u32>,
-    /// Index of the row of the broker that coordinates; none if nobody is alive.
+    /// The coordinator's index, or `None` if no broker is alive.
     pub coordinator: Option<u32>,
 }
 
 impl Brokers {
-    /// The broker set of an assignment's rows, in any order, duplicates included.
+    /// Builds the table from an assignment's broker list, which may be unsorted and have
+    /// duplicates.
     #[must_use]
     pub fn of(rows: &[BrokerRow], divisor: Divisor) -> Self {
         let mut sorted: Vec<(&str, bool)> = rows
             .iter()
             .map(|row| (row.id.as_str(), row.health == Health::Alive))
             .collect();
-        // Stable, so that the last row of a broker stays its last.
+        // The sort must be stable: a broker's last occurrence determines its health.
         sorted.sort_by(|left, right| left.0.cmp(right.0));
         let is_alive = sorted
             .chunk_by(|left, right| left.0 == right.0)
@@ -86,8 +87,8 @@ impl Brokers {
         )
     }
 
-    /// The broker set of the API's form, under the real rule: the ids of all rows, in any order and possibly repeated,
-    /// and the ids of those that are alive. An id that is not in `alive` is down, an id that is only there is ignored.
+    /// Builds the table under kaas' rule. `ids` may be unsorted and have duplicates. Brokers
+    /// missing from `alive` are down; ids found only in `alive` are ignored.
     #[must_use]
     pub fn from_ids<Id: AsRef<str>, Alive: AsRef<str>>(ids: &[Id], alive: &[Alive]) -> Self {
         let mut alive: Vec<&str> = alive.iter().map(AsRef::as_ref).collect();
@@ -101,13 +102,13 @@ impl Brokers {
         Self::prepare(ids, is_alive, Divisor::default())
     }
 
-    /// The same rows and health under another rule.
+    /// Rebuilds the table under another `divisor` variant.
     #[must_use]
     pub fn with_divisor(self, divisor: Divisor) -> Self {
         Self::prepare(self.ids, self.is_alive, divisor)
     }
 
-    /// The same rows with another health for one broker, for all its rows; an unknown id changes nothing.
+    /// Rebuilds the table with one broker marked alive or down. An unknown id changes nothing.
     #[must_use]
     pub fn with_alive(mut self, id: &str, alive: bool) -> Self {
         for (known, is_alive) in self.ids.iter().zip(&mut self.is_alive) {
@@ -118,19 +119,19 @@ impl Brokers {
         Self::prepare(self.ids, self.is_alive, self.divisor)
     }
 
-    /// Where this group id or transactional id goes.
+    /// Routes a group id or transactional id.
     #[must_use]
     pub fn route(&self, key: &str) -> Route {
         self.route_bytes(key.as_bytes())
     }
 
-    /// As [`Brokers::route`], for an id that is known to be UTF-8 but not yet a `str`.
+    /// Routes an id given as UTF-8 bytes.
     #[must_use]
     pub fn route_bytes(&self, key: &[u8]) -> Route {
         self.route_hash(fnv1a_32(key))
     }
 
-    /// As [`Brokers::route`], for an id whose [`fnv1a_32`] is known.
+    /// Routes an id given as its [`fnv1a_32`] hash.
     #[must_use]
     pub fn route_hash(&self, hash: u32) -> Route {
         let nowhere = Route {
@@ -162,21 +163,22 @@ impl Brokers {
         }
     }
 
-    /// Hash mod divisor; none if the divisor is zero.
+    /// Returns the slot of a hash, or `None` if there are no slots.
     #[must_use]
     #[inline]
     pub fn slot_of(&self, hash: u32) -> Option<u32> {
         hash.checked_rem(self.slots())
     }
 
-    /// Number of slots: what the hash is divided by.
+    /// Returns the number of slots, which is the hash modulus.
     #[must_use]
     #[inline]
     pub fn slots(&self) -> u32 {
         u32_of(self.by_slot.len())
     }
 
-    /// Index of the broker that coordinates the ids of this slot; none if nobody is alive or there is no such slot.
+    /// Returns the index of a slot's coordinator, or `None` if no broker is alive or the slot is
+    /// out of range.
     #[must_use]
     #[inline]
     pub fn coordinator_of_slot(&self, slot: u32) -> Option<u32> {
@@ -186,14 +188,14 @@ impl Brokers {
             .filter(|&index| index != NONE)
     }
 
-    /// Per slot the index of its coordinator or [`NONE`]: what bulk code reads.
+    /// Returns the coordinator's index, or [`NONE`], for each slot. Used for bulk placement.
     #[must_use]
     pub fn coordinators_by_slot(&self) -> &[u32] {
         &self.by_slot
     }
 
-    /// The alive broker with the highest [`rendezvous_weight`] for this group: the first entry under the
-    /// rule variant `firstEntry: rendezvous`. Equal weights: the first in the order of the rows.
+    /// Returns the alive broker with the highest [`rendezvous_weight`] for the group, as the
+    /// variant `firstEntry: rendezvous` selects it. The lowest index wins a tie.
     #[must_use]
     pub fn rendezvous(&self, group: &str) -> Option<u32> {
         let weigh = |index: u32| {
@@ -210,13 +212,13 @@ impl Brokers {
             .map(|(_, index)| index)
     }
 
-    /// Id of the row at this index.
+    /// Returns the id of the broker at `index`.
     #[must_use]
     pub fn id(&self, index: u32) -> Option<&str> {
         self.ids.get(usize_of(index)).map(String::as_str)
     }
 
-    /// Index of the first row with this id.
+    /// Returns the first index of a broker id.
     #[must_use]
     pub fn index_of(&self, id: &str) -> Option<u32> {
         let first = self.ids.partition_point(|known| known.as_str() < id);
@@ -226,37 +228,37 @@ impl Brokers {
             .map(|_| u32_of(first))
     }
 
-    /// Ids of all rows, sorted by their bytes, duplicates included.
+    /// Returns the broker ids, sorted bytewise, including duplicates.
     #[must_use]
     pub fn ids(&self) -> &[String] {
         &self.ids
     }
 
-    /// Indexes of the rows that are alive, ascending.
+    /// Returns the indexes of the alive brokers in ascending order.
     #[must_use]
     pub fn alive(&self) -> &[u32] {
         &self.alive
     }
 
-    /// Whether the row at this index is alive.
+    /// Returns whether the broker at `index` is alive.
     #[must_use]
     pub fn is_alive(&self, index: u32) -> bool {
         self.is_alive.get(usize_of(index)).copied().unwrap_or(false)
     }
 
-    /// Number of rows.
+    /// Returns the number of listed brokers, including duplicates.
     #[must_use]
     pub fn len(&self) -> u32 {
         u32_of(self.ids.len())
     }
 
-    /// Whether there is no row at all.
+    /// Returns whether no broker is listed.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.ids.is_empty()
     }
 
-    /// The rule in force.
+    /// Returns the `divisor` variant in use.
     #[must_use]
     pub fn divisor(&self) -> Divisor {
         self.divisor
@@ -291,8 +293,10 @@ impl Brokers {
     }
 }
 
-/// Number of the file `txn_state/slot-N.json` that holds a transactional id: hash mod slots. Which broker writes it
-/// is another matter: that is [`Brokers::route`], and the two moduli have nothing to do with each other.
+/// Returns N of the file `txn_state/slot-N.json` that stores a transactional id.
+///
+/// This slot is unrelated to the routing slot: [`Brokers::route`] selects the broker that writes
+/// the file.
 ///
 /// Source: kaas-rs/kaas 44f5471, transaction store.
 #[must_use]
@@ -300,7 +304,7 @@ pub fn txn_slot(transactional_id: &str, slots: NonZeroU32) -> u32 {
     fnv1a_32(transactional_id.as_bytes()) % slots
 }
 
-/// The broker in place of the preferred one of this slot, or [`NONE`].
+/// Returns the index of a slot's fallback broker, or [`NONE`].
 fn alternate(alive: &[u32], slot: u32) -> u32 {
     let position = slot.checked_rem(u32_of(alive.len()));
     position
@@ -309,9 +313,9 @@ fn alternate(alive: &[u32], slot: u32) -> u32 {
         .unwrap_or(NONE)
 }
 
-/// No broker, in arrays of indexes.
+/// Stands for "no broker" in arrays of indexes.
 pub const NONE: u32 = u32::MAX;
-/// Slot files of a kaas volume unless configured otherwise.
+/// The default number of transaction slot files.
 pub const TXN_SLOTS: NonZeroU32 = NonZeroU32::new(50).unwrap();
 
 #[cfg(test)]
@@ -326,7 +330,8 @@ mod tests {
         assert_eq!(brokers.alive(), [0, 2, 3, 4]);
         let last_down = Brokers::from_ids(&five, &five).with_alive("b4", false);
         assert_eq!(last_down.coordinators_by_slot(), [0, 1, 2, 3, 0]);
-        // Hash 6 mod 5 is slot 1, whose broker is down; slot 1 mod 4 is the second of the alive.
+        // Hash 6 mod 5 is slot 1, whose broker is down. Slot 1 mod 4 selects the second alive
+        // broker.
         let route = Route {
             hash: 6,
             slot: Some(1),

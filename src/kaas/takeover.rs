@@ -1,4 +1,5 @@
-//! The takeover pass: what a broker does with the groups in its memory when a version is applied.
+//! The takeover sweep: after loading an assignment, a broker drops the groups that it no longer
+//! coordinates.
 //!
 //! Source: kaas-rs/kaas 44f5471, group_takeover.rs.
 
@@ -7,19 +8,19 @@ use std::sync::Arc;
 use crate::kaas::ownership::View;
 use crate::protocol::rules::{OwnershipCheck, Rules, Sweep};
 
-/// What a pass decided, in the order in which it happens.
+/// The result of a sweep. Losses are applied before gains.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Takeover {
-    /// Groups that leave memory, by group id, with the new coordinator.
+    /// The groups to drop, sorted by id, each with its new coordinator.
     pub lost: Vec<(Arc<str>, Option<Arc<str>>)>,
-    /// Groups whose explicit entry now names this broker and whose coordinator was another one,
-    /// in file order, with that other one. Gains through the hash tier are not logged by kaas.
+    /// The pinned groups that moved to this broker, in file order, each with its previous
+    /// coordinator. kaas does not log gains by hash placement.
     pub gained: Vec<(Arc<str>, Option<Arc<str>>)>,
 }
 
-/// Walks the groups in memory of broker `me` after `next` replaced `previous`.
+/// Computes the groups that broker `me` loses and gains when `next` replaces `previous`.
 ///
-/// `resident` must be sorted; kaas leaves the order open.
+/// `resident` holds the groups in memory and must be sorted; kaas does not define their order.
 #[must_use]
 pub fn sweep<'a>(
     me: &str,
@@ -38,7 +39,7 @@ pub fn sweep<'a>(
     }
 }
 
-/// Whether `me` still coordinates the group, as the takeover pass asks it.
+/// Returns whether the sweep considers `me` the group's coordinator.
 #[must_use]
 pub fn check(me: &str, group: &str, view: &View, rules: &Rules) -> bool {
     match rules.ownership_check {

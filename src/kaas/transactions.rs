@@ -1,7 +1,7 @@
-//! The transaction coordinator of a broker: producer ids, slot files, and how transactions end.
+//! The transaction coordinator's shared logic: slot files, markers, fences and the reaper.
 //!
-//! Nothing of it is in memory but the block of producer ids: each request reads the slot file of its
-//! id, changes the entry and writes the whole slot.
+//! Only the producer id block is kept in memory. Each request reads the slot file of its
+//! transactional id, changes one entry and rewrites the whole file.
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs, txn_state.rs, txn_reaper.rs, producer_ids.rs.
 
@@ -23,17 +23,17 @@ use crate::protocol::event::EventKind;
 use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
 
-/// An error and the rule behind it.
+/// An error code and the rule that determined it.
 type Refusal = (ErrorCode, &'static RuleRef);
 
-/// Producer ids that a process may hand out.
+/// The range of producer ids that a broker process has reserved.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Block {
     next: i64,
     end: i64,
 }
 
-/// A slot file in hand, and the id it was opened for.
+/// A parsed slot file and the transactional id for which it was read.
 struct Open<'o> {
     id: &'o str,
     path: String,
@@ -87,7 +87,8 @@ impl Broker {
         turn.answer(&ask.ticket, None, response, rule, Vec::new());
     }
 
-    /// A new id, or the next epoch of the one there is. An open transaction stays as it is.
+    /// Allocates a producer id, or bumps the epoch of an existing one. An open transaction stays
+    /// open.
     fn init_producer(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -130,7 +131,7 @@ impl Broker {
         Ok((given.0, given.1, rule))
     }
 
-    /// Opens a transaction, or adds to an open one.
+    /// Applies `add` to the producer's transaction, opening one if necessary.
     fn add(
         &self,
         turn: &mut HandlerContext<'_>,
@@ -156,7 +157,8 @@ impl Broker {
         Ok(rules::TXN_ADD)
     }
 
-    /// Ends a transaction: decided, markers, done, and then the offsets, in this broker's memory.
+    /// Prepares the transaction, writes its markers, completes it, and then resolves the offsets
+    /// pending on this broker.
     fn end(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -186,7 +188,8 @@ impl Broker {
         Ok(rules::TXN_END)
     }
 
-    /// Sends the markers of a prepared transaction and forgets what it wrote to.
+    /// Writes the markers of a prepared transaction, marks it complete and clears its partitions
+    /// and groups.
     fn complete(
         &self,
         turn: &mut HandlerContext<'_>,
@@ -201,7 +204,7 @@ impl Broker {
         self.store(turn, open, entry, rules::TXN_END)
     }
 
-    /// Markers for partitions that another broker leads go through the volume.
+    /// Queues a marker file for every other broker that leads a partition of the transaction.
     fn send_markers(
         &self,
         turn: &mut HandlerContext<'_>,
@@ -247,7 +250,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Takes up the markers that others have left for this broker; what does not decode stays.
+    /// Consumes the marker files queued for this broker. Invalid files stay in the queue.
     pub(crate) fn take_markers(&self, turn: &mut HandlerContext<'_>) {
         for path in turn.place.files.markers(&self.id) {
             let marker = turn.read(&path).map(|text| Marker::parse(&text));
@@ -257,7 +260,7 @@ impl Broker {
         }
     }
 
-    /// Aborts what has been open for too long, and completes what is prepared and has partitions.
+    /// Aborts timed-out transactions, and completes prepared ones that have partitions.
     pub(crate) fn reap(&self, turn: &mut HandlerContext<'_>) {
         for path in turn.place.files.slots() {
             let Some(slot) = turn.read(&path).and_then(|text| read_slot(&text)) else {
@@ -268,7 +271,7 @@ impl Broker {
                 .keys()
                 .filter(|id| self.accepts_transaction(id));
             for id in own.cloned().collect::<Vec<_>>() {
-                // What a broker cannot write now it finds again in its next pass.
+                // A failed write is retried on the reaper's next run.
                 let _ = self.reap_one(turn, &id);
             }
         }
@@ -292,7 +295,7 @@ impl Broker {
         Ok(())
     }
 
-    /// Whether it takes requests of the transactional id: the hash alone.
+    /// Returns whether the broker considers itself the coordinator of a transactional id.
     pub(crate) fn accepts_transaction(&self, id: &str) -> bool {
         match (self.source, &self.applied) {
             (Source::AlwaysTrue, _) => true,
@@ -303,7 +306,7 @@ impl Broker {
         }
     }
 
-    /// The slot file of an id that is coordinated here.
+    /// Checks that this broker coordinates the transactional id and reads its slot file.
     fn open<'o>(&self, turn: &HandlerContext<'_>, id: &'o str) -> Result<Open<'o>, Refusal> {
         if !self.accepts_transaction(id) {
             return Err((ErrorCode::NotCoordinator, rules::COORDINATES_TXN));
@@ -318,7 +321,7 @@ impl Broker {
         Ok(Open { id, path, slot })
     }
 
-    /// The entry of a producer that names its id and epoch rightly.
+    /// Reads the producer's transaction state and validates its producer id and epoch.
     fn entry<'p>(
         &self,
         turn: &HandlerContext<'_>,
@@ -362,8 +365,10 @@ impl Broker {
         Ok(())
     }
 
-    /// The next id of this broker's slice. A block is written down before it is used; if that cannot
-    /// be read the process counts from 1, and may hand out ids a second time.
+    /// Allocates the next producer id in this broker's range.
+    ///
+    /// Each block is recorded on the volume before use. If that record is invalid, allocation
+    /// restarts at 1 and may reuse ids.
     fn new_producer_id(&mut self, turn: &mut HandlerContext<'_>) -> i64 {
         if self.producer_ids.next == self.producer_ids.end {
             let path = format!("producer_ids/{}.json", self.id);
@@ -381,7 +386,7 @@ impl Broker {
         first_of_slice(node_id(&self.id).parse().unwrap_or_default()).saturating_add(id)
     }
 
-    /// Tells other brokers which epochs of a producer are over.
+    /// Publishes the producer's new epoch so that other brokers can fence older ones.
     fn fence_producer(&self, turn: &mut HandlerContext<'_>, (producer, epoch): (i64, i16)) {
         let path = format!("producer_fences/from-{}.json", self.id);
         let before = turn.read(&path).and_then(|text| Fences::parse(&text).ok());
@@ -422,7 +427,8 @@ impl Transaction {
         }
     }
 
-    /// Open for its timeout or longer. Without a timeout or a start it never is.
+    /// Returns whether the transaction has timed out. Without a timeout or start time it never
+    /// does.
     fn is_overdue(&self, now: i64) -> bool {
         self.state == TransactionState::Ongoing
             && self.timeout_ms > 0
@@ -431,7 +437,7 @@ impl Transaction {
     }
 }
 
-/// The states of a transaction that commits or aborts: decided, and done.
+/// Returns the prepared and the completed state of a commit or abort.
 const fn ends(commit: bool) -> (TransactionState, TransactionState) {
     if commit {
         (
@@ -450,7 +456,7 @@ fn told(outcome: Result<&'static RuleRef, Refusal>) -> Refusal {
     outcome.map_or_else(|refusal| refusal, |rule| (ErrorCode::None, rule))
 }
 
-/// No bytes at all are no entries.
+/// Parses a slot file. An empty file is a slot without entries.
 fn read_slot(text: &str) -> Option<Slot> {
     if text.is_empty() {
         return Some(Slot::default());
@@ -458,5 +464,5 @@ fn read_slot(text: &str) -> Option<Slot> {
     Slot::parse(text).ok()
 }
 
-/// Brokers take producer ids in blocks of this many.
+/// The number of producer ids that a broker reserves at a time.
 pub(crate) const BLOCK: i64 = 1000;

@@ -1,4 +1,4 @@
-//! Timers of the coordinators, and one group in hand.
+//! The timers and handler contexts of the kaas coordinators.
 
 use std::num::NonZeroU32;
 use std::sync::Arc;
@@ -19,31 +19,31 @@ pub(crate) struct Timer {
     pub(crate) what: Due,
 }
 
-/// What is due.
+/// What happens when a timer fires.
 #[derive(Clone, Debug)]
 pub(crate) enum Due {
-    /// The session of a member.
+    /// A member's session expires.
     Session { group: Arc<str>, member: Arc<str> },
-    /// The round of joins of a group.
+    /// A group's join phase times out.
     Round { group: Arc<str> },
-    /// A request reaches the broker.
+    /// A delayed request reaches the broker.
     Arrival(Box<InboundRequest>),
 }
 
-/// The surroundings of one request or timer.
+/// The context of one request or timer on a kaas broker.
 pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
 
-/// What a broker can reach.
+/// The shared volume and the settings available to a handler.
 pub(crate) struct Place<'t> {
     pub(crate) files: &'t mut Files,
     pub(crate) rules: &'t Rules,
     /// Number of transaction slots.
     pub(crate) slots: NonZeroU32,
-    /// Reads and writes of files fail.
+    /// Whether all of the broker's file access fails.
     pub(crate) volume_lost: bool,
 }
 
-/// One group in hand.
+/// A handler context with mutable access to one group.
 pub(crate) struct GroupContext<'w, 't> {
     pub(crate) id: &'w Arc<str>,
     pub(crate) group: &'w mut Group,
@@ -51,7 +51,7 @@ pub(crate) struct GroupContext<'w, 't> {
 }
 
 impl Due {
-    /// Its name, and the group and member it is about.
+    /// Returns the timer's name in traces, its group and its member.
     pub(crate) fn told(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
@@ -64,7 +64,7 @@ impl Due {
 }
 
 impl HandlerContext<'_> {
-    /// Sets a timer `after` so many ms.
+    /// Schedules a timer to fire in `after` ms.
     pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
         let timer = Timer {
             broker: self.broker.clone(),
@@ -73,7 +73,7 @@ impl HandlerContext<'_> {
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
-    /// A file as this broker reads it.
+    /// Reads a file. Returns `None` if it is missing or the broker has lost the volume.
     pub(crate) fn read(&self, path: &str) -> Option<Arc<str>> {
         if self.place.volume_lost {
             return None;
@@ -81,7 +81,8 @@ impl HandlerContext<'_> {
         self.place.files.text(path)
     }
 
-    /// Writes a file; `failure` says what that means. Returns whether it worked.
+    /// Writes a file and returns whether that succeeded. The event cites `rule` on success and
+    /// `failure` otherwise.
     pub(crate) fn write(
         &mut self,
         group: Option<&Arc<str>>,
@@ -101,8 +102,9 @@ impl HandlerContext<'_> {
         works
     }
 
-    /// A member id in kaas' shape: a principal, a dash and 16 hexadecimal digits. Its counters begin
-    /// anew with each process; here ids never repeat.
+    /// Generates a member id in kaas' format: the principal, a dash and 16 hexadecimal digits.
+    ///
+    /// kaas restarts its counters with each process; simulated ids never repeat.
     pub(crate) fn member_id(&mut self) -> Arc<str> {
         let (number, _) = self.out.random();
         Arc::from(format!("ANONYMOUS-{number:016x}"))
@@ -124,7 +126,7 @@ impl GroupContext<'_, '_> {
         self.turn.answer(to, Some(self.id), response, rule, inputs);
     }
 
-    /// The one place where a group changes its state.
+    /// Changes the group state and emits the event. All transitions go through here.
     pub(crate) fn become_state(&mut self, next: State, rule: &'static RuleRef) {
         let from = std::mem::replace(&mut self.group.state, next);
         if from != next {
@@ -137,7 +139,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Starts the timer of the round anew, `after` so many ms.
+    /// Reschedules the end of the join phase to `after` ms from now.
     pub(crate) fn restart_round(&mut self, after: u32) {
         let group = self.id.clone();
         self.turn.out.timers.cancel(self.group.round);

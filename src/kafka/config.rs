@@ -1,15 +1,16 @@
 //! Broker settings of the group coordinator, with Kafka's defaults.
 
-/// Settings of one broker. Field names are Kafka's with dots left out.
+/// The settings of one broker. Field names are Kafka's, with underscores for dots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// `group.initial.rebalance.delay.ms`: how long a group that was Empty waits for others.
+    /// `group.initial.rebalance.delay.ms`: how long a previously Empty group waits for more
+    /// members.
     pub group_initial_rebalance_delay_ms: u32,
     /// `group.min.session.timeout.ms`.
     pub group_min_session_timeout_ms: u32,
     /// `group.max.session.timeout.ms`.
     pub group_max_session_timeout_ms: u32,
-    /// `group.max.size`: members of a group.
+    /// `group.max.size`: the maximum number of members.
     pub group_max_size: u32,
     /// `offsets.retention.minutes`.
     pub offsets_retention_minutes: u32,
@@ -19,7 +20,7 @@ pub struct Config {
     pub offset_metadata_max_bytes: u32,
     /// `offsets.topic.num.partitions`.
     pub offsets_topic_num_partitions: u32,
-    /// `offsets.commit.timeout.ms`: how long a write that nobody confirms is waited for.
+    /// `offsets.commit.timeout.ms`: how long the coordinator waits for a write to be acknowledged.
     pub offsets_commit_timeout_ms: u32,
 }
 
@@ -40,7 +41,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// The setting with this key of the scenario format; `None` for an unknown key.
+    /// Returns a setting by its key in the scenario format, or `None` for an unknown key.
     pub fn setting(&mut self, key: &str) -> Option<&mut u32> {
         Some(match key {
             "groupInitialRebalanceDelayMs" => &mut self.group_initial_rebalance_delay_ms,
@@ -57,5 +58,6 @@ impl Config {
     }
 }
 
-/// How long a new member may be parked before it is taken for gone, in ms. Kafka has no setting for it.
+/// How long a new member's JoinGroup may stay pending before the member is removed. Not
+/// configurable in Kafka.
 pub(crate) const NEW_MEMBER_JOIN_TIMEOUT_MS: u32 = 300_000;

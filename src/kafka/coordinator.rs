@@ -1,4 +1,4 @@
-//! The group coordinator of one broker: who may ask, and which partition answers.
+//! The group coordinator of one broker: validates requests and dispatches them to shards.
 //!
 //! Source: apache/kafka 1eb7644, GroupCoordinatorService.java, KafkaApis.scala.
 
@@ -19,21 +19,23 @@ use crate::protocol::api::{
 };
 use crate::protocol::handler::{InboundRequest, Refusal};
 
-/// The part of a broker that dies with its process.
+/// A broker's in-memory coordinator state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coordinator {
     pub(crate) config: Config,
-    /// By partition of `__consumer_offsets`, those that it leads or believes to lead.
+    /// One shard per `__consumer_offsets` partition that the broker leads or believes it leads.
     pub(crate) shards: BTreeMap<u32, Shard>,
-    /// Partitions that somebody else leads, which it has not heard of: what it writes there is void.
+    /// Partitions whose leadership moved while the broker was isolated. Writes to them never
+    /// commit.
     pub(crate) fenced: Vec<u32>,
 }
 
-/// Topics and their numbers of partitions.
+/// Partition counts by topic.
 pub(crate) type Topics = BTreeMap<Arc<str>, u32>;
 
 impl Coordinator {
-    /// Takes a request of one group, and holds writes to partitions back that somebody else leads.
+    /// Handles a request. If a single-group request writes to a fenced partition, its effects are
+    /// rolled back and it times out.
     pub(crate) fn handle(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -108,7 +110,8 @@ impl Coordinator {
         }
     }
 
-    /// The partition of a request, unless something stops it before it reaches the group. The order is Kafka's.
+    /// Runs the checks that precede the group's own, in Kafka's order, and returns the group's
+    /// shard.
     fn admit(
         &mut self,
         ask: &InboundRequest,
@@ -137,7 +140,7 @@ impl Coordinator {
         }
         let is_heartbeat = matches!(ask.request, Request::Heartbeat(_));
         self.open(group).map_err(|refusal| match refusal.error {
-            // Its session starts anew with the loaded group.
+            // Heartbeats succeed during loading, because sessions restart once the group is loaded.
             ErrorCode::CoordinatorLoadInProgress if is_heartbeat => Refusal {
                 error: ErrorCode::None,
                 ..refusal
@@ -146,7 +149,7 @@ impl Coordinator {
         })
     }
 
-    /// The partition of a group, if this broker leads and has read it.
+    /// Returns the group's shard if this broker leads and has loaded its partition.
     fn open(&mut self, group: &str) -> Result<&mut Shard, Refusal> {
         let partition = self.partition(group);
         let (error, rule) = match self.shards.get_mut(&partition) {
@@ -161,7 +164,7 @@ impl Coordinator {
         offsets_partition(group, self.config.offsets_topic_num_partitions)
     }
 
-    /// Requests about several groups, or none.
+    /// Handles the APIs that do not address exactly one group.
     fn answer_many(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -269,12 +272,12 @@ impl Coordinator {
     }
 }
 
-/// Offsets partition of a group or transactional id, of so many.
+/// Returns the partition for a group id or transactional id, or 0 if there are no partitions.
 pub(crate) fn offsets_partition(key: &str, partitions: u32) -> u32 {
     NonZeroU32::new(partitions).map_or(0, |partitions| partition_for(key, partitions))
 }
 
-/// The group of a request about exactly one.
+/// Returns the group id, for group coordinator APIs that address exactly one group.
 fn group_of(request: &Request) -> Option<&Arc<str>> {
     Some(match request {
         Request::JoinGroup(body) => &body.group_id,
@@ -306,7 +309,7 @@ fn commit_of(request: &Request) -> Option<Commit<'_>> {
     }
 }
 
-/// From v5 on a SyncGroup must name the protocol and its type.
+/// Returns whether a SyncGroup request omits the protocol type or name, which v5+ requires.
 fn lacks_protocol(ask: &InboundRequest) -> bool {
     match &ask.request {
         Request::SyncGroup(body) if ask.version >= 5 => {
@@ -321,7 +324,8 @@ fn has_partition(topics: &Topics, topic: &str, partition: i32) -> bool {
     u32::try_from(partition).is_ok_and(|partition| partition < count)
 }
 
-/// Whether a commit is about partitions only that the cluster does not have: no coordinator is asked then.
+/// Returns whether a commit has no existing partition. Such a request never reaches the
+/// coordinator.
 fn is_unheard(request: &Request, is_known: &dyn Fn(&str, i32) -> bool) -> bool {
     commit_of(request).is_some_and(|commit| {
         let mut all = commit.topics.iter().flat_map(|topic| {
@@ -334,7 +338,7 @@ fn is_unheard(request: &Request, is_known: &dyn Fn(&str, i32) -> bool) -> bool {
     })
 }
 
-/// An error in the shape of the answer to a request.
+/// Builds the error response for a single-group request.
 fn error_answer(
     ask: &InboundRequest,
     error: ErrorCode,
@@ -362,7 +366,8 @@ fn error_answer(
     }
 }
 
-/// Before v2 an answer has no room for an error but at each partition.
+/// Builds a group's error result. Before v2 there is no top-level error code, so each partition
+/// carries it.
 fn no_offsets(asked: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffsets {
     let each = |topic: &Topic<i32>| Topic {
         name: topic.name.clone(),

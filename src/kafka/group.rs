@@ -1,4 +1,4 @@
-//! A classic group: its state, its members and what they agree on.
+//! The in-memory state of a classic group: state machine, members and protocol selection.
 //!
 //! Source: apache/kafka 1eb7644, ClassicGroup.java, ClassicGroupState.java, ClassicGroupMember.java.
 
@@ -15,13 +15,13 @@ use crate::protocol::handler::CorrelationId;
 pub enum State {
     /// No members.
     Empty,
-    /// Members are called to join.
+    /// The coordinator is waiting for members to join.
     PreparingRebalance,
     /// Members have joined and wait for the leader's assignments.
     CompletingRebalance,
-    /// Every member has its assignment.
+    /// The leader's assignments are available to all members.
     Stable,
-    /// Gone from memory; nothing follows.
+    /// The group has been removed. This state is final.
     Dead,
 }
 
@@ -30,28 +30,29 @@ pub enum State {
 pub(crate) struct Group {
     pub(crate) id: Arc<str>,
     pub(crate) generation: i32,
-    /// Records of the partition when it was made. Reading requests see it only after a later one.
+    /// The partition's log position when the group was created. Reads see the group only after a
+    /// later record.
     pub(crate) born: u64,
-    /// Set by the first member; none for a group that only stores offsets.
+    /// Set by the first member. `None` for a group that only stores offsets.
     pub(crate) protocol_type: Option<Arc<str>>,
     pub(crate) protocol: Option<Arc<str>>,
     pub(crate) leader: Option<Arc<str>>,
     pub(crate) members: Members,
-    /// Instance id -> member id.
+    /// The member id of each static member, by instance id.
     pub(crate) statics: BTreeMap<Arc<str>, Arc<str>>,
-    /// Ids that were given out and not used yet.
+    /// Pending members: ids that were issued but not yet used to join, with their expiry timers.
     pub(crate) pending: BTreeMap<Arc<str>, TimerId>,
-    /// Ids that owe a SyncGroup.
+    /// The members that have not sent SyncGroup in this generation.
     pub(crate) unsynced: BTreeSet<Arc<str>>,
-    /// Somebody came since the last look at the initial delay.
+    /// Whether a member was added during the current step of the initial delay.
     pub(crate) new_member_added: bool,
-    /// Topics of all members; `None`: not known.
+    /// The union of the members' subscriptions, if known.
     pub(crate) subscribed: Option<Arc<BTreeSet<Arc<str>>>>,
     pub(crate) join_timer: Option<TimerId>,
     pub(crate) sync_timer: Option<TimerId>,
     state: State,
     previous: State,
-    /// Wall time in ms of the last change of state.
+    /// The Unix time in ms of the last state change.
     since: Option<i64>,
 }
 
@@ -65,29 +66,30 @@ pub(crate) struct Member {
     pub(crate) session_timeout_ms: i32,
     pub(crate) protocols: Arc<[Protocol]>,
     pub(crate) assignment: Bytes,
-    /// Its JoinGroup that waits for an answer.
+    /// The member's pending JoinGroup.
     pub(crate) join: Option<CorrelationId>,
-    /// Its SyncGroup that waits for an answer.
+    /// The member's pending SyncGroup.
     pub(crate) sync: Option<CorrelationId>,
-    /// It has not been through a join phase yet.
+    /// Whether the member has yet to complete a join phase.
     pub(crate) is_new: bool,
     pub(crate) timer: Option<TimerId>,
 }
 
-/// Members in the order in which they were added, found by id. Kafka's own order is that of a hash map.
+/// The members in insertion order, indexed by id. Kafka iterates them in hash map order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Members {
     by_age: BTreeMap<u64, Member>,
     ages: BTreeMap<Arc<str>, u64>,
     added: u64,
-    /// How many wait for the answer to a JoinGroup.
+    /// The number of members with a pending JoinGroup.
     joining: u64,
-    /// How many list each protocol. One that a member lists twice counts twice, as in Kafka.
+    /// The number of members that support each protocol. A protocol listed twice counts twice, as
+    /// in Kafka.
     protocols: BTreeMap<Arc<str>, u64>,
 }
 
 impl State {
-    /// Kafka's name.
+    /// Returns Kafka's name for the state.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -99,7 +101,7 @@ impl State {
         }
     }
 
-    /// The one table of legal moves.
+    /// Returns whether the transition to `next` is valid.
     #[must_use]
     pub const fn may_become(self, next: Self) -> bool {
         match next {
@@ -114,7 +116,7 @@ impl State {
 }
 
 impl Group {
-    /// A group without members. `since` is the wall time in ms.
+    /// Creates an Empty group. `since` is the Unix time in ms of its last state change.
     pub(crate) fn new(id: Arc<str>, since: Option<i64>) -> Self {
         Self {
             id,
@@ -141,19 +143,20 @@ impl Group {
         self.state
     }
 
-    /// Wall time in ms of the last change of state, if it is known.
+    /// Returns the Unix time in ms of the last state change, if known.
     pub(crate) const fn since(&self) -> Option<i64> {
         self.since
     }
 
-    /// The join phase began when the group was Empty.
+    /// Returns whether the previous state was Empty, so that the initial delay applies.
     pub(crate) const fn is_initial(&self) -> bool {
         matches!(self.previous, State::Empty)
     }
 
-    /// Moves to another state at a wall time. Every change of state goes through here, but for
-    /// [`Group::restore`], which is no change: the group was in that state when it was stored.
-    /// Returns whether it is a legal one; an illegal one changes nothing.
+    /// Changes the state at Unix time `at` in ms. An invalid transition changes nothing and returns
+    /// `false`.
+    ///
+    /// Only [`Group::restore`] sets the state without going through here.
     #[must_use]
     pub(crate) fn transition(&mut self, next: State, at: i64) -> bool {
         let legal = self.state.may_become(next);
@@ -164,19 +167,19 @@ impl Group {
         legal
     }
 
-    /// A group as it was stored: with members it is Stable.
+    /// Sets the state of a group loaded from the log: Stable if it has members.
     pub(crate) fn restore(&mut self) {
         if !self.members.is_empty() {
             self.state = State::Stable;
         }
     }
 
-    /// Everybody has a parked JoinGroup, and no id is out.
+    /// Returns whether every member has sent JoinGroup and there are no pending members.
     pub(crate) fn all_joined(&self) -> bool {
         self.members.joining == self.members.len() && self.pending.is_empty()
     }
 
-    /// The longest rebalance timeout of its members, in ms.
+    /// Returns the longest rebalance timeout of any member.
     pub(crate) fn rebalance_timeout_ms(&self) -> u32 {
         let timeouts = self
             .members
@@ -188,7 +191,7 @@ impl Group {
             .unwrap_or_default()
     }
 
-    /// Whether a newcomer or a member with these protocols can take part.
+    /// Returns whether a member with these protocols is compatible with the group.
     pub(crate) fn supports(&self, protocol_type: &str, protocols: &[Protocol]) -> bool {
         if self.state == State::Empty {
             return !protocol_type.is_empty() && !protocols.is_empty();
@@ -199,7 +202,8 @@ impl Group {
                 .any(|protocol| self.members.all_support(&protocol.name))
     }
 
-    /// Adds a member. The first one sets the protocol type, and leads if nobody does.
+    /// Adds a member, which becomes leader if there is none. The first member sets the protocol
+    /// type.
     pub(crate) fn add(&mut self, member: Member, protocol_type: &Arc<str>) {
         if let Some(instance) = &member.instance {
             self.statics.insert(instance.clone(), member.id.clone());
@@ -212,7 +216,7 @@ impl Group {
         self.members.insert(member);
     }
 
-    /// Takes a member, or an id that was given out, away. The oldest member takes a leader's office.
+    /// Removes a member or pending member. The oldest member replaces a removed leader.
     pub(crate) fn remove(&mut self, id: &str) -> Option<Member> {
         let removed = self.members.remove(id);
         if let Some(instance) = removed.as_ref().and_then(|member| member.instance.as_ref()) {
@@ -226,7 +230,8 @@ impl Group {
         removed
     }
 
-    /// Gives a static member another id; everything else stays. Returns the timer of the old id.
+    /// Gives a static member a new member id. Returns its previous session timer, or `None` if
+    /// `old` is unknown.
     pub(crate) fn replace(&mut self, old: &str, id: &Arc<str>) -> Option<Option<TimerId>> {
         let mut member = self.members.remove(old)?;
         member.id = id.clone();
@@ -242,7 +247,7 @@ impl Group {
         Some(timer)
     }
 
-    /// The assignment of each member.
+    /// Returns the assignments by member id.
     pub(crate) fn assignments(&self) -> BTreeMap<Arc<str>, Bytes> {
         let members = self.members.iter();
         members
@@ -250,8 +255,10 @@ impl Group {
             .collect()
     }
 
-    /// The protocol with the most votes among those that all support; each member votes for the
-    /// first of its own. Kafka leaves a tie open; here it goes to the one that was voted for first.
+    /// Selects the protocol with the most votes. Each member votes for its first protocol that all
+    /// members support.
+    ///
+    /// Kafka does not define how ties are broken. Here the protocol that was voted for first wins.
     pub(crate) fn vote(&self) -> Option<Arc<str>> {
         let mut votes: Vec<(&Arc<str>, u64)> = Vec::new();
         for member in self.members.iter() {
@@ -269,7 +276,8 @@ impl Group {
         Some(winner.0.clone())
     }
 
-    /// The topics of all members, if they are consumers whose metadata can be read.
+    /// Returns the union of the members' subscriptions, if this is a consumer group and all of them
+    /// decode.
     pub(crate) fn subscription(&self) -> Option<Arc<BTreeSet<Arc<str>>>> {
         if !self.is_consumer() {
             return None;
@@ -283,7 +291,8 @@ impl Group {
         Some(Arc::new(all))
     }
 
-    /// Whether offsets of the topic are in use. Of consumers whose topics are not known, all are.
+    /// Returns whether the group subscribes to `topic`. A consumer group with an unknown
+    /// subscription counts as subscribed to every topic.
     pub(crate) fn is_subscribed(&self, topic: &str) -> bool {
         match &self.subscribed {
             Some(topics) => topics.contains(topic),
@@ -295,7 +304,7 @@ impl Group {
         self.protocol_type.as_deref() == Some("consumer")
     }
 
-    /// The members as the leader is told of them.
+    /// Builds the member list of the leader's JoinGroup response.
     pub(crate) fn for_leader(&self) -> Vec<JoinedMember> {
         let protocol = self.protocol.clone().unwrap_or_default();
         let members = self.members.iter().map(|member| JoinedMember {
@@ -308,13 +317,14 @@ impl Group {
 }
 
 impl Member {
-    /// Its metadata for a protocol.
+    /// Returns the member's metadata for a protocol.
     pub(crate) fn metadata(&self, protocol: &str) -> Bytes {
         let found = self.protocols.iter().find(|own| *own.name == *protocol);
         found.map(|own| own.metadata.clone()).unwrap_or_default()
     }
 
-    /// While a request of it waits it need not say that it is there, unless it is new.
+    /// Returns whether a pending request keeps the session alive. This does not apply to new
+    /// members.
     pub(crate) const fn is_excused(&self) -> bool {
         !self.is_new && (self.join.is_some() || self.sync.is_some())
     }
@@ -329,12 +339,12 @@ impl Members {
         self.by_age.is_empty()
     }
 
-    /// How many wait for the answer to a JoinGroup.
+    /// Returns the number of members with a pending JoinGroup.
     pub(crate) const fn joining(&self) -> u64 {
         self.joining
     }
 
-    /// The oldest first.
+    /// Iterates over the members, oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Member> {
         self.by_age.values()
     }
@@ -347,7 +357,7 @@ impl Members {
         self.by_age.get(self.ages.get(id)?)
     }
 
-    /// Changes a member; what it waits for and what it supports are counted anew.
+    /// Updates a member, keeping the join and protocol counts consistent.
     pub(crate) fn change<T>(
         &mut self,
         id: &str,

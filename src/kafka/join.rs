@@ -14,7 +14,7 @@ use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, Refusal};
 use crate::protocol::rules::RuleRef;
 
-/// A JoinGroup with what the coordinator knows of its sender.
+/// A JoinGroup request with its header fields.
 pub(crate) struct Join<'j> {
     pub(crate) ticket: CorrelationId,
     pub(crate) version: i16,
@@ -26,7 +26,7 @@ impl GroupContext<'_, '_> {
     pub(crate) fn join(&mut self, ask: &Join<'_>) {
         let member = &ask.body.member_id;
         if !self.has_seat(member) {
-            // Its place, or the id that it was given, is lost.
+            // The rejected member also loses its membership or pending id.
             self.drop_member(member, rules::MAX_SIZE);
             let refusal = Refusal::new(ErrorCode::GroupMaxSizeReached, rules::MAX_SIZE);
             let limit = self.turn.place.config.group_max_size;
@@ -49,7 +49,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// `member` is the id that the answer names.
+    /// Sends an error response that carries the member id `member`.
     fn refuse_join(&mut self, ask: &Join<'_>, member: &str, refusal: Refusal) {
         let response = Response::JoinGroup(Joined::error(refusal.error, Arc::from(member)));
         self.answer(&ask.ticket, response, refusal.rule, refusal.inputs);
@@ -99,7 +99,7 @@ impl GroupContext<'_, '_> {
         let (id, instance) = (&ask.body.member_id, &ask.body.group_instance_id);
         if self.group.pending.contains_key(id) {
             if instance.is_some() {
-                // Kafka thinks that this cannot be, and answers the exception.
+                // Kafka throws on a pending static member and maps the exception to this error.
                 let refusal = Refusal::new(ErrorCode::UnknownServerError, rules::PENDING_MEMBER);
                 return self.refuse_join(ask, "", refusal);
             }
@@ -128,7 +128,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Nothing has changed for this member: it is told of the present generation.
+    /// Responds with the current generation to a member whose metadata has not changed.
     fn tell_generation(&mut self, ask: &Join<'_>, with_members: bool) {
         let mut joined = self.joined(&ask.body.member_id);
         if !with_members {
@@ -142,7 +142,7 @@ impl GroupContext<'_, '_> {
         );
     }
 
-    /// What a member is told at the end of a join phase; its leader also of all members.
+    /// Builds a successful JoinGroup response. The leader's includes the member list.
     fn joined(&self, member: &Arc<str>) -> Joined {
         let is_leader = self.group.leader.as_ref() == Some(member);
         Joined {
@@ -186,7 +186,7 @@ impl GroupContext<'_, '_> {
             rules::NEW_MEMBER,
         );
         self.parked(ask, rules::NEW_MEMBER);
-        // It cannot send heartbeats yet, and a client that gave up must not stay for ever.
+        // A new member cannot heartbeat yet, but must expire if its client has given up.
         self.restart_session(&id, Some(NEW_MEMBER_JOIN_TIMEOUT_MS));
         self.rebalance_or_complete(rules::NEW_MEMBER);
     }
@@ -196,7 +196,7 @@ impl GroupContext<'_, '_> {
             member.protocols = ask.body.protocols.clone();
             member.rebalance_timeout_ms = ask.body.rebalance_timeout_ms;
             member.session_timeout_ms = ask.body.session_timeout_ms;
-            // An older JoinGroup that waits is never answered.
+            // An earlier pending JoinGroup is replaced and never gets a response.
             member.join = Some(ask.ticket.clone());
         });
         self.parked(ask, rules::REJOIN);
@@ -222,7 +222,7 @@ impl GroupContext<'_, '_> {
             member: id.clone(),
         };
         self.event(what, rules::STATIC_REPLACEMENT);
-        // With the timeout of the old one; the new one counts from the next restart on.
+        // This uses the previous session timeout. The new one applies when the timer next restarts.
         self.restart_session(id, None);
         self.update_member(id, ask);
         match self.group.state() {
@@ -230,7 +230,8 @@ impl GroupContext<'_, '_> {
                 self.store.put_group(self.group, self.group.assignments());
                 let mut joined = self.joined(id);
                 if ask.version < SKIP_ASSIGNMENT_SINCE {
-                    // A restarted leader sees its old id, and acts as a follower.
+                    // A restarted leader sees its previous id as the leader's, so it acts as a
+                    // follower.
                     joined.leader = leader_before;
                     joined.members = Vec::new();
                 } else {
@@ -245,7 +246,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Whatever waits under the old id of an instance is sent away.
+    /// Fails the pending requests of a replaced static member with `FENCED_INSTANCE_ID`.
     fn fence(&mut self, old: &Arc<str>) {
         let error = ErrorCode::FencedInstanceId;
         self.release_join(
@@ -256,7 +257,7 @@ impl GroupContext<'_, '_> {
         self.release_sync(old, Synced::error(error), rules::STATIC_REPLACEMENT);
     }
 
-    /// Answers a member's parked JoinGroup, if there is one.
+    /// Responds to a member's pending JoinGroup, if there is one.
     pub(crate) fn release_join(&mut self, member: &str, joined: Joined, rule: &'static RuleRef) {
         let parked = self
             .group
@@ -267,7 +268,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Answers a member's parked SyncGroup. Returns whether there was one.
+    /// Responds to a member's pending SyncGroup. Returns whether there was one.
     pub(crate) fn release_sync(
         &mut self,
         member: &str,
@@ -285,7 +286,7 @@ impl GroupContext<'_, '_> {
         true
     }
 
-    /// Takes a member, or an id that was given out, away, with its timer.
+    /// Removes a member or pending member and cancels its timer.
     pub(crate) fn drop_member(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
         let pending = self.group.pending.get(id).copied();
         let leader = self.group.leader.clone();
@@ -310,7 +311,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Begins a rebalance, or goes on with the one that is under way.
+    /// Starts a rebalance, or tries to complete the join phase of the current one.
     pub(crate) fn rebalance_or_complete(&mut self, rule: &'static RuleRef) {
         if self.group.state().may_become(State::PreparingRebalance) {
             self.prepare_rebalance(rule);
@@ -342,7 +343,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Members that wait for an assignment are told to join again.
+    /// Clears all assignments and fails pending SyncGroup requests with `REBALANCE_IN_PROGRESS`.
     fn cancel_syncs(&mut self) {
         for id in self.group.members.ids() {
             self.group
@@ -383,7 +384,8 @@ impl GroupContext<'_, '_> {
         self.event(EventKind::JoinPhaseEnds { by }, rule);
     }
 
-    /// A step of the initial delay is over: wait on if somebody came and time is left.
+    /// Extends the initial delay if a new member arrived and time remains. Otherwise completes the
+    /// join phase.
     pub(crate) fn initial_delay_over(&mut self, step: u32, rest: u32) {
         if self.group.new_member_added && rest != 0 {
             self.group.new_member_added = false;
@@ -399,7 +401,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// The ordinary join phase ends as soon as everybody is in; the initial delay does not.
+    /// Completes the join phase once all members have joined, except during the initial delay.
     pub(crate) fn complete_if_all_joined(&mut self) {
         let is_ordinary =
             self.group.state() == State::PreparingRebalance && !self.group.is_initial();
@@ -421,8 +423,9 @@ impl GroupContext<'_, '_> {
             self.drop_member(&id, rules::JOIN_PHASE);
         }
         if !self.group.members.is_empty() && !self.leader_joined() {
-            // Static members alone, and none is back: wait for one, or for the end of their sessions.
-            // Without a timeout Kafka spins here; in virtual time that would never end.
+            // Only static members remain and none has rejoined, so wait for one or for their
+            // sessions to expire. Wait at least 1 ms: with a zero timeout Kafka spins here, which
+            // would stall virtual time.
             return self.limit_join_phase(1, rules::JOIN_PHASE);
         }
         self.group.generation = self.group.generation.wrapping_add(1);
@@ -459,7 +462,8 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Whether the leader has joined again, or somebody who did takes its office.
+    /// Replaces a leader that has not rejoined with a member that has. Returns whether the group
+    /// has a joined leader.
     fn leader_joined(&mut self) -> bool {
         let joined = |member: &&Member| member.join.is_some();
         let leader = self.group.leader.as_deref();
@@ -479,7 +483,7 @@ impl GroupContext<'_, '_> {
     }
 }
 
-/// KIP-394.
+/// The first version in which a new dynamic member gets `MEMBER_ID_REQUIRED` (KIP-394).
 const MEMBER_ID_REQUIRED_SINCE: i16 = 4;
-/// KIP-814.
+/// The first version with the `skip_assignment` flag (KIP-814).
 const SKIP_ASSIGNMENT_SINCE: i16 = 9;

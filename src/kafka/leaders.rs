@@ -1,4 +1,4 @@
-//! Who leads which partition of `__consumer_offsets`, and what a broker's life does to that.
+//! Leadership of the `__consumer_offsets` partitions as brokers stop, restart and rejoin.
 //!
 //! Source: apache/kafka 1eb7644, CoordinatorRuntime.java.
 
@@ -93,7 +93,7 @@ impl Cluster {
         }
     }
 
-    /// Says who leads from now on.
+    /// Records the partitions' new leader and emits the event.
     fn elect(&mut self, partitions: &[u32], to: Option<&Arc<str>>) {
         if !partitions.is_empty() {
             let what = EventKind::OffsetsLeaderChanged {
@@ -109,7 +109,7 @@ impl Cluster {
         }
     }
 
-    /// The old leader unloads first, then the new one reads the partition.
+    /// Unloads the partition on its previous leader, then loads it on the new one.
     pub(super) fn lead(&mut self, partition: u32, to: Option<&Arc<str>>, load_ms: u32) {
         let old = self.brokers.iter().find(|(_, broker)| {
             broker.coordinator.shards.contains_key(&partition)
@@ -131,7 +131,7 @@ impl Cluster {
             return;
         };
         if broker.isolated.is_some() {
-            // It goes on as if nothing had happened, but what it writes from now on is void.
+            // An isolated broker keeps serving the partition, but its writes no longer commit.
             broker.coordinator.fenced.push(partition);
             if let Some(shard) = broker.coordinator.shards.get(&partition) {
                 self.logs.insert(partition, shard.store.clone());

@@ -16,7 +16,7 @@ use crate::protocol::handler::{CorrelationId, Refusal};
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
-    /// Used by every request of a member: its instance id first, then its own.
+    /// Validates the instance id, then the member id.
     pub(crate) fn identify(
         &self,
         member: &Arc<str>,
@@ -41,7 +41,7 @@ impl GroupContext<'_, '_> {
         Ok(())
     }
 
-    /// Identity first, then the generation.
+    /// Validates the member's identity, then its generation.
     pub(crate) fn verify(&self, who: &Identity) -> Result<(), Refusal> {
         self.identify(&who.member_id, who.group_instance_id.as_ref())?;
         if who.generation_id != self.group.generation {
@@ -117,7 +117,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// The leader's assignments: whom it left out gets an empty one.
+    /// Stores and distributes the leader's assignments. Omitted members get an empty one.
     fn assign(&mut self, ask: &SyncGroup) {
         let given: BTreeMap<&Arc<str>, &Bytes> = ask
             .assignments
@@ -139,7 +139,7 @@ impl GroupContext<'_, '_> {
         self.transition(State::Stable, rules::SYNC);
     }
 
-    /// The time for SyncGroup is over: who owes one goes.
+    /// Removes the members that have not sent SyncGroup in time, and rebalances.
     pub(crate) fn sync_deadline_over(&mut self) {
         self.group.sync_timer = None;
         let is_waiting = matches!(
@@ -170,7 +170,7 @@ impl GroupContext<'_, '_> {
         self.answer(to, response, rules::HEARTBEAT, Vec::new());
     }
 
-    /// All leavers go first, then the group takes one step.
+    /// Removes all listed members, then starts or advances the rebalance once.
     pub(crate) fn leave(&mut self, to: &CorrelationId, ask: &LeaveGroup) {
         let mut members = Vec::new();
         for (member_id, group_instance_id) in &ask.members {
@@ -216,14 +216,15 @@ impl GroupContext<'_, '_> {
         ErrorCode::None
     }
 
-    /// Takes a member away; a JoinGroup of it that waits is told to start anew, a SyncGroup is never answered.
+    /// Removes a member. Its pending JoinGroup fails with `UNKNOWN_MEMBER_ID`; its pending
+    /// SyncGroup never gets a response.
     fn send_away(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
         let start_anew = Joined::error(ErrorCode::UnknownMemberId, Arc::default());
         self.release_join(id, start_anew, rule);
         self.drop_member(id, rule);
     }
 
-    /// A session is over, or the time for an id that was given out.
+    /// Handles the session timeout of a member or pending member.
     pub(crate) fn session_over(&mut self, id: &Arc<str>) {
         if self.group.pending.contains_key(id) {
             self.drop_member(id, rules::PENDING_MEMBER);
@@ -239,7 +240,7 @@ impl GroupContext<'_, '_> {
                 return self.prepare_rebalance(rules::SESSION);
             }
         }
-        // Unlike a leaver, this ends an initial delay, too.
+        // Unlike LeaveGroup, an expiry can also end the initial delay.
         if self.group.state() == State::PreparingRebalance && self.group.all_joined() {
             self.complete_join_phase();
         }

@@ -16,18 +16,18 @@ use crate::protocol::api::{
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::handler::{CorrelationId, Refusal};
 
-/// A commit, plain or in a transaction.
+/// The fields that OffsetCommit and TxnOffsetCommit share.
 pub(crate) struct Commit<'c> {
     pub(crate) who: &'c Identity,
     pub(crate) topics: &'c [Topic<CommittedOffset>],
-    /// In ms; -1: as the broker says.
+    /// The retention time, or -1 for the broker's setting.
     pub(crate) retention_time_ms: i64,
-    /// The producer of the transaction.
+    /// The producer id, for a transactional commit.
     pub(crate) producer: Option<i64>,
 }
 
 impl Commit<'_> {
-    /// The answer, with the same error for every partition that the cluster has.
+    /// Builds a response with `error` for every existing partition.
     pub(crate) fn refused(
         &self,
         is_known: &dyn Fn(&str, i32) -> bool,
@@ -111,8 +111,8 @@ impl GroupContext<'_, '_> {
         self.answer(to, response, rule, inputs);
     }
 
-    /// Tools and clients outside of groups may commit while the group is Empty; members in every
-    /// state but CompletingRebalance. Of a transaction the state is not asked.
+    /// Validates a commit. Non-members may commit while the group is Empty, and members in every
+    /// state except CompletingRebalance. Transactional commits skip the state checks.
     fn may_commit(&self, who: &Identity, in_transaction: bool) -> Result<(), Refusal> {
         let state = self.group.state();
         if who.generation_id < 0 && state == State::Empty {
@@ -165,7 +165,8 @@ impl GroupContext<'_, '_> {
         offsets
     }
 
-    /// Removes offsets of topics that the group does not read. The group's state was looked at before.
+    /// Deletes the offsets of topics that the group does not subscribe to. The caller validates the
+    /// group state.
     pub(crate) fn delete_offsets(
         &mut self,
         topics: &[Topic<i32>],
@@ -207,14 +208,15 @@ impl GroupContext<'_, '_> {
         answer
     }
 
-    /// Removes what has expired. Returns whether nothing is left that would keep the group.
+    /// Removes expired offsets. Returns whether no offsets remain to keep the group alive.
     pub(crate) fn expire(&mut self) -> bool {
         let offsets = self.store.offsets(&self.group.id);
         if offsets.is_empty() {
-            // Open transactions do not count here, but do below: so it is in Kafka.
+            // As in Kafka, pending transactional offsets are ignored here but considered below.
             return true;
         }
-        // What an age is counted from; nothing at all expires in the other states.
+        // Retention counts from when the group became Empty, or else from each commit. In the
+        // remaining states nothing expires.
         let since_empty = match (&self.group.protocol_type, self.group.state()) {
             (None, _) => None,
             (Some(_), State::Empty) => self.group.since(),
@@ -251,7 +253,7 @@ impl GroupContext<'_, '_> {
     }
 }
 
-/// The event of offsets that show now, or will when the transaction of the producer commits.
+/// Builds the event for committed offsets, or for pending ones if `producer` is set.
 pub(crate) fn offsets_stored<'o>(
     offsets: impl Iterator<Item = (&'o At, &'o Offset)>,
     producer: Option<i64>,
@@ -264,7 +266,7 @@ pub(crate) fn offsets_stored<'o>(
     }
 }
 
-/// A partition as events tell it.
+/// Converts a topic partition and offset to the form used in events.
 pub(crate) fn told(at: &At, offset: Option<i64>) -> PartitionOffset {
     PartitionOffset {
         topic: at.0.clone(),
@@ -273,7 +275,7 @@ pub(crate) fn told(at: &At, offset: Option<i64>) -> PartitionOffset {
     }
 }
 
-/// Stored offsets of a group; of one that is not there, none.
+/// Returns a group's committed offsets. A group that does not exist has none.
 pub(crate) fn fetch(
     store: &Store,
     ask: &FetchedGroup,
@@ -287,7 +289,7 @@ pub(crate) fn fetch(
     };
     let one = |topic: &Arc<str>, partition: i32| {
         let at = (topic.clone(), partition);
-        // Even of a group that is gone.
+        // This applies even if the group no longer exists.
         let is_unstable = require_stable && store.is_pending(&ask.group_id, &at);
         let offset = offsets.get(&at).filter(|_| !is_unstable);
         FetchedOffset {

@@ -1,84 +1,94 @@
-//! The rules of the classic coordinator, as far as an answer or an event names them.
+//! The rules of Kafka's classic group coordinator that responses and events cite.
 //!
-//! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
+//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
 
 use crate::protocol::rules::{RuleRef, stated};
 
 stated! {
-    /// A broker that is down or dies closes its connections.
+    /// A broker that stops or is down closes its connections.
     CONNECTION = "connection", "SocketServer.scala";
-    /// An empty or missing group id is refused where groups have members.
+    /// Membership APIs, TxnOffsetCommit and OffsetDelete reject an empty group id.
     GROUP_ID = "group-id", "GroupCoordinatorService.java isGroupIdNotEmpty";
-    /// Only the leader of the group's offsets partition answers.
+    /// Only the leader of the group's offsets partition serves its requests.
     LEADS_PARTITION = "leads-partition", "CoordinatorRuntime.java";
-    /// Nothing is answered while the partition is read; heartbeats are waved through.
+    /// While the partition loads, requests fail with COORDINATOR_LOAD_IN_PROGRESS, but heartbeats
+    /// succeed.
     LOADING = "loading", "CoordinatorRuntime.java, GroupCoordinatorService.java heartbeat";
-    /// A group is created by a newcomer only.
+    /// Only a JoinGroup without a member id, or a commit without a generation, creates a group.
     GROUP_EXISTS = "group-exists", "GroupMetadataManager.java getOrMaybeCreateClassicGroup";
-    /// The session timeout is within the broker's bounds.
+    /// The session timeout must be within the broker's bounds.
     SESSION_BOUNDS = "session-bounds", "GroupCoordinatorService.java joinGroup";
-    /// group.max.size counts parked joins while preparing, members otherwise.
+    /// `group.max.size` limits pending joins in PreparingRebalance, and members otherwise.
     MAX_SIZE = "max-size", "GroupMetadataManager.java acceptJoiningMember";
-    /// One protocol at least that all members support, and the same protocol type.
+    /// A member needs the group's protocol type and a protocol that all members support.
     COMMON_PROTOCOL = "common-protocol", "ClassicGroup.java supportsProtocols";
-    /// KIP-394: a dynamic newcomer first gets an id (v4 and later).
+    /// From v4, a new dynamic member receives an id and must rejoin with it (KIP-394).
     MEMBER_ID_REQUIRED = "member-id-required", "GroupMetadataManager.java classicGroupJoinNewDynamicMember";
-    /// An id that was given out and not used is forgotten after the session timeout.
+    /// An issued member id expires if it is not used within the session timeout.
     PENDING_MEMBER = "pending-member", "GroupMetadataManager.java removePendingMemberAndUpdateClassicGroup";
-    /// A newcomer with an id given out, with an instance id, or before v4 becomes a member.
+    /// A new member is added if it has an issued id or an instance id, or uses a version below 4.
     NEW_MEMBER = "new-member", "GroupMetadataManager.java addMemberThenRebalanceOrCompleteJoin";
-    /// An instance id must be known, and belong to the member id; then the member id must be known.
+    /// The instance id must be known and match the member id; then the member id must be known.
     IDENTITY = "identity", "ClassicGroup.java validateMember";
-    /// The generation must be the present one.
+    /// The request must carry the group's current generation.
     GENERATION = "generation", "GroupMetadataManager.java, ClassicGroup.java validateOffsetCommit";
-    /// Joining again: the leader always rebalances, others if their protocols changed.
+    /// A rejoin starts a rebalance if the member's protocols changed or it leads a Stable group.
     REJOIN = "rejoin", "GroupMetadataManager.java classicGroupJoinExistingMember";
-    /// KIP-345: a known instance id without member id takes the old member's place.
+    /// A JoinGroup with a known instance id and no member id replaces that static member (KIP-345).
     STATIC_REPLACEMENT = "static-replacement", "GroupMetadataManager.java updateStaticMemberThenRebalanceOrCompleteJoin";
-    /// A group that was Empty waits for others, in steps, as long as some arrive.
+    /// A previously Empty group extends its initial delay in steps while new members keep arriving.
     INITIAL_DELAY = "initial-delay", "GroupMetadataManager.java tryCompleteInitialRebalanceElseSchedule";
-    /// A rebalance cancels parked syncs and waits for everybody up to the longest rebalance timeout.
+    /// A rebalance fails pending SyncGroup requests and waits for all members, up to the longest
+    /// rebalance timeout.
     REBALANCE = "rebalance", "GroupMetadataManager.java prepareRebalance";
-    /// The join phase ends: absent dynamic members go, a generation begins.
+    /// Completing the join phase removes dynamic members that did not rejoin and starts a
+    /// generation.
     JOIN_PHASE = "join-phase", "GroupMetadataManager.java completeClassicGroupJoin";
-    /// Most votes among the protocols that all support; a tie goes to the one voted for first.
+    /// The commonly supported protocol with the most votes is selected; the first voted for wins a
+    /// tie.
     VOTE = "vote", "ClassicGroup.java selectProtocol";
-    /// A leader that did not join again loses its office.
+    /// A leader that has not rejoined is replaced by a member that has.
     LEADER = "leader", "ClassicGroup.java maybeElectNewJoinedLeader";
-    /// The leader's assignments make the group Stable and release everybody.
+    /// The leader's SyncGroup makes the group Stable and completes all pending SyncGroup requests.
     SYNC = "sync", "GroupMetadataManager.java classicGroupSyncToClassicGroup";
-    /// KAFKA-12890: whoever does not sync within a rebalance timeout goes.
+    /// A member that sends no SyncGroup within the rebalance timeout is removed (KAFKA-12890).
     SYNC_DEADLINE = "sync-deadline", "GroupMetadataManager.java expirePendingSync";
-    /// A heartbeat is fine in CompletingRebalance, and a call to join again in PreparingRebalance.
+    /// Heartbeat succeeds in CompletingRebalance and returns REBALANCE_IN_PROGRESS in
+    /// PreparingRebalance.
     HEARTBEAT = "heartbeat", "GroupMetadataManager.java classicGroupHeartbeatToClassicGroup";
-    /// Silence for a session timeout ends a membership, except while a join or sync is parked.
+    /// A member is removed when its session times out, unless its JoinGroup or SyncGroup is
+    /// pending.
     SESSION = "session", "GroupMetadataManager.java expireClassicGroupMemberHeartbeat";
-    /// Leavers go first, then one rebalance step for all.
+    /// LeaveGroup removes all listed members, then starts or advances the rebalance once.
     LEAVE = "leave", "GroupMetadataManager.java classicGroupLeaveToClassicGroup";
-    /// Commits: outside of a group only while it is Empty, from members never in CompletingRebalance.
+    /// Non-members can commit only while the group is Empty; members cannot commit in
+    /// CompletingRebalance.
     COMMIT = "commit", "ClassicGroup.java validateOffsetCommit";
-    /// offset.metadata.max.bytes counts UTF-16 units.
+    /// `offset.metadata.max.bytes` counts UTF-16 code units.
     METADATA_SIZE = "metadata-size", "OffsetMetadataManager.java isMetadataInvalid";
-    /// Partitions that the cluster does not have never reach the coordinator.
+    /// Unknown partitions are rejected before the request reaches the coordinator.
     KNOWN_PARTITION = "known-partition", "KafkaApis.scala";
-    /// Offsets of a transaction show when it commits, unless a later commit is there.
+    /// Transactional offsets become visible on commit, unless a later commit has superseded them.
     TRANSACTION = "transaction", "OffsetMetadataManager.java replayEndTransactionMarker";
-    /// Reading offsets needs no membership; requireStable refuses partitions of open transactions.
+    /// OffsetFetch needs no membership; `requireStable` rejects partitions with pending
+    /// transactional offsets.
     FETCH = "fetch", "OffsetMetadataManager.java fetchOffsets";
-    /// KIP-211: what expires depends on state, protocol type and subscription.
+    /// Offset expiry depends on the group's state, protocol type and subscription (KIP-211).
     EXPIRY = "expiry", "ClassicGroup.java offsetExpirationCondition, OffsetMetadataManager.java cleanupExpiredOffsets";
-    /// Deleting: only groups without members, only offsets of topics not subscribed to.
+    /// Only Empty groups, and only offsets of unsubscribed topics, can be deleted.
     DELETE = "delete", "ClassicGroup.java validateDeleteGroup, validateOffsetDelete";
-    /// Offsets go with their topic.
+    /// Deleting a topic deletes its offsets.
     TOPIC_DELETED = "topic-deleted", "OffsetMetadataManager.java onPartitionsDeleted";
-    /// What a broker tells of its groups.
+    /// DescribeGroups and ListGroups report the groups of the broker's loaded partitions.
     DESCRIBE = "describe", "GroupMetadataManager.java describeGroups, listGroups";
-    /// abs(String.hashCode) modulo the offsets partitions; its leader coordinates.
+    /// The coordinator is the leader of offsets partition `abs(groupId.hashCode()) % partitions`.
     FIND = "find", "GroupCoordinatorService.java partitionFor, KafkaApis.scala";
-    /// Losing a partition: its groups are gone from memory, parked requests are sent away.
+    /// A broker that loses a partition unloads its groups and fails their pending requests with
+    /// NOT_COORDINATOR.
     UNLOAD = "unload", "GroupMetadataManager.java onUnloaded";
-    /// Gaining a partition: groups are what was stored last, sessions start anew.
+    /// A broker that gains a partition restores its groups from their latest records and restarts
+    /// all sessions.
     LOAD = "load", "GroupMetadataManager.java replay, onLoaded";
-    /// A write of a broker that no longer leads is void.
+    /// A write by a broker that is no longer the leader times out and has no effect.
     FENCED_WRITE = "fenced-write", "CoordinatorRuntime.java, offsets.commit.timeout.ms";
 }

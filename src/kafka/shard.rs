@@ -1,4 +1,4 @@
-//! The groups of one partition of `__consumer_offsets`, in the memory of its leader.
+//! A shard: the groups of one `__consumer_offsets` partition in its leader's memory.
 //!
 //! Source: apache/kafka 1eb7644, GroupCoordinatorShard.java, GroupMetadataManager.java.
 
@@ -20,18 +20,18 @@ use crate::protocol::api::{
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::CorrelationId;
 
-/// Groups by id, and the partition that stores them.
+/// The groups and records of one offsets partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Shard {
     groups: Arc<BTreeMap<Arc<str>, Arc<Group>>>,
     pub(crate) store: Store,
-    /// Since when the partition is read, in virtual ms; `None` while it is being read.
+    /// The virtual time in ms at which loading finished, or `None` while loading.
     loaded: Option<Millis>,
     expiry: Option<TimerId>,
 }
 
 impl Shard {
-    /// A shard that has still to read its partition.
+    /// Creates a shard that has not loaded its partition yet.
     pub(crate) fn of(store: Store) -> Self {
         Self {
             store,
@@ -47,12 +47,12 @@ impl Shard {
         self.groups.get(id)
     }
 
-    /// Groups by id.
+    /// Iterates over the groups, sorted by id.
     pub(crate) fn groups(&self) -> impl Iterator<Item = &Arc<Group>> {
         self.groups.values()
     }
 
-    /// Does something with a group; `None` if it is not here.
+    /// Runs a handler on a group. Returns `None` if the group does not exist.
     pub(crate) fn work<T>(
         &mut self,
         id: &str,
@@ -75,7 +75,7 @@ impl Shard {
                 return no_group(turn, &ask.ticket, group, Response::JoinGroup(error));
             }
             self.create(turn, group);
-            // It outlives this broker, even if the join is refused.
+            // The new group is persisted even if the join is then rejected.
             let empty = Group::new(group.clone(), Some(turn.wall));
             self.store.put_group(&empty, BTreeMap::new());
         }
@@ -133,7 +133,7 @@ impl Shard {
         }
     }
 
-    /// A commit from outside of any group creates one that only stores offsets.
+    /// Handles a commit. A commit without a generation creates a group that only stores offsets.
     pub(crate) fn commit(
         &mut self,
         turn: &mut HandlerContext<'_>,
@@ -186,7 +186,7 @@ impl Shard {
         });
     }
 
-    /// Deletes a group with all its offsets, if it has no members.
+    /// Deletes an Empty group and all its offsets.
     pub(crate) fn delete(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) -> ErrorCode {
         let Some(group) = self.group(id) else {
             return ErrorCode::GroupIdNotFound;
@@ -218,7 +218,8 @@ impl Shard {
         ErrorCode::None
     }
 
-    /// What DescribeGroups tells: metadata only while the group is Stable, assignments always.
+    /// Describes a group. Assignments are always included, member metadata only while the group is
+    /// Stable.
     pub(crate) fn describe(&self, id: &Arc<str>) -> DescribedGroup {
         let Some(group) = self.group(id).filter(|group| self.is_written(group)) else {
             return DescribedGroup {
@@ -250,7 +251,7 @@ impl Shard {
         }
     }
 
-    /// The groups that pass the filters, which ignore case and blanks around a state.
+    /// Lists the groups that match the filters, ignoring case and surrounding whitespace.
     pub(crate) fn list(&self, ask: &ListGroups) -> Vec<ListedGroup> {
         let names = |filter: &[Arc<str>], name: &str| {
             filter.is_empty()
@@ -272,8 +273,8 @@ impl Shard {
             .collect()
     }
 
-    /// Reading requests look at what is written: a commit of which nothing was stored leaves a group
-    /// that they do not see until the next record.
+    /// Returns whether reads can see the group. A group created by a commit that stored nothing is
+    /// invisible until the partition's next record.
     fn is_written(&self, group: &Group) -> bool {
         self.store.position() > group.born
     }
@@ -297,7 +298,7 @@ impl Shard {
         }
     }
 
-    /// Offsets of a deleted topic go at once, pending ones too.
+    /// Removes the committed and pending offsets of a deleted topic.
     pub(crate) fn topic_deleted(&mut self, turn: &mut HandlerContext<'_>, topic: &str) {
         for group in self.store.groups_with_offsets() {
             let visible = self.store.offsets(&group);
@@ -324,7 +325,7 @@ impl Shard {
         }
     }
 
-    /// The check for expired offsets; Empty groups without offsets go with it.
+    /// Removes expired offsets, then Empty groups that have no offsets left.
     pub(crate) fn expire(&mut self, turn: &mut HandlerContext<'_>) {
         self.expiry = None;
         let ids: Vec<_> = self.groups.keys().cloned().collect();
@@ -339,7 +340,7 @@ impl Shard {
         self.schedule_expiry(turn);
     }
 
-    /// Reads the partition: groups are what was stored last, and all sessions start anew.
+    /// Restores the groups from their latest records and restarts all sessions.
     pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>) {
         self.loaded = Some(turn.now);
         for group in self.store.load() {
@@ -362,7 +363,7 @@ impl Shard {
         self.schedule_expiry(turn);
     }
 
-    /// The partition is led by somebody else now: parked requests are sent away and all is forgotten.
+    /// Drops all groups and fails their pending requests with `NOT_COORDINATOR`.
     pub(crate) fn unload(&mut self, turn: &mut HandlerContext<'_>) {
         turn.out.timers.cancel(self.expiry.take());
         let ids: Vec<_> = self.groups.keys().cloned().collect();
@@ -412,7 +413,8 @@ impl Shard {
         turn.event(Some(id), EventKind::GroupRemoved, rule);
     }
 
-    /// The check runs every interval after loading; without groups there is nothing to check.
+    /// Schedules the retention check at the next multiple of its interval since loading, if there
+    /// are groups.
     fn schedule_expiry(&mut self, turn: &mut HandlerContext<'_>) {
         let interval = u64::from(turn.place.config.offsets_retention_check_interval_ms.max(1));
         if let (Some(loaded), None, false) = (self.loaded, self.expiry, self.groups.is_empty()) {
@@ -423,7 +425,7 @@ impl Shard {
 }
 
 impl GroupContext<'_, '_> {
-    /// Nothing of the group is due any more.
+    /// Cancels all of the group's timers.
     fn stop_timers(&mut self) {
         let timers = &mut self.turn.out.timers;
         timers.cancel(self.group.join_timer.take());
@@ -446,7 +448,7 @@ fn no_group(
     turn.answer(to, Some(group), response, rules::GROUP_EXISTS, Vec::new());
 }
 
-/// A group of which only an error, or that it is not there, can be told.
+/// Builds a description that has only a group id and an error code.
 pub(crate) fn described(id: &Arc<str>, error_code: ErrorCode) -> DescribedGroup {
     DescribedGroup {
         error_code,

@@ -1,4 +1,4 @@
-//! What the partition of `__consumer_offsets` holds: it outlives every coordinator.
+//! The durable content of one `__consumer_offsets` partition, which survives coordinator changes.
 //!
 //! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, GroupMetadataManager.java `replay`.
 
@@ -16,13 +16,13 @@ pub(crate) type Offsets = BTreeMap<At, Offset>;
 /// The content of one offsets partition, compacted.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Store {
-    /// Every group that reading the partition brings back; `None`: it has only stored offsets.
+    /// The groups that loading restores. The record is `None` for a group that only has offsets.
     groups: Arc<BTreeMap<Arc<str>, Option<Arc<Record>>>>,
-    /// Visible offsets by group. They may outlive their group.
+    /// Committed offsets by group id. They can outlive their group.
     offsets: Arc<BTreeMap<Arc<str>, Arc<Offsets>>>,
-    /// Offsets of open transactions by producer and group.
+    /// Pending transactional offsets, by producer id and group id.
     pending: Arc<BTreeMap<i64, BTreeMap<Arc<str>, Offsets>>>,
-    /// Number of the next record.
+    /// The log position of the next record.
     position: u64,
 }
 
@@ -32,15 +32,16 @@ pub(crate) struct Offset {
     pub(crate) offset: i64,
     pub(crate) leader_epoch: i32,
     pub(crate) metadata: Arc<str>,
-    /// Wall time in ms.
+    /// The commit time in Unix ms.
     pub(crate) committed: i64,
-    /// Wall time in ms at which it goes, if the client said so.
+    /// The expiry time in Unix ms, if the client set a retention time.
     pub(crate) expires: Option<i64>,
-    /// Where it stands in the partition.
+    /// The record's log position.
     pub(crate) position: u64,
 }
 
-/// A group as it is stored: of each member only the metadata of the protocol chosen.
+/// A group metadata record. Loading it restores only each member's metadata for the selected
+/// protocol.
 #[derive(Debug)]
 pub(crate) struct Record {
     group: Group,
@@ -48,7 +49,7 @@ pub(crate) struct Record {
 }
 
 impl Store {
-    /// Stores a group with these assignments.
+    /// Writes a group metadata record.
     pub(crate) fn put_group(&mut self, group: &Group, assignments: BTreeMap<Arc<str>, Bytes>) {
         let record = Record {
             group: group.clone(),
@@ -59,13 +60,13 @@ impl Store {
         self.position += 1;
     }
 
-    /// Removes a group; its offsets are another matter.
+    /// Writes a tombstone for the group. Its offsets are unaffected.
     pub(crate) fn remove_group(&mut self, group: &str) {
         Arc::make_mut(&mut self.groups).remove(group);
         self.position += 1;
     }
 
-    /// Stores offsets, visible or pending in the transaction of a producer.
+    /// Writes offsets. If `producer` is set, they stay pending until its transaction ends.
     pub(crate) fn put_offsets(
         &mut self,
         group: &Arc<str>,
@@ -90,7 +91,7 @@ impl Store {
         }
     }
 
-    /// Removes an offset, visible and pending. Returns whether there was one.
+    /// Removes a partition's committed and pending offsets. Returns whether there were any.
     pub(crate) fn remove_offset(&mut self, group: &Arc<str>, at: &At) -> bool {
         let mut removed = self.offsets(group).contains_key(at);
         if removed {
@@ -114,8 +115,8 @@ impl Store {
         removed
     }
 
-    /// Ends the transaction of a producer. Returns the groups concerned, each with the offsets that show now:
-    /// of a transactional and a plain commit the one that was written later stays.
+    /// Ends a producer's transaction. Returns the affected groups with their newly visible offsets.
+    /// If a plain commit conflicts with a transactional one, the later record wins.
     pub(crate) fn end_transaction(
         &mut self,
         producer: i64,
@@ -140,17 +141,17 @@ impl Store {
         shown
     }
 
-    /// Number of the next record: it grows with every write.
+    /// Returns the log position of the next record. Every write advances it.
     pub(crate) const fn position(&self) -> u64 {
         self.position
     }
 
-    /// Visible offsets of a group.
+    /// Returns a group's committed offsets.
     pub(crate) fn offsets(&self, group: &str) -> Arc<Offsets> {
         self.offsets.get(group).cloned().unwrap_or_default()
     }
 
-    /// Offsets of a group in open transactions, by producer.
+    /// Returns a group's pending transactional offsets, by producer id.
     pub(crate) fn pending(&self, group: &str) -> Vec<(i64, &Offsets)> {
         let producers = self.pending.iter();
         producers
@@ -158,20 +159,20 @@ impl Store {
             .collect()
     }
 
-    /// Whether a transaction on the partition is open.
+    /// Returns whether the group has a pending transactional offset for the partition.
     pub(crate) fn is_pending(&self, group: &str, at: &At) -> bool {
         let mut open = self.pending.values().filter_map(|groups| groups.get(group));
         open.any(|offsets| offsets.contains_key(at))
     }
 
-    /// Groups that have offsets of any kind, though they may be gone themselves.
+    /// Returns the ids of groups with committed or pending offsets, including removed groups.
     pub(crate) fn groups_with_offsets(&self) -> BTreeSet<Arc<str>> {
         let visible = self.offsets.keys();
         let pending = self.pending.values().flat_map(BTreeMap::keys);
         visible.chain(pending).cloned().collect()
     }
 
-    /// The groups that reading the partition brings back.
+    /// Restores the groups from their latest records.
     pub(crate) fn load(&self) -> Vec<Group> {
         let groups = self.groups.iter().map(|(id, record)| match record {
             None => Group::new(id.clone(), None),

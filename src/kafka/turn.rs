@@ -1,4 +1,4 @@
-//! Timers of the coordinators, and one group in hand.
+//! The timers and handler contexts of Kafka's group coordinator.
 
 use std::sync::Arc;
 
@@ -20,28 +20,29 @@ pub(crate) struct Timer {
     pub(crate) what: Due,
 }
 
-/// What is due.
+/// What happens when a timer fires.
 #[derive(Clone, Debug)]
 pub(crate) enum Due {
-    /// The session of a member, or the time that an id given out is kept.
+    /// The session of a member or pending member expires.
     Session { group: Arc<str>, member: Arc<str> },
-    /// A step of the initial delay, and what is left of the rebalance timeout after it, in ms.
+    /// One `step` of the initial delay ends, with `rest` of the rebalance timeout remaining. Both
+    /// are in ms.
     InitialDelay {
         group: Arc<str>,
         step: u32,
         rest: u32,
     },
-    /// The end of the join phase.
+    /// The join phase times out.
     JoinPhase { group: Arc<str> },
-    /// The end of the time for SyncGroup.
+    /// The deadline for SyncGroup requests passes.
     SyncDeadline { group: Arc<str> },
-    /// The check for expired offsets.
+    /// The offset retention check runs.
     Expiry,
-    /// The partition is read.
+    /// The partition finishes loading.
     Loaded,
-    /// A request reaches the broker.
+    /// A delayed request reaches the broker.
     Arrival(Box<InboundRequest>),
-    /// A write that nobody confirmed times out.
+    /// An unacknowledged write times out.
     WriteTimeout {
         request: CorrelationId,
         response: Response,
@@ -49,7 +50,7 @@ pub(crate) enum Due {
 }
 
 impl Due {
-    /// Its name, and the group and member it is about.
+    /// Returns the timer's name in traces, its group and its member.
     pub(crate) fn told(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
@@ -66,16 +67,16 @@ impl Due {
     }
 }
 
-/// The surroundings of one request or timer.
+/// The context of one request or timer on a Kafka broker.
 pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
 
-/// Where a request or timer is at home.
+/// The offsets partition being handled and the broker's settings.
 pub(crate) struct Place<'t> {
     pub(crate) partition: u32,
     pub(crate) config: &'t Config,
 }
 
-/// One group in hand.
+/// A handler context with mutable access to one group and its partition's records.
 pub(crate) struct GroupContext<'w, 't> {
     pub(crate) group: &'w mut Group,
     pub(crate) store: &'w mut Store,
@@ -83,7 +84,7 @@ pub(crate) struct GroupContext<'w, 't> {
 }
 
 impl HandlerContext<'_> {
-    /// Sets a timer `after` so many ms.
+    /// Schedules a timer to fire in `after` ms.
     pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
         let timer = Timer {
             broker: self.broker.clone(),
@@ -93,10 +94,10 @@ impl HandlerContext<'_> {
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
-    /// A member id in Kafka's shape: a name, a dash and a UUID, which the seed and a counter decide.
+    /// Generates a member id in Kafka's format, `<name>-<UUID>`, from the seed and a counter.
     pub(crate) fn member_id(&mut self, name: &str) -> Arc<str> {
         let (high, low) = self.out.random();
-        // Version 4, variant 1, as UUID.randomUUID makes them.
+        // Set version 4 and variant 1, as Java's `UUID.randomUUID` does.
         let high = high & !0xf000 | 0x4000;
         let low = low & !(0b11 << 62) | 0b10 << 62;
         let part =
@@ -128,7 +129,7 @@ impl GroupContext<'_, '_> {
             .answer(to, Some(&self.group.id), response, rule, inputs);
     }
 
-    /// Changes the state of the group, and says so.
+    /// Changes the group state and emits the event.
     pub(crate) fn transition(&mut self, next: State, rule: &'static RuleRef) {
         let from = self.group.state();
         debug_assert!(
@@ -147,7 +148,7 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    /// Starts a member's session anew, with its own timeout or another one, in ms.
+    /// Restarts a member's session timer. `timeout` in ms overrides the member's own.
     pub(crate) fn restart_session(&mut self, member: &Arc<str>, timeout: Option<u32>) {
         let due = Due::Session {
             group: self.group.id.clone(),

@@ -1,4 +1,4 @@
-//! What can be asked of a cluster.
+//! Read-only queries on a Kafka cluster.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use crate::base::time::Millis;
 use crate::protocol::event::PartitionOffset;
 use crate::protocol::handler::Deadline;
 
-/// A group in the memory of a broker.
+/// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
 pub struct GroupView<'g> {
     group: &'g Group,
@@ -22,7 +22,7 @@ pub struct GroupView<'g> {
 }
 
 impl Cluster {
-    /// What will happen if nobody speaks, in order.
+    /// Returns the pending timers in firing order.
     pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
         self.out.timers.iter().map(|(at, timer)| {
             let (what, group, member) = timer.what.told();
@@ -36,53 +36,53 @@ impl Cluster {
         })
     }
 
-    /// When the first of them is.
+    /// Returns the deadline of the next timer.
     pub(crate) fn next_timer(&self) -> Option<Millis> {
         self.out.timers.next_due()
     }
 
-    /// Ids of all brokers, sorted.
+    /// Returns the ids of all brokers, sorted.
     pub fn broker_ids(&self) -> impl Iterator<Item = &Arc<str>> {
         self.brokers.keys()
     }
 
-    /// Topics and their numbers of partitions, by name.
+    /// Returns the topics and their partition counts, sorted by name.
     pub fn topics(&self) -> impl Iterator<Item = (&Arc<str>, u32)> {
         self.topics
             .iter()
             .map(|(topic, partitions)| (topic, *partitions))
     }
 
-    /// The same as they are kept.
+    /// Returns the shared map of partition counts by topic.
     pub(crate) const fn known_topics(&self) -> &Arc<super::coordinator::Topics> {
         &self.topics
     }
 
-    /// Ids of the brokers that run, sorted.
+    /// Returns the ids of the running brokers, sorted.
     pub fn live(&self) -> impl Iterator<Item = &Arc<str>> {
         let live = self.brokers.iter().filter(|(_, broker)| broker.up);
         live.map(|(id, _)| id)
     }
 
-    /// Requests that wait for an answer.
+    /// Returns the number of requests awaiting a response.
     #[must_use]
     pub fn waiting(&self) -> u64 {
         self.out.waiting()
     }
 
-    /// Offsets partition of a group or transactional id.
+    /// Returns the offsets partition of a group id or transactional id.
     #[must_use]
     pub fn partition(&self, key: &str) -> u32 {
         offsets_partition(key, u32_of(self.leaders.len()))
     }
 
-    /// Who leads that partition.
+    /// Returns the key's coordinator: the leader of its offsets partition.
     #[must_use]
     pub fn leader(&self, key: &str) -> Option<&Arc<str>> {
         self.leaders.get(usize_of(self.partition(key)))?.as_ref()
     }
 
-    /// Brokers that run and would take the group's requests, sorted.
+    /// Returns the running brokers that consider themselves the group's coordinator, sorted.
     #[must_use]
     pub fn claimants(&self, group: &str) -> Vec<Arc<str>> {
         let partition = self.partition(group);
@@ -92,7 +92,7 @@ impl Cluster {
         claimants.map(|(id, _)| id.clone()).collect()
     }
 
-    /// A group in the memory of a broker; `None`: of its coordinator.
+    /// Returns a group in the memory of `broker`, which defaults to its coordinator.
     #[must_use]
     pub fn group(&self, id: &str, broker: Option<&str>) -> Option<GroupView<'_>> {
         let broker = match broker {
@@ -106,8 +106,8 @@ impl Cluster {
         })
     }
 
-    /// Who coordinates a group or transactional id in the view of a broker: one that is cut off still
-    /// counts on itself.
+    /// Returns the key's coordinator according to broker `via`. An isolated former leader still
+    /// returns itself.
     #[must_use]
     pub fn leader_via(&self, key: &str, via: &str) -> Option<&Arc<str>> {
         let partition = self.partition(key);
@@ -117,14 +117,14 @@ impl Cluster {
         own.map(|(id, _)| id).or_else(|| self.leader(key))
     }
 
-    /// Groups in the memory of any broker, sorted.
+    /// Returns the groups in any broker's memory.
     #[must_use]
     pub fn group_ids(&self) -> BTreeSet<Arc<str>> {
         let brokers = self.broker_ids();
         brokers.flat_map(|broker| self.resident(broker)).collect()
     }
 
-    /// Groups in the memory of a broker, sorted.
+    /// Returns the groups in one broker's memory.
     #[must_use]
     pub fn resident(&self, broker: &str) -> BTreeSet<Arc<str>> {
         let shards = self
@@ -140,55 +140,55 @@ impl Cluster {
 }
 
 impl<'g> GroupView<'g> {
-    /// Its state.
+    /// Returns the group state.
     #[must_use]
     pub const fn state(&self) -> State {
         self.group.state()
     }
 
-    /// Its generation.
+    /// Returns the generation id.
     #[must_use]
     pub const fn generation(&self) -> i32 {
         self.group.generation
     }
 
-    /// Its protocol type; `None`: it never had members.
+    /// Returns the protocol type, or `None` if the group never had members.
     #[must_use]
     pub fn protocol_type(&self) -> Option<&'g str> {
         self.group.protocol_type.as_deref()
     }
 
-    /// The protocol chosen.
+    /// Returns the selected protocol.
     #[must_use]
     pub fn protocol_name(&self) -> Option<&'g str> {
         self.group.protocol.as_deref()
     }
 
-    /// Member id of its leader.
+    /// Returns the leader's member id.
     #[must_use]
     pub fn leader(&self) -> Option<&'g str> {
         self.group.leader.as_deref()
     }
 
-    /// Member ids, the oldest first.
+    /// Returns the member ids, oldest first.
     #[must_use]
     pub fn members(&self) -> Vec<Arc<str>> {
         self.group.members.ids()
     }
 
-    /// Member ids that were given out and not used yet, sorted.
+    /// Returns the member ids that were issued but not yet used to join, sorted.
     #[must_use]
     pub fn pending_members(&self) -> Vec<Arc<str>> {
         self.group.pending.keys().cloned().collect()
     }
 
-    /// Visible offsets.
+    /// Returns the committed offsets.
     #[must_use]
     pub fn offsets(&self) -> Vec<PartitionOffset> {
         all(&self.store.offsets(&self.group.id))
     }
 
-    /// Offsets of open transactions, by producer.
+    /// Returns the pending transactional offsets, by producer id.
     #[must_use]
     pub fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
         let producers = self.store.pending(&self.group.id).into_iter();

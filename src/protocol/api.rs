@@ -1,7 +1,7 @@
-//! Requests and answers of the group protocol, with Kafka's own field names.
+//! Requests, responses and error codes of the group and transaction APIs, with Kafka's field names.
 //!
-//! Only what a coordinator looks at is here; how messages are written in scenarios and in which
-//! version a field exists is the business of [`crate::scenario`].
+//! Only the fields that a coordinator uses are present. The scenario format defines their JSON form
+//! and the versions in which each exists.
 
 pub mod offsets_topic;
 
@@ -10,62 +10,62 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
-/// Opaque bytes: a coordinator hands metadata and assignments on without looking at them.
+/// Member metadata or an assignment. The coordinator forwards these bytes unchanged.
 pub type Bytes = Arc<[u8]>;
 
-/// A request to a group coordinator, with the number that Kafka gives its api.
+/// A request to a group or transaction coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Api 11.
+    /// API key 11.
     JoinGroup(JoinGroup),
-    /// Api 14.
+    /// API key 14.
     SyncGroup(SyncGroup),
-    /// Api 12.
+    /// API key 12.
     Heartbeat(Heartbeat),
-    /// Api 13.
+    /// API key 13.
     LeaveGroup(LeaveGroup),
-    /// Api 8.
+    /// API key 8.
     OffsetCommit(OffsetCommit),
-    /// Api 9.
+    /// API key 9.
     OffsetFetch(OffsetFetch),
-    /// Api 47.
+    /// API key 47.
     OffsetDelete(OffsetDelete),
-    /// Api 15: the groups.
+    /// API key 15. Holds the group ids.
     DescribeGroups(Vec<Arc<str>>),
-    /// Api 16.
+    /// API key 16.
     ListGroups(ListGroups),
-    /// Api 42: the groups.
+    /// API key 42. Holds the group ids.
     DeleteGroups(Vec<Arc<str>>),
-    /// Api 10.
+    /// API key 10.
     FindCoordinator(FindCoordinator),
-    /// Api 28.
+    /// API key 28.
     TxnOffsetCommit(TxnOffsetCommit),
-    /// Api 27.
+    /// API key 27.
     WriteTxnMarkers(Vec<Marker>),
-    /// Api 22.
+    /// API key 22.
     InitProducerId(InitProducerId),
-    /// Api 24.
+    /// API key 24.
     AddPartitionsToTxn(Producer, Vec<Topic<i32>>),
-    /// Api 25: the group.
+    /// API key 25. Holds the producer and the group id.
     AddOffsetsToTxn(Producer, Arc<str>),
-    /// Api 26: whether it commits.
+    /// API key 26. The flag is `true` to commit and `false` to abort.
     EndTxn(Producer, bool),
 }
 
-/// Asks for a place in a group.
+/// A request to join or rejoin a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JoinGroup {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// How long the member may be silent, in ms.
+    /// The member is removed after this long without a heartbeat.
     pub session_timeout_ms: i32,
-    /// How long the member may take to join again, in ms; before v1 the session timeout.
+    /// How long a rebalance waits for the member to rejoin. In v0, the session timeout.
     pub rebalance_timeout_ms: i32,
-    /// Empty for a newcomer.
+    /// The member id, or empty for a new member.
     pub member_id: Arc<str>,
-    /// Set for a static member.
+    /// The `group.instance.id` of a static member.
     pub group_instance_id: Option<Arc<str>>,
-    /// `consumer` for consumers.
+    /// The kind of group, such as `consumer`.
     pub protocol_type: Arc<str>,
     /// Protocols (for consumers: assignors) in order of preference.
     pub protocols: Arc<[Protocol]>,
@@ -74,379 +74,380 @@ pub struct JoinGroup {
 /// A protocol that a member supports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Protocol {
-    /// Its name.
+    /// The protocol name, such as `range`.
     pub name: Arc<str>,
-    /// What the leader is told of the member, for consumers their subscription.
+    /// Metadata for the group leader. For consumers, the encoded subscription.
     pub metadata: Bytes,
 }
 
-/// Who asks, in requests of members.
+/// The fields with which a group member identifies itself in a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// The member.
+    /// The member id.
     pub member_id: Arc<str>,
-    /// Set for a static member.
+    /// The `group.instance.id` of a static member.
     pub group_instance_id: Option<Arc<str>>,
-    /// The generation it knows; -1 outside of a group.
+    /// The member's generation, or -1 for a client that is not in the group.
     pub generation_id: i32,
 }
 
-/// Brings or asks for assignments.
+/// A request for the member's assignment. The leader's request carries all assignments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SyncGroup {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Who asks.
+    /// The requesting member.
     pub who: Identity,
-    /// From v5 on.
+    /// The group's protocol type (v5+).
     pub protocol_type: Option<Arc<str>>,
-    /// From v5 on.
+    /// The selected protocol (v5+).
     pub protocol_name: Option<Arc<str>>,
-    /// Member id and assignment, from the leader.
+    /// Pairs of member id and assignment. Only the leader sends them.
     pub assignments: Vec<(Arc<str>, Bytes)>,
 }
 
-/// Says that a member is there.
+/// A request that keeps a member's session alive.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heartbeat {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Who asks.
+    /// The requesting member.
     pub who: Identity,
 }
 
-/// Gives up places in a group.
+/// A request to remove members from a group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaveGroup {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Member ids (empty: by instance id) and instance ids; before v3 exactly one.
+    /// Pairs of member id and instance id; exactly one before v3. With an empty member id, the
+    /// instance id selects the member.
     pub members: Vec<(Arc<str>, Option<Arc<str>>)>,
 }
 
-/// A topic and something about its partitions.
+/// Per-partition data of one topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic<Partition> {
     /// Name of the topic.
     pub name: Arc<str>,
-    /// Its partitions.
+    /// One item per partition.
     pub partitions: Vec<Partition>,
 }
 
-/// Stores offsets.
+/// A request to commit offsets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OffsetCommit {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Who asks.
+    /// The requesting member.
     pub who: Identity,
-    /// How long the offsets are kept, in ms, v2 to v4; -1: as the broker says.
+    /// How long to retain the offsets (v2 to v4), or -1 for the broker's setting.
     pub retention_time_ms: i64,
-    /// The offsets.
+    /// The offsets to commit.
     pub topics: Vec<Topic<CommittedOffset>>,
 }
 
-/// An offset to store.
+/// The offset to commit for one partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommittedOffset {
-    /// Partition.
+    /// The partition index.
     pub partition_index: i32,
-    /// The offset.
+    /// The offset of the next record to consume.
     pub committed_offset: i64,
-    /// Leader epoch of the last record; -1: not known.
+    /// The leader epoch of the last consumed record, or -1 if unknown.
     pub committed_leader_epoch: i32,
-    /// Whatever the client likes.
+    /// Client-defined text stored with the offset.
     pub committed_metadata: Option<Arc<str>>,
-    /// Commit time in ms since 1970, v1 only; -1: now.
+    /// The commit time in Unix ms (v1 only), or -1 for the broker's current time.
     pub commit_timestamp: i64,
 }
 
-/// Stores offsets that show when a transaction commits.
+/// A request to commit offsets that become visible when the transaction commits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TxnOffsetCommit {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Who asks; nobody before v3.
+    /// The requesting member. Empty before v3.
     pub who: Identity,
-    /// The producer.
+    /// The producer id.
     pub producer_id: i64,
-    /// The offsets.
+    /// The offsets to commit.
     pub topics: Vec<Topic<CommittedOffset>>,
 }
 
-/// Asks for stored offsets.
+/// A request for committed offsets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OffsetFetch {
-    /// Groups and what is asked of each; before v8 exactly one.
+    /// The groups to fetch; exactly one before v8.
     pub groups: Vec<FetchedGroup>,
-    /// Partitions with an open transaction are refused.
+    /// Whether partitions with pending transactional offsets return `UNSTABLE_OFFSET_COMMIT`.
     pub require_stable: bool,
 }
 
-/// What is asked of one group.
+/// One group of an OffsetFetch request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FetchedGroup {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Topics and partitions; `None`: all that have an offset.
+    /// The partitions to fetch, or `None` for all that have a committed offset.
     pub topics: Option<Vec<Topic<i32>>>,
 }
 
-/// Removes stored offsets.
+/// A request to delete committed offsets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OffsetDelete {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Topics and partitions.
+    /// The partitions whose offsets to delete.
     pub topics: Vec<Topic<i32>>,
 }
 
-/// Asks for the groups of a broker.
+/// A request to list the groups of one broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListGroups {
-    /// Names of states; none: all.
+    /// The group states to list, or empty for all.
     pub states_filter: Vec<Arc<str>>,
-    /// Names of group types; none: all.
+    /// The group types to list, or empty for all.
     pub types_filter: Vec<Arc<str>>,
 }
 
-/// Asks who coordinates.
+/// A request for the coordinators of groups or transactional ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindCoordinator {
-    /// 0: groups, 1: transactional ids.
+    /// 0 for group ids, 1 for transactional ids.
     pub key_type: i32,
-    /// What is looked up; before v4 exactly one.
+    /// The ids to look up; exactly one before v4.
     pub coordinator_keys: Vec<Arc<str>>,
 }
 
-/// The end of a transaction.
+/// A transaction marker in a WriteTxnMarkers request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marker {
-    /// The producer.
+    /// The producer id.
     pub producer_id: i64,
-    /// Whether it commits.
+    /// `true` to commit, `false` to abort.
     pub transaction_result: bool,
-    /// The partitions it wrote to.
+    /// The partitions that the transaction wrote to.
     pub topics: Vec<Topic<i32>>,
 }
 
-/// Asks for a producer id, and ends earlier instances of the producer.
+/// A request for a producer id and epoch. It fences earlier instances of the producer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InitProducerId {
-    /// `None`: the producer is idempotent only.
+    /// The transactional id, or `None` for a producer that is only idempotent.
     pub transactional_id: Option<Arc<str>>,
-    /// How long a transaction may be open, in ms.
+    /// How long a transaction may stay open before the coordinator aborts it.
     pub transaction_timeout_ms: i32,
 }
 
-/// A transactional producer.
+/// The fields with which a transactional producer identifies itself in a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Producer {
-    /// Its name, the same after a restart.
+    /// The `transactional.id`, which is stable across restarts.
     pub transactional_id: Arc<str>,
-    /// Its id.
+    /// The producer id.
     pub producer_id: i64,
-    /// Its instance.
+    /// The producer epoch, which distinguishes instances of the producer.
     pub producer_epoch: i16,
 }
 
-/// An answer.
+/// The response to the [`Request`] variant of the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Response {
-    /// To JoinGroup.
+    /// The new generation, or an error.
     JoinGroup(Joined),
-    /// To SyncGroup.
+    /// The member's assignment, or an error.
     SyncGroup(Synced),
-    /// To Heartbeat.
+    /// The error code.
     Heartbeat(ErrorCode),
-    /// To LeaveGroup.
+    /// The result for each member.
     LeaveGroup(Left),
-    /// To OffsetCommit.
+    /// The result for each partition.
     OffsetCommit(Vec<Topic<PartitionError>>),
-    /// To OffsetFetch.
+    /// The committed offsets of each group.
     OffsetFetch(Vec<GroupOffsets>),
-    /// To OffsetDelete.
+    /// The top-level error code and the result for each partition.
     OffsetDelete(ErrorCode, Vec<Topic<PartitionError>>),
-    /// To DescribeGroups.
+    /// The description of each group.
     DescribeGroups(Vec<DescribedGroup>),
-    /// To ListGroups.
+    /// The error code and the matching groups.
     ListGroups(ErrorCode, Vec<ListedGroup>),
-    /// To DeleteGroups: group and error.
+    /// Pairs of group id and error code.
     DeleteGroups(Vec<(Arc<str>, ErrorCode)>),
-    /// To FindCoordinator.
+    /// The coordinator of each key.
     FindCoordinator(Vec<Coordinator>),
-    /// To TxnOffsetCommit.
+    /// The result for each partition.
     TxnOffsetCommit(Vec<Topic<PartitionError>>),
-    /// To WriteTxnMarkers: producer and its partitions.
+    /// For each producer id, the result for each partition.
     WriteTxnMarkers(Vec<(i64, Vec<Topic<PartitionError>>)>),
-    /// To InitProducerId: producer id and epoch, both -1 with an error.
+    /// The error code, producer id and epoch. On error, id and epoch are -1.
     InitProducerId(ErrorCode, i64, i16),
-    /// To AddPartitionsToTxn.
+    /// The result for each partition.
     AddPartitionsToTxn(Vec<Topic<PartitionError>>),
-    /// To AddOffsetsToTxn.
+    /// The error code.
     AddOffsetsToTxn(ErrorCode),
-    /// To EndTxn.
+    /// The error code.
     EndTxn(ErrorCode),
-    /// The broker died or was down: the connection closed without an answer.
+    /// The connection closed without a response because the broker stopped or was down.
     Disconnected,
 }
 
-/// Answer to a JoinGroup.
+/// A JoinGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Joined {
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
-    /// The generation; -1 with an error.
+    /// The group's generation, or -1 on error.
     pub generation_id: i32,
     /// Protocol type of the group.
     pub protocol_type: Option<Arc<str>>,
-    /// The protocol chosen.
+    /// The selected protocol.
     pub protocol_name: Option<Arc<str>>,
     /// Member id of the leader.
     pub leader: Arc<str>,
-    /// The leader need not compute an assignment.
+    /// Whether the leader must skip computing an assignment (KIP-814).
     pub skip_assignment: bool,
-    /// The member's own id.
+    /// The id of the requesting member.
     pub member_id: Arc<str>,
-    /// All members, for the leader.
+    /// All members in the leader's response, empty in a follower's.
     pub members: Vec<JoinedMember>,
 }
 
-/// A member as its leader sees it.
+/// A member in the leader's JoinGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JoinedMember {
-    /// Its id.
+    /// The member id.
     pub member_id: Arc<str>,
-    /// Set for a static member.
+    /// The `group.instance.id` of a static member.
     pub group_instance_id: Option<Arc<str>>,
-    /// Its metadata for the protocol chosen.
+    /// The member's metadata for the selected protocol.
     pub metadata: Bytes,
 }
 
-/// Answer to a SyncGroup.
+/// A SyncGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Synced {
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
     /// Protocol type of the group.
     pub protocol_type: Option<Arc<str>>,
-    /// The protocol chosen.
+    /// The selected protocol.
     pub protocol_name: Option<Arc<str>>,
     /// The member's assignment.
     pub assignment: Bytes,
 }
 
-/// Answer to a LeaveGroup.
+/// A LeaveGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Left {
-    /// Error of the whole request.
+    /// The top-level error code.
     pub error_code: ErrorCode,
-    /// One for each member of the request, in order.
+    /// One result per member, in request order.
     pub members: Vec<LeftMember>,
 }
 
-/// What became of one leaver.
+/// The LeaveGroup result for one member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftMember {
-    /// As in the request.
+    /// The member id from the request.
     pub member_id: Arc<str>,
-    /// As in the request.
+    /// The instance id from the request.
     pub group_instance_id: Option<Arc<str>>,
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
 }
 
-/// What became of one partition.
+/// The result for one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PartitionError {
-    /// The partition.
+    /// The partition index.
     pub partition_index: i32,
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
 }
 
-/// Offsets of one group.
+/// One group of an OffsetFetch response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupOffsets {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Error of the whole group.
+    /// The group-level error code.
     pub error_code: ErrorCode,
-    /// Its offsets.
+    /// The committed offsets.
     pub topics: Vec<Topic<FetchedOffset>>,
 }
 
-/// A stored offset, or that there is none.
+/// One partition of an OffsetFetch response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FetchedOffset {
-    /// The partition.
+    /// The partition index.
     pub partition_index: i32,
-    /// The offset; -1: none.
+    /// The committed offset, or -1 if there is none.
     pub committed_offset: i64,
-    /// Leader epoch; -1: none.
+    /// The committed leader epoch, or -1 if there is none.
     pub committed_leader_epoch: i32,
-    /// What the client stored with it; Kafka writes the empty text if there is nothing, kaas null.
+    /// The committed metadata. If there is none, Kafka returns an empty string and kaas null.
     pub metadata: Option<Arc<str>>,
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
 }
 
-/// A group as DescribeGroups tells it.
+/// One group of a DescribeGroups response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DescribedGroup {
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Its state; empty with an error.
+    /// The group state, or empty on error.
     pub group_state: &'static str,
-    /// Its protocol type.
+    /// The group's protocol type.
     pub protocol_type: Arc<str>,
-    /// The protocol chosen, while it is Stable.
+    /// The selected protocol. Kafka returns it only while the group is Stable.
     pub protocol_data: Arc<str>,
-    /// Its members.
+    /// The group's members.
     pub members: Vec<DescribedMember>,
 }
 
-/// A member as DescribeGroups tells it.
+/// One member in a DescribeGroups response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DescribedMember {
-    /// Its id.
+    /// The member id.
     pub member_id: Arc<str>,
-    /// Set for a static member.
+    /// The `group.instance.id` of a static member.
     pub group_instance_id: Option<Arc<str>>,
-    /// Client id of its JoinGroup.
+    /// The client id from the member's JoinGroup request.
     pub client_id: Arc<str>,
-    /// Its metadata, while the group is Stable.
+    /// The member's metadata. Kafka returns it only while the group is Stable, kaas never.
     pub member_metadata: Bytes,
-    /// Its last assignment.
+    /// The member's latest assignment. Always empty in kaas.
     pub member_assignment: Bytes,
 }
 
-/// A group as ListGroups tells it.
+/// One group of a ListGroups response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedGroup {
-    /// The group.
+    /// The group id.
     pub group_id: Arc<str>,
-    /// Its protocol type; empty if it never had members.
+    /// The protocol type, or empty if the group never had members.
     pub protocol_type: Arc<str>,
-    /// Its state.
+    /// The group state.
     pub group_state: &'static str,
 }
 
-/// Who coordinates one key.
+/// One key of a FindCoordinator response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Coordinator {
-    /// What was looked up.
+    /// The group id or transactional id.
     pub key: Arc<str>,
-    /// Error.
+    /// The error code.
     pub error_code: ErrorCode,
-    /// Node id of the broker; -1: none.
+    /// The coordinator's node id. On error, Kafka returns -1 and kaas 0.
     pub node_id: i32,
 }
 
 impl Coordinator {
-    /// What FindCoordinator answers for a key that this broker coordinates; `None`: nobody does.
+    /// Builds the result for a key: `broker`, or `COORDINATOR_NOT_AVAILABLE` if that is `None`.
     pub(crate) fn of(key: &Arc<str>, broker: Option<&str>) -> Self {
         Self {
             key: key.clone(),
@@ -459,7 +460,7 @@ impl Coordinator {
     }
 }
 
-/// The number at the end of a broker id, without leading zeros: Kafka's node id.
+/// Returns the Kafka node id of a broker: the trailing digits of its id, without leading zeros.
 pub(crate) fn node_id(broker: &str) -> &str {
     let name = broker.trim_end_matches(|sign: char| sign.is_ascii_digit());
     let number = broker.get(name.len()..).unwrap_or_default();
@@ -471,18 +472,19 @@ pub(crate) fn node_id(broker: &str) -> &str {
 
 macro_rules! error_codes {
     ($($(#[$doc:meta])* $variant:ident = $name:literal $code:literal,)+) => {
-        /// Kafka's errors, as far as group coordinators answer them. Each is a right outcome.
+        /// The Kafka error codes that coordinators return. They are simulated results, not failures
+        /// of the simulation.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum ErrorCode { $($(#[$doc])* $variant,)+ }
 
         impl ErrorCode {
-            /// Kafka's name.
+            /// Returns Kafka's name for the error, such as `NOT_COORDINATOR`.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => $name,)+ }
             }
 
-            /// Kafka's number.
+            /// Returns the numeric code used on the wire.
             #[must_use]
             pub const fn code(self) -> i16 {
                 match self { $(Self::$variant => $code,)+ }
@@ -492,25 +494,25 @@ macro_rules! error_codes {
 }
 
 error_codes! {
-    /// All went well.
+    /// Success.
     None = "NONE" 0,
-    /// The coordinator ran into a state that it thinks impossible.
+    /// The coordinator hit an unexpected exception.
     UnknownServerError = "UNKNOWN_SERVER_ERROR" -1,
-    /// No such partition.
+    /// The topic or partition does not exist.
     UnknownTopicOrPartition = "UNKNOWN_TOPIC_OR_PARTITION" 3,
     /// The broker does not lead the partition.
     NotLeaderOrFollower = "NOT_LEADER_OR_FOLLOWER" 6,
     /// The metadata of an offset is too long.
     OffsetMetadataTooLarge = "OFFSET_METADATA_TOO_LARGE" 12,
-    /// The coordinator reads its partition.
+    /// The coordinator is still loading the group's offsets partition.
     CoordinatorLoadInProgress = "COORDINATOR_LOAD_IN_PROGRESS" 14,
-    /// Nobody coordinates, for now.
+    /// No coordinator is currently available.
     CoordinatorNotAvailable = "COORDINATOR_NOT_AVAILABLE" 15,
-    /// Somebody else coordinates.
+    /// This broker is not the coordinator.
     NotCoordinator = "NOT_COORDINATOR" 16,
-    /// The group is in another generation.
+    /// The request's generation is not the group's current one.
     IllegalGeneration = "ILLEGAL_GENERATION" 22,
-    /// No protocol that all members support.
+    /// The member's protocols are incompatible with the group's.
     InconsistentGroupProtocol = "INCONSISTENT_GROUP_PROTOCOL" 23,
     /// The group id is missing or empty.
     InvalidGroupId = "INVALID_GROUP_ID" 24,
@@ -518,33 +520,34 @@ error_codes! {
     UnknownMemberId = "UNKNOWN_MEMBER_ID" 25,
     /// The session timeout is outside of the broker's bounds.
     InvalidSessionTimeout = "INVALID_SESSION_TIMEOUT" 26,
-    /// Members must join again.
+    /// The group is rebalancing and the member must rejoin.
     RebalanceInProgress = "REBALANCE_IN_PROGRESS" 27,
-    /// The request makes no sense.
+    /// The request is malformed.
     InvalidRequest = "INVALID_REQUEST" 42,
     /// The producer id does not belong to the transactional id.
     InvalidProducerIdMapping = "INVALID_PRODUCER_ID_MAPPING" 49,
-    /// The transaction timeout is out of bounds; kaas means an invalid transaction state.
+    /// The transaction timeout is out of bounds. kaas returns this code for an invalid transaction
+    /// state.
     InvalidTransactionTimeout = "INVALID_TRANSACTION_TIMEOUT" 50,
-    /// The transaction is being ended.
+    /// The previous transaction is still completing.
     ConcurrentTransactions = "CONCURRENT_TRANSACTIONS" 51,
-    /// Not answered by Kafka's coordinators; kaas means that the group has members.
+    /// Never returned by Kafka's coordinators. kaas returns this code for a non-empty group.
     InvalidPrincipalType = "INVALID_PRINCIPAL_TYPE" 67,
     /// The group has members.
     NonEmptyGroup = "NON_EMPTY_GROUP" 68,
     /// There is no such group.
     GroupIdNotFound = "GROUP_ID_NOT_FOUND" 69,
-    /// Join again with the id given.
+    /// The member must rejoin with the id in the response (KIP-394).
     MemberIdRequired = "MEMBER_ID_REQUIRED" 79,
-    /// The group is full.
+    /// The group has reached `group.max.size`.
     GroupMaxSizeReached = "GROUP_MAX_SIZE_REACHED" 81,
     /// Another process has taken the instance id.
     FencedInstanceId = "FENCED_INSTANCE_ID" 82,
-    /// The group reads the topic.
+    /// The group is subscribed to the topic.
     GroupSubscribedToTopic = "GROUP_SUBSCRIBED_TO_TOPIC" 86,
-    /// A transaction on the partition is open.
+    /// The partition has pending transactional offsets.
     UnstableOffsetCommit = "UNSTABLE_OFFSET_COMMIT" 88,
-    /// A newer instance of the producer is there.
+    /// A newer instance of the producer has fenced this one.
     ProducerFenced = "PRODUCER_FENCED" 90,
 }
 
@@ -561,7 +564,7 @@ impl Serialize for ErrorCode {
 }
 
 impl Request {
-    /// Kafka's name of the request.
+    /// Returns the API name, such as `JoinGroup`.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -585,7 +588,7 @@ impl Request {
         }
     }
 
-    /// The group that it is about; `None`: none, or several.
+    /// Returns the group id, for APIs that address exactly one group.
     #[must_use]
     pub const fn group(&self) -> Option<&Arc<str>> {
         Some(match self {
@@ -603,7 +606,7 @@ impl Request {
 }
 
 impl Response {
-    /// Kafka's name of the request that this answers; empty for a closed connection.
+    /// Returns the API name, or an empty string for a closed connection.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -628,7 +631,7 @@ impl Response {
         }
     }
 
-    /// The error of the whole answer, or the first error of one of its parts.
+    /// Returns the top-level error, or else the first error of a group, member or partition.
     #[must_use]
     pub fn error(&self) -> ErrorCode {
         let partitions = |topics: &[Topic<PartitionError>]| {
@@ -672,7 +675,7 @@ fn first(errors: impl IntoIterator<Item = ErrorCode>) -> ErrorCode {
 }
 
 impl Joined {
-    /// A refusal.
+    /// Builds an error response.
     #[must_use]
     pub fn error(error_code: ErrorCode, member_id: Arc<str>) -> Self {
         Self {
@@ -689,7 +692,7 @@ impl Joined {
 }
 
 impl Synced {
-    /// A refusal.
+    /// Builds an error response.
     #[must_use]
     pub fn error(error_code: ErrorCode) -> Self {
         Self {

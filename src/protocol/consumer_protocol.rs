@@ -1,4 +1,4 @@
-//! The bytes that Java consumers put into the metadata and assignments of their groups.
+//! The consumer protocol: how Java consumers encode subscriptions and assignments.
 //!
 //! Source: apache/kafka 1eb7644, ConsumerProtocolSubscription.json, ConsumerProtocolAssignment.json,
 //! ConsumerProtocol.java. A version number comes first; later versions only add fields at the end.
@@ -8,66 +8,66 @@ use std::fmt;
 
 use crate::base::collect::grouped;
 
-/// Topics with their partitions, both sorted.
+/// Partition indexes by topic, both sorted.
 pub type Partitions = BTreeMap<String, Vec<i32>>;
 
-/// What a consumer tells its leader.
+/// A consumer's JoinGroup metadata, which the group leader decodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subscription {
-    /// Version of the bytes.
+    /// The encoding version.
     pub version: i16,
-    /// Topics that it reads.
+    /// The subscribed topics.
     pub topics: Vec<String>,
-    /// What its assignor adds; see [`crate::assignor::user_data`].
+    /// Assignor-specific data.
     pub user_data: Option<Vec<u8>>,
-    /// What it owns, from version 1 on.
+    /// The partitions that the consumer owns (v1+).
     pub owned_partitions: Partitions,
-    /// The generation in which it was given that, from version 2 on; -1: none.
+    /// The generation in which those partitions were assigned (v2+), or -1.
     pub generation_id: i32,
-    /// Its client.rack, from version 3 on.
+    /// The consumer's `client.rack` (v3+).
     pub rack_id: Option<String>,
 }
 
-/// What a leader gives to a consumer.
+/// The assignment that the group leader sends to one consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assignment {
-    /// Version of the bytes.
+    /// The encoding version.
     pub version: i16,
-    /// Its partitions by topic, in the order of the bytes.
+    /// The assigned partitions by topic, in encoded order.
     pub partitions: Vec<(String, Vec<i32>)>,
-    /// Bytes of the assignor.
+    /// Assignor-specific data.
     pub user_data: Option<Vec<u8>>,
 }
 
-/// Bytes that are no message of the consumer protocol.
+/// Why a subscription or assignment failed to decode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProtocolError {
     /// The version is negative.
     Version {
-        /// What is said.
+        /// The decoded version.
         version: i16,
     },
-    /// They end before the field does.
+    /// The input ends inside a field.
     CutShort {
-        /// The field.
+        /// The field name.
         field: &'static str,
     },
-    /// A length or a count that cannot be.
+    /// A length or count is invalid.
     Length {
-        /// The field.
+        /// The field name.
         field: &'static str,
-        /// What is said.
+        /// The decoded length.
         length: i32,
     },
-    /// Text that is not UTF-8.
+    /// A string is not valid UTF-8.
     Text {
-        /// The field.
+        /// The field name.
         field: &'static str,
     },
 }
 
 impl Subscription {
-    /// The bytes that a Java client writes.
+    /// Encodes the message exactly as the Java client does.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();
@@ -95,10 +95,11 @@ impl Subscription {
         out.0
     }
 
-    /// Reads bytes of any version; what a later version adds is ignored.
+    /// Decodes a message of any version, ignoring unknown trailing fields.
     ///
     /// # Errors
-    /// Bytes that end early or say something impossible.
+    ///
+    /// Fails if the input is truncated or has an invalid version, length or string.
     pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
         let mut from = Reader(bytes);
         let version = from.version()?;
@@ -133,10 +134,11 @@ impl Subscription {
         })
     }
 
-    /// The topics alone, as the coordinator reads them: as version 0, whatever the version says.
+    /// Decodes only the topics. Like Kafka's coordinator, it reads every version as version 0.
     ///
     /// # Errors
-    /// As [`Subscription::decode`].
+    ///
+    /// See [`Subscription::decode`].
     pub fn topics(bytes: &[u8]) -> Result<Vec<String>, ProtocolError> {
         let mut from = Reader(bytes);
         from.int16("version")?;
@@ -147,7 +149,7 @@ impl Subscription {
 }
 
 impl Assignment {
-    /// The bytes that a Java client writes.
+    /// Encodes the message exactly as the Java client does.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut out = Writer::default();
@@ -158,10 +160,11 @@ impl Assignment {
         out.0
     }
 
-    /// Reads bytes of any version.
+    /// Decodes a message of any version, ignoring unknown trailing fields.
     ///
     /// # Errors
-    /// Bytes that end early or say something impossible.
+    ///
+    /// Fails if the input is truncated or has an invalid version, length or string.
     pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
         let mut from = Reader(bytes);
         Ok(Self {
@@ -187,7 +190,7 @@ impl fmt::Display for ProtocolError {
 
 impl std::error::Error for ProtocolError {}
 
-/// Big endian, as everything in Kafka.
+/// Writes Kafka's big-endian primitive types.
 #[derive(Default)]
 pub(crate) struct Writer(pub(crate) Vec<u8>);
 
@@ -294,12 +297,12 @@ impl<'b> Reader<'b> {
         item: impl Fn(&mut Self) -> Result<Item, ProtocolError>,
     ) -> Result<Vec<Item>, ProtocolError> {
         let length = self.int32(field)?;
-        // Every item has at least two bytes, so an absurd count ends with the bytes.
+        // Every item consumes at least two bytes, so a huge count fails at the end of the input.
         let count = usize::try_from(length).map_err(|_| ProtocolError::Length { field, length })?;
         (0..count).map(|_| item(self)).collect()
     }
 
-    /// By topic, in the order of the bytes; a topic that comes again is one with what came before.
+    /// Reads partitions by topic in encoded order, merging repeated topics.
     pub(crate) fn partitions(
         &mut self,
         field: &'static str,

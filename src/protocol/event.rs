@@ -1,4 +1,6 @@
-//! Every change of state, with its cause and the rule that caused it.
+//! Events: every state change, with its cause and the rule that applied.
+//!
+//! Variant and field names appear in traces and JSON output, so renaming one is a breaking change.
 
 use std::fmt;
 use std::sync::Arc;
@@ -11,29 +13,29 @@ use crate::base::time::Millis;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::rules::RuleId;
 
-/// One change of state. `Display` is its line in a trace.
+/// One state change. `Display` formats it as a trace line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Event {
     /// Virtual time in ms.
     pub at: Millis,
-    /// Broker at which it happened, if at one.
+    /// The broker on which the event occurred, if any.
     pub broker: Option<Arc<str>>,
-    /// Client that it happened to, if to one that acts by itself.
+    /// The simulated client on which the event occurred, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub client: Option<Arc<str>>,
-    /// Group concerned, if one.
+    /// The affected group, if any.
     pub group: Option<Arc<str>>,
-    /// What happened.
+    /// The kind of event and its details.
     #[serde(flatten)]
     pub what: EventKind,
-    /// What led to it.
+    /// The command, request or timer that triggered the event.
     pub because: Cause,
-    /// The rule that says so.
+    /// The rule that applied.
     pub rule: RuleId,
 }
 
-/// What happened.
+/// The kind of an [`Event`], with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(
     tag = "what",
@@ -41,90 +43,90 @@ pub struct Event {
     rename_all_fields = "camelCase"
 )]
 pub enum EventKind {
-    /// A process starts; its memory is empty.
+    /// A broker process started with empty memory.
     BrokerStarted,
-    /// A process ends and its memory is gone.
+    /// A broker process stopped and lost its in-memory state.
     BrokerStopped,
-    /// The broker announces its shutdown; it still serves.
+    /// The broker announced its shutdown. It still serves requests.
     BrokerDrains,
-    /// The heartbeat stream to the controller ends.
+    /// The broker's heartbeat stream to the controller closed.
     BrokerDisconnected,
-    /// The heartbeat stream to the controller is there.
+    /// The broker's heartbeat stream to the controller opened.
     BrokerConnected,
-    /// Reads neither the file nor hears from the controller; clients still reach it.
+    /// The broker was cut off from the controller and cluster metadata. Clients can still reach it.
     BrokerIsolated,
-    /// Ends the isolation.
+    /// The broker's isolation ended.
     BrokerRejoined,
-    /// Gets an address that clients can be given.
+    /// The broker registered an address that FindCoordinator can return.
     BrokerRegistered,
-    /// Its address is gone.
+    /// The broker's address was removed.
     BrokerDeregistered,
-    /// Its reports leave out groups (none named: all of them).
+    /// The broker began to omit groups from its status reports.
     ReportsQuiet {
-        /// The groups left out.
+        /// The omitted groups, or empty for all.
         groups: Vec<Arc<str>>,
     },
-    /// Its reports are truthful again.
+    /// The broker's status reports are complete again.
     ReportsTruthful,
-    /// Takes the lease.
+    /// The broker acquired the controller lease.
     ControllerElected {
-        /// Lease transitions so far.
+        /// The controller epoch, which counts lease transitions.
         #[serde(serialize_with = "crate::base::json::safe")]
         epoch: i64,
     },
-    /// The controller computes a version.
+    /// The controller computed a new assignment.
     Recomputed {
-        /// The version.
+        /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// The group gets its first entry.
+    /// The controller pinned the group to a broker with a new entry in `assignment.json`.
     EntryMinted {
-        /// Broker picked; empty if nobody is alive.
+        /// The selected broker, or empty if no broker is alive.
         to: Arc<str>,
         /// Epoch of the entry.
         epoch: u32,
     },
-    /// The entry's broker is not alive and the group is reported.
+    /// The controller pinned a reported group to another broker because its broker is not alive.
     EntryRepicked {
         /// Broker of the old entry.
         from: Arc<str>,
-        /// Broker picked; empty if nobody is alive.
+        /// The selected broker, or empty if no broker is alive.
         to: Arc<str>,
         /// Epoch of the entry.
         epoch: u32,
     },
-    /// The entry is dropped.
+    /// The controller removed the group's entry from `assignment.json`.
     EntryRetired {
         /// Broker of the old entry.
         from: Arc<str>,
     },
-    /// A file under `__cluster` is written.
+    /// A file under `__cluster` was written.
     FileWritten {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// A write fails and the old content stays.
+    /// A write failed. The file keeps its previous content.
     FileWriteFailed {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// A file under `__cluster` is removed.
+    /// A file under `__cluster` was removed.
     FileRemoved {
         /// Path below `__cluster`.
         path: Arc<str>,
     },
-    /// Writes to a path fail from now on.
+    /// A write fault was injected.
     WritesFail {
         /// Path or `dir/*`.
         path: Arc<str>,
     },
-    /// Writes to a path work again.
+    /// A write fault was cleared.
     WritesWork {
         /// Path or `dir/*`.
         path: Arc<str>,
     },
-    /// The broker works with this version from now on.
+    /// The broker loaded a new assignment.
     AssignmentApplied {
         /// Controller epoch of the file.
         #[serde(serialize_with = "crate::base::json::safe")]
@@ -133,145 +135,149 @@ pub enum EventKind {
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// The broker keeps what it has.
+    /// The broker rejected `assignment.json` and kept its current assignment.
     AssignmentRefused {
-        /// Why.
+        /// Why the file was rejected.
         reason: Refusal,
     },
-    /// The cluster's group source replaces the one that says yes to everything.
+    /// The broker left bootstrap mode, in which it accepts every group, and now follows the
+    /// assignment.
     SourceSwapped,
-    /// The group comes into memory, without members.
+    /// The coordinator created the group in memory, without members.
     GroupCreated,
-    /// kaas' log line on the losing broker; the group leaves its memory.
+    /// The broker dropped a group that it no longer coordinates. kaas logs this.
     GroupLost {
-        /// The new coordinator, if anybody.
+        /// The new coordinator, if any.
         to: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// The group leaves memory without a log line (the older sweep).
+    /// The broker dropped a group without logging it, as under the rule variant `sweep: owned`.
     GroupRelinquished {
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// kaas' log line on the gaining broker, for explicit entries only.
+    /// The broker became the coordinator of a pinned group. kaas does not log gains by hash.
     GroupGained {
-        /// The old coordinator, if anybody.
+        /// The previous coordinator, if any.
         from: Option<Arc<str>>,
         /// Assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// A join at a broker that does not coordinate the group.
+    /// A broker rejected a `touch` command for a group that it does not coordinate.
     JoinRefused,
-    /// A topic appears or changes its number of partitions.
+    /// A topic was created, expanded or deleted.
     TopicChanged {
         /// Topic name.
         topic: Arc<str>,
-        /// Number of partitions; 0: deleted.
+        /// The partition count, or 0 if the topic was deleted.
         partitions: u32,
     },
-    /// A request is answered.
+    /// The broker sent a response.
     Answered {
         /// Name or number of the request.
         request: Arc<str>,
-        /// Kafka's name of it.
+        /// The API name.
         api: &'static str,
-        /// Error of the whole answer.
+        /// The first error in the response.
         error: ErrorCode,
-        /// What the rule looked at.
+        /// The values on which the rule decided.
         inputs: Inputs,
     },
-    /// A request waits for others.
+    /// The coordinator deferred its response until other members join or sync.
     Parked {
         /// Name or number of the request.
         request: Arc<str>,
-        /// Kafka's name of it.
+        /// The API name.
         api: &'static str,
     },
-    /// A request that waits will not be answered as long as the broker runs.
+    /// The coordinator dropped a deferred request. The client gets no response while the broker
+    /// runs.
     RequestForgotten {
         /// Name or number of the request.
         request: Arc<str>,
-        /// Kafka's name of it.
+        /// The API name.
         api: &'static str,
     },
-    /// A group changes its state.
+    /// The group changed state.
     StateChanged {
         /// Kafka's name of the old state.
         from: &'static str,
         /// Kafka's name of the new state.
         to: &'static str,
-        /// The generation from now on.
+        /// The generation after the transition.
         generation: i32,
     },
-    /// A member id is given out; its owner has still to join.
+    /// The coordinator issued an id to a pending member, which must rejoin with it.
     MemberIdGiven {
-        /// The id.
+        /// The member id.
         member: Arc<str>,
     },
-    /// A member is in the group.
+    /// A member was added to the group.
     MemberAdded {
-        /// Its id.
+        /// The member id.
         member: Arc<str>,
     },
-    /// A static member came back under a new id.
+    /// A static member rejoined under a new member id.
     MemberReplaced {
-        /// Its id until now.
+        /// The previous member id.
         old: Arc<str>,
-        /// Its id from now on.
+        /// The new member id.
         member: Arc<str>,
     },
-    /// A member, or an id that was given out, is gone.
+    /// A member or pending member was removed.
     MemberRemoved {
-        /// Its id.
+        /// The member id.
         member: Arc<str>,
     },
-    /// Another member leads the group.
+    /// A group leader was elected.
     LeaderChosen {
-        /// Its id.
+        /// The leader's member id.
         member: Arc<str>,
     },
-    /// The members' protocol for the generation that begins.
+    /// A protocol was selected for the new generation.
     ProtocolChosen {
-        /// Its name.
+        /// The protocol name.
         protocol: Arc<str>,
     },
-    /// The join phase goes on until then, or until everybody is in.
+    /// The deadline of the join phase was set. Except in the initial delay, the phase ends earlier
+    /// once all members have joined.
     JoinPhaseEnds {
         /// Virtual time in ms.
         by: Millis,
     },
-    /// Offsets are stored, or pending in a transaction.
+    /// Offsets were committed, loaded or added to a transaction.
     OffsetsStored {
         /// Partitions and their offsets.
         offsets: Vec<PartitionOffset>,
-        /// The producer whose transaction holds them back.
+        /// The producer id, if the offsets are pending in a transaction.
         #[serde(serialize_with = "crate::base::json::digits")]
         producer: Option<i64>,
     },
-    /// Offsets are gone.
+    /// Committed offsets were removed.
     OffsetsRemoved {
         /// The partitions.
         offsets: Vec<PartitionOffset>,
     },
-    /// A transaction ends on the partition of the group's offsets.
+    /// A transaction that includes the group's offsets ended.
     TransactionEnded {
-        /// The producer.
+        /// The producer id.
         #[serde(serialize_with = "crate::base::json::digits")]
         producer: Option<i64>,
-        /// Whether its offsets show from now on.
+        /// `true` if the transaction committed, `false` if it aborted.
         commit: bool,
     },
-    /// A round has no timer any more and still goes on.
+    /// The rebalance timer fired with no JoinGroup pending. The rebalance continues without a
+    /// deadline.
     RoundWithoutTimer,
-    /// The offsets file does not load, which counts as none.
+    /// The group's offsets file failed to parse and was treated as missing.
     OffsetsIgnored,
-    /// The group id names no place where a file could be: its offsets stay in memory.
+    /// The group id does not map to a writable path, so its offsets exist only in memory.
     OffsetsUnstorable,
-    /// The entry of a transactional producer is written.
+    /// The state of a transactional id was written to its slot file.
     TransactionChanged {
         /// The transactional id.
         transaction: Arc<str>,
@@ -282,102 +288,102 @@ pub enum EventKind {
         /// The producer's epoch.
         epoch: i16,
     },
-    /// The group is no more.
+    /// The group was deleted or expired.
     GroupRemoved,
-    /// The broker no longer leads the group's partition, and forgets it.
+    /// The broker unloaded the group after losing leadership of its offsets partition.
     GroupUnloaded,
-    /// The broker has read the group from the partition.
+    /// The broker loaded the group from its offsets partition.
     GroupLoaded {
-        /// Kafka's name of its state.
+        /// The group state.
         state: &'static str,
-        /// Its generation.
+        /// The group's generation.
         generation: i32,
     },
-    /// Offsets partitions get another leader.
+    /// Partitions of `__consumer_offsets` changed leader.
     OffsetsLeaderChanged {
         /// The partitions.
         partitions: Vec<u32>,
-        /// The leader from now on.
+        /// The new leader, if any.
         to: Option<Arc<str>>,
     },
-    /// A client begins to poll.
+    /// The client started polling.
     ClientStarted,
-    /// A client ends, in order, without a word or by an error.
+    /// The client closed, crashed or hit a fatal error.
     ClientEnded,
-    /// Another process has taken the client's instance id or transactional id, which ends it.
+    /// The client stopped because another process took its instance id or transactional id.
     ClientFenced,
-    /// A client stands still, or its application does.
+    /// The client's process or poll loop was paused.
     ClientPaused,
-    /// It goes on.
+    /// The client resumed.
     ClientResumed,
-    /// A client subscribes to other topics.
+    /// The client changed its subscription.
     ClientSubscribed,
-    /// A client hears that topics have changed.
+    /// The client's topic metadata changed.
     TopicsSeen,
-    /// A client knows its coordinator.
+    /// The client discovered its coordinator.
     CoordinatorFound {
-        /// Who.
+        /// The coordinator.
         by: Arc<str>,
     },
-    /// A client does not know its coordinator any more.
+    /// The client marked its coordinator unknown.
     CoordinatorLost {
-        /// Who it was.
+        /// The previous coordinator.
         by: Arc<str>,
     },
-    /// A client is told to join again.
+    /// The client received `REBALANCE_IN_PROGRESS` and must rejoin.
     ClientCalled {
-        /// Who says so.
+        /// The responding broker.
         by: Arc<str>,
-        /// Kafka's name of the request.
+        /// The API name.
         api: &'static str,
     },
-    /// A client is answered an error. Repeated at once it is told once.
+    /// The client received an error response. Consecutive identical errors produce one event.
     ClientRefused {
-        /// Who answered.
+        /// The responding broker.
         by: Arc<str>,
-        /// Kafka's name of the request.
+        /// The API name.
         api: &'static str,
-        /// Kafka's name of the error; `DISCONNECTED` for a connection that broke.
+        /// The error name, or `DISCONNECTED` for a closed connection.
         error: &'static str,
     },
-    /// A client is in its group.
+    /// The client received a successful JoinGroup response.
     ClientJoined {
         /// The generation.
         generation: i32,
-        /// Whether it assigns partitions to all members.
+        /// Whether the client is the group leader.
         leads: bool,
     },
-    /// A client leaves its group.
+    /// The client left its group.
     ClientLeft,
-    /// A client is given its assignment.
+    /// The client received its assignment.
     ClientAssigned {
-        /// All partitions that it reads from now on.
+        /// All partitions that the client now owns.
         partitions: Vec<PartitionOffset>,
     },
-    /// A client does not read partitions any more.
+    /// The client revoked or lost partitions.
     PartitionsGivenUp {
         /// The partitions.
         partitions: Vec<PartitionOffset>,
     },
 }
 
-/// A partition, and its offset if that is told.
+/// A topic partition with an optional offset.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PartitionOffset {
     /// Topic name.
     pub topic: Arc<str>,
-    /// Partition.
+    /// The partition index.
     pub partition: i32,
-    /// The offset.
+    /// The offset, for events that carry one.
     #[serde(serialize_with = "crate::base::json::digits")]
     pub offset: Option<i64>,
 }
 
-/// What a rule looked at when it decided: names and values.
+/// The named values on which a rule decided.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inputs(pub Vec<(&'static str, Arg)>);
 
-/// Names are the model's own, never user data.
+/// Serializes as an object. The keys are constants, never user data.
 impl Serialize for Inputs {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(self.0.len()))?;
@@ -388,21 +394,21 @@ impl Serialize for Inputs {
     }
 }
 
-/// Why a broker refuses a file.
+/// Why a kaas broker rejected `assignment.json`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Refusal {
     /// There is no file.
     Missing,
-    /// The text is torn or has another shape.
+    /// The file is truncated or does not match the format.
     Unreadable,
     /// The file's controller epoch is below the lease epoch.
     StaleEpoch,
-    /// Same epoch, and not a higher version.
+    /// The file has the loaded assignment's epoch and no higher version.
     NotNewer,
 }
 
-/// What led to an event.
+/// What triggered an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(
     tag = "cause",
@@ -410,38 +416,38 @@ pub enum Refusal {
     rename_all_fields = "camelCase"
 )]
 pub enum Cause {
-    /// A command: somebody outside did it.
+    /// An external command.
     Command,
-    /// A recompute that was asked for.
+    /// The controller computed a new assignment.
     Recompute {
-        /// The version computed.
+        /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
-    /// The controller saw another alive set.
+    /// The controller noticed a change in the set of alive brokers.
     AliveSetChanged,
     /// A broker became controller.
     BecameController,
-    /// A topic appeared or went.
+    /// A topic was created, expanded or deleted.
     TopicEvent,
-    /// A broker read the file.
+    /// A broker polled the shared volume.
     FileRead,
-    /// A version was applied.
+    /// A broker loaded a new assignment.
     Applied {
-        /// The version.
+        /// The assignment version.
         #[serde(serialize_with = "crate::base::json::safe")]
         version: i64,
     },
     /// A client joined.
     Join,
-    /// A request.
+    /// A request or its response.
     Request {
         /// Name or number of the request.
         request: Arc<str>,
     },
-    /// Time ran out.
+    /// A timer fired.
     Timer {
-        /// Which timer.
+        /// The timer's name.
         timer: &'static str,
     },
 }
@@ -469,7 +475,7 @@ impl fmt::Display for Event {
 }
 
 impl EventKind {
-    /// The name in a trace and in reports.
+    /// Returns the name used in traces and reports.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
@@ -583,7 +589,7 @@ impl EventKind {
         }
     }
 
-    /// What the events of Kafka's group coordinator add; nothing for those that are told by their name.
+    /// Writes the details of coordinator and client events.
     fn group_details(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Answered {
@@ -691,7 +697,7 @@ impl fmt::Display for Cause {
 }
 
 impl Refusal {
-    /// The word in a trace.
+    /// Returns the name used in traces and reports.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -703,8 +709,8 @@ impl Refusal {
     }
 }
 
-/// A name as one word of a trace line: names are arbitrary strings, so anything that could end
-/// the word or the line is written as a JSON string.
+/// Formats a name as one token of a trace line. Names are arbitrary strings, so any name that could
+/// break the token or the line is quoted and escaped.
 fn word(name: &str) -> String {
     let plain = !name.is_empty()
         && name

@@ -1,4 +1,5 @@
-//! One request or one timer at one broker, of either system: what it may use and what comes out of it.
+//! The context in which a broker of either system handles one request or timer, and the queues that
+//! collect its output.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,24 +11,24 @@ use crate::protocol::api::{ErrorCode, Request, Response};
 use crate::protocol::event::{Cause, Event, EventKind, Inputs};
 use crate::protocol::rules::{RuleId, RuleRef};
 
-/// A request on its way to a broker.
+/// A request with its destination and header fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Who is asked.
+    /// The destination broker.
     pub broker: Arc<str>,
-    /// How traces call it; `None`: its number.
+    /// The request's name in traces. Defaults to its number.
     pub name: Option<Arc<str>>,
-    /// Version of the message.
+    /// The API version.
     pub version: i16,
-    /// Who asks.
+    /// The sender's `client.id`.
     pub client_id: Arc<str>,
-    /// The request.
+    /// The request body.
     pub request: Request,
-    /// How long it is on its way, in ms.
+    /// The network delay before the request reaches the broker.
     pub delay_ms: Millis,
 }
 
-/// A request that reached its broker.
+/// A request as the broker receives it.
 #[derive(Clone, Debug)]
 pub(crate) struct InboundRequest {
     pub(crate) ticket: CorrelationId,
@@ -36,53 +37,54 @@ pub(crate) struct InboundRequest {
     pub(crate) request: Request,
 }
 
-/// A request that waits: its number and name.
+/// Links a response to its request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorrelationId {
-    /// Number of the request.
+    /// The request's sequence number in the cluster.
     pub id: u64,
-    /// Its name in traces.
+    /// The request's name in traces.
     pub name: Arc<str>,
 }
 
-/// An answer, and the check that produced it.
+/// A response with its request number, time and deciding rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Number of the request.
+    /// The sequence number of the request.
     pub request: u64,
-    /// Virtual time in ms at which the broker answered.
+    /// The virtual time in ms at which the broker responded.
     pub at: Millis,
-    /// The answer.
+    /// The response body.
     pub response: Response,
-    /// The rule that decided.
+    /// The rule that determined the response.
     pub rule: &'static RuleRef,
-    /// What it looked at.
+    /// The values on which the rule decided.
     pub inputs: Inputs,
 }
 
-/// Something that will happen if nobody speaks.
+/// A pending timer.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Deadline {
-    /// Virtual time in ms.
+    /// The virtual time in ms at which the timer fires.
     pub at: Millis,
-    /// The broker.
+    /// The broker that owns the timer.
     pub broker: Arc<str>,
-    /// Kafka: `session`, `initial-delay`, `join-phase`, `sync-deadline`, `expiry`, `loaded`, `write-timeout`;
-    /// kaas: `session`, `round`; both: `arrival`, of a request that is on its way.
+    /// The timer's name. Kafka has `session`, `initial-delay`, `join-phase`, `sync-deadline`,
+    /// `expiry`, `loaded` and `write-timeout`; kaas has `session` and `round`. In both, `arrival`
+    /// delivers a delayed request.
     pub what: &'static str,
-    /// The group, if it is about one.
+    /// The affected group, if any.
     pub group: Option<Arc<str>>,
-    /// The member, if it is about one.
+    /// The affected member, if any.
     pub member: Option<Arc<str>>,
 }
 
-/// Why a request gets no more than an error.
+/// A failed request validation: the error code to return, and why.
 pub(crate) struct Refusal {
     pub(crate) error: ErrorCode,
-    /// The rule that decided.
+    /// The rule that determined the response.
     pub(crate) rule: &'static RuleRef,
-    /// What it looked at.
+    /// The values on which the rule decided.
     pub(crate) inputs: Vec<(&'static str, Arg)>,
 }
 
@@ -95,36 +97,36 @@ impl Refusal {
         }
     }
 
-    /// Adds something that the rule looked at.
+    /// Records a value on which the rule decided.
     pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.inputs.push((name, value.into()));
         self
     }
 }
 
-/// What coordinators produce: events, answers and timers, in the order of their making.
+/// The events, responses and timers that handlers produce, in order, and the requests in flight.
 #[derive(Clone, Debug)]
 pub(crate) struct Out<Timer> {
     pub(crate) events: Vec<Event>,
     pub(crate) answers: Vec<Answer>,
     pub(crate) timers: TimerQueue<Timer>,
     seed: u64,
-    /// Member ids made so far.
+    /// The number of member ids generated.
     ids: u64,
-    /// Requests sent so far.
+    /// The number of requests sent.
     sent: u64,
-    /// Requests that wait for an answer, and at which broker.
+    /// Requests awaiting a response, by number, each with its broker.
     open: BTreeMap<u64, (Arc<str>, CorrelationId)>,
 }
 
-/// The surroundings of one request or timer.
+/// What a handler can read and write while it handles one request or timer.
 pub(crate) struct HandlerContext<'t, Place, Timer> {
     pub(crate) now: Millis,
-    /// Wall time of `now` in ms since 1970.
+    /// `now` as Unix time in ms.
     pub(crate) wall: i64,
     pub(crate) broker: &'t Arc<str>,
     pub(crate) because: Cause,
-    /// What the system in question adds.
+    /// The resources specific to kaas or Kafka.
     pub(crate) place: Place,
     pub(crate) out: &'t mut Out<Timer>,
 }
@@ -147,7 +149,7 @@ impl<Place, Timer> HandlerContext<'_, Place, Timer> {
         });
     }
 
-    /// Answers a request; `inputs` are what the rule looked at.
+    /// Sends a response and emits its event. `inputs` are the values on which `rule` decided.
     pub(crate) fn answer(
         &mut self,
         to: &CorrelationId,
@@ -175,7 +177,7 @@ impl<Place, Timer> HandlerContext<'_, Place, Timer> {
 }
 
 impl<Timer> Out<Timer> {
-    /// The seed decides the random part of member ids and nothing else.
+    /// Creates empty queues. The seed affects only the random part of member ids.
     pub(crate) fn new(seed: u64) -> Self {
         Self {
             events: Vec::new(),
@@ -188,7 +190,7 @@ impl<Timer> Out<Timer> {
         }
     }
 
-    /// Numbers a request and takes it off the client's hands.
+    /// Assigns the next correlation id to a request.
     pub(crate) fn post(&mut self, message: Message) -> InboundRequest {
         let id = self.sent;
         self.sent += 1;
@@ -201,27 +203,26 @@ impl<Timer> Out<Timer> {
         }
     }
 
-    /// A request reaches its broker.
+    /// Records that a request has reached its broker and awaits a response.
     pub(crate) fn arrived(&mut self, broker: &Arc<str>, ticket: &CorrelationId) {
         let waiting = (broker.clone(), ticket.clone());
         self.open.insert(ticket.id, waiting);
     }
 
-    /// Requests that were answered since there were so many answers wait no longer.
+    /// Marks requests as complete, for all responses after the first `answered`.
     pub(crate) fn settle(&mut self, answered: usize) {
-        // The last first: a map closes the gap behind what it gives away.
         for answer in self.answers.iter().skip(answered).rev() {
             self.open.remove(&answer.request);
         }
     }
 
-    /// Requests that wait for an answer of a broker, in the order of their sending.
+    /// Returns the requests awaiting a response from `broker`, in the order sent.
     pub(crate) fn waiting_at(&self, broker: &str) -> Vec<CorrelationId> {
         let here = self.open.values().filter(|(at, _)| **at == *broker);
         here.map(|(_, ticket)| ticket.clone()).collect()
     }
 
-    /// Ends the connection of a request that waits.
+    /// Closes the connection of a pending request.
     pub(crate) fn disconnect(
         &mut self,
         now: Millis,
@@ -253,19 +254,19 @@ impl<Timer> Out<Timer> {
         });
     }
 
-    /// How many requests wait for an answer.
+    /// Returns the number of requests awaiting a response.
     pub(crate) fn waiting(&self) -> u64 {
         u64_of(self.open.len())
     }
 
-    /// Two numbers that the seed and a counter decide, for the random part of the next member id.
+    /// Returns 128 pseudo-random bits for the next member id, derived from the seed and a counter.
     pub(crate) const fn random(&mut self) -> (u64, u64) {
         self.ids += 1;
         (mixed(self.seed, self.ids), mixed(self.ids, self.seed))
     }
 }
 
-/// SplitMix64 over two numbers: well mixed and the same everywhere.
+/// Mixes two numbers with SplitMix64. Member ids in recorded traces depend on this exact function.
 const fn mixed(one: u64, other: u64) -> u64 {
     let mut z = one
         .wrapping_mul(0x9e37_79b9_7f4a_7c15)

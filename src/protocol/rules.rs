@@ -1,27 +1,27 @@
-//! The design rules as data: each with its source and its documented wrong variants.
+//! Rule identifiers, and the kaas design rules that can be switched to a faulty variant.
 //!
-//! The first variant of each rule is the real one (kaas-rs/kaas 44f5471). The others are what
-//! the system would do if the rule were broken; they exist for teaching and for proof.
+//! The first variant of each design rule is the behaviour of kaas-rs/kaas 44f5471. The others show
+//! what would happen without the rule, for lessons and verification.
 
 use serde::{Serialize, Serializer};
 
-/// A rule of a coordinator with its id and the place in the source that it was taken from.
+/// A reference to a coordinator or client rule and its upstream source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RuleRef {
-    /// Kebab-case, in traces, answers and `docs/MODEL.md`.
+    /// The kebab-case id used in traces, responses and `docs/MODEL.md`.
     pub id: &'static str,
-    /// File and method.
+    /// The upstream file and method.
     pub source: &'static str,
-    /// For behaviour that surprises whoever knows Kafka or the design.
+    /// Set if the behaviour departs from Kafka or from the kaas design.
     pub verdict: Option<Verdict>,
 }
 
-/// What to think of a behaviour that surprises.
+/// How an unexpected behaviour is classified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// Meant so, or accepted with its consequences.
+    /// Intended, or a known trade-off.
     ByDesign,
-    /// Against the design, against the protocol, or with a loss that nobody wants.
+    /// Violates the design or the protocol, or causes unintended loss.
     Defect,
 }
 
@@ -32,7 +32,7 @@ impl Serialize for Verdict {
 }
 
 impl Verdict {
-    /// The word in traces, answers and `docs/MODEL.md`.
+    /// Returns the name used in traces, responses and `docs/MODEL.md`.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -42,53 +42,54 @@ impl Verdict {
     }
 }
 
-/// The rules of one part of the model: a constant each, and all of them.
+/// Defines a constant for each rule, and the list `ALL`.
 macro_rules! stated {
     ($($(#[$doc:meta])* $name:ident = $id:literal, $source:literal;)+) => {
         $($(#[$doc])* pub(crate) const $name: &RuleRef = &RuleRef { id: $id, source: $source, verdict: None };)+
 
-        /// All of them, in the order of `docs/MODEL.md`.
+        /// All rules of this module, in the order of `docs/MODEL.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];
     };
 }
 pub(crate) use stated;
 
-/// A rule that an event, a decision or an explanation names.
+/// The rule cited by an event, a controller decision or an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RuleId {
-    /// A rule of a group coordinator, or what a consumer does.
+    /// A rule of a coordinator or client.
     Coordinator(&'static RuleRef),
-    /// Somebody outside did it: an operator, a crash, a user of the model.
+    /// An external action, such as an operator's command or a crash.
     Outside,
-    /// The first entry in file order that names the group is the answer.
+    /// The group's first entry in `assignment.json` determines its coordinator.
     ExplicitEntryWins,
-    /// FNV-1a 32 of the id, modulo the number of rows.
+    /// The slot is the FNV-1a 32 hash of the id modulo the number of listed brokers.
     Divisor,
-    /// The slot's broker is down: the alive ones in order, taken at slot modulo their number.
+    /// If the slot's broker is down, the fallback is `alive[slot % alive.len()]`.
     Alternate,
-    /// Which brokers get a row.
+    /// Which brokers are listed in `assignment.json`.
     ListedBrokers,
-    /// A first entry is picked by the function of the hash tier.
+    /// A new entry pins the group to the broker that hash placement selects.
     FirstEntry,
-    /// An entry goes only when its broker is not alive.
+    /// An entry is removed only when its broker is not alive.
     RetireEntry,
-    /// Both tiers are consulted.
+    /// Ownership checks use entries first, then hash placement.
     OwnershipCheck,
-    /// Every group in memory is asked.
+    /// The takeover sweep checks every group in memory.
     Sweep,
-    /// Lists show only what is coordinated here.
+    /// A broker lists only the groups that it coordinates.
     ReadFilter,
-    /// The source that says yes to everything until the swap.
+    /// A broker in bootstrap mode accepts every group.
     Bootstrap,
     /// Which assignment files a broker accepts.
     Acceptance,
     /// What brokers report and when the controller recomputes.
     Report,
-    /// Who holds the lease.
+    /// Which broker holds the controller lease.
     Lease,
 }
 
-/// The variants of one rule with their words in scenario files, the real one first.
+/// Defines the variants of one design rule and their names in scenario files, kaas' behaviour
+/// first.
 macro_rules! variants {
     ($(#[$doc:meta])* $name:ident { $($(#[$vdoc:meta])* $variant:ident = $text:literal,)+ }) => {
         $(#[$doc])*
@@ -100,13 +101,13 @@ macro_rules! variants {
         impl $name {
             const WORDS: &'static [&'static str] = &[$($text,)+];
 
-            /// The word in scenario files.
+            /// Returns the name used in scenario files.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => $text,)+ }
             }
 
-            /// The variant with this word.
+            /// Parses a name used in scenario files.
             #[must_use]
             pub fn from_text(text: &str) -> Option<Self> {
                 match text {
@@ -121,27 +122,27 @@ macro_rules! variants {
 variants! {
     /// Rule `divisor`.
     Divisor {
-        /// All rows, whatever their health.
+        /// Divide by the number of listed brokers, regardless of health.
         #[default]
         FullBrokerSet = "full-broker-set",
-        /// The alive rows only, so that one loss moves most groups.
+        /// Divide by the number of alive brokers. Losing one broker moves most groups.
         AliveCount = "alive-count",
     }
 }
 variants! {
     /// Rule `listedBrokers`.
     ListedBrokers {
-        /// All registered brokers get a row with their health.
+        /// List every registered broker with its health.
         #[default]
         All = "all",
-        /// Only alive ones get a row (kaas before gh #249).
+        /// List only alive brokers (kaas before gh #249).
         AliveOnly = "alive-only",
     }
 }
 variants! {
     /// Rule `firstEntry`.
     FirstEntry {
-        /// The function of the hash tier over the rows being written.
+        /// Use hash placement over the broker list being written.
         #[default]
         SameHash = "same-hash",
         /// Highest XXH64 of group id, byte 0, broker id over the alive brokers (kaas before gh #248).
@@ -151,70 +152,71 @@ variants! {
 variants! {
     /// Rule `retireEntry`.
     RetireEntry {
-        /// Dropped or re-picked only when its broker is not alive.
+        /// Remove or reassign an entry only when its broker is not alive.
         #[default]
         BrokerGone = "broker-gone",
-        /// Also dropped when no report names the group (kaas before gh #248).
+        /// Also remove an entry when no broker reports its group (kaas before gh #248).
         GroupQuiet = "group-quiet",
     }
 }
 variants! {
     /// Rule `ownershipCheck`.
     OwnershipCheck {
-        /// Entries, then the hash.
+        /// Use entries first, then hash placement.
         #[default]
         BothTiers = "both-tiers",
-        /// The takeover pass looks at entries only.
+        /// The takeover sweep ignores hash placement.
         ExplicitOnly = "explicit-only",
-        /// Every broker-side question looks at entries only.
+        /// Every ownership check on a broker ignores hash placement.
         ExplicitEverywhere = "explicit-everywhere",
     }
 }
 variants! {
     /// Rule `sweep`.
     Sweep {
-        /// Every group in memory.
+        /// Check every group in memory.
         #[default]
         Resident = "resident",
-        /// Entries lost since the old file, then the groups this broker coordinates in the new one.
+        /// Drop groups whose entry moved away, then check only groups that the broker still
+        /// coordinates.
         Owned = "owned",
-        /// Nothing is ever swept.
+        /// Never drop a group.
         None = "none",
     }
 }
 variants! {
     /// Rule `readFilter`.
     ReadFilter {
-        /// Lists show only groups coordinated here.
+        /// Show only the groups that the broker coordinates.
         #[default]
         On = "on",
-        /// Lists show every group in memory.
+        /// Show every group in memory.
         Off = "off",
     }
 }
 variants! {
     /// Rule `bootstrap`.
     Bootstrap {
-        /// Before the swap a broker accepts every group.
+        /// A broker accepts every group until it leaves bootstrap mode.
         #[default]
         AlwaysTrueUntilSwap = "always-true-until-swap",
-        /// A broker accepts no group before its first accepted file.
+        /// A broker accepts no group until it has loaded an assignment.
         None = "none",
     }
 }
 
-/// A design rule: its id in scenario files, where it is stated, and its variants, the real one first.
+/// A design rule that has variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rule {
     /// Key in `rules` of a scenario.
     pub id: &'static str,
     /// File of kaas-rs/kaas 44f5471 that implements it, and the issue that settled it.
     pub source: &'static str,
-    /// Words of its variants.
+    /// The variant names, kaas' behaviour first.
     pub variants: &'static [&'static str],
 }
 
-/// Every wrong variant, after the id of its rule.
+/// Returns every faulty variant as a pair of rule id and variant name.
 pub fn wrong_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     RULES.iter().flat_map(|rule| {
         let wrong = rule.variants.iter().skip(1);
@@ -222,10 +224,10 @@ pub fn wrong_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     })
 }
 
-/// The rules that have variants: field, id in scenario files, source.
+/// Defines `Rules` and `RULES` from each rule's field, scenario id and source.
 macro_rules! rules {
     ($($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+) => {
-        /// Which variant of each design rule holds.
+        /// The selected variant of each design rule.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
         pub struct Rules {
             $($(#[$doc])* pub $field: $variants,)+
@@ -237,7 +239,7 @@ macro_rules! rules {
         ];
 
         impl Rules {
-            /// The present variant of a rule; `None` for an unknown id.
+            /// Returns the selected variant of a rule, or `None` for an unknown id.
             #[must_use]
             pub fn get(&self, id: &str) -> Option<&'static str> {
                 match id {
@@ -246,7 +248,8 @@ macro_rules! rules {
                 }
             }
 
-            /// Sets a rule to a variant; `None` for an unknown id or variant, and nothing is changed.
+            /// Selects a variant. Returns `None` and changes nothing if the id or variant is
+            /// unknown.
             pub fn set(&mut self, id: &str, variant: &str) -> Option<()> {
                 match id {
                     $($id => self.$field = $variants::from_text(variant)?,)+
@@ -259,26 +262,26 @@ macro_rules! rules {
 }
 
 rules! {
-    /// What the hash is taken modulo.
+    /// The modulus of hash placement.
     divisor: Divisor = "divisor", "group_hash.rs, gh #249";
-    /// Which brokers get a row in `assignment.json`.
+    /// Which brokers are listed in `assignment.json`.
     listed_brokers: ListedBrokers = "listedBrokers", "balancer.rs, gh #249";
-    /// Who picks the broker of an entry.
+    /// How the broker of a new entry is selected.
     first_entry: FirstEntry = "firstEntry", "balancer.rs, gh #248";
-    /// When an entry is retired.
+    /// When an entry is removed.
     retire_entry: RetireEntry = "retireEntry", "balancer.rs, gh #248";
-    /// Which tiers a broker consults when it asks "do I coordinate this group?".
+    /// How a broker decides whether it coordinates a group.
     ownership_check: OwnershipCheck = "ownershipCheck", "coordinator.rs, gh #248";
-    /// Which groups the takeover pass walks.
+    /// Which groups the takeover sweep checks.
     sweep: Sweep = "sweep", "group_takeover.rs, gh #248";
     /// Whether ListGroups and DescribeGroups hide groups that are coordinated elsewhere.
     read_filter: ReadFilter = "readFilter", "manager.rs";
-    /// What a broker accepts before it knows an assignment.
+    /// Which groups a broker accepts before it has loaded an assignment.
     bootstrap: Bootstrap = "bootstrap", "cluster.rs, gh #92";
 }
 
 impl RuleId {
-    /// What to think of it, if it surprises.
+    /// Returns the rule's classification, if its behaviour is unexpected.
     #[must_use]
     pub const fn verdict(self) -> Option<Verdict> {
         match self {

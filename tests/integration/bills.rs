@@ -1,6 +1,6 @@
-//! What a crash and an orderly stop of each broker cost 20 consumers: played on the model, written into docs/MODEL.md.
+//! Simulates the impact of each broker's crash or graceful shutdown on 20 consumers.
 //!
-//! `cargo xtask bless` writes the table anew.
+//! `cargo xtask bless` regenerates the table in `docs/MODEL.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,13 +24,13 @@ fn the_table_of_bills_is_what_the_model_charges() {
     table_of_model(START, &table);
 }
 
-/// A plan cannot simulate its groups: it multiplies what two consumers paid here.
+/// A plan does not simulate its groups. It scales the impact on the two consumers simulated here.
 #[test]
 fn plans_charge_what_the_simulation_charges() {
     let kill = |at| json!({"at": at, "cluster": "kill", "broker": "kaas-1"});
     let drain = |at| json!({"at": at, "cluster": "drain", "broker": "kaas-1"});
     let back = |at| json!({"at": at, "cluster": "restart", "broker": "kaas-1"});
-    // "search" is at home at kaas-1.
+    // The preferred broker of "search" is kaas-1.
     let ways: [Way; 3] = [
         ("dies", vec![], kill, bill::DIED),
         ("drains", vec![], drain, bill::LEFT),
@@ -52,7 +52,7 @@ fn plans_charge_what_the_simulation_charges() {
         let quiet = bill(&[]);
         let mut refusals: BTreeMap<&str, u64> = BTreeMap::new();
         let mut unread = BTreeSet::new();
-        // Reports, looks of the controller and heartbeats begin anew after 6 s.
+        // Status reports, liveness checks and heartbeats have a common period of 6 s.
         for play in 0..bill::PLAYS {
             let paid = bill(&[event(60_000 + play * 6_000 / bill::PLAYS)]);
             for (refusal, times) in &paid.refusals {
@@ -74,10 +74,10 @@ fn plans_charge_what_the_simulation_charges() {
     }
 }
 
-/// A way to another coordinator: what was done before, what is done at a moment, and what plans charge for it.
+/// A kind of failover: its name, setup steps, triggering step and the estimate that plans use.
 type Way = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimate);
 
-/// A flavour, what happens in it, and the steps that bring it about at a broker.
+/// A flavor, an event's description and the steps that cause the event on a broker.
 type Event = (&'static str, &'static str, fn(&str) -> Vec<Value>);
 
 const EVENTS: &[Event] = &[
@@ -110,7 +110,7 @@ const EVENTS: &[Event] = &[
     }),
 ];
 
-/// The next broker leads the partitions of `__consumer_offsets` that were this one's.
+/// Moves a broker's `__consumer_offsets` partitions to the next broker.
 fn lead_instead_of(broker: &str, at: u64) -> Value {
     let own = BROKERS.iter().position(|id| *id == broker).unwrap();
     let partitions: Vec<usize> = (0..50).filter(|partition| partition % 3 == own).collect();
@@ -119,7 +119,7 @@ fn lead_instead_of(broker: &str, at: u64) -> Value {
 
 const BROKERS: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
 
-/// Two consumers in each of ten groups, for three minutes.
+/// Runs ten groups of two consumers for three minutes.
 fn play(flavor: &str, events: &[Value]) -> RunReport {
     let mut steps = Vec::new();
     for group in GROUPS {
@@ -133,7 +133,7 @@ fn play(flavor: &str, events: &[Value]) -> RunReport {
     played(flavor, steps, "orders")
 }
 
-/// Until three minutes have passed and the group reads all its partitions.
+/// Runs the steps and checks that the group consumes all its partitions after three minutes.
 fn played(flavor: &str, mut steps: Vec<Value>, group: &str) -> RunReport {
     steps.push(json!({"at": 180_000, "expectReaders": group, "is": {"unread": 0}}));
     let mut scenario = json!({
@@ -163,7 +163,7 @@ const GROUPS: [&str; 10] = [
     "shipping",
 ];
 
-/// What a run cost more than the same one without the event.
+/// The additional impact compared with a run without the event.
 #[derive(Default)]
 struct Cost {
     rebalanced: u32,

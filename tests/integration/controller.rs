@@ -1,4 +1,4 @@
-//! The controller's entries against what both versions of kaas compute.
+//! Compares the controller's group entries with those computed by kaas 44f5471 and d2bf333.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ fn all_60_balance_cases_of_both_versions_are_equal() {
     }
 }
 
-/// The older kaas lists alive brokers only, picks by rendezvous and drops quiet groups.
+/// kaas d2bf333 lists only alive brokers, pins by rendezvous hashing and unpins unreported groups.
 fn older_rules() -> Rules {
     let mut rules = Rules::default();
     for (rule, variant) in [

@@ -1,4 +1,4 @@
-//! kaas' coordinators against golden vectors of the real ones, and what the documentation says of them.
+//! Checks the kaas coordinators against golden traces and against `docs/MODEL.md`.
 
 use orrery::kaas::rules;
 use orrery::protocol::rules::Verdict;
@@ -17,7 +17,7 @@ fn own_scenarios_pass_and_leave_the_same_trace() {
     }
 }
 
-/// docs/MODEL.md names for each rule its verdict, its source and a scenario in which it decides something.
+/// `docs/MODEL.md` must give each rule's verdict, source and a scenario whose trace cites the rule.
 #[test]
 fn every_rule_is_documented_with_a_scenario_that_needs_it() {
     let model = read(&tests().join("../docs/MODEL.md"));

@@ -1,6 +1,6 @@
-//! Random requests, cluster steps and volume events in a kaas cluster: whatever comes, it stays in one piece.
+//! Checks a kaas cluster's invariants under random requests, commands and file changes.
 //!
-//! `SEED=7 cargo test --test kaas_random` plays one run and prints it; `RUNS=100000` plays more of them.
+//! Set `SEED=7` to run and print one sequence, or `RUNS=100000` to run more of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -32,13 +32,13 @@ struct Run {
     print: bool,
     sent: u64,
     answered: BTreeSet<u64>,
-    /// Members that were told who they are, with group and generation.
+    /// The group and identity from each JoinGroup response.
     known: Vec<(Arc<str>, Identity)>,
-    /// Producers that were told who they are.
+    /// The producers from InitProducerId responses.
     producers: Vec<Producer>,
     /// Group of each JoinGroup, transactional id of each InitProducerId.
     asked: BTreeMap<u64, Arc<str>>,
-    /// By broker and group in memory.
+    /// The last generation seen, by broker and group.
     generations: BTreeMap<(Option<Arc<str>>, Arc<str>), i32>,
 }
 
@@ -55,7 +55,7 @@ impl Run {
             seed,
             ..Setup::default()
         };
-        // One run in four has a broken rule.
+        // One run in four uses a faulty rule variant.
         if random.below(4) == 0 {
             let rule = RULES[random.below(RULES.len() as u64) as usize];
             let variant = rule.variants[random.below(rule.variants.len() as u64) as usize];
@@ -83,14 +83,14 @@ impl Run {
                 if self.print {
                     println!("t={} {command:?}", self.cluster.now());
                 }
-                // What the state does not allow changes nothing.
+                // A command that is invalid in the current state fails without effect.
                 let _ = self.cluster.apply(&command);
             } else {
                 self.request();
             }
             self.check();
         }
-        // Whatever still waits ends with the brokers.
+        // Stopping all brokers completes every pending request.
         for broker in self.cluster.live() {
             let broker = broker.to_string();
             self.cluster.apply(&Command::Kill { broker }).unwrap();
@@ -209,14 +209,14 @@ impl Run {
             request,
             delay_ms: self.random.one_of(&[0, 0, 0, 5]),
         };
-        // A broker that never was there takes nothing.
+        // Sending to an unknown broker fails.
         if let Ok(id) = self.cluster.send(message) {
             self.sent += 1;
             self.asked.insert(id, about);
         }
     }
 
-    /// The request, and what it is about.
+    /// Returns a random request and its group id or transactional id.
     fn body(&mut self, group_id: &Arc<str>, who: &Identity) -> (Request, Arc<str>) {
         let (group_id, who) = (group_id.clone(), who.clone());
         let about = group_id.clone();
@@ -284,7 +284,7 @@ impl Run {
         }
     }
 
-    /// A request that changes nothing.
+    /// Returns a random read-only request.
     fn question(&mut self, group_id: Arc<str>) -> Request {
         match self.random.below(4) {
             0 => Request::DescribeGroups(vec![group_id]),
@@ -400,7 +400,7 @@ impl Run {
         self.check_timers();
     }
 
-    /// Every timer is about something that is there, and nothing has two of a kind.
+    /// Checks that every timer refers to an existing group or member, and that none is duplicated.
     fn check_timers(&self) {
         let mut seen = BTreeSet::new();
         for due in self.cluster.deadlines() {

@@ -1,4 +1,4 @@
-//! Kafka's coordinator against golden vectors of the real one, and what the documentation says of it.
+//! Checks Kafka's coordinator against golden traces and against `docs/MODEL.md`.
 
 use orrery::kafka::rules;
 use orrery::scenario::{self, ParseOptions};
@@ -16,7 +16,7 @@ fn own_scenarios_pass_and_leave_the_same_trace() {
     }
 }
 
-/// Expectations that were written by a run hold in the next, whatever the seed; so do those in holes.
+/// Recorded expectations, including filled `"?"` placeholders, must not depend on the seed.
 #[test]
 fn what_is_recorded_holds_with_every_seed() {
     let mut written = 0;
@@ -49,7 +49,7 @@ fn what_is_recorded_holds_with_every_seed() {
     golden("scenarios/kafka/recorded.txt", &(steps.join("\n") + "\n"));
 }
 
-/// docs/MODEL.md names for each rule its source and a scenario in which it decides something.
+/// `docs/MODEL.md` must give each rule's source and a scenario whose trace cites the rule.
 #[test]
 fn every_rule_is_documented_with_a_scenario_that_needs_it() {
     let model = read(&tests().join("../docs/MODEL.md"));

@@ -1,6 +1,6 @@
-//! Random requests to Kafka's coordinator: whatever comes, it stays in one piece.
+//! Checks the invariants of Kafka's coordinator under random requests and commands.
 //!
-//! `SEED=7 cargo test --test kafka_random` plays one run and prints it; `RUNS=100000` plays more of them.
+//! Set `SEED=7` to run and print one sequence, or `RUNS=100000` to run more of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -31,11 +31,11 @@ struct Run {
     print: bool,
     sent: u64,
     answered: BTreeSet<u64>,
-    /// Members that were told who they are, with group, generation and instance id.
+    /// The group and identity from each JoinGroup response.
     known: Vec<(Arc<str>, Identity)>,
-    /// Of each request that may bring an identity: group and instance id.
+    /// The group id and instance id of each request that may return an identity.
     joins: BTreeMap<u64, (Arc<str>, Option<Arc<str>>)>,
-    /// By broker and group: a broker that is cut off keeps its own.
+    /// The last generation seen, by broker and group. An isolated broker has its own.
     generations: BTreeMap<(Option<Arc<str>>, Arc<str>), i32>,
 }
 
@@ -228,7 +228,7 @@ impl Run {
         }
     }
 
-    /// A request that changes nothing.
+    /// Returns a random read-only request.
     fn question(&mut self, group_id: Arc<str>) -> Request {
         match self.random.below(3) {
             0 => Request::DescribeGroups(vec![group_id]),
@@ -269,7 +269,7 @@ impl Run {
             let Some(group) = &event.group else { continue };
             let place = (event.broker.clone(), group.clone());
             match event.what {
-                // What was stored last may be an older generation.
+                // The latest stored record may have an older generation.
                 EventKind::GroupLoaded { generation, .. } => {
                     self.generations.insert(place, generation);
                 }
@@ -317,7 +317,7 @@ impl Run {
         self.check_timers();
     }
 
-    /// Every timer is about something that is there, and nothing has two of a kind.
+    /// Checks that every timer refers to an existing group or member, and that none is duplicated.
     fn check_timers(&self) {
         let mut seen = BTreeSet::new();
         for due in self.cluster.deadlines() {

@@ -1,6 +1,6 @@
-//! Every wrong variant of a design rule hurts somebody, in a scenario that the real rule passes.
+//! Every faulty variant of a design rule must fail a scenario that kaas' rule passes.
 //!
-//! `cargo xtask bless` writes the table of docs/MODEL.md anew.
+//! `cargo xtask bless` regenerates the table in `docs/MODEL.md`.
 
 use orrery::protocol::rules::RULES;
 use orrery::scenario::{self, Outcome, Scenario};
@@ -53,7 +53,7 @@ fn every_wrong_variant_hurts_where_the_real_rule_does_not() {
     table_of_model(START, &rows);
 }
 
-/// `listedBrokers` as `listed-brokers`.
+/// Converts camelCase to kebab-case.
 fn kebab(id: &str) -> String {
     let parts = id.chars().map(|c| match c.is_ascii_uppercase() {
         true => format!("-{}", c.to_ascii_lowercase()),

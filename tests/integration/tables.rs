@@ -1,4 +1,4 @@
-//! The tables that kaas' own functions (44f5471) and Kafka's printed, reproduced number by number.
+//! Checks routing against the reference tables described in `docs/VECTORS.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -46,7 +46,7 @@ fn pick_coordinator() {
             row.key,
             row.brokers
         );
-        // The numbers of the route lead to the same broker by hand.
+        // The route's intermediate values must lead to the same broker.
         let by_hand = match route.alternate {
             Some(position) => Some(brokers.alive()[position as usize]),
             None => route.preferred.filter(|&index| brokers.is_alive(index)),

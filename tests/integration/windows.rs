@@ -1,6 +1,6 @@
-//! How long clients notice a change in a kaas cluster: measured on the model, written into docs/MODEL.md.
+//! Computes how long a change in a kaas cluster affects clients, in virtual time.
 //!
-//! `cargo xtask bless` writes the table anew.
+//! `cargo xtask bless` regenerates the table in `docs/MODEL.md`.
 
 use std::sync::Arc;
 
@@ -18,7 +18,8 @@ use crate::support;
 fn the_table_of_windows_is_what_the_model_measures() {
     let mut table = String::new();
     for (what, heard, measure) in WINDOWS {
-        // An event can fall anywhere between two of the periods of 1, 2 and 10 s: on their ends, and beside.
+        // Place the event on, next to and between the ticks of the 1 s, 2 s and 10 s periodic
+        // tasks.
         let phases = [
             0, 1, 500, 999, 1_000, 1_001, 1_999, 2_000, 2_001, 5_555, 8_999, 9_000, 9_001, 9_999,
         ];
@@ -34,7 +35,8 @@ fn the_table_of_windows_is_what_the_model_measures() {
     table_of_model(START, &table);
 }
 
-/// What happens, what clients hear meanwhile, and how long that lasts if it happens at a virtual ms.
+/// An event, its effect on clients, and a function from the event's time to the effect's duration
+/// in ms.
 type Window = (&'static str, &'static str, fn(u64) -> u64);
 
 const WINDOWS: &[Window] = &[
@@ -153,7 +155,7 @@ const WINDOWS: &[Window] = &[
     ),
 ];
 
-/// A cluster in which the group is served by its home broker at that ms.
+/// Returns a cluster at time `at` with the group on its preferred broker.
 fn served(at: u64) -> Cluster {
     let mut cluster = cluster();
     ask(&mut cluster, HOME, join());
@@ -194,7 +196,7 @@ fn ask(cluster: &mut Cluster, broker: &str, request: Request) {
     cluster.send(message).unwrap();
 }
 
-/// How many ms pass until something is so.
+/// Advances time until the condition holds. Returns the elapsed ms.
 fn until(cluster: &mut Cluster, is_so: impl Fn(&mut Cluster) -> bool) -> u64 {
     let start = cluster.now();
     while !is_so(cluster) {

@@ -1,7 +1,8 @@
-//! Offsets that a consumer commits in transactions, as a Java application does with `sendOffsetsToTransaction`.
+//! Transactional offset commits, as a Java application makes them with `sendOffsetsToTransaction`.
 //!
-//! kaas' brokers coordinate transactions. The model of Kafka has no transaction coordinator, so there the client stands
-//! for it as well: it hands out the producer id, writes the markers, and aborts what is open for too long.
+//! kaas brokers coordinate transactions. The Kafka model has no transaction coordinator, so the
+//! client emulates one: it allocates the producer id, writes the markers and aborts timed-out
+//! transactions.
 //!
 //! Source: apache/kafka, TransactionManager.java, TransactionCoordinator.scala.
 
@@ -24,19 +25,19 @@ pub(in crate::client) struct Producer {
     transactional_id: Arc<str>,
     id: i64,
     epoch: i16,
-    /// Whether the client stands for the transaction coordinator.
+    /// Whether the client emulates the transaction coordinator.
     coordinates: bool,
-    /// Who coordinates its transactions, if somebody else does.
+    /// The transaction coordinator, once discovered. Unused when it is emulated.
     coordinator: Option<Arc<str>>,
     next: Next,
-    /// Not before.
+    /// The earliest virtual time of the next step.
     at: Millis,
     open: Option<Transaction>,
-    /// Another instance has its place, or it was too slow.
+    /// Whether a newer instance or a transaction timeout has fenced the producer.
     is_fenced: bool,
 }
 
-/// A transaction from the moment at which the application begins to commit.
+/// A transaction that the application has begun to commit.
 #[derive(Clone, Debug)]
 struct Transaction {
     since: Millis,
@@ -44,21 +45,21 @@ struct Transaction {
     offsets: Vec<(Partition, i64)>,
 }
 
-/// What it does next.
+/// The producer's next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Next {
-    /// It asks for its id, which fences earlier instances.
+    /// Send InitProducerId, which fences earlier instances.
     Init,
-    /// It begins a transaction.
+    /// Begin a transaction.
     Begin,
     AddOffsets,
     CommitOffsets,
-    /// It commits or aborts.
+    /// Commit (`true`) or abort (`false`) the transaction.
     End(bool),
 }
 
 impl Producer {
-    /// A new instance. `place` tells its id from those of others in Kafka.
+    /// Creates a producer. The client's index makes an emulated producer id unique.
     pub(in crate::client) fn new(
         transactional_id: Arc<str>,
         place: u32,
@@ -78,12 +79,12 @@ impl Producer {
         }
     }
 
-    /// Since when the application is busy with a transaction, and not at its poll.
+    /// Returns when the open transaction began. The application does not poll until it ends.
     pub(super) fn busy_since(&self) -> Option<Millis> {
         self.open.as_ref().map(|open| open.since)
     }
 
-    /// When Kafka's transaction coordinator aborts what is open: it looks every 10 s.
+    /// Returns when the emulated coordinator, which checks every 10 s, aborts the open transaction.
     fn overdue_at(&self, timeout_ms: u32) -> Option<Millis> {
         let open = self.open.as_ref().filter(|_| self.coordinates)?;
         let end = open.since.saturating_add(timeout_ms.into());
@@ -100,7 +101,8 @@ impl Producer {
 }
 
 impl Consumer {
-    /// A new instance has its transactional id, and first ends what it left open. kaas' brokers see to that themselves.
+    /// Fences this consumer's producer if `next` has its transactional id, and leaves the open
+    /// transaction for `next` to abort. Does nothing on kaas, where brokers do the fencing.
     pub(in crate::client) fn yield_to(&mut self, next: &mut Producer) {
         let own = self.producer.as_mut().filter(|_| next.coordinates);
         if let Some(own) = own.filter(|own| own.transactional_id == next.transactional_id) {
@@ -113,7 +115,7 @@ impl Consumer {
         }
     }
 
-    /// Its application ends in order: what is open is aborted, unless it commits already.
+    /// Aborts the open transaction on close, unless it is already ending.
     pub(super) fn abort(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
         let producer = self.producer.as_mut()?;
         if producer.open.is_none() || matches!(producer.next, Next::End(_)) {
@@ -124,7 +126,7 @@ impl Consumer {
         self.transact(around)
     }
 
-    /// Nobody waits for answers any more. A marker that is on its way ends the transaction all the same.
+    /// Drops all requests in flight. A marker that was already sent still ends the transaction.
     pub(super) fn abandon(&mut self) {
         let awaits = self.awaits(&Asked::Transaction);
         let producer = self.producer.as_mut().filter(|_| awaits);
@@ -134,7 +136,7 @@ impl Consumer {
         self.open.clear();
     }
 
-    /// Sends what its producer has to say now.
+    /// Returns the producer's next request, if one is due.
     pub(super) fn transact(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
         if self.awaits(&Asked::Transaction) {
             return None;
@@ -150,12 +152,12 @@ impl Consumer {
         let speaks = begins || producer.next != Next::Begin;
         self.producer = Some(producer);
         if is_lost && speaks && !self.is_still() {
-            // The transaction coordinator would say so.
+            // A real transaction coordinator would respond with PRODUCER_FENCED.
             let because = Because::Timer("transaction");
             self.end(End::Fenced, Why::new(now, because, rules::TRANSACTS));
         }
         let (broker, request) = request?;
-        // Who commits does not read.
+        // The application does not consume while it commits.
         if self.busy_since() == Some(now) {
             self.held.hold_on(now);
         }
@@ -173,7 +175,7 @@ impl Consumer {
             producer.is_fenced = true;
             producer.next = Next::End(false);
         }
-        // Nobody is there but the coordinator that the client stands for.
+        // While the process is inactive, only the emulated coordinator acts.
         let is_over = self.is_still() && !(producer.is_fenced && producer.open.is_some());
         if now < producer.at || is_over {
             return None;
@@ -231,7 +233,8 @@ impl Consumer {
         }
     }
 
-    /// What it commits now: the application is at its poll, and knows where it is.
+    /// Builds a transaction from the current positions, if the consumer is stable, is polling and
+    /// has any.
     fn transaction(&self, now: Millis) -> Option<Transaction> {
         let offsets = self.held.offsets(now);
         let begins = self.is_settled() && self.polls(now) && !offsets.is_empty();
@@ -242,12 +245,12 @@ impl Consumer {
         })
     }
 
-    /// Whether it has its assignment and nothing else to do in its group.
+    /// Returns whether the consumer has its assignment and no rebalance is pending.
     fn is_settled(&self) -> bool {
         self.beats() && matches!(self.next, super::Next::Nothing)
     }
 
-    /// When its producer does something by itself.
+    /// Returns when the producer next has work.
     pub(super) fn transacts_at(&self, now: Millis) -> Option<Millis> {
         let producer = self.producer.as_ref()?;
         if self.awaits(&Asked::Transaction) {
@@ -265,7 +268,7 @@ impl Consumer {
         at.into_iter().chain(aborts).min()
     }
 
-    /// Its producer is answered.
+    /// Handles the response to one of the producer's requests.
     pub(super) fn transacted(
         &mut self,
         response: &Response,
@@ -300,7 +303,7 @@ impl Consumer {
             | (_, ErrorCode::NotLeaderOrFollower) => {
                 producer.coordinator = None;
                 producer.at = now + RETRY_MS;
-                // The consumer hears of it by itself, but this may be sooner.
+                // The producer can notice the coordinator change before the consumer does.
                 if is_of_group && let Some(by) = self.coordinator.take() {
                     self.tell(why, EventKind::CoordinatorLost { by });
                     self.retry_at = now + RETRY_MS;
@@ -315,7 +318,7 @@ impl Consumer {
                     producer.at = now.max(open.since + Millis::from(interval.max(1)));
                     match producer.next {
                         Next::End(true) => self.held.stored(&open.offsets),
-                        // The application begins again where the group is.
+                        // After an abort, the application rewinds to the committed offsets.
                         _ => self.held.forget(),
                     }
                 }
@@ -328,7 +331,7 @@ impl Consumer {
                 | ErrorCode::CoordinatorLoadInProgress
                 | ErrorCode::UnknownTopicOrPartition,
             ) => producer.at = now + RETRY_MS,
-            // The coordinator does not know the producer, and would not take an EndTxn of it either.
+            // The coordinator does not know the producer, so EndTxn would fail too.
             (_, ErrorCode::InvalidProducerIdMapping) => {
                 producer.open = None;
                 producer.next = Next::Init;
@@ -350,7 +353,7 @@ impl Consumer {
     }
 }
 
-/// Producer ids of Kafka begin somewhere above those that scenarios use.
+/// The first emulated producer id, above the ids that scenarios use.
 const FIRST_ID: i64 = 1_000;
 /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
 const LOOK_MS: Millis = 10_000;

@@ -1,4 +1,4 @@
-//! What brokers answer: who coordinates, who takes requests, what is in memory.
+//! Queries for coordinators, loaded assignments and the groups in each broker's memory.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,31 +9,31 @@ use super::Cluster;
 use crate::kaas::coordinator::LogLine;
 use crate::kaas::ownership::{Ownership, Tier, View};
 
-/// Who coordinates a group, as one broker or the file sees it.
+/// A coordinator according to one broker or to `assignment.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Answer {
-    /// The broker; `None`: nobody.
+    /// The coordinator, if any.
     pub broker: Option<Arc<str>>,
-    /// The tier that named it.
+    /// Whether it is pinned or placed by hash.
     pub tier: Tier,
 }
 
 impl Cluster {
-    /// The assignment that answers "who coordinates?" for a reader of the whole cluster: the
-    /// file, or if that is unreadable the highest version any live broker works with.
+    /// Returns the assignment on the volume or, if that is missing or invalid, the newest one
+    /// loaded by a running broker.
     #[must_use]
     pub fn reference(&self) -> Option<&Arc<View>> {
         self.file_view().or_else(|| self.taken_up())
     }
 
-    /// The assignment by which clients are sent to coordinators now: the highest version any live
-    /// broker works with. The file may be ahead of it, and stands in where no broker works with any.
+    /// Returns the assignment that currently routes clients: the newest one loaded by a running
+    /// broker. The file may be newer, and is used only if no broker has loaded any.
     #[must_use]
     pub fn in_force(&self) -> Option<&Arc<View>> {
         self.taken_up().or_else(|| self.file_view())
     }
 
-    /// The broker that the clients of a group are sent to now; `None`: there is none.
+    /// Returns the broker to which the group's clients are currently routed.
     #[must_use]
     pub fn coordinator(&self, group: &str) -> Option<&str> {
         self.in_force()?.coordinator(group)
@@ -50,32 +50,32 @@ impl Cluster {
         })
     }
 
-    /// The assignment a broker works with.
+    /// Returns the assignment that a broker has loaded.
     #[must_use]
     pub fn applied(&self, broker: &str) -> Option<&Arc<View>> {
         self.brokers.get(broker)?.applied.as_ref()
     }
 
-    /// Who coordinates a group: as `via` sees it, or as the file says.
+    /// Looks up a group's coordinator according to broker `via`, or else to [`Self::reference`].
     #[must_use]
     pub fn owner(&self, group: &str, via: Option<&str>) -> Answer {
         self.answer(via, |view| view.owner(group))
     }
 
-    /// Who coordinates a transactional id: the hash tier alone.
+    /// Like [`Self::owner`], for a transactional id, which is always placed by hash.
     #[must_use]
     pub fn transaction_owner(&self, transactional_id: &str, via: Option<&str>) -> Answer {
         self.answer(via, |view| view.transaction_owner(transactional_id))
     }
 
-    /// Live brokers that would accept the group's requests, sorted.
+    /// Returns the running brokers that consider themselves the group's coordinator, sorted.
     #[must_use]
     pub fn claimants(&self, group: &str) -> Vec<Arc<str>> {
         let claims = self.brokers.values().filter(|b| b.up && b.accepts(group));
         claims.map(|b| b.id.clone()).collect()
     }
 
-    /// Groups in a broker's memory, sorted.
+    /// Returns the groups in a broker's memory, sorted.
     #[must_use]
     pub fn resident(&self, broker: &str) -> Vec<Arc<str>> {
         self.brokers
@@ -83,21 +83,22 @@ impl Cluster {
             .map_or_else(Vec::new, |b| b.resident.keys().cloned().collect())
     }
 
-    /// What ListGroups answers at a broker, sorted.
+    /// Returns the groups in a broker's ListGroups response, sorted.
     #[must_use]
     pub fn list(&self, broker: &str) -> Vec<Arc<str>> {
         let broker = self.brokers.get(broker).filter(|b| b.up);
         broker.map_or_else(Vec::new, |b| b.list(self.rules.read_filter))
     }
 
-    /// What `kafka-consumer-groups --list` shows: the union over all live brokers, sorted.
+    /// Returns the groups listed by any running broker, sorted, as `kafka-consumer-groups --list`
+    /// does.
     #[must_use]
     pub fn listed_union(&self) -> Vec<Arc<str>> {
         let ids: BTreeSet<Arc<str>> = self.live().iter().flat_map(|id| self.list(id)).collect();
         ids.into_iter().collect()
     }
 
-    /// kaas' log lines about moves at a broker, oldest first.
+    /// Returns a broker's log of coordinator changes, oldest first.
     #[must_use]
     pub fn log(&self, broker: &str) -> &[LogLine] {
         self.brokers.get(broker).map_or(&[], |b| b.log.as_slice())

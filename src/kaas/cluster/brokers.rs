@@ -1,4 +1,4 @@
-//! Processes of brokers and their links, and what somebody outside does to them.
+//! The broker lifecycle: start, stop, drain, add and remove.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
 impl Cluster {
-    /// Ids of the brokers that run, sorted.
+    /// Returns the ids of the running brokers, sorted.
     #[must_use]
     pub fn live(&self) -> Vec<Arc<str>> {
         self.brokers
@@ -22,13 +22,13 @@ impl Cluster {
             .collect()
     }
 
-    /// Whether a broker's process runs and whether it drains; `None`: no such broker.
+    /// Returns whether a broker is running and whether it is draining, or `None` for an unknown id.
     #[must_use]
     pub fn process(&self, broker: &str) -> Option<(bool, bool)> {
         self.brokers.get(broker).map(|b| (b.up, b.draining))
     }
 
-    /// Ids of all brokers that are registered or run, sorted.
+    /// Returns the ids of all registered or running brokers, sorted.
     #[must_use]
     pub fn broker_ids(&self) -> Vec<Arc<str>> {
         self.brokers.keys().cloned().collect()
@@ -50,7 +50,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Restarts a broker with other settings.
+    /// Restarts a broker with setting overrides.
     pub(super) fn reconfigure(
         &mut self,
         broker: &str,
@@ -67,7 +67,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The settings of a broker.
+    /// Returns a broker's effective settings.
     pub(super) fn config_of(&self, broker: &str) -> Config {
         self.own_configs.get(broker).copied().unwrap_or(self.config)
     }
@@ -117,7 +117,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Changes a broker by name; only what changed something is an event.
+    /// Applies `change` to a broker and emits the event if it returns `true`.
     pub(super) fn change(
         &mut self,
         broker: &str,
@@ -147,7 +147,7 @@ impl Cluster {
         self.hang_up(id, &Cause::Command);
     }
 
-    /// A fresh process reads the file that is there, before it knows any lease epoch.
+    /// Starts a broker process, which reads `assignment.json` before it knows the lease epoch.
     fn start(&mut self, id: &Arc<str>) {
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
@@ -155,13 +155,14 @@ impl Cluster {
         broker.start();
         self.note(Some(id), EventKind::BrokerStarted);
         if self.lease.holder.as_ref() == Some(id) {
-            // Takes its own lease again: same epoch, memory from the file, the next look recomputes.
+            // A restarted controller keeps its lease and epoch, reloads its state from the file and
+            // recomputes at its next liveness check.
             self.remember_file();
         }
         self.read(id, false);
     }
 
-    /// A place for a process that is still to start.
+    /// Adds a stopped broker to the cluster.
     fn admit(&mut self, broker: &str, registered: bool) -> Result<Arc<str>, ModelError> {
         within(
             "brokers",

@@ -1,4 +1,4 @@
-//! The lease, the controller's memory, and when it recomputes.
+//! Controller election, and the triggers that make the controller write a new assignment.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,23 +18,23 @@ pub(super) struct Lease {
     pub(super) epoch: i64,
 }
 
-/// Memory of the broker that holds the lease.
+/// The controller's in-memory state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Controller {
     pub(super) previous: Option<Arc<Assignment>>,
     pub(super) version: i64,
-    /// The brokers that were alive when it looked last.
+    /// The brokers that were alive at the last recompute.
     pub(super) alive: BTreeSet<Arc<str>>,
 }
 
 impl Cluster {
-    /// Broker that holds the lease, and the number of lease transitions.
+    /// Returns the lease holder and the controller epoch, which counts lease transitions.
     #[must_use]
     pub fn lease(&self) -> (Option<Arc<str>>, i64) {
         (self.lease.holder.clone(), self.lease.epoch)
     }
 
-    /// Decisions of the last recompute.
+    /// Returns the decisions of the last recompute.
     #[must_use]
     pub fn decisions(&self) -> &Arc<[Decision]> {
         &self.decisions
@@ -46,7 +46,7 @@ impl Cluster {
         coalesced: bool,
     ) -> Result<(), ModelError> {
         let readers = self.readers(apply)?;
-        // The topic event before it has just written what this would write.
+        // A topic change immediately before this command has already written the same assignment.
         if !coalesced {
             self.recompute(&Cause::Command)?;
         }
@@ -100,7 +100,7 @@ impl Cluster {
     }
 
     fn take_office(&mut self, to: &Arc<str>) -> Result<(), ModelError> {
-        // The very first controller starts at epoch 1; each later transition counts.
+        // The first controller has epoch 1. Each later election increments it.
         if self.lease.holder.is_some() {
             self.lease.epoch = self.lease.epoch.saturating_add(1);
         }
@@ -112,7 +112,8 @@ impl Cluster {
         self.recompute(&Cause::BecameController)
     }
 
-    /// A starting controller knows only what the file says; an unreadable one counts as version 0.
+    /// Initializes the controller's state from `assignment.json`. A missing or invalid file counts
+    /// as version 0.
     pub(super) fn remember_file(&mut self) {
         let previous = self.file_view().map(|view| view.assignment().clone());
         self.controller = Some(Controller {
@@ -124,15 +125,16 @@ impl Cluster {
         });
     }
 
-    /// A topic has changed.
+    /// Recomputes after a topic change (clock `auto` only).
     pub(super) fn hear_of_topic(&mut self) {
-        // Without a controller the event waits for nobody: the next one reads all topics.
+        // Without a controller the change is not queued, because the next controller reads all
+        // topics.
         if self.clock == Clock::Auto && self.recompute(&Cause::TopicEvent).is_ok() {
             self.topic_event = Some(self.now);
         }
     }
 
-    /// What the controller knows of the brokers.
+    /// Returns the controller's view of the brokers.
     pub(super) fn known_brokers(&self) -> Known<'_> {
         Known {
             brokers: &self.brokers,
@@ -170,7 +172,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The alive set, and all that a recompute reads.
+    /// Returns the alive brokers and the inputs of a recompute.
     fn inputs<'a>(
         &self,
         holder: &Arc<str>,

@@ -1,4 +1,4 @@
-//! What is done to the files of the shared volume, and the assignment as it stands there.
+//! Queries and commands for the files on the shared volume.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
 impl Cluster {
-    /// The assignment as it stands on the volume; `None` if it is missing or unreadable.
+    /// Returns the assignment on the volume, or `None` if it is missing or invalid.
     #[must_use]
     pub fn file_view(&self) -> Option<&Arc<View>> {
         match &self.files.assignment {
@@ -18,19 +18,19 @@ impl Cluster {
         }
     }
 
-    /// A file under `__cluster`.
+    /// Returns the content of a file under `__cluster`.
     #[must_use]
     pub fn file_text(&self, path: &str) -> Option<Arc<str>> {
         self.files.text(path)
     }
 
-    /// Paths of the files under `__cluster`, sorted.
+    /// Returns the paths of all files under `__cluster`, sorted.
     #[must_use]
     pub fn file_paths(&self) -> Vec<Arc<str>> {
         self.files.paths().cloned().collect()
     }
 
-    /// A broker writes; its write can fail.
+    /// Writes a file as a broker, subject to isolation and write faults.
     pub(super) fn write(&mut self, by: &Arc<str>, path: &str, content: Content, because: &Cause) {
         let isolated = self.brokers.get(by).is_some_and(|b| b.volume_lost());
         if isolated || self.files.fails(by, path) {
@@ -42,7 +42,7 @@ impl Cluster {
         self.put(path, content, because);
     }
 
-    /// Somebody outside writes.
+    /// Writes a file from outside the cluster. This cannot fail.
     pub(super) fn put_text(&mut self, path: &str, text: &str) {
         self.put(path, Content::Text(Arc::from(text)), &Cause::Command);
     }

@@ -1,4 +1,4 @@
-//! How groups come into the memory of brokers.
+//! The `touch` command, which creates a group in a broker's memory without a JoinGroup.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ impl Cluster {
         let Some(broker) = self.brokers.get(&id) else {
             return Err(unserved());
         };
-        // Where the file names the group, both share one text: looking a group up then costs half.
+        // Sharing the id's allocation with the assignment entry halves the cost of later lookups.
         let entry = broker
             .applied
             .as_ref()
@@ -41,7 +41,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The broker that would take the group's first join now; `None`: nobody runs that does.
+    /// Returns the running broker that would accept the group's first JoinGroup, if any.
     #[must_use]
     pub fn takes_join(&self, group: &str) -> Option<Arc<str>> {
         let id = self.server_of(group)?;
@@ -49,8 +49,8 @@ impl Cluster {
         accepts.then_some(id)
     }
 
-    /// The live broker a client would be served by: the coordinator that the lowest live broker
-    /// names, if it runs; before any assignment, the lowest that accepts everything.
+    /// Returns the coordinator that a client would discover through the first running broker, if
+    /// that coordinator is running. A broker in bootstrap mode returns itself.
     fn server_of(&self, group: &str) -> Option<Arc<str>> {
         let lowest = self.brokers.values().find(|b| b.up)?;
         let named = match (&lowest.applied, lowest.source) {

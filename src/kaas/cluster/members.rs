@@ -1,4 +1,4 @@
-//! A group from near: its members, their votes, what the leader gave them, and its offsets.
+//! Detailed views of one group: members, supported protocols, assignments and offsets.
 
 use std::sync::Arc;
 
@@ -12,51 +12,51 @@ use crate::kaas::offsets::{Fence, OffsetsFile};
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::event::PartitionOffset;
 
-/// A member as its coordinator knows it.
+/// The coordinator's view of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberView<'g> {
-    /// Its id.
+    /// The member id.
     pub id: &'g str,
-    /// Set for a static member.
+    /// The `group.instance.id` of a static member.
     pub instance: Option<&'g str>,
-    /// What its client calls itself.
+    /// The member's `client.id`.
     pub client_id: &'g str,
-    /// How long it may be silent, in ms.
+    /// The member's session timeout.
     pub session_timeout_ms: u32,
-    /// How long a rebalance waits for it, in ms.
+    /// How long a rebalance waits for the member to rejoin.
     pub rebalance_timeout_ms: u32,
-    /// When its session ends if it stays silent, in virtual ms.
+    /// The virtual time in ms at which the session expires without another heartbeat.
     pub session_ends: Millis,
-    /// Protocols that it has, the one that it likes best first.
+    /// The supported protocols, in order of preference.
     pub protocols: &'g [Protocol],
-    /// Its request that waits for others.
+    /// The API name of the member's pending request, if any.
     pub waits: Option<&'static str>,
 }
 
-/// A protocol, and how many members have it.
+/// A protocol and the number of members that support it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote<'g> {
-    /// Its name.
+    /// The protocol name.
     pub protocol: &'g str,
-    /// How many members list it.
+    /// The number of members that support the protocol.
     pub members: u32,
 }
 
-/// The offsets of a group, at one broker and on the volume.
+/// A group's offsets in one broker's cache and on the volume.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupOffsets {
-    /// What the broker answers with; `None`: its process has neither read nor written any.
+    /// The cached offsets, or `None` if the broker process has not read or written any.
     pub memory: Option<Vec<PartitionOffset>>,
-    /// Offsets that wait for transactions there, by producer id.
+    /// The transactional offsets pending on the broker, by producer id.
     pub pending: Vec<(i64, Vec<PartitionOffset>)>,
-    /// The file as a coordinator loads it; `None`: there is none.
+    /// The result of parsing the offsets file, or `None` if there is no file.
     pub file: Option<Result<OffsetsFile, JsonError>>,
-    /// The stamp that the broker would write.
+    /// The fence that the broker would write.
     pub stamp: Fence,
 }
 
 impl<'g> GroupState<'g> {
-    /// Its members, by id.
+    /// Returns the members, sorted by id.
     #[must_use]
     pub fn roll(&self) -> Vec<MemberView<'g>> {
         let waits = |list: &[Waiting], id: &str| list.iter().any(|waiting| *waiting.member == *id);
@@ -78,8 +78,8 @@ impl<'g> GroupState<'g> {
         members.map(view).collect()
     }
 
-    /// Every protocol that a member has, in the order of the leader's list, then of the others'.
-    /// The first that all have is chosen.
+    /// Returns every protocol that any member supports, the leader's first and in its order. The
+    /// coordinator selects the first one that all members support.
     #[must_use]
     pub fn votes(&self) -> Vec<Vote<'g>> {
         let members = &self.group.members;
@@ -103,20 +103,20 @@ impl<'g> GroupState<'g> {
         votes
     }
 
-    /// What the leader of the last round was told of the members, in the order of its answer.
+    /// Returns the member list of the leader's latest JoinGroup response.
     #[must_use]
     pub fn told(&self) -> &'g [JoinedMember] {
         &self.group.told
     }
 
-    /// What the leader of the last round gave, by member id.
+    /// Returns the leader's assignments for this generation, by member id.
     pub fn assignments(&self) -> impl Iterator<Item = (&'g Arc<str>, &'g Bytes)> {
         self.group.assignments.iter()
     }
 }
 
 impl Cluster {
-    /// The offsets of a group on the volume and, if one is named, at a broker.
+    /// Returns a group's offsets on the volume and, if `broker` is given, in that broker's cache.
     #[must_use]
     pub fn group_offsets(&self, group: &str, broker: Option<&str>) -> GroupOffsets {
         let broker = broker.and_then(|broker| self.brokers.get(broker));
@@ -131,7 +131,7 @@ impl Cluster {
         }
     }
 
-    /// Whether an entry, the memory of a broker or an offsets file names the group.
+    /// Returns whether the group is pinned, is in a broker's memory or has an offsets file.
     #[must_use]
     pub fn has_group(&self, group: &str) -> bool {
         let has_entry = |cluster: &Self| cluster.reference()?.entry(group).map(|_| ());

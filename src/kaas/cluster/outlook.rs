@@ -1,4 +1,4 @@
-//! What brokers will do with `assignment.json` as soon as they look.
+//! Predicts each broker's next assignment load and takeover sweep.
 
 use std::sync::Arc;
 
@@ -11,21 +11,21 @@ use crate::kaas::files::AssignmentFile;
 use crate::kaas::ownership::View;
 use crate::kaas::takeover;
 
-/// What a running broker has still to do with an assignment.
+/// A running broker's pending assignment load or sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Upcoming {
-    /// The broker.
+    /// The broker id.
     pub broker: Arc<str>,
-    /// The version that it takes up with its next read; `None`: it has, and only the sweep is left.
+    /// The version that the broker will load, or `None` if only the sweep is pending.
     pub version: Option<i64>,
-    /// Groups that leave its memory then.
+    /// The number of groups that the sweep will drop.
     pub drops: u32,
-    /// When, in virtual ms; `None`: when somebody has it done.
+    /// The virtual time in ms of the load, or `None` if it needs a command.
     pub at: Option<Millis>,
 }
 
 impl Cluster {
-    /// Reads that will bring a broker another version, and sweeps that are still to come, by broker.
+    /// Returns the pending loads and sweeps, sorted by broker.
     #[must_use]
     pub fn upcoming(&self) -> Vec<Upcoming> {
         let file = match &self.files.assignment {
@@ -60,7 +60,7 @@ impl Cluster {
         u32_of(taken.lost.len())
     }
 
-    /// When a broker next looks at the file by itself.
+    /// Returns the time at which a broker next polls `assignment.json`.
     fn next_read(&self, broker: &str) -> Option<Millis> {
         let interval =
             Some(self.config_of(broker).file_poll_ms).filter(|_| self.clock == Clock::Auto)?;

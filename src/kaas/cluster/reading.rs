@@ -1,4 +1,4 @@
-//! How brokers take up the assignment: read, accept or refuse, swap, sweep.
+//! How a broker loads `assignment.json`: read it, validate it, switch to it and sweep.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::protocol::event::{Cause, EventKind, Refusal};
 use crate::protocol::rules::{RuleId, Sweep};
 
 impl Cluster {
-    /// Who reads at once after a write.
+    /// Returns the brokers that read the file immediately after a write.
     pub(super) fn readers(&self, apply: Option<&Apply>) -> Result<Vec<Arc<str>>, ModelError> {
         match apply {
             None if self.clock == Clock::Auto => Ok(Vec::new()),
@@ -54,8 +54,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// A broker reads the file and, if it accepts it, works with it from now on. The swap comes
-    /// first, then the sweep.
+    /// Makes a broker poll the volume. If it accepts the assignment, it switches to it before
+    /// sweeping.
     pub(super) fn read(&mut self, id: &Arc<str>, sweep_later: bool) {
         if self.clock == Clock::Manual || self.now.is_multiple_of(MARKER_POLL_MS) {
             self.turn(id, Cause::FileRead, |broker, turn| {
@@ -89,7 +89,7 @@ impl Cluster {
         }
     }
 
-    /// A refusal changes nothing, so only a new reason is an event.
+    /// Records a rejected file. Emits an event only when the reason changes.
     fn refuse(&mut self, id: &Arc<str>, reason: Refusal) {
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
@@ -119,7 +119,7 @@ impl Cluster {
             &self.rules,
         );
         let because = Cause::Applied { version };
-        // The older sweep drops groups without a word.
+        // The older sweep does not log lost groups.
         let logs = self.rules.sweep == Sweep::Resident;
         for (group, to) in taken.lost {
             let what = if logs {
@@ -138,7 +138,7 @@ impl Cluster {
                 broker.relinquish(turn, &group, rules::RELINQUISH);
             });
         }
-        // Nor does it say what it gains.
+        // The older sweep does not log gained groups either.
         for (group, from) in taken.gained.into_iter().filter(|_| logs) {
             if let Some(broker) = self.brokers.get_mut(id) {
                 broker.log_line(Moved::Here, &group, from.clone(), Some(id.clone()), version);

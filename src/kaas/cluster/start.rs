@@ -1,4 +1,4 @@
-//! How a cluster starts.
+//! Builds a cluster from its setup and initial volume.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -19,10 +19,12 @@ use crate::protocol::handler::Out;
 use crate::protocol::rules::Bootstrap;
 
 impl Cluster {
-    /// Starts a cluster.
+    /// Creates a cluster.
     ///
     /// # Errors
-    /// A bad `startedAt`, too many brokers, a broker named twice, a controller that is no broker.
+    ///
+    /// Fails on an invalid `startedAt`, too many brokers, a duplicate broker id or an unknown
+    /// controller.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
         let mut cluster = Self {
             now: 0,
@@ -78,7 +80,7 @@ impl Cluster {
         self.lease.holder = Some(holder);
         let Some(view) = view else {
             self.controller = Some(Controller::default());
-            // A text that is torn: brokers have nothing to apply until the next write.
+            // If the file exists but is invalid, brokers have no assignment until the next write.
             if !setup.volume.contains_key(ASSIGNMENT) {
                 self.recompute(&Cause::BecameController)?;
                 self.read_all(&self.live());
@@ -89,7 +91,7 @@ impl Cluster {
         self.lease.epoch = file.controller_epoch;
         for row in &file.brokers {
             if let Some(broker) = self.brokers.get_mut(row.id.as_str()) {
-                // Of several rows of a broker one decides.
+                // If a broker is listed twice, its last occurrence applies.
                 match view.health(&row.id) {
                     Some(Health::Alive) | None => {}
                     Some(Health::Draining) => broker.draining = true,
@@ -108,7 +110,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// The broker that the setup names, else the one in the file, else the lowest.
+    /// Returns the initial controller: the setup's, or else the file's, or else the lowest broker
+    /// id.
     fn first_holder(
         &self,
         setup: &Setup,
@@ -124,14 +127,14 @@ impl Cluster {
     }
 }
 
-/// The brokers of a cluster that nobody describes.
+/// The broker ids used when neither the setup nor the volume lists any.
 pub const UNDESCRIBED: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
 
-/// Ids of the brokers, at most [`BROKERS_MAX`].
+/// Returns the initial broker ids, or fails if there are more than [`BROKERS_MAX`].
 fn start_ids(setup: &Setup, file: Option<&Assignment>) -> Result<Vec<String>, ModelError> {
     let ids = match file {
         _ if !setup.brokers.is_empty() => setup.brokers.clone(),
-        // A broker with two rows is still one process.
+        // A broker listed twice is still one process.
         Some(file) if !file.brokers.is_empty() => {
             let ids: BTreeSet<&str> = file.brokers.iter().map(|row| row.id.as_str()).collect();
             ids.into_iter().map(ToOwned::to_owned).collect()

@@ -1,4 +1,4 @@
-//! The state as cards: every broker and every group at one moment.
+//! Serializable summaries of every broker and group.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,73 +11,73 @@ use crate::kaas::assignment::Health;
 use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
 
-/// The state of one broker, in slot order.
+/// A summary of one broker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerView {
     /// Broker id.
     pub id: Arc<str>,
-    /// Its slot: index among the sorted rows; `None` without a row.
+    /// The broker's index in the assignment's sorted broker list, if it is listed.
     pub slot: Option<u32>,
-    /// Health in the file; `None` without a row.
+    /// The broker's health in the assignment, if it is listed.
     pub health: Option<Health>,
-    /// Whether its process runs.
+    /// Whether the process is running.
     pub up: bool,
-    /// Whether it has announced its shutdown.
+    /// Whether the broker has announced its shutdown.
     pub draining: bool,
-    /// Whether it holds the lease.
+    /// Whether the broker holds the controller lease.
     pub controller: bool,
-    /// Version it works with.
+    /// The assignment version that the broker has loaded.
     #[serde(serialize_with = "crate::base::json::safe_or_null")]
     pub applied_version: Option<i64>,
-    /// Groups it coordinates by an entry, as the file says.
+    /// The number of groups pinned to the broker.
     pub entries: u32,
-    /// Groups it coordinates by the hash, as the file says.
+    /// The number of groups placed on the broker by hash.
     pub hash: u32,
-    /// Groups in its memory.
+    /// The number of groups in the broker's memory.
     pub resident: u32,
-    /// Groups in its memory that the file gives to somebody else.
+    /// The number of stale copies: groups in memory that the assignment places elsewhere.
     pub ghosts: u32,
 }
 
-/// The state of one group.
+/// A summary of one group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupView {
     /// Group id.
     pub id: Arc<str>,
-    /// Who coordinates it, as the file says.
+    /// The coordinator according to the assignment.
     pub coordinator: Option<Arc<str>>,
-    /// The tier that says so.
+    /// Whether the group is pinned or placed by hash.
     pub tier: Tier,
-    /// What the hash alone says.
+    /// The broker that hash placement selects, ignoring entries.
     pub hash_coordinator: Option<Arc<str>>,
-    /// Its slot; `None` without rows.
+    /// The group's hash slot, or `None` if there are no slots.
     pub slot: Option<u32>,
-    /// Epoch of its entry.
+    /// The epoch of the group's entry, if it is pinned.
     pub epoch: Option<u32>,
-    /// Brokers that have it in memory.
+    /// The brokers that hold the group in memory.
     pub resident_on: Vec<Arc<str>>,
-    /// What its coordinator has in memory of it, if anything.
+    /// The membership, if the coordinator holds the group in memory.
     #[serde(flatten)]
     pub life: Option<GroupLife>,
 }
 
-/// A group in the memory of its coordinator.
+/// A group's state and membership on its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupLife {
-    /// Kafka's name of its state.
+    /// The group state.
     pub state: &'static str,
-    /// Rounds of joins that were completed.
+    /// The number of completed join phases.
     pub generation_id: i32,
-    /// Of whoever joined last; empty: of nobody.
+    /// The most recent protocol type in a JoinGroup request, or empty.
     pub protocol_type: Arc<str>,
-    /// The protocol chosen; empty: none.
+    /// The selected protocol, or empty.
     pub protocol_name: Arc<str>,
-    /// Member id of its leader; empty: none.
+    /// The leader's member id, or empty.
     pub leader: Arc<str>,
-    /// Ids of its members, sorted.
+    /// The member ids, sorted.
     pub members: Vec<Arc<str>>,
 }
 
@@ -94,7 +94,7 @@ impl GroupLife {
     }
 }
 
-/// What the groups say of a broker.
+/// The group counts of one broker.
 #[derive(Clone, Copy, Default)]
 struct Counts {
     entries: u32,
@@ -103,7 +103,8 @@ struct Counts {
 }
 
 impl Cluster {
-    /// Every group that an entry, a broker's memory or an offsets file names, sorted by bytes.
+    /// Returns every group that is pinned, is in a broker's memory or has an offsets file, sorted
+    /// bytewise.
     #[must_use]
     pub fn group_ids(&self) -> &BTreeSet<Arc<str>> {
         self.groups.get_or_init(|| Arc::new(self.collect_groups()))
@@ -127,19 +128,19 @@ impl Cluster {
         ids
     }
 
-    /// Brokers in slot order, then those without a row.
+    /// Summarizes the listed brokers in slot order, then the unlisted ones.
     #[must_use]
     pub fn broker_views(&self) -> Vec<BrokerView> {
         self.views().0
     }
 
-    /// Brokers and groups in one pass.
+    /// Summarizes all brokers and groups in one pass.
     #[must_use]
     pub fn views(&self) -> (Vec<BrokerView>, Vec<GroupView>) {
         self.views_by(self.reference(), self.group_ids().iter())
     }
 
-    /// These groups, which must be in order, and the brokers, as another assignment than the file has them.
+    /// Summarizes the brokers and `groups` under the assignment `view`. `groups` must be sorted.
     #[must_use]
     pub fn views_by<'g>(
         &self,
@@ -194,7 +195,7 @@ impl Cluster {
         }
     }
 
-    /// Groups by id.
+    /// Summarizes all groups, sorted by id.
     #[must_use]
     pub fn group_views(&self) -> Vec<GroupView> {
         self.groups_by(self.reference(), self.group_ids().iter())
@@ -207,13 +208,14 @@ impl Cluster {
     ) -> Vec<GroupView> {
         let rows = view.map_or(&[][..], |view| view.brokers().ids());
         let rows: Vec<Arc<str>> = rows.iter().map(|id| Arc::from(id.as_str())).collect();
-        // All groups of one broker share its name.
+        // Share one allocation of each broker id among its groups.
         let name = |broker: &str| {
             let row = rows.binary_search_by(|row| (**row).cmp(broker)).ok();
             row.and_then(|row| rows.get(row).cloned())
                 .unwrap_or_else(|| Arc::from(broker))
         };
-        // Ids and memories are in the same order, so each memory is walked once beside the ids.
+        // The ids and each broker's groups are sorted alike, so one merge pass replaces the
+        // lookups.
         let brokers = self.brokers.values();
         let mut memories: Vec<_> = brokers
             .map(|broker| (&broker.id, broker.resident.iter().peekable()))
@@ -246,12 +248,12 @@ impl Cluster {
         groups.collect()
     }
 
-    /// Ids with their slots: rows in slot order, then brokers without a row.
+    /// Returns the listed brokers with their slots, then the unlisted ones.
     fn slots(&self, view: Option<&Arc<View>>) -> Vec<(Arc<str>, Option<u32>)> {
         let mut order: Vec<(Arc<str>, Option<u32>)> = Vec::new();
         if let Some(view) = view {
             for (slot, id) in view.brokers().ids().iter().enumerate() {
-                // A duplicated row has several slots; its card stands at the first.
+                // A broker listed twice has two slots and appears at the first.
                 if order.last().is_none_or(|(last, _)| **last != *id.as_str()) {
                     order.push((Arc::from(id.as_str()), Some(u32_of(slot))));
                 }
