@@ -80,7 +80,7 @@ pub struct Decision {
 }
 
 /// What the controller did with a group's entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     /// Created with epoch 1, because the group is reported and had no entry.

@@ -17,7 +17,7 @@ use crate::kaas::routing::Brokers;
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
 /// How the coordinator was determined.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames)]
 pub enum Tier {
     /// Pinned by an entry in `consumerGroups`.
     Explicit,

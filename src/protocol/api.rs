@@ -14,7 +14,7 @@ use serde::{Serialize, Serializer};
 pub type Bytes = Arc<[u8]>;
 
 /// A request to a group or transaction coordinator.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 pub enum Request {
     /// API key 11.
     JoinGroup(JoinGroup),
@@ -252,7 +252,7 @@ pub struct Producer {
 }
 
 /// The response to the [`Request`] variant of the same name.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 pub enum Response {
     /// The new generation, or an error.
     JoinGroup(Joined),
@@ -289,6 +289,7 @@ pub enum Response {
     /// The error code.
     EndTxn(ErrorCode),
     /// The connection closed without a response because the broker stopped or was down.
+    #[strum(serialize = "")]
     Disconnected,
 }
 
@@ -566,26 +567,8 @@ impl Serialize for ErrorCode {
 impl Request {
     /// Returns the API name, such as `JoinGroup`.
     #[must_use]
-    pub const fn name(&self) -> &'static str {
-        match self {
-            Self::JoinGroup(_) => "JoinGroup",
-            Self::SyncGroup(_) => "SyncGroup",
-            Self::Heartbeat(_) => "Heartbeat",
-            Self::LeaveGroup(_) => "LeaveGroup",
-            Self::OffsetCommit(_) => "OffsetCommit",
-            Self::OffsetFetch(_) => "OffsetFetch",
-            Self::OffsetDelete(_) => "OffsetDelete",
-            Self::DescribeGroups(_) => "DescribeGroups",
-            Self::ListGroups(_) => "ListGroups",
-            Self::DeleteGroups(_) => "DeleteGroups",
-            Self::FindCoordinator(_) => "FindCoordinator",
-            Self::TxnOffsetCommit(_) => "TxnOffsetCommit",
-            Self::WriteTxnMarkers(_) => "WriteTxnMarkers",
-            Self::InitProducerId(_) => "InitProducerId",
-            Self::AddPartitionsToTxn(..) => "AddPartitionsToTxn",
-            Self::AddOffsetsToTxn(..) => "AddOffsetsToTxn",
-            Self::EndTxn(..) => "EndTxn",
-        }
+    pub fn name(&self) -> &'static str {
+        self.into()
     }
 
     /// Returns the group id, for APIs that address exactly one group.
@@ -608,27 +591,8 @@ impl Request {
 impl Response {
     /// Returns the API name, or an empty string for a closed connection.
     #[must_use]
-    pub const fn name(&self) -> &'static str {
-        match self {
-            Self::JoinGroup(_) => "JoinGroup",
-            Self::SyncGroup(_) => "SyncGroup",
-            Self::Heartbeat(_) => "Heartbeat",
-            Self::LeaveGroup(_) => "LeaveGroup",
-            Self::OffsetCommit(_) => "OffsetCommit",
-            Self::OffsetFetch(_) => "OffsetFetch",
-            Self::OffsetDelete(..) => "OffsetDelete",
-            Self::DescribeGroups(_) => "DescribeGroups",
-            Self::ListGroups(..) => "ListGroups",
-            Self::DeleteGroups(_) => "DeleteGroups",
-            Self::FindCoordinator(_) => "FindCoordinator",
-            Self::TxnOffsetCommit(_) => "TxnOffsetCommit",
-            Self::WriteTxnMarkers(_) => "WriteTxnMarkers",
-            Self::InitProducerId(..) => "InitProducerId",
-            Self::AddPartitionsToTxn(_) => "AddPartitionsToTxn",
-            Self::AddOffsetsToTxn(_) => "AddOffsetsToTxn",
-            Self::EndTxn(_) => "EndTxn",
-            Self::Disconnected => "",
-        }
+    pub fn name(&self) -> &'static str {
+        self.into()
     }
 
     /// Returns the top-level error, or else the first error of a group, member or partition.

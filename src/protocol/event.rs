@@ -36,7 +36,7 @@ pub struct Event {
 }
 
 /// The kind of an [`Event`], with its details.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames, strum::IntoStaticStr)]
 #[serde(
     tag = "what",
     rename_all = "camelCase",
@@ -409,7 +409,7 @@ pub enum Refusal {
 }
 
 /// What triggered an event.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(
     tag = "cause",
     rename_all = "camelCase",
@@ -477,76 +477,8 @@ impl fmt::Display for Event {
 impl EventKind {
     /// Returns the name used in traces and reports.
     #[must_use]
-    pub const fn name(&self) -> &'static str {
-        match self {
-            Self::BrokerStarted => "BrokerStarted",
-            Self::BrokerStopped => "BrokerStopped",
-            Self::BrokerDrains => "BrokerDrains",
-            Self::BrokerDisconnected => "BrokerDisconnected",
-            Self::BrokerConnected => "BrokerConnected",
-            Self::BrokerIsolated => "BrokerIsolated",
-            Self::BrokerRejoined => "BrokerRejoined",
-            Self::BrokerRegistered => "BrokerRegistered",
-            Self::BrokerDeregistered => "BrokerDeregistered",
-            Self::ReportsQuiet { .. } => "ReportsQuiet",
-            Self::ReportsTruthful => "ReportsTruthful",
-            Self::ControllerElected { .. } => "ControllerElected",
-            Self::Recomputed { .. } => "Recomputed",
-            Self::EntryMinted { .. } => "EntryMinted",
-            Self::EntryRepicked { .. } => "EntryRepicked",
-            Self::EntryRetired { .. } => "EntryRetired",
-            Self::FileWritten { .. } => "FileWritten",
-            Self::FileWriteFailed { .. } => "FileWriteFailed",
-            Self::FileRemoved { .. } => "FileRemoved",
-            Self::WritesFail { .. } => "WritesFail",
-            Self::WritesWork { .. } => "WritesWork",
-            Self::AssignmentApplied { .. } => "AssignmentApplied",
-            Self::AssignmentRefused { .. } => "AssignmentRefused",
-            Self::SourceSwapped => "SourceSwapped",
-            Self::GroupCreated => "GroupCreated",
-            Self::GroupLost { .. } => "GroupLost",
-            Self::GroupRelinquished { .. } => "GroupRelinquished",
-            Self::GroupGained { .. } => "GroupGained",
-            Self::JoinRefused => "JoinRefused",
-            Self::TopicChanged { .. } => "TopicChanged",
-            Self::Answered { .. } => "Answered",
-            Self::Parked { .. } => "Parked",
-            Self::RequestForgotten { .. } => "RequestForgotten",
-            Self::StateChanged { .. } => "StateChanged",
-            Self::MemberIdGiven { .. } => "MemberIdGiven",
-            Self::MemberAdded { .. } => "MemberAdded",
-            Self::MemberReplaced { .. } => "MemberReplaced",
-            Self::MemberRemoved { .. } => "MemberRemoved",
-            Self::LeaderChosen { .. } => "LeaderChosen",
-            Self::ProtocolChosen { .. } => "ProtocolChosen",
-            Self::JoinPhaseEnds { .. } => "JoinPhaseEnds",
-            Self::OffsetsStored { .. } => "OffsetsStored",
-            Self::OffsetsRemoved { .. } => "OffsetsRemoved",
-            Self::TransactionEnded { .. } => "TransactionEnded",
-            Self::RoundWithoutTimer => "RoundWithoutTimer",
-            Self::OffsetsIgnored => "OffsetsIgnored",
-            Self::OffsetsUnstorable => "OffsetsUnstorable",
-            Self::TransactionChanged { .. } => "TransactionChanged",
-            Self::GroupRemoved => "GroupRemoved",
-            Self::GroupUnloaded => "GroupUnloaded",
-            Self::GroupLoaded { .. } => "GroupLoaded",
-            Self::OffsetsLeaderChanged { .. } => "OffsetsLeaderChanged",
-            Self::ClientStarted => "ClientStarted",
-            Self::ClientEnded => "ClientEnded",
-            Self::ClientFenced => "ClientFenced",
-            Self::ClientPaused => "ClientPaused",
-            Self::ClientResumed => "ClientResumed",
-            Self::ClientSubscribed => "ClientSubscribed",
-            Self::TopicsSeen => "TopicsSeen",
-            Self::CoordinatorFound { .. } => "CoordinatorFound",
-            Self::CoordinatorLost { .. } => "CoordinatorLost",
-            Self::ClientCalled { .. } => "ClientCalled",
-            Self::ClientRefused { .. } => "ClientRefused",
-            Self::ClientJoined { .. } => "ClientJoined",
-            Self::ClientLeft => "ClientLeft",
-            Self::ClientAssigned { .. } => "ClientAssigned",
-            Self::PartitionsGivenUp { .. } => "PartitionsGivenUp",
-        }
+    pub fn name(&self) -> &'static str {
+        self.into()
     }
 
     fn details(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

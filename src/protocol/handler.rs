@@ -211,7 +211,7 @@ impl<Timer> Out<Timer> {
 
     /// Marks requests as complete, for all responses after the first `answered`.
     pub(crate) fn settle(&mut self, answered: usize) {
-        for answer in self.answers.iter().skip(answered).rev() {
+        for answer in self.answers.iter().skip(answered) {
             self.open.remove(&answer.request);
         }
     }

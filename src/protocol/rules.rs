@@ -54,7 +54,7 @@ macro_rules! stated {
 pub(crate) use stated;
 
 /// The rule cited by an event, a controller decision or an explanation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantNames)]
 pub enum RuleId {
     /// A rule of a coordinator or client.
     Coordinator(&'static RuleRef),
