@@ -1,46 +1,48 @@
+//! Checks and embeds the message catalogues, and generates the keys of the core catalogue.
 #![allow(
     clippy::disallowed_methods,
-    clippy::disallowed_types,
-    reason = "a build script reads and writes files, and stays out of the Wasm"
+    reason = "a build script reads and writes files"
 )]
-//! Compiles the core's message catalogue, and takes the words out of the schema.
 
+use std::error::Error;
+use std::fmt::Write as _;
+use std::path::PathBuf;
+use std::{env, fs};
+
+#[path = "src/base/messages/codegen.rs"]
+mod codegen;
 #[path = "build/decompositions.rs"]
 mod decompositions;
-#[path = "build/messages.rs"]
-mod messages;
 #[path = "build/schema.rs"]
 mod schema;
 
-fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let catalogue = "src/base/messages/en.ftl";
-    generate(catalogue, "build/messages.rs", "keys.rs", messages::keys)?;
-    generate(
-        "build/decompositions.rs",
-        "build/decompositions.rs",
-        "decompositions.rs",
-        decompositions::tables,
-    )?;
-    let terse = |schema: &str| Ok(schema::terse(schema));
-    generate(
-        "src/scenario/scenario.schema.json",
-        "build/schema.rs",
-        "scenario.schema.json",
-        terse,
-    )
-}
+fn main() -> Result<(), Box<dyn Error>> {
+    let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let mut sources = String::new();
+    for locale in ["en", "zh"] {
+        let directory = format!("src/base/messages/{locale}");
+        println!("cargo::rerun-if-changed={directory}");
+        let mut paths = fs::read_dir(root.join(directory))?
+            .map(|entry| entry.map(|entry| entry.path()))
+            .collect::<Result<Vec<_>, _>>()?;
+        paths.retain(|path| path.extension().is_some_and(|extension| extension == "ftl"));
+        paths.sort();
+        for path in paths {
+            codegen::read_ids(&path)?;
+            let name = path.file_stem().unwrap_or_default();
+            writeln!(sources, "({locale:?}, {name:?}, include_str!({path:?})),")?;
+        }
+    }
+    fs::write(out.join("catalogues.rs"), format!("&[{sources}]"))?;
 
-/// Writes what `make` makes of a file; runs again when that file or the source of `make` changes.
-fn generate(
-    from: &str,
-    maker: &str,
-    to: &str,
-    make: impl Fn(&str) -> Result<String, String>,
-) -> Result<(), Box<dyn std::error::Error>> {
-    println!("cargo::rerun-if-changed={from}");
-    println!("cargo::rerun-if-changed={maker}");
-    let made = make(&std::fs::read_to_string(from)?)?;
-    let out = std::path::Path::new(&std::env::var("OUT_DIR")?).join(to);
-    std::fs::write(out, made)?;
+    let ids = codegen::read_ids(&root.join("src/base/messages/en/core.ftl"))?;
+    fs::write(out.join("keys.rs"), codegen::constants("Core", &ids))?;
+
+    fs::write(out.join("decompositions.rs"), decompositions::tables("")?)?;
+    let schema = "src/scenario/scenario.schema.json";
+    println!("cargo::rerun-if-changed={schema}");
+    let schema = schema::terse(&fs::read_to_string(schema)?);
+    fs::write(out.join("scenario.schema.json"), schema)?;
     Ok(())
 }

@@ -1,263 +1,205 @@
-//! Claims: what two documents say about coordination, held against the model.
+//! Claims: statements from two documents about coordination, checked against the model.
 //!
-//! Each file of `claims/` has the claims of one document, in their own words and with the places of the sentences that
-//! make them. None has a verdict: that follows from the evidence for it and against it, and all evidence is played or
-//! searched anew. So no file can say what the model contradicts.
+//! Each file in `claims/` paraphrases one document and lists the evidence for and against each
+//! claim. The verdict follows from the evidence.
 
-use crate::analysis::explore::{Bounds, Explorer};
-use crate::base::cast::u32_of;
-use crate::base::json::{self, Fields, Json, JsonError, Path, string};
-use crate::content::lesson::Text;
-use crate::kaas::routing::Brokers;
-use crate::scenario::{self, Outcome, ScenarioError};
+use std::fmt;
+use std::sync::LazyLock;
 
-/// A document and what it claims.
+use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::{Check, Evidence, Translated, bundled_scenario, embed, load};
+
+/// Returns the documents with their claims.
+#[must_use]
+pub fn documents() -> &'static [Document] {
+    static DOCUMENTS: LazyLock<Vec<Document>> =
+        LazyLock::new(|| load(embed!("claims", ["kaas", "kafka"]), Document::parse));
+    &DOCUMENTS
+}
+
+/// Returns the claims of all documents.
+pub fn claims() -> impl Iterator<Item = &'static Claim> {
+    documents().iter().flat_map(|document| &document.claims)
+}
+
+/// A document and the claims that it makes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Document {
-    /// Short, unique among the documents.
+    /// A short unique id.
     pub id: String,
-    /// Which one it is.
-    pub title: Text,
-    /// In the order of its paragraphs.
+    /// The title and source.
+    pub title: Translated,
+    /// The claims, in paragraph order.
     pub claims: Vec<Claim>,
 }
 
-/// Something that a document says and that can be checked.
-#[derive(Clone, Debug, PartialEq)]
+/// A checkable statement. Serializes as `Claim` of the npm package.
+#[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Claim {
-    /// Kebab-case, unique among the claims of all documents.
+    /// A kebab-case id, unique across documents.
     pub id: String,
-    /// The sentences that say it.
-    pub sentences: Vec<Sentence>,
-    /// What they say, in other words.
-    pub says: Text,
-    /// Why it holds or not, or why the model cannot tell.
-    pub why: Text,
-    /// What shows that it holds.
-    pub supporting: Vec<Evidence>,
-    /// What shows that it does not, or not always.
-    pub opposing: Vec<Evidence>,
+    /// The id of the document.
+    pub document: String,
+    /// Where the document makes the claim.
+    pub sentences: Vec<SentenceRef>,
+    /// A paraphrase of those sentences.
+    pub says: Translated,
+    /// The verdict that follows from the evidence.
+    pub verdict: Verdict,
+    /// The reason for the verdict.
+    pub why: Translated,
+    /// The supporting evidence, then the opposing evidence.
+    pub evidence: Vec<Evidence>,
 }
 
-/// Where a document says something, without its words.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sentence {
-    /// Number of the paragraph: lines of the document that are not empty, from 1.
+/// Identifies a sentence of a document without quoting it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SentenceRef {
+    /// The paragraph number, counting non-empty lines from 1.
     pub paragraph: u32,
-    /// First 12 hexadecimal digits of the SHA-256 of the sentence in UTF-8, from its first letter, digit or underscore on.
+    /// The first 12 hexadecimal digits of the SHA-256 of the sentence in UTF-8, starting at its
+    /// first letter, digit or underscore.
     pub hash: String,
 }
 
 /// Whether a claim is true.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// All evidence supports it.
+    /// All evidence supports the claim.
     Holds,
-    /// There is evidence for it and against it.
+    /// There is evidence on both sides.
     Conditional,
-    /// All evidence is against it.
+    /// All evidence opposes the claim.
     False,
-    /// There is no evidence: it is about something that the model does not have.
+    /// There is no evidence, because the model does not cover the subject.
     NotModelled,
 }
 
-/// Something that the model shows, whenever it is asked.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Evidence {
-    /// The path of a scenario below `tests/`, without its ending: all is as it expects.
-    Scenario(String),
-    /// Every order of events in a small cluster.
-    Search {
-        /// Id of an invariant.
-        invariant: String,
-        /// What sets the rules of the cluster, as the head of a scenario.
-        head: String,
-        /// So many events one after the other.
-        events: u32,
-        /// Whether it holds in all states that they lead to.
-        holds: bool,
-    },
-    /// How many of the groups `group-0`, `group-1` and so on get another coordinator by the hash when the brokers change.
-    Moves {
-        /// Number of groups.
-        groups: u32,
-        /// Brokers before the change.
-        before: Brokers,
-        /// Brokers after it.
-        after: Brokers,
-        /// So many move.
-        moved: u32,
-    },
-}
-
-impl Document {
-    /// Reads a file of `claims/`.
-    ///
-    /// # Errors
-    /// What is wrong, with JSON path, line and column.
-    pub fn parse(text: &str) -> Result<Self, JsonError> {
-        let json = json::parse(text)?;
-        let fields = Fields::of(&json, Path::root(), &DOCUMENT)?.only_known()?;
-        Ok(Self {
-            id: fields.string("document")?,
-            title: Text::of(fields.required("title")?, fields.path_of("title"))?,
-            claims: fields.list("claims", Claim::of)?,
-        })
-    }
+impl Verdict {
+    /// All verdicts, in display order.
+    pub const ALL: [Self; 4] = [
+        Self::Holds,
+        Self::Conditional,
+        Self::False,
+        Self::NotModelled,
+    ];
 }
 
 impl Claim {
-    /// What its evidence comes to.
+    /// Returns the distinct paragraph numbers as a list such as `2, 5, 31`.
     #[must_use]
-    pub fn verdict(&self) -> Verdict {
-        Verdict::of([&self.supporting, &self.opposing].map(|side| !side.is_empty()))
+    pub fn paragraphs(&self) -> String {
+        let mut numbers: Vec<String> = self
+            .sentences
+            .iter()
+            .map(|sentence| sentence.paragraph.to_string())
+            .collect();
+        numbers.dedup();
+        numbers.join(", ")
     }
 
-    fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
-        let fields = Fields::of(json, path, &CLAIM)?.only_known()?;
-        let text = |name| Text::of(fields.required(name)?, fields.path_of(name));
-        let evidence = |name| match fields.get(name) {
-            Some(_) => fields.list(name, Evidence::of),
-            None => Ok(Vec::new()),
+    /// Reruns all evidence and returns how many items the model reproduces.
+    #[must_use]
+    pub fn count_reproduced(&self) -> usize {
+        let results = self.evidence.iter().map(Evidence::recheck);
+        results.filter(|result| matches!(result, Ok(true))).count()
+    }
+}
+
+impl Document {
+    /// Parses a file of `claims/`.
+    ///
+    /// # Errors
+    /// The text does not match the format, or names a scenario that is not bundled. The error has
+    /// the JSON path, line and column.
+    pub fn parse(text: &str) -> Result<Self, serde_path_to_error::Error<serde_json::Error>> {
+        let file: DocumentFile =
+            serde_path_to_error::deserialize(&mut serde_json::Deserializer::from_str(text))?;
+        let claims = file.claims.into_iter();
+        Ok(Self {
+            claims: claims.map(|claim| claim.resolve(&file.document)).collect(),
+            id: file.document,
+            title: file.title,
+        })
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct DocumentFile {
+    document: String,
+    title: Translated,
+    claims: Vec<StoredClaim>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredClaim {
+    id: String,
+    sentences: Vec<SentenceRef>,
+    says: Translated,
+    why: Translated,
+    #[serde(default, rename = "for")]
+    supporting: Vec<StoredCheck>,
+    #[serde(default, rename = "against")]
+    opposing: Vec<StoredCheck>,
+}
+
+impl StoredClaim {
+    fn resolve(self, document: &str) -> Claim {
+        let verdict = match (self.supporting.as_slice(), self.opposing.as_slice()) {
+            ([], []) => Verdict::NotModelled,
+            (_, []) => Verdict::Holds,
+            ([], _) => Verdict::False,
+            _ => Verdict::Conditional,
         };
-        Ok(Self {
-            id: fields.string("id")?,
-            sentences: fields.list("sentences", Sentence::of)?,
-            says: text("says")?,
-            why: text("why")?,
-            supporting: evidence("for")?,
-            opposing: evidence("against")?,
-        })
-    }
-}
-
-impl Sentence {
-    fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
-        let fields = Fields::of(json, path, &SENTENCE)?.only_known()?;
-        Ok(Self {
-            paragraph: fields.integer("paragraph")?,
-            hash: fields.string("hash")?,
-        })
-    }
-}
-
-impl Verdict {
-    /// What it comes to that there is evidence for a claim, and evidence against it.
-    #[must_use]
-    pub const fn of(sides: [bool; 2]) -> Self {
-        match sides {
-            [true, false] => Self::Holds,
-            [true, true] => Self::Conditional,
-            [false, true] => Self::False,
-            [false, false] => Self::NotModelled,
+        let side = |checks: Vec<StoredCheck>, supports| {
+            let checks = checks.into_iter();
+            checks.map(move |StoredCheck(check)| Evidence { supports, check })
+        };
+        Claim {
+            id: self.id,
+            document: document.to_owned(),
+            sentences: self.sentences,
+            says: self.says,
+            verdict,
+            why: self.why,
+            evidence: side(self.supporting, true)
+                .chain(side(self.opposing, false))
+                .collect(),
         }
     }
 }
 
-impl Evidence {
-    /// Whether the model still shows it. `read` gives the text of a scenario by its path.
-    ///
-    /// # Errors
-    /// A scenario or rules that break the format.
-    pub fn is_true(&self, read: impl FnOnce(&str) -> String) -> Result<bool, ScenarioError> {
-        match self {
-            Self::Scenario(path) => {
-                let played = scenario::run(&scenario::parse(&read(path))?, None);
-                Ok(played.outcome() == Outcome::Passed)
-            }
-            Self::Search {
-                invariant,
-                head,
-                events,
-                holds,
-            } => {
-                let bounds = Bounds {
-                    depth: *events,
-                    ..CLUSTER
-                };
-                let Ok(mut explorer) = Explorer::new(bounds, scenario::setup(head)?.rules) else {
-                    return Ok(false);
-                };
-                explorer.search(bounds.states);
-                let verdicts = explorer.report().verdicts;
-                let found = verdicts.iter().find(|found| found.invariant == invariant);
-                Ok(found.is_some_and(|found| found.steps.is_empty() == *holds))
-            }
-            Self::Moves {
-                groups,
-                before,
-                after,
-                moved,
-            } => {
-                let moves = (0..*groups).filter(|number| {
-                    let group = format!("group-{number}");
-                    let id = |brokers: &Brokers| {
-                        let coordinator = brokers.route(&group).coordinator;
-                        coordinator.and_then(|index| brokers.id(index).map(str::to_owned))
-                    };
-                    id(before) != id(after)
-                });
-                Ok(u32_of(moves.count()) == *moved)
-            }
-        }
-    }
+/// A [`Check`], or the path of a bundled scenario. An untagged enum would hide the cause of errors.
+struct StoredCheck(Check);
 
-    /// Reads one piece of evidence, which stands at `path`.
-    ///
-    /// # Errors
-    /// What is wrong, with JSON path, line and column.
-    pub fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
-        if let Some(scenario) = json.as_str() {
-            return Ok(Self::Scenario(scenario.to_owned()));
-        }
-        let fields = Fields::of(json, path, &EVIDENCE)?.only_known()?;
-        if fields.get("invariant").is_none() {
-            return Ok(Self::Moves {
-                groups: fields.integer("groups")?,
-                before: brokers(fields.required("before")?, fields.path_of("before"))?,
-                after: brokers(fields.required("after")?, fields.path_of("after"))?,
-                moved: fields.integer("moved")?,
-            });
-        }
-        let holds = fields.get("breaks").is_none();
-        let rules = fields
-            .get("rules")
-            .cloned()
-            .map(|rules| ("rules".to_owned(), rules));
-        Ok(Self::Search {
-            invariant: fields.string("invariant")?,
-            head: Json::object(rules.into_iter().collect()).to_text(),
-            events: fields.integer(if holds { "holds" } else { "breaks" })?,
-            holds,
-        })
+impl<'de> Deserialize<'de> for StoredCheck {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(CheckVisitor).map(Self)
     }
 }
 
-/// As the API takes them: the ids of all brokers, and of those that are alive.
-fn brokers(json: &Json, path: Path) -> Result<Brokers, JsonError> {
-    let fields = Fields::of(json, path, &BROKERS)?.only_known()?;
-    let ids = |name| fields.list(name, |id, path| string(id, &path));
-    Ok(Brokers::from_ids(&ids("brokers")?, &ids("alive")?))
-}
+struct CheckVisitor;
 
-const DOCUMENT: [&str; 3] = ["document", "title", "claims"];
-const CLAIM: [&str; 6] = ["id", "sentences", "says", "why", "for", "against"];
-const SENTENCE: [&str; 2] = ["paragraph", "hash"];
-const EVIDENCE: [&str; 8] = [
-    "invariant",
-    "rules",
-    "holds",
-    "breaks",
-    "groups",
-    "before",
-    "after",
-    "moved",
-];
-const BROKERS: [&str; 2] = ["brokers", "alive"];
-/// The cluster that `kaas-orrery explore` searches.
-const CLUSTER: Bounds = Bounds {
-    brokers: 3,
-    groups: 2,
-    depth: 0,
-    states: 5_000_000,
-};
+impl<'de> Visitor<'de> for CheckVisitor {
+    type Value = Check;
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("an object or a path listed in src/content/scenarios.rs")
+    }
+
+    fn visit_str<E: de::Error>(self, path: &str) -> Result<Check, E> {
+        let unknown = || E::invalid_value(de::Unexpected::Str(path), &self);
+        let scenario = bundled_scenario(path).ok_or_else(unknown)?.to_owned();
+        Ok(Check::Scenario { scenario })
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Check, A::Error> {
+        Check::deserialize(MapAccessDeserializer::new(map))
+    }
+}

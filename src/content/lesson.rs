@@ -1,122 +1,159 @@
-//! Lessons: from a symptom to its cause, with a question that the model answers.
+//! Lessons: a symptom, its cause, and a question that the simulation answers.
 //!
-//! A lesson is a JSON file of `lessons/`. Each answer to its question carries an expectation of the scenario format:
-//! the right answer is the one whose expectation holds when the lesson's scenario is played. So no file says which one
-//! it is, and a change of the model that makes a lesson wrong shows.
+//! Each file in `lessons/` has a scenario and one expectation per answer. The correct answer is the
+//! one whose expectation is met at the end of the scenario.
 
-use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
-use crate::scenario::{self, Outcome, ScenarioError};
+use std::error::Error;
+use std::sync::LazyLock;
 
-/// A text in the languages of the project.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Text {
-    /// English.
-    pub en: String,
-    /// Simplified Chinese.
-    pub zh: String,
+use serde::{Deserialize, Serialize};
+
+use super::{Translated, embed, load};
+use crate::base::json::{self, Json, Kind};
+use crate::base::time::Millis;
+use crate::scenario::{self, Outcome, ParseOptions, Scenario, ScenarioError};
+
+/// Returns all lessons in order.
+#[must_use]
+pub fn lessons() -> &'static [Lesson] {
+    static LESSONS: LazyLock<Vec<Lesson>> = LazyLock::new(|| load(FILES, Lesson::parse));
+    &LESSONS
 }
 
-/// A lesson.
-#[derive(Clone, Debug, PartialEq)]
+/// Returns the lesson with this name.
+#[must_use]
+pub fn lesson(name: &str) -> Option<&'static Lesson> {
+    lessons().iter().find(|lesson| lesson.name == name)
+}
+
+/// A troubleshooting lesson. Serializes without its scenario.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// Kebab-case, unique among the lessons.
+    /// A unique kebab-case name.
     pub name: String,
-    /// One line.
-    pub title: Text,
-    /// What somebody on call sees.
-    pub symptom: Text,
-    /// What leads to it.
-    pub cause: Text,
-    /// What to do now, and whether it can come back.
-    pub remedy: Text,
-    /// What to look at on a real cluster, first things first.
-    pub checks: Vec<Text>,
-    /// What happens next?
-    pub question: Text,
-    /// Possible answers, of which one is right.
+    /// A one-line title.
+    pub title: Translated,
+    /// What the on-call engineer observes.
+    pub symptom: Translated,
+    /// The root cause.
+    pub cause: Translated,
+    /// What to do, and whether the problem can recur.
+    pub remedy: Translated,
+    /// How to confirm the cause on a real cluster, most important first.
+    pub checks: Vec<Translated>,
+    /// A question about the outcome of the scenario.
+    pub question: Translated,
+    /// The possible answers. Exactly one is correct.
     pub answers: Vec<Answer>,
+}
+
+/// A possible answer to the question of a lesson.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Answer {
+    /// The text of the answer.
+    pub text: Translated,
+    #[serde(skip, default = "null")]
     scenario: Json,
 }
 
-/// An answer to the question of a lesson.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Answer {
-    /// What it says.
-    pub text: Text,
-    expect: Json,
-}
-
 impl Lesson {
-    /// Reads a lesson.
+    /// Runs the scenario and returns the index of the correct answer, if any is correct.
     ///
     /// # Errors
-    /// What is wrong, with JSON path, line and column.
-    pub fn parse(text: &str) -> Result<Self, JsonError> {
-        let json = json::parse(text)?;
-        let fields = Fields::of(&json, Path::root(), &LESSON)?;
-        let text = |name| Text::of(fields.required(name)?, fields.path_of(name));
-        Ok(Self {
-            name: fields.string("name")?,
-            title: text("title")?,
-            symptom: text("symptom")?,
-            cause: text("cause")?,
-            remedy: text("remedy")?,
-            checks: fields.list("checks", Text::of)?,
-            question: text("question")?,
-            answers: fields.list("answers", Answer::of)?,
-            scenario: fields.required("scenario")?.clone(),
-        })
+    /// The scenario or an expectation is invalid.
+    pub fn correct_answer(&self) -> Result<Option<usize>, ScenarioError> {
+        for (index, answer) in self.answers.iter().enumerate() {
+            if answer.is_correct()? {
+                return Ok(Some(index));
+            }
+        }
+        Ok(None)
     }
 
-    /// What is played, with the expectation of this answer (from 0) as its last step, in the scenario format.
-    /// `None`: there is no such answer.
-    #[must_use]
-    pub fn scenario(&self, answer: usize) -> Option<String> {
-        let mut scenario = self.scenario.clone();
-        let Kind::Object(fields) = &mut scenario.kind else {
-            return None;
-        };
-        let steps = fields.iter_mut().find(|field| field.key == "steps")?;
-        let Kind::Array(steps) = &mut steps.value.kind else {
-            return None;
-        };
-        steps.push(self.answers.get(answer)?.expect.clone());
-        Some(scenario.to_text())
-    }
-
-    /// Whether an answer (from 0) is right: plays the scenario and looks.
-    ///
-    /// # Errors
-    /// A scenario or an expectation that breaks a rule of the format.
-    pub fn is_right(&self, answer: usize) -> Result<bool, ScenarioError> {
-        let scenario = self.scenario(answer).unwrap_or_default();
-        let report = scenario::run(&scenario::parse(&scenario)?, None);
-        Ok(report.outcome() == Outcome::Passed)
+    fn parse(text: &str) -> Result<Self, Box<dyn Error>> {
+        let mut lesson: Self = serde_json::from_str(text)?;
+        // Scenarios need the position-keeping reader: their errors then point into the lesson file,
+        // and their fields keep their order when a user opens them in the editor.
+        let file = json::parse(text)?;
+        for (index, answer) in lesson.answers.iter_mut().enumerate() {
+            answer.scenario = answer_scenario(&file, index)
+                .ok_or_else(|| format!("missing `scenario.steps` or `answers[{index}].expect`"))?;
+        }
+        Ok(lesson)
     }
 }
 
 impl Answer {
-    fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
-        let fields = Fields::of(json, path, &ANSWER)?;
-        Ok(Self {
-            text: Text::of(fields.required("text")?, fields.path_of("text"))?,
-            expect: fields.required("expect")?.clone(),
-        })
+    /// Returns the lesson's scenario with this answer's expectation as its last step.
+    ///
+    /// # Errors
+    /// The scenario or the expectation is invalid.
+    pub fn scenario(&self) -> Result<Scenario, ScenarioError> {
+        scenario::checked(&self.scenario, ParseOptions::default())
+    }
+
+    /// Returns [`Self::scenario`] as the text of a scenario file.
+    #[must_use]
+    pub fn scenario_text(&self) -> String {
+        self.scenario.to_text()
+    }
+
+    /// Returns the virtual times at which the question is asked and the expectation is checked.
+    ///
+    /// # Errors
+    /// The scenario or the expectation is invalid.
+    pub fn times(&self) -> Result<(Millis, Millis), ScenarioError> {
+        let scenario = self.scenario()?;
+        let mut times = scenario.steps.iter().rev().map(|step| step.at);
+        let checked_at = times.next().unwrap_or(0);
+        let asked_at = times.next().unwrap_or(0);
+        Ok((asked_at, checked_at))
+    }
+
+    /// Runs the scenario and returns whether this answer's expectation is met.
+    ///
+    /// # Errors
+    /// The scenario or the expectation is invalid.
+    pub fn is_correct(&self) -> Result<bool, ScenarioError> {
+        Ok(scenario::run(&self.scenario()?, None).outcome() == Outcome::Passed)
     }
 }
 
-impl Text {
-    pub(crate) fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
-        let fields = Fields::of(json, path, &TEXT)?.only_known()?;
-        Ok(Self {
-            en: fields.string("en")?,
-            zh: fields.string("zh")?,
-        })
-    }
+/// Appends the expectation of one answer to the scenario of a lesson file.
+fn answer_scenario(file: &Json, index: usize) -> Option<Json> {
+    let expectation = file.get("answers")?.as_array()?.get(index)?.get("expect")?;
+    let mut scenario = file.get("scenario")?.clone();
+    let Kind::Object(fields) = &mut scenario.kind else {
+        return None;
+    };
+    let steps = fields.iter_mut().find(|field| field.key == "steps")?;
+    let Kind::Array(steps) = &mut steps.value.kind else {
+        return None;
+    };
+    steps.push(expectation.clone());
+    Some(scenario)
 }
 
-const LESSON: [&str; 9] = [
-    "name", "title", "symptom", "cause", "remedy", "checks", "question", "answers", "scenario",
-];
-const ANSWER: [&str; 2] = ["text", "expect"];
-const TEXT: [&str; 2] = ["en", "zh"];
+fn null() -> Json {
+    Json::new(Kind::Null)
+}
+
+const FILES: &[(&str, &str)] = embed!(
+    "lessons",
+    [
+        "01-first-entry-moves-the-group",
+        "02-quiet-group-loses-its-entry",
+        "03-modulus-over-alive-brokers",
+        "04-deleted-group-comes-back",
+        "05-check-that-reads-entries-only",
+        "06-crash-against-drain",
+        "07-stale-view-of-a-broker",
+        "08-leader-dies-before-it-assigns",
+        "09-static-member-restarts",
+        "10-five-minute-rebalance",
+        "11-commit-of-an-old-generation",
+        "12-transactional-offsets-never-appear",
+        "13-bootstrap-deadlock",
+        "14-from-zookeeper-to-coordinators",
+    ]
+);

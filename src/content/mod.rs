@@ -1,4 +1,62 @@
-//! Lessons and claims, with their data.
+//! Lessons and claims, embedded with their data.
+//!
+//! The data files store neither correct answers nor verdicts. Both are derived from expectations
+//! that the simulation checks, so a test fails when a text and the model disagree.
 
-pub mod claim;
-pub mod lesson;
+mod claim;
+mod evidence;
+mod lesson;
+mod scenarios;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::messages::Locale;
+
+pub use claim::{Claim, Document, SentenceRef, Verdict, claims, documents};
+pub use evidence::{BrokerSet, Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome};
+pub use lesson::{Answer, Lesson, lesson, lessons};
+pub use scenarios::bundled_scenario;
+
+/// A text in every supported locale.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Translated {
+    /// English.
+    pub en: String,
+    /// Simplified Chinese.
+    pub zh: String,
+}
+
+impl Translated {
+    /// Returns the text in `locale`.
+    #[must_use]
+    pub fn get(&self, locale: Locale) -> &str {
+        match locale {
+            Locale::English => &self.en,
+            Locale::Chinese => &self.zh,
+        }
+    }
+}
+
+/// Parses embedded files, given as name and text.
+#[expect(
+    clippy::panic,
+    reason = "the files are constants, and the tests parse all of them"
+)]
+fn load<T, E: std::fmt::Display>(
+    files: &[(&str, &str)],
+    parse: fn(&str) -> Result<T, E>,
+) -> Vec<T> {
+    files
+        .iter()
+        .map(|(name, text)| parse(text).unwrap_or_else(|error| panic!("{name}.json: {error}")))
+        .collect()
+}
+
+/// Embeds the named JSON files of a directory as pairs of name and text.
+macro_rules! embed {
+    ($directory:literal, [$($name:literal),+ $(,)?]) => {
+        &[$(($name, include_str!(concat!($directory, "/", $name, ".json")))),+]
+    };
+}
+use embed;

@@ -1,188 +1,186 @@
-//! The claims of `claims/`: each is checked anew, and the documents that list them are made of them.
+//! Rechecks every claim and generates docs/CLAIMS*.md; `ORRERY_BLESS=1` rewrites the files.
 
-use orrery::content::claim::{Claim, Document, Evidence, Verdict};
-use orrery::content::lesson::Text;
-use support::{files, golden, read, tests};
+use std::collections::BTreeSet;
 
-use crate::support;
+use orrery::base::messages::Locale;
+use orrery::content::{Check, Document, Evidence, Translated, Verdict, claims, documents};
+use serde_json::{Value, json};
 
-fn documents() -> Vec<Document> {
-    let documents = files("../src/content/claims").into_iter().map(|file| {
-        let document = Document::parse(&read(&file));
-        document.unwrap_or_else(|error| panic!("{}: {error}", file.display()))
-    });
-    documents.collect()
-}
-
-fn claims(documents: &[Document]) -> impl Iterator<Item = &Claim> {
-    documents.iter().flat_map(|document| &document.claims)
-}
+use crate::support::{files, golden, read, stem, tests};
 
 #[test]
-fn the_model_shows_what_each_claim_rests_on() {
-    let documents = documents();
-    let evidence = claims(&documents).flat_map(|claim| {
-        let evidence = claim.supporting.iter().chain(&claim.opposing);
-        evidence.map(|evidence| (claim.id.as_str(), evidence))
-    });
-    let read = |path: &str| read(&tests().join(format!("{path}.json")));
-    let wrong = evidence.filter(|(_, evidence)| evidence.is_true(read) != Ok(true));
-    assert_eq!(wrong.collect::<Vec<_>>(), []);
-}
-
-/// What a scenario shows is told by what it expects.
-#[test]
-fn scenarios_of_claims_are_used_and_expect_something() {
-    let documents = documents();
-    let mut used: Vec<&str> = claims(&documents)
-        .flat_map(|claim| claim.supporting.iter().chain(&claim.opposing))
-        .filter_map(|evidence| match evidence {
-            Evidence::Scenario(path) => path.strip_prefix("scenarios/claims/"),
-            _ => None,
-        })
+fn the_model_reproduces_all_evidence() {
+    let failed: Vec<&str> = claims()
+        .filter(|claim| claim.count_reproduced() != claim.evidence.len())
+        .map(|claim| claim.id.as_str())
         .collect();
-    used.sort_unstable();
-    used.dedup();
-    let files = files("scenarios/claims");
-    let names: Vec<&str> = files.iter().map(|file| support::stem(file)).collect();
-    assert_eq!(used, names);
+    assert_eq!(failed, Vec::<&str>::new());
 }
 
 #[test]
-fn a_misspelt_field_is_refused_where_it_stands() {
-    let file = r#"{"document": "d", "title": {"en": "a", "zh": "甲"}, "claims": [
-  {"id": "c", "sentences": [], "says": {"en": "a", "zh": "甲"}, "why": {"en": "a", "zh": "甲"},
-   "for": [{"invariant": "one-owner", "rules": {}, "holds": 4}]}]}"#;
-    assert!(Document::parse(file).is_ok());
-    let error = |name, misspelt| {
-        let error = Document::parse(&file.replace(name, misspelt)).unwrap_err();
-        error.to_string()
-    };
-    assert_eq!(
-        error("for", "fro"),
-        "Unknown field \"fro\"; known here: id, sentences, says, why, for, against. ($.claims[0].fro, line 3, column 11)"
-    );
-    assert_eq!(
-        error("rules", "rule"),
-        "Unknown field \"rule\"; known here: invariant, rules, holds, breaks, groups, before, after, moved. ($.claims[0].for[0].rule, line 3, column 47)"
-    );
+fn every_document_is_embedded() {
+    let files = files("../src/content/claims");
+    let names: Vec<&str> = files.iter().map(|file| stem(file)).collect();
+    let ids: Vec<&String> = documents().iter().map(|document| &document.id).collect();
+    assert_eq!(ids, names);
 }
 
 #[test]
-fn claims_are_told_in_both_languages_under_names_of_their_own() {
-    let documents = documents();
-    let is_chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
-    let mut ids = Vec::new();
-    for claim in claims(&documents) {
-        for Text { en, zh } in [&claim.says, &claim.why] {
-            let marks = [en, zh].map(|text| text.matches('`').count());
-            assert_eq!(marks[0], marks[1], "{}: {en}", claim.id);
-            assert!(!en.is_empty() && !is_chinese(en), "{}: {en}", claim.id);
-            assert!(is_chinese(zh), "{}: {zh}", claim.id);
-        }
-        assert!(!claim.sentences.is_empty(), "{}", claim.id);
-        assert!(!ids.contains(&&claim.id), "{} twice", claim.id);
-        ids.push(&claim.id);
+fn every_claim_scenario_is_cited() {
+    for file in files("scenarios/claims") {
+        let check = Check::Scenario {
+            scenario: read(&file),
+        };
+        let mut evidence = claims().flat_map(|claim| &claim.evidence);
+        assert!(evidence.any(|item| item.check == check), "{file:?}");
     }
 }
 
-/// The model calls requests by their names, so no evidence could show it.
 #[test]
-fn requests_have_the_numbers_that_a_claim_names() {
-    let documents = documents();
-    let mut claims = claims(&documents);
-    let claim = claims.find(|claim| claim.id == "requests-have-these-numbers");
-    let fields = read(&tests().join("../src/scenario/kafka-fields.json"));
-    let fields: serde_json::Value = serde_json::from_str(&fields).unwrap();
-    let named = claim.unwrap().says.en.trim_end_matches('.').split(", ");
-    let wrong = named.filter(|request| {
-        let (rest, number) = request.rsplit_once(' ').unwrap();
-        let name = rest.rsplit(' ').next().unwrap();
-        fields["apis"][name]["apiKey"] != number.parse::<u64>().unwrap()
-    });
-    assert_eq!(wrong.collect::<Vec<_>>(), Vec::<&str>::new());
+fn evidence_round_trips_and_a_wrong_expectation_is_detected() {
+    let scenario = r#"{"scenario": 1, "name": "wrong", "title": "t", "flavor": "kaas",
+        "steps": [{"expectOwner": "search", "is": {"broker": "kaas-0"}}]}"#;
+    let brokers = json!({"brokers": ["a", "b"], "alive": ["a"]});
+    let rules = json!({"firstEntry": "rendezvous"});
+    for value in [
+        json!({"supports": true, "scenario": scenario}),
+        json!({"supports": true, "invariant": "first-entry-confirms", "rules": rules, "holds": 2}),
+        json!({"supports": false, "invariant": "first-entry-confirms", "breaks": 2}),
+        json!({"supports": true, "groups": 9, "before": brokers, "after": brokers, "moved": 1}),
+    ] {
+        let evidence: Evidence = serde_json::from_value(value.clone()).unwrap();
+        assert_eq!(json!(evidence), value);
+        assert_eq!(evidence.recheck(), Ok(false), "{value}");
+    }
 }
 
-/// docs/CLAIMS.md cannot drift: `ORRERY_BLESS=1` writes it from the claims.
 #[test]
-fn the_list_is_made_of_the_claims() {
-    let documents = documents();
-    let list = |head: &str, verdicts: [&str; 4], say: fn(&Text) -> &str| {
-        let mut out = format!("# {head}\n");
-        for document in &documents {
-            out += &format!("\n## {}\n", say(&document.title));
-            for claim in &document.claims {
-                let paragraphs = claim.sentences.iter().map(|sentence| sentence.paragraph);
-                let mut paragraphs: Vec<String> = paragraphs.map(|it| it.to_string()).collect();
-                paragraphs.dedup();
-                out += &format!(
-                    "\n¶ {}. {}  \n**{}** {}  \n`kaas-orrery claims {}`\n",
-                    paragraphs.join(", "),
-                    say(&claim.says),
-                    verdicts[place_of(claim.verdict())],
-                    say(&claim.why),
-                    claim.id
-                );
-            }
-        }
-        out
-    };
-    let english = list(
-        "What two documents say about coordination\n\n\
-        Every sentence that can be checked, in other words, and whether it is true. The model is asked anew each time the tests run, and by\n\
-        the command below each claim, which also shows the evidence. Paragraphs (¶) are the lines of a document that are not empty, the first\n\
-        being 1. Headings and references to other documents claim nothing. Goals are read as claims that they are met.",
+fn invalid_evidence_is_an_error() {
+    let brokers = json!({"brokers": [], "alive": []});
+    for value in [
+        json!({"scenario": "{"}),
+        json!({"invariant": "narrow-moves", "rules": {"sweep": "sometimes"}, "holds": 1}),
+        json!({"invariant": "narrow-moves", "holds": 1001}),
+        json!({"groups": u32::MAX, "before": brokers, "after": brokers, "moved": 0}),
+    ] {
+        let evidence: Evidence = serde_json::from_value(value.clone()).unwrap();
+        assert!(evidence.recheck().is_err(), "{value}");
+    }
+    let error = serde_json::from_value::<Evidence>(json!({"groups": 1})).unwrap_err();
+    assert_eq!(error.to_string(), "missing field `before`");
+}
+
+#[test]
+fn a_misspelling_is_reported_with_its_position() {
+    let file = r#"{"document": "d", "title": {"en": "a", "zh": "甲"}, "claims": [
+  {"id": "c", "sentences": [], "says": {"en": "a", "zh": "甲"}, "why": {"en": "a", "zh": "甲"},
+   "for": [{"invariant": "one-owner", "rules": {}, "holds": 4}, "scenarios/sweep-resident"]}]}"#;
+    Document::parse(file).unwrap();
+    for (word, misspelt, expected) in [
+        ("for", "fro", "claims[0].fro: unknown field"),
+        ("rules", "rule", "claims[0].for[0].rule: unknown field"),
+        ("sweep", "swep", "claims[0].for[1]: invalid value"),
+    ] {
+        let error = Document::parse(&file.replace(word, misspelt)).unwrap_err();
+        assert!(error.to_string().starts_with(expected), "{error}");
+        assert_eq!(error.inner().line(), 3);
+    }
+}
+
+#[test]
+fn claims_are_translated_and_have_unique_ids() {
+    let mut ids = BTreeSet::new();
+    for claim in claims() {
+        assert_translated(&claim.says);
+        assert_translated(&claim.why);
+        assert!(!claim.sentences.is_empty(), "{}", claim.id);
+        assert!(ids.insert(&claim.id), "duplicate id {}", claim.id);
+    }
+}
+
+/// Asserts that each text is in its language and that both have the same number of code spans.
+pub fn assert_translated(Translated { en, zh }: &Translated) {
+    let is_chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
+    let backticks = [en, zh].map(|text| text.matches('`').count());
+    assert!(
+        backticks[0] % 2 == 0 && backticks[0] == backticks[1],
+        "{en}"
+    );
+    assert!(!en.is_empty() && !is_chinese(en), "{en}");
+    assert!(is_chinese(zh), "{zh}");
+}
+
+/// The model identifies requests by name, so no scenario can check this claim.
+#[test]
+fn the_claimed_api_keys_match_the_protocol() {
+    let claim = claims().find(|claim| claim.id == "requests-have-these-numbers");
+    let fields = read(&tests().join("../src/scenario/kafka-fields.json"));
+    let fields: Value = serde_json::from_str(&fields).unwrap();
+    for request in claim.unwrap().says.en.trim_end_matches('.').split(", ") {
+        let (rest, number) = request.rsplit_once(' ').unwrap();
+        let name = rest.rsplit(' ').next().unwrap();
+        assert_eq!(fields["apis"][name]["apiKey"].to_string(), number, "{name}");
+    }
+}
+
+#[test]
+fn the_claims_reference_is_up_to_date() {
+    let english = reference(
+        Locale::English,
+        "Claims about group coordination\n\n\
+        This page paraphrases every checkable statement in two documents about group coordination and gives the model's verdict.\n\
+        The tests rerun all evidence. The command below each claim reruns and prints the evidence for that claim.\n\n\
+        A claim holds if all evidence supports it, and is false if all evidence opposes it. With evidence on both sides it holds with\n\
+        conditions. A claim without evidence is not modelled.\n\n\
+        Paragraph numbers (¶) count the non-empty lines of a document from 1. Headings and references are skipped. A stated goal is\n\
+        treated as a claim that the goal is met.\n\n\
+        `cargo xtask bless` generates this page from `src/content/claims/`. A scenario used as evidence must also be listed in\n\
+        `src/content/scenarios.rs`.",
+        "Document",
         [
             "Holds.",
             "Holds with conditions.",
             "False.",
             "Not modelled.",
         ],
-        |text| &text.en,
     );
     golden("../docs/CLAIMS.md", &english);
-    let chinese = list(
-        "两份文档关于协调的论断\n\n\
-        每个可以核对的句子，换一种说法写出，并说明是否属实。每次运行测试时都会重新询问模型；每条论断下面的命令也会这样做，并显示依据。\n\
-        段落（¶）指文档中的非空行，从 1 开始计数。标题和对其他文档的引用不构成论断。目标视为“目标已达到”的论断。",
+    let chinese = reference(
+        Locale::Chinese,
+        "关于消费者组协调的论断\n\n\
+        本页转述两份文档中所有可验证的论断，并给出模型的结论。测试会重新验证全部依据；每条论断下方的命令可重新验证并显示该论断的依据。\n\n\
+        依据全部支持时，论断成立；全部反对时，不成立；两者都有时，有条件成立；没有依据的论断属于未建模。\n\n\
+        段落编号（¶）按文档的非空行从 1 开始计数。标题和参考资料不算论断。文档提出的目标按“该目标已实现”来验证。\n\n\
+        本页由 `cargo xtask bless` 根据 `src/content/claims/` 生成。用作依据的场景还须列入 `src/content/scenarios.rs`。",
+        "文档",
         ["成立。", "有条件成立。", "不成立。", "未建模。"],
-        |text| &text.zh,
     );
     golden("../docs/CLAIMS.zh.md", &chinese);
 }
 
-/// Nor can the count in README.md.
-#[test]
-fn the_readme_counts_the_claims() {
-    let mut rows = String::new();
+/// `verdicts` has the labels in the order of [`Verdict::ALL`].
+fn reference(locale: Locale, introduction: &str, column: &str, verdicts: [&str; 4]) -> String {
+    let columns = verdicts.map(|label| label.trim_end_matches(['.', '。']));
+    let columns = columns.join(" | ");
+    let mut table = format!("| {column} | {columns} |\n|---|---|---|---|---|\n");
+    let mut sections = String::new();
     for document in documents() {
         let mut counts = [0; 4];
+        sections += &format!("\n## {}\n", document.title.get(locale));
         for claim in &document.claims {
-            counts[place_of(claim.verdict())] += 1;
+            let index = Verdict::ALL.binary_search(&claim.verdict).unwrap();
+            counts[index] += 1;
+            sections += &format!(
+                "\n¶ {}. {}  \n**{}** {}  \n`kaas-orrery claims {}`\n",
+                claim.paragraphs(),
+                claim.says.get(locale),
+                verdicts[index],
+                claim.why.get(locale),
+                claim.id
+            );
         }
-        let counts = counts.map(|count| format!(" {count} |")).concat();
-        rows += &format!("| {} |{counts}\n", document.title.en);
+        let counts = counts.map(|count| count.to_string()).join(" | ");
+        table += &format!("| {} | {counts} |\n", document.id);
     }
-    let readme = read(&tests().join("../README.md"));
-    let (before, rest) = readme.split_once(START).unwrap();
-    let (_, after) = rest.split_once(END).unwrap();
-    golden(
-        "../README.md",
-        &format!("{before}{START}{rows}{END}{after}"),
-    );
+    format!("# {introduction}\n\n{table}{sections}")
 }
-
-/// Where a verdict stands in lists of all four.
-fn place_of(verdict: Verdict) -> usize {
-    let all = [
-        Verdict::Holds,
-        Verdict::Conditional,
-        Verdict::False,
-        Verdict::NotModelled,
-    ];
-    all.iter().position(|other| *other == verdict).unwrap()
-}
-
-const START: &str = "<!-- from here on `cargo xtask bless` writes -->\n\
-    | document | holds | holds with conditions | false | not modelled |\n|---|---|---|---|---|\n";
-const END: &str = "<!-- up to here -->";

@@ -1,82 +1,73 @@
-//! What a finding is, why it matters and what to do: one text for the documentation and for `analyze --explain`.
+//! Generates docs/FINDINGS*.md from the catalogues; `ORRERY_BLESS=1` rewrites the files.
+//!
+//! `kaas-orrery analyze --explain` splits them at `## CODE`, so they can have no other such heading.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
-use orrery::base::messages::{english, fill};
+use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::{Severity, finding_kinds};
-use support::golden;
 
-use crate::build;
-use crate::support;
+use crate::messages::variables_by_id;
+use crate::support::golden;
 
-/// docs/FINDINGS.md cannot drift: `ORRERY_BLESS=1` writes it from the catalogues. The package carries it.
 #[test]
-fn each_finding_is_explained_in_both_languages() {
-    golden(
-        "../docs/FINDINGS.md",
-        &guide(
-            "Findings\n\n\
-            What `analyze` reports about a volume. `kaas-orrery analyze --explain CODE` prints one of these sections. Words in braces\n\
-            stand for what the finding names. Codes are stable. Rows are those of tests/snapshots/messy.findings.md.\n\n\
-            | code | severity | row |",
-            ["Error.", "Warning.", "Information."],
-            ["Why it matters:", "What to do:"],
-            [
-                include_str!("../../src/base/messages/en.ftl"),
-                include_str!("../../docs/findings.en.ftl"),
-            ],
-        ),
-    );
-    golden(
-        "../docs/FINDINGS.zh.md",
-        &guide(
-            "发现\n\n\
-            `analyze` 对一个卷的报告。`kaas-orrery analyze --explain CODE --lang zh` 打印其中一节。花括号中的词代表该发现所指的内容。\n\
-            代码不会改变。行号指 tests/snapshots/messy.findings.md。\n\n\
-            | 代码 | 严重程度 | 行 |",
-            ["错误。", "警告。", "信息。"],
-            ["为何重要：", "怎么办："],
-            [
-                include_str!("../../web/locales/zh-core.ftl"),
-                include_str!("../../docs/findings.zh.ftl"),
-            ],
-        ),
-    );
+fn findings_and_explanations_have_the_same_codes() {
+    let codes = finding_kinds().iter().map(|kind| kind.code().to_owned());
+    let explained: BTreeSet<String> = variables_by_id("en", "findings").into_keys().collect();
+    assert_eq!(explained, codes.collect());
 }
 
-fn guide(
-    head: &str,
-    severities: [&str; 3],
-    [why, act]: [&str; 2],
-    [says, matters]: [&str; 2],
+#[test]
+fn the_findings_reference_is_up_to_date() {
+    let english = reference(
+        Locale::English,
+        "Findings\n\n\
+        This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
+        `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
+        the volume. The last column refers to the [findings of the sample volume](../tests/snapshots/messy.findings.md).\n\n\
+        `cargo xtask bless` generates this page from `core.ftl` and `findings.ftl` in `src/base/messages/en/`.\n\n\
+        | Code | Severity | Row in the sample |",
+        ["Error.", "Warning.", "Information."],
+        ["Why it matters:", "What to do:"],
+    );
+    golden("../docs/FINDINGS.md", &english);
+    let chinese = reference(
+        Locale::Chinese,
+        "检查结果\n\n\
+        本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
+        问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应[示例卷的检查结果](../tests/snapshots/messy.findings.md)。\n\n\
+        本页由 `cargo xtask bless` 根据 `src/base/messages/zh/` 中的 `core.ftl` 和 `findings.ftl` 生成。\n\n\
+        | 代码 | 严重程度 | 示例中的行 |",
+        ["错误。", "警告。", "信息。"],
+        ["为何重要：", "怎么办："],
+    );
+    golden("../docs/FINDINGS.zh.md", &chinese);
+}
+
+fn reference(
+    locale: Locale,
+    introduction: &str,
+    [error, warning, info]: [&str; 3],
+    [impact, action]: [&str; 2],
 ) -> String {
-    let says = build::compile(says).unwrap();
-    let mut matters = build::compile(matters).unwrap();
-    let (mut table, mut sections) = (format!("# {head}\n|---|---|---|\n"), String::new());
+    let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
+    let mut table = format!("# {introduction}\n|---|---|---|\n");
+    let mut sections = String::new();
     for kind in finding_kinds() {
         let code = kind.code();
         let severity = match kind.severity {
-            Severity::Error => severities[0],
-            Severity::Warning => severities[1],
-            Severity::Info => severities[2],
+            Severity::Error => error,
+            Severity::Warning => warning,
+            Severity::Info => info,
         };
-        let named = severity.trim_end_matches(['.', '。']);
-        table += &format!("| [{code}](#{code}) | {named} | {} |\n", kind.row);
-        let text = |key: &str| said(&says, key);
+        let label = severity.trim_end_matches(['.', '。']);
+        table += &format!("| [{code}](#{code}) | {label} | {} |\n", kind.row);
         sections += &format!(
-            "\n## {code}\n\n**{severity}** {}\n\n**{why}** {}\n\n**{act}** {}\n",
-            text(kind.message.id),
-            matters
-                .remove(code)
-                .unwrap_or_else(|| panic!("no reason for {code}")),
-            text(kind.advice.id)
+            "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}** {}\n",
+            template(kind.message),
+            Catalogue::Findings.format(code, locale, &[]).unwrap(),
+            template(kind.advice)
         );
     }
-    assert_eq!(matters, BTreeMap::new(), "reasons without a finding");
     table + &sections
-}
-
-/// A sentence with the names of its values.
-fn said(catalogue: &BTreeMap<String, String>, key: &str) -> String {
-    fill(&catalogue[key], english, &[]).replace("{$", "{")
 }

@@ -1,113 +1,95 @@
-//! The lessons of `lessons/`, and the guide for people on call that is made of them.
+//! Checks every lesson and generates docs/ONCALL*.md; `ORRERY_BLESS=1` rewrites the files.
 
-use orrery::content::lesson::{Answer, Lesson, Text};
+use std::collections::BTreeMap;
+
+use orrery::base::messages::Locale;
+use orrery::content::{Answer, lessons};
 use orrery::scenario::{self, Outcome};
-use support::{files, golden, read, stem};
+use serde_json::{Value, json};
 
-use crate::support;
+use crate::claims::assert_translated;
+use crate::support::{files, golden, stem};
 
-/// Each with its file's name without the ending.
-fn lessons() -> Vec<(String, Lesson)> {
-    let lessons = files("../src/content/lessons").into_iter().map(|file| {
-        let lesson = Lesson::parse(&read(&file));
-        let lesson = lesson.unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        (stem(&file).to_owned(), lesson)
-    });
-    lessons.collect()
+#[test]
+fn each_lesson_has_exactly_one_correct_answer() {
+    for lesson in lessons() {
+        assert!(lesson.answers.len() >= 3, "{}", lesson.name);
+        let correct: Vec<usize> = (0..lesson.answers.len())
+            .filter(|index| lesson.answers[*index].is_correct().expect(&lesson.name))
+            .collect();
+        assert_eq!(correct.len(), 1, "{}: {correct:?}", lesson.name);
+        assert_eq!(lesson.correct_answer(), Ok(Some(correct[0])));
+    }
 }
 
 #[test]
-fn the_model_agrees_with_one_answer_of_each_lesson() {
-    let mut wrong = Vec::new();
-    for (file, lesson) in lessons() {
-        let verdicts = (0..lesson.answers.len()).map(|answer| {
-            let verdict = lesson.is_right(answer);
-            verdict.unwrap_or_else(|error| panic!("{file}, answer {answer}: {error}"))
-        });
-        let verdicts: Vec<bool> = verdicts.collect();
-        if verdicts.iter().filter(|right| **right).count() != 1 || verdicts.len() < 3 {
-            wrong.push(format!("{file}: {verdicts:?}"));
+fn a_lesson_about_a_rule_variant_has_another_answer_under_the_default_rules() {
+    for lesson in lessons() {
+        let correct = lesson.correct_answer().unwrap().unwrap();
+        let mut file = scenario_file(&lesson.answers[correct]);
+        if file.as_object_mut().unwrap().remove("rules").is_some() {
+            assert!(!passes(&file), "{}", lesson.name);
         }
     }
-    assert_eq!(wrong, Vec::<String>::new());
 }
 
-/// A lesson about a broken rule teaches that rule: with the real one its answer is wrong.
+/// A lesson sets only the rule that it teaches, but kaas v0.2 had all of these variants at once.
 #[test]
-fn a_broken_rule_is_what_hurts() {
-    let mut harmless = Vec::new();
-    for (file, lesson) in lessons() {
-        for answer in 0..lesson.answers.len() {
-            let mut played: serde_json::Value =
-                serde_json::from_str(&lesson.scenario(answer).unwrap()).unwrap();
-            let has_rules = played.as_object_mut().unwrap().remove("rules").is_some();
-            let cured = scenario::parse(&played.to_string()).unwrap();
-            let holds = scenario::run(&cured, None).outcome() == Outcome::Passed;
-            if has_rules && holds && lesson.is_right(answer).unwrap() {
-                harmless.push(file.clone());
-            }
-        }
-    }
-    assert_eq!(harmless, Vec::<String>::new());
-}
-
-/// What lessons say of kaas v0.2 holds for all that it did, and not for one of its rules alone.
-#[test]
-fn old_kaas_gives_the_same_answers() {
-    let old = serde_json::json!({
+fn lessons_about_kaas_0_2_hold_under_all_its_rules() {
+    let old_rules = json!({
         "listedBrokers": "alive-only", "firstEntry": "rendezvous", "retireEntry": "group-quiet",
         "ownershipCheck": "explicit-only", "sweep": "owned",
     });
-    let mut asked = 0;
-    for (file, lesson) in lessons() {
+    let mut checked = 0;
+    for lesson in lessons() {
         if !lesson.question.en.contains("kaas v0.2 ") {
             continue;
         }
-        for answer in 0..lesson.answers.len() {
-            let mut played: serde_json::Value =
-                serde_json::from_str(&lesson.scenario(answer).unwrap()).unwrap();
-            let rules = std::mem::replace(&mut played["rules"], old.clone());
+        for answer in &lesson.answers {
+            let mut file = scenario_file(answer);
+            let rules = std::mem::replace(&mut file["rules"], old_rules.clone());
             for (rule, variant) in rules.as_object().unwrap() {
-                assert_eq!(old.get(rule), Some(variant), "{file}");
+                assert_eq!(old_rules.get(rule), Some(variant), "{}", lesson.name);
             }
-            let played = scenario::parse(&played.to_string()).unwrap();
-            let holds = scenario::run(&played, None).outcome() == Outcome::Passed;
-            assert_eq!(holds, lesson.is_right(answer).unwrap(), "{file}, {answer}");
-            asked += 1;
+            assert_eq!(Ok(passes(&file)), answer.is_correct(), "{}", lesson.name);
+            checked += 1;
         }
     }
-    assert!(asked > 0);
+    assert!(checked > 0);
 }
 
 #[test]
-fn neither_places_nor_titles_give_answers_away() {
-    let mut places = Vec::new();
-    for (file, lesson) in lessons() {
-        let mut answers = 0..lesson.answers.len();
-        places.push(answers.find(|answer| lesson.is_right(*answer).unwrap()));
-        for Answer { text, .. } in &lesson.answers {
-            let told =
-                |title: &str, answer: &str| title.contains(answer.trim_end_matches(['.', '。']));
-            assert!(!told(&lesson.title.en, &text.en), "{file}: {}", text.en);
-            assert!(!told(&lesson.title.zh, &text.zh), "{file}: {}", text.zh);
+fn neither_position_nor_title_reveals_the_answer() {
+    let mut positions = BTreeMap::new();
+    for lesson in lessons() {
+        let correct = lesson.correct_answer().unwrap();
+        *positions.entry(correct).or_insert(0) += 1;
+        for answer in &lesson.answers {
+            for locale in [Locale::English, Locale::Chinese] {
+                let text = answer.text.get(locale).trim_end_matches(['.', '。']);
+                assert!(!lesson.title.get(locale).contains(text), "{text}");
+            }
         }
     }
-    let times = |place| places.iter().filter(|other| *other == place).count();
-    assert!(
-        places.iter().all(|place| times(place) * 2 <= places.len()),
-        "{places:?}"
-    );
-    let mut different = places.clone();
-    different.sort_unstable();
-    different.dedup();
-    assert!(different.len() >= 3, "{places:?}");
+    assert!(positions.len() >= 3, "{positions:?}");
+    let most = positions.values().max().unwrap();
+    assert!(most * 2 <= lessons().len(), "{positions:?}");
 }
 
 #[test]
-fn lessons_are_told_in_both_languages_and_named_as_their_files() {
-    let is_chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
-    for (number, (file, lesson)) in (1..).zip(lessons()) {
-        assert_eq!(file, format!("{number:02}-{}", lesson.name));
+fn every_file_is_embedded_in_order() {
+    let embedded: Vec<String> = (1..)
+        .zip(lessons())
+        .map(|(number, lesson)| format!("{number:02}-{}", lesson.name))
+        .collect();
+    let files = files("../src/content/lessons");
+    let names: Vec<&str> = files.iter().map(|file| stem(file)).collect();
+    assert_eq!(embedded, names);
+}
+
+#[test]
+fn lessons_are_translated() {
+    for lesson in lessons() {
         let texts = [
             &lesson.title,
             &lesson.symptom,
@@ -115,54 +97,78 @@ fn lessons_are_told_in_both_languages_and_named_as_their_files() {
             &lesson.remedy,
             &lesson.question,
         ];
-        for Text { en, zh } in texts.into_iter().chain(&lesson.checks) {
-            let marks = [en, zh].map(|text| text.matches('`').count());
-            assert!(marks[0] % 2 == 0 && marks[0] == marks[1], "{file}: {en}");
-            assert!(!en.is_empty() && !is_chinese(en), "{file}: {en}");
-            assert!(is_chinese(zh), "{file}: {zh}");
+        for text in texts.into_iter().chain(&lesson.checks) {
+            assert_translated(text);
         }
     }
 }
 
-/// docs/ONCALL.md cannot drift: `ORRERY_BLESS=1` writes it from the lessons.
 #[test]
-fn the_guide_for_people_on_call_is_made_of_the_lessons() {
-    let guide = |head: &str, [see, why, act, look]: [&str; 4], say: fn(&Text) -> &str| {
-        let mut out = format!("# {head}\n");
-        for (file, lesson) in lessons() {
-            out += &format!(
-                "\n## {}\n\n**{see}** {}\n\n**{why}** {}\n\n**{act}** {}\n\n**{look}**\n\n",
-                say(&lesson.title),
-                say(&lesson.symptom),
-                say(&lesson.cause),
-                say(&lesson.remedy)
-            );
-            for (number, check) in (1..).zip(&lesson.checks) {
-                out += &format!("{number}. {}\n", say(check));
-            }
-            out += &format!(
-                "\n[{}](../src/content/lessons/{file}.json)\n",
-                say(&lesson.question)
-            );
-        }
-        out
-    };
-    let english = guide(
-        "On call: from a symptom to its cause\n\n\
-        Fill in the words in CAPITALS. All commands only read, except those with `--execute`. Where `kaas-orrery` cannot reach\n\
-        the volume, copy the file with `kubectl exec POD -- cat /data/__cluster/assignment.json > assignment.json` and write\n\
-        `assignment.json` in place of `/data/__cluster`. \"kaas\" is kaas-rs/kaas 44f5471 of August 2026, where no version is named.",
-        ["You see:", "Because:", "Now:", "To be sure, look at:"],
-        |text| &text.en,
+fn the_runbook_is_up_to_date() {
+    let english = runbook(
+        Locale::English,
+        "On-call runbook\n\n\
+        Each section describes a symptom, its cause, what to do and how to confirm the diagnosis. Unless a version is given,\n\
+        \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n\n\
+        Replace the words in CAPITALS with your own values. All commands are read-only, except those with `--execute`.\n\
+        If `kaas-orrery` cannot access the volume, copy the assignment file and pass `assignment.json` instead of `/data/__cluster`:\n\n\
+        ```sh\nkubectl exec POD -- cat /data/__cluster/assignment.json > assignment.json\n```\n\n\
+        `cargo xtask bless` generates this page from `src/content/lessons/`.",
+        [
+            "Symptom:",
+            "Cause:",
+            "What to do:",
+            "How to confirm:",
+            "Exercise:",
+        ],
     );
     golden("../docs/ONCALL.md", &english);
-    let chinese = guide(
-        "值班：从症状到原因\n\n\
-        请替换大写的词。除带有 `--execute` 的命令外，所有命令都只读取。如果 `kaas-orrery` 无法访问卷，请用\n\
-        `kubectl exec POD -- cat /data/__cluster/assignment.json > assignment.json` 复制该文件，并用 `assignment.json` 代替\n\
-        `/data/__cluster`。未注明版本时，kaas 指 2026 年 8 月的 kaas-rs/kaas 44f5471。",
-        ["现象：", "原因：", "怎么办：", "如需确认，请检查："],
-        |text| &text.zh,
+    let chinese = runbook(
+        Locale::Chinese,
+        "值班手册\n\n\
+        每节介绍一种故障的现象、原因、处理方法和确认方法。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n\n\
+        请将命令中的大写单词替换为实际值。除带有 `--execute` 的命令外，所有命令均为只读。\n\
+        如果 `kaas-orrery` 无法访问卷，请先复制分配文件，再用 `assignment.json` 代替 `/data/__cluster`：\n\n\
+        ```sh\nkubectl exec POD -- cat /data/__cluster/assignment.json > assignment.json\n```\n\n\
+        本页由 `cargo xtask bless` 根据 `src/content/lessons/` 生成。",
+        ["现象：", "原因：", "处理方法：", "确认方法：", "练习："],
     );
     golden("../docs/ONCALL.zh.md", &chinese);
+}
+
+fn runbook(locale: Locale, introduction: &str, labels: [&str; 5]) -> String {
+    let [symptom, cause, remedy, checks, exercise] = labels;
+    let mut out = format!("# {introduction}\n");
+    for (number, lesson) in (1..).zip(lessons()) {
+        out += &format!(
+            "\n## {}\n\n**{symptom}** {}\n\n**{cause}** {}\n\n**{remedy}** {}\n\n**{checks}**\n\n",
+            lesson.title.get(locale),
+            lesson.symptom.get(locale),
+            lesson.cause.get(locale),
+            lesson.remedy.get(locale)
+        );
+        for (number, check) in (1..).zip(&lesson.checks) {
+            out += &format!("{number}. {}\n", check.get(locale));
+        }
+        let flag = match locale {
+            Locale::English => "",
+            Locale::Chinese => " --lang zh",
+        };
+        out += &format!(
+            "\n**{exercise}** {}\n\n\
+            `kaas-orrery learn {number}{flag}` ([JSON](../src/content/lessons/{number:02}-{}.json))\n",
+            lesson.question.get(locale),
+            lesson.name
+        );
+    }
+    out
+}
+
+fn scenario_file(answer: &Answer) -> Value {
+    serde_json::from_str(&answer.scenario_text()).unwrap()
+}
+
+fn passes(file: &Value) -> bool {
+    let scenario = scenario::parse(&file.to_string()).unwrap();
+    scenario::run(&scenario, None).outcome() == Outcome::Passed
 }

@@ -1,144 +1,174 @@
-//! The compiled catalogues say what Fluent itself would say.
+//! Formatting and consistency of the message catalogues.
 
-use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
-use orrery::base::messages::{Arg, Message, english, fill, grouped, joined};
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::build;
+use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
+use orrery::base::messages::{Arg, Catalogue, Key, Locale, Message, Segment};
+use orrery::kaas::rules;
 
-const CATALOGUES: [&str; 4] = [CORE, PAGE, CORE_CHINESE, PAGE_CHINESE];
-const CORE: &str = include_str!("../../src/base/messages/en.ftl");
-const PAGE: &str = include_str!("../../web/locales/en.ftl");
-const CORE_CHINESE: &str = include_str!("../../web/locales/zh-core.ftl");
-const PAGE_CHINESE: &str = include_str!("../../web/locales/zh.ftl");
+use crate::support::{read, stem, tests};
+
+#[allow(dead_code, reason = "the build scripts use the rest")]
+#[path = "../../src/base/messages/codegen.rs"]
+mod codegen;
 
 #[test]
-fn every_message_reads_as_fluent_formats_it() {
-    let texts = [
-        "",
-        "one",
-        "none",
-        "{ $count }",
-        "\u{1}count\u{1}\u{2}\u{3}",
-        "<b>\u{202e}",
+fn counts_are_exact_grouped_and_select_plurals() {
+    let key = Key::new(Catalogue::Page, "prove-steps");
+    let cases = [
+        (0, "0 steps"),
+        (1, "1 step"),
+        (999, "999 steps"),
+        (1001, "1,001 steps"),
+        (u64::MAX, "18,446,744,073,709,551,615 steps"),
     ];
-    let values: Vec<Arg> = [0, 1, 2, 999, 1000, 1_234_567]
-        .map(Arg::Count)
-        .into_iter()
-        .chain(texts.map(Arg::from))
-        .collect();
-    for catalogue in CATALOGUES {
-        let bundle = bundle(catalogue);
-        for (key, text) in build::compile(catalogue).unwrap() {
-            for value in &values {
-                let args: Vec<(&str, Arg)> =
-                    names(&text).map(|name| (name, value.clone())).collect();
-                assert_eq!(
-                    fill(&text, english, &args),
-                    fluent(&bundle, &key, &args),
-                    "{key} with {value:?}"
-                );
-            }
-            assert_eq!(
-                fill(&text, english, &[]),
-                fluent(&bundle, &key, &[]),
-                "{key} without values"
-            );
-        }
+    for (count, expected) in cases {
+        let args = [("count", Arg::Count(count))];
+        assert_eq!(key.format(Locale::English, &args), expected);
     }
 }
 
-/// Of the core's sentences, those that the page never shows need no translation.
 #[test]
-fn chinese_says_with_the_same_values_what_english_says() {
-    let elsewhere = [
+fn text_arguments_are_inserted_verbatim() {
+    let key = Key::new(Catalogue::Core, "json-expected-value");
+    for text in ["", "1000", "{ $found }", "\u{1}\n", "<b>\u{202e}"] {
+        assert_eq!(
+            key.format(Locale::English, &[("found", text.into())]),
+            format!("Expected a value, found \"{text}\".")
+        );
+    }
+}
+
+#[test]
+fn nested_messages_use_the_same_locale() {
+    let inner = Message {
+        key: Key::new(Catalogue::Core, "json-empty"),
+        args: Vec::new(),
+    };
+    let text = inner.text_in(Locale::Chinese);
+    assert_ne!(text, inner.text());
+    let outer = Message {
+        key: Key::new(Catalogue::Core, "json-expected-value"),
+        args: vec![("found", vec![inner.clone(), inner].into())],
+    };
+    let expected = format!("{text} + {text}");
+    assert!(outer.text_in(Locale::Chinese).contains(&expected));
+}
+
+#[test]
+fn segments_separate_arguments_and_still_select_on_them() {
+    // The broker's name equals the text of the selected variant.
+    let args = [
+        ("broker", "排空".into()),
+        ("slot", Arg::Count(1)),
+        ("health", "draining".into()),
+        ("count", Arg::Count(2000)),
+    ];
+    assert_eq!(
+        Key::new(Catalogue::Page, "card").segments(Locale::Chinese, &args),
+        [
+            Segment::Argument("排空".to_owned()),
+            Segment::Literal("，槽位 1，排空，协调 2,000".to_owned()),
+        ]
+    );
+}
+
+#[test]
+fn every_rule_has_a_description_that_falls_back_to_english() {
+    let mut ids = BTreeSet::new();
+    for rule in rules::ALL {
+        let message = rules::sentence(rule).unwrap();
+        assert_ne!(message.text_in(Locale::Chinese), message.key.id);
+        ids.insert(message.key.id.to_owned());
+    }
+    assert_eq!(ids, variables_by_id("en", "rules").into_keys().collect());
+    assert_eq!(Catalogue::Rules.format("none", Locale::Chinese, &[]), None);
+}
+
+#[test]
+fn messages_for_the_page_are_translated() {
+    let not_on_the_page = [
         "placement-",
         "request-",
         "scenario-run-",
         "scenario-record-",
     ];
-    for (english, chinese, left_out) in [
-        (PAGE, PAGE_CHINESE, &[][..]),
-        (CORE, CORE_CHINESE, &elsewhere[..]),
+    for (name, exempt) in [
+        ("page", &[][..]),
+        ("findings", &[]),
+        ("core", &not_on_the_page),
     ] {
-        let english = build::compile(english).unwrap();
-        let chinese = build::compile(chinese).unwrap();
-        let untranslated: Vec<_> = english
-            .keys()
-            .filter(|key| !chinese.contains_key(*key))
-            .filter(|key| !left_out.iter().any(|prefix| key.starts_with(prefix)))
+        let chinese = variables_by_id("zh", name);
+        let untranslated: Vec<String> = variables_by_id("en", name)
+            .into_keys()
+            .filter(|id| !chinese.contains_key(id))
+            .filter(|id| !exempt.iter().any(|prefix| id.starts_with(prefix)))
             .collect();
-        assert_eq!(untranslated, Vec::<&String>::new(), "English only");
-        for (key, text) in &chinese {
-            let known = english
-                .get(key)
-                .unwrap_or_else(|| panic!("{key} is Chinese only"));
-            let known: Vec<_> = names(known).collect();
-            let strange: Vec<_> = names(text).filter(|name| !known.contains(name)).collect();
-            assert_eq!(strange, Vec::<&str>::new(), "{key}");
+        assert_eq!(untranslated, Vec::<String>::new(), "{name}");
+    }
+}
+
+#[test]
+fn translations_use_only_the_ids_and_variables_of_the_english_catalogue() {
+    for file in std::fs::read_dir(tests().join("../src/base/messages/zh")).unwrap() {
+        let path = file.unwrap().path();
+        let english = variables_by_id("en", stem(&path));
+        for (id, variables) in variables_by_id("zh", stem(&path)) {
+            assert!(english.contains_key(&id), "{id} has no English text");
+            assert!(variables.is_subset(&english[&id]), "{id}: {variables:?}");
         }
     }
 }
 
 #[test]
-fn what_the_program_cannot_fill_in_does_not_build() {
+fn invalid_catalogues_fail_the_build() {
     let cases = [
-        (
-            "a = { NUMBER($n) }",
-            "the key a has something other than text, values and choices by a value",
-        ),
-        (
-            "a = x\nb = { a }",
-            "the key b has something other than text, values and choices by a value",
-        ),
-        (
-            "a = { $n ->\n *[one] x\n [two] y\n}",
-            "the key a has a choice whose default is not the last variant",
-        ),
-        (
-            "a = { $n ->\n *[one] { $m ->\n *[two] y\n }\n}",
-            "the key a has a choice within a choice",
-        ),
-        ("a = x\n .b = y", "the key a needs a text and no attributes"),
-        ("-a = x", "the term -a is not supported"),
-        ("a = x\na = y", "the catalogue has the key a twice"),
+        ("a = x\n .b = y", "message a must have a value and no"),
+        ("a = x\na = y", "duplicate message a"),
+        ("a = x\nb = }", "line 2: "),
     ];
-    for (catalogue, expected) in cases {
-        assert_eq!(build::compile(catalogue), Err(expected.to_owned()));
+    for (source, expected) in cases {
+        let error = codegen::parse_ids(source).unwrap_err();
+        assert!(error.starts_with(expected), "{error}");
     }
 }
 
-/// The names of the values in a compiled text.
-fn names(text: &str) -> impl Iterator<Item = &str> {
-    let values = text.split('\u{1}').skip(1).step_by(2);
-    let choices = text.split('\u{2}').skip(1).step_by(2);
-    values.chain(choices.filter_map(|choice| choice.split('\u{3}').next()))
+/// Reads a catalogue and returns the variables that each message uses.
+pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<String>> {
+    let source = read(&tests().join(format!("../src/base/messages/{locale}/{name}.ftl")));
+    let resource = fluent_syntax::parser::parse(source).unwrap();
+    let messages = resource.body.into_iter().filter_map(|entry| match entry {
+        Entry::Message(message) => Some((message.id.name, variables(&message.value?))),
+        _ => None,
+    });
+    messages.collect()
 }
 
-fn bundle(catalogue: &str) -> FluentBundle<FluentResource> {
-    let mut bundle = FluentBundle::new(vec!["en-US".parse().unwrap()]);
-    bundle.set_use_isolating(false);
-    bundle
-        .add_resource(FluentResource::try_new(catalogue.to_owned()).unwrap())
-        .unwrap();
-    bundle
-}
-
-fn fluent(bundle: &FluentBundle<FluentResource>, key: &str, args: &[(&str, Arg)]) -> String {
-    let args: FluentArgs = args
-        .iter()
-        .map(|(name, value)| {
-            let value = match value {
-                // Fluent does not group thousands.
-                Arg::Count(count) if *count >= 1000 => FluentValue::from(grouped(*count)),
-                Arg::Count(count) => FluentValue::from(*count),
-                Arg::Text(text) => FluentValue::from(text.as_str()),
-                Arg::Sentences(sentences) => FluentValue::from(joined(sentences, Message::text)),
-            };
-            (*name, value)
-        })
-        .collect();
-    let pattern = bundle.get_message(key).unwrap().value().unwrap();
-    bundle
-        .format_pattern(pattern, Some(&args), &mut Vec::new())
-        .into_owned()
+fn variables(pattern: &Pattern<String>) -> BTreeSet<String> {
+    let mut names = BTreeSet::new();
+    for element in &pattern.elements {
+        let PatternElement::Placeable { expression } = element else {
+            continue;
+        };
+        let inline = match expression {
+            Expression::Inline(inline) => inline,
+            Expression::Select { selector, variants } => {
+                names.extend(
+                    variants
+                        .iter()
+                        .flat_map(|variant| variables(&variant.value)),
+                );
+                selector
+            }
+        };
+        match inline {
+            InlineExpression::VariableReference { id } => {
+                names.insert(id.name.clone());
+            }
+            InlineExpression::StringLiteral { .. } => {}
+            // Usually a variable without its `$`.
+            other => panic!("expected a variable or a string, found {other:?}"),
+        }
+    }
+    names
 }

@@ -1,7 +1,8 @@
-//! Scenarios that come with the page: the files that the tests play, too.
+//! The example scenarios in the page's menu.
 
 use std::rc::Rc;
 
+use orrery::content::bundled_scenario;
 use yew::UseReducerDispatcher;
 
 use crate::messages::{Key, keys};
@@ -10,36 +11,79 @@ use crate::state::{Action, Notice, State};
 
 /// An example in the menu.
 pub struct Example {
-    /// As the file has it, in the language of the page.
+    /// The title of the scenario file, translated.
     pub title: Key,
-    /// What there is to see.
+    /// A one-line description.
     pub hint: Key,
+    /// The path of the bundled scenario; `None` for the demo, which is built from edits.
+    path: Option<&'static str>,
 }
 
-/// In the order of the menu; the first one is what the page begins with.
+/// The examples in menu order. The page starts with the first.
 pub const EXAMPLES: &[Example] = &[
-    example(keys::EXAMPLE_ROLLING, keys::EXAMPLE_ROLLING_HINT),
-    example(keys::EXAMPLE_CRASH, keys::EXAMPLE_CRASH_HINT),
-    example(keys::EXAMPLE_DRAIN, keys::EXAMPLE_DRAIN_HINT),
-    example(keys::EXAMPLE_SCALE_UP, keys::EXAMPLE_SCALE_UP_HINT),
-    example(keys::EXAMPLE_FIRST, keys::EXAMPLE_FIRST_HINT),
-    example(keys::EXAMPLE_LOST, keys::EXAMPLE_LOST_HINT),
-    example(keys::EXAMPLE_DIVISOR, keys::EXAMPLE_DIVISOR_HINT),
-    example(
-        keys::EXAMPLE_DIVISOR_BROKEN,
-        keys::EXAMPLE_DIVISOR_BROKEN_HINT,
-    ),
-    example(keys::EXAMPLE_SWEEP, keys::EXAMPLE_SWEEP_HINT),
-    example(keys::EXAMPLE_LATE, keys::EXAMPLE_LATE_HINT),
-    example(keys::EXAMPLE_WINDOW, keys::EXAMPLE_WINDOW_HINT),
-    example(keys::EXAMPLE_IDS, keys::EXAMPLE_IDS_HINT),
+    Example {
+        title: keys::EXAMPLE_ROLLING,
+        hint: keys::EXAMPLE_ROLLING_HINT,
+        path: None,
+    },
+    Example {
+        title: keys::EXAMPLE_CRASH,
+        hint: keys::EXAMPLE_CRASH_HINT,
+        path: Some("scenarios/crash-drops-the-entry"),
+    },
+    Example {
+        title: keys::EXAMPLE_DRAIN,
+        hint: keys::EXAMPLE_DRAIN_HINT,
+        path: Some("scenarios/drain-repicks-once"),
+    },
+    Example {
+        title: keys::EXAMPLE_SCALE_UP,
+        hint: keys::EXAMPLE_SCALE_UP_HINT,
+        path: Some("scenarios/add-broker-shields-entries"),
+    },
+    Example {
+        title: keys::EXAMPLE_FIRST,
+        hint: keys::EXAMPLE_FIRST_HINT,
+        path: Some("scenarios/first-entry-same-hash"),
+    },
+    Example {
+        title: keys::EXAMPLE_LOST,
+        hint: keys::EXAMPLE_LOST_HINT,
+        path: Some("scenarios/lost-entry-falls-through"),
+    },
+    Example {
+        title: keys::EXAMPLE_DIVISOR,
+        hint: keys::EXAMPLE_DIVISOR_HINT,
+        path: Some("scenarios/divisor-full-broker-set"),
+    },
+    Example {
+        title: keys::EXAMPLE_DIVISOR_BROKEN,
+        hint: keys::EXAMPLE_DIVISOR_BROKEN_HINT,
+        path: Some("scenarios/divisor-alive-count"),
+    },
+    Example {
+        title: keys::EXAMPLE_SWEEP,
+        hint: keys::EXAMPLE_SWEEP_HINT,
+        path: Some("scenarios/sweep-resident"),
+    },
+    Example {
+        title: keys::EXAMPLE_LATE,
+        hint: keys::EXAMPLE_LATE_HINT,
+        path: Some("scenarios/late-reader-still-lists"),
+    },
+    Example {
+        title: keys::EXAMPLE_WINDOW,
+        hint: keys::EXAMPLE_WINDOW_HINT,
+        path: Some("scenarios/auto-crash-window"),
+    },
+    Example {
+        title: keys::EXAMPLE_IDS,
+        hint: keys::EXAMPLE_IDS_HINT,
+        path: Some("scenarios/hostile-group-ids"),
+    },
 ];
 
-const fn example(title: Key, hint: Key) -> Example {
-    Example { title, hint }
-}
-
-/// Puts an example on the stage.
+/// Opens an example in the cluster view.
 pub fn open(at: usize, dispatch: &UseReducerDispatcher<State>) {
     dispatch.dispatch(match played(at) {
         Ok(model) => Action::Played(model),
@@ -47,9 +91,10 @@ pub fn open(at: usize, dispatch: &UseReducerDispatcher<State>) {
     });
 }
 
-/// Plays an example up to its first move, where there is something to see.
+/// Runs an example up to the first step that moves a group.
 pub fn played(at: usize) -> Result<Rc<Model>, String> {
-    let Some(file) = at.checked_sub(1).and_then(file) else {
+    let path = EXAMPLES.get(at).and_then(|example| example.path);
+    let Some(file) = path.and_then(bundled_scenario) else {
         return Ok(Rc::new(Model::demo()));
     };
     let mut model = Model::of_scenario(file)?;
@@ -60,20 +105,13 @@ pub fn played(at: usize) -> Result<Rc<Model>, String> {
     Ok(Rc::new(model))
 }
 
-/// A scenario by its number: the examples after the first, which is made of edits, then what claims rest on.
-pub fn file(number: usize) -> Option<&'static str> {
-    include_str!(concat!(env!("OUT_DIR"), "/scenarios"))
-        .lines()
-        .nth(number)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::messages::t;
 
     #[test]
-    fn every_example_plays_whole_and_is_called_as_its_file_says() {
+    fn every_example_runs_completely_and_has_the_title_of_its_file() {
         for (at, example) in EXAMPLES.iter().enumerate() {
             let model = played(at).unwrap();
             assert_eq!(*model.title, *t(example.title));

@@ -1,91 +1,61 @@
-//! The page's sentences: keys of `locales/en.ftl`, filled in with values.
+//! Formats messages in the page's current locale.
 
 use std::cell::Cell;
 
-pub use orrery::base::messages::Key;
-use orrery::base::messages::{Arg, Catalogue, Message, chosen, english, filled, joined};
+use orrery::base::messages::{Arg, Message, Segment};
+pub use orrery::base::messages::{Key, Locale};
 use yew::prelude::*;
 
 use crate::names;
 
-/// One constant per key, made at build time: a key that is missing does not compile, an unused one is dead code.
+/// One generated constant per message of `src/base/messages/en/page.ftl`.
 pub mod keys {
-    use super::Key;
+    use orrery::base::messages::{Catalogue, Key};
 
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 }
 
-/// A language other than English.
-#[derive(Clone, Copy, Debug)]
-pub struct Language {
-    /// The page's sentences.
-    pub page: Catalogue,
-    /// The core's.
-    pub core: Catalogue,
-    /// What [`claims`] returns.
-    claims: &'static str,
+thread_local! {
+    static LOCALE: Cell<Locale> = const { Cell::new(Locale::English) };
 }
+
+/// The current locale.
+pub fn locale() -> Locale {
+    LOCALE.get()
+}
+
+/// Sets the locale for all messages formatted from now on.
+pub fn set_locale(locale: Locale) {
+    LOCALE.set(locale);
+}
+
+/// A locale other than English.
+#[derive(Clone, Copy, Debug)]
+pub struct Language(Locale);
 
 impl Language {
-    /// Simplified Chinese. Named by `later.rs` alone, so that it travels apart from the page.
-    pub const CHINESE: Self = Self {
-        page: Catalogue {
-            messages: include!(concat!(env!("OUT_DIR"), "/zh.rs")),
-            plural: without_plural,
-        },
-        core: Catalogue {
-            messages: include!(concat!(env!("OUT_DIR"), "/zh-core.rs")),
-            plural: without_plural,
-        },
-        claims: include_str!(concat!(env!("OUT_DIR"), "/claims.zh")),
-    };
+    /// Simplified Chinese.
+    pub const CHINESE: Self = Self(Locale::Chinese);
 }
 
-fn without_plural(_: u64) -> &'static str {
-    "other"
-}
-
-thread_local! {
-    static SPOKEN: Cell<Option<Language>> = const { Cell::new(None) };
-}
-
-/// From now on sentences are in this language; `None`: English.
+/// Like [`set_locale`]; `None` is English.
 pub fn speak(language: Option<Language>) {
-    SPOKEN.set(language);
+    set_locale(language.map_or(Locale::English, |language| language.0));
 }
 
-/// A sentence of the core.
+/// Formats a message of the core.
 pub fn tell(message: &Message) -> String {
-    let translated = SPOKEN.get().and_then(|language| {
-        let args: Vec<(&str, Arg)> = message
-            .args
-            .iter()
-            .map(|(name, value)| match value {
-                Arg::Sentences(sentences) => (*name, Arg::Text(joined(sentences, tell))),
-                value => (*name, value.clone()),
-            })
-            .collect();
-        language.core.text(message.key.id, &args)
-    });
-    translated.unwrap_or_else(|| message.text())
+    message.text_in(locale())
 }
 
-/// The titles of the documents of `claims/`, each with what its claims say and why they hold or not, by line.
-pub fn claims() -> &'static str {
-    SPOKEN.get().map_or(
-        include_str!(concat!(env!("OUT_DIR"), "/claims.en")),
-        |language| language.claims,
-    )
-}
-
-/// A sentence under construction.
+/// A builder for a message with arguments.
 #[derive(Clone, Debug)]
 pub struct Say {
     key: Key,
     args: Vec<(&'static str, Arg)>,
 }
 
-/// Begins a sentence.
+/// Starts a message with arguments.
 pub fn say(key: Key) -> Say {
     Say {
         key,
@@ -93,13 +63,13 @@ pub fn say(key: Key) -> Say {
     }
 }
 
-/// A sentence without values.
+/// Formats a message without arguments.
 pub fn t(key: Key) -> String {
     say(key).text()
 }
 
 impl Say {
-    /// Fills in a number: thousands are grouped, plural rules see it.
+    /// Adds a number, which gets thousands separators and selects plural forms.
     #[must_use]
     pub fn count(mut self, name: &'static str, count: impl TryInto<u64>) -> Self {
         self.args
@@ -107,58 +77,26 @@ impl Say {
         self
     }
 
-    /// Fills in a name or a value: shown as text, and emphasised by [`Self::html`].
+    /// Adds a text, which is escaped and shortened by [`names::shown`].
     #[must_use]
     pub fn name(mut self, name: &'static str, value: &str) -> Self {
-        self.args.push((name, Arg::Text(value.to_owned())));
+        self.args.push((name, Arg::Text(names::shown(value))));
         self
     }
 
-    /// The sentence as text.
+    /// Formats the message as plain text.
     pub fn text(&self) -> String {
-        self.format(|_, name| names::shown(name))
+        self.key.format(locale(), &self.args)
     }
 
-    /// The sentence with its names in bold, each isolated from the direction of the text around it.
+    /// Formats the message with its text arguments in bold and bidi-isolated.
     pub fn html(&self) -> Html {
-        // A name is put in after the sentence is cut, so nothing in it can be taken for a cut.
-        let sentence = self.format(|at, _| format!("{CUT}{at}{CUT}"));
-        sentence
-            .split(CUT)
-            .enumerate()
-            .map(|(at, part)| {
-                match (
-                    at % 2,
-                    part.parse::<usize>().ok().and_then(|at| self.args.get(at)),
-                ) {
-                    (1, Some((_, Arg::Text(name)))) => {
-                        html! { <b><bdi>{ names::shown(name) }</bdi></b> }
-                    }
-                    _ => html! { {part} },
-                }
+        let segments = self.key.segments(locale(), &self.args).into_iter();
+        segments
+            .map(|segment| match segment {
+                Segment::Literal(text) => html! { { text } },
+                Segment::Argument(name) => html! { <b><bdi>{ name }</bdi></b> },
             })
             .collect()
     }
-
-    fn format(&self, name_at: impl Fn(usize, &str) -> String) -> String {
-        let args: Vec<(&str, Arg)> = self
-            .args
-            .iter()
-            .enumerate()
-            .map(|(at, (name, value))| match value {
-                Arg::Count(count) => (*name, Arg::Count(*count)),
-                Arg::Text(text) => (*name, Arg::Text(name_at(at, text))),
-                Arg::Sentences(sentences) => (*name, Arg::Text(joined(sentences, tell))),
-            })
-            .collect();
-        // Choices are made by the values themselves, whatever stands for them in the text.
-        let translated = SPOKEN
-            .get()
-            .and_then(|language| language.page.chosen(self.key.id, &self.args));
-        let text = translated.unwrap_or_else(|| chosen(self.key.english, english, &self.args));
-        filled(&text, &args)
-    }
 }
-
-/// Stands around the number of a name while a sentence is cut; no catalogue text holds it.
-const CUT: char = '\u{e000}';

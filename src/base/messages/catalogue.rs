@@ -1,101 +1,143 @@
-//! Sentences of one language, filled in with values.
+//! The embedded Fluent catalogues, formatted by `fluent-bundle`.
 
-use super::{Arg, Message, grouped, joined};
+use std::fmt;
+use std::sync::OnceLock;
 
-/// The messages of one language, which a build script compiled from a Fluent file
-/// (`build/messages.rs` describes the form).
-#[derive(Clone, Copy, Debug)]
-pub struct Catalogue {
-    /// Key and text, sorted by key.
-    pub messages: &'static [(&'static str, &'static str)],
-    /// The plural category of a count in this language, in Unicode's words: "one", "few", "other", ..
-    pub plural: fn(u64) -> &'static str,
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+
+use super::{Arg, grouped, joined};
+
+/// A supported language.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Locale {
+    /// English, also the fallback for messages without a translation.
+    #[default]
+    English,
+    /// Simplified Chinese.
+    Chinese,
+}
+
+impl Locale {
+    /// Selects the locale for a language tag such as `zh-CN`. Unsupported languages get English.
+    #[must_use]
+    pub fn from_tag(tag: &str) -> Self {
+        if tag.starts_with("zh") {
+            Self::Chinese
+        } else {
+            Self::English
+        }
+    }
+
+    /// The language tag: `en` or `zh`.
+    #[must_use]
+    pub const fn tag(self) -> &'static str {
+        match self {
+            Self::English => "en",
+            Self::Chinese => "zh",
+        }
+    }
+}
+
+/// A namespace of messages, stored as `LOCALE/NAME.ftl` next to this module.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Catalogue {
+    /// Errors, findings and explanations that the core returns.
+    Core,
+    /// Descriptions of the kaas coordinator rules, as `rule-ID`.
+    Rules,
+    /// Why each finding matters, by finding code.
+    Findings,
+    /// Errors of the npm package.
+    Package,
+    /// Output of the command line.
+    Cli,
+    /// Text of the web page.
+    Page,
 }
 
 impl Catalogue {
-    /// The sentence with this key; `None` if the catalogue lacks it.
+    /// Formats the message `id`, or returns `None` if there is no such message.
+    ///
+    /// A missing argument appears as `{$name}`.
     #[must_use]
-    pub fn text(&self, key: &str, args: &[(&str, Arg)]) -> Option<String> {
-        Some(filled(&self.chosen(key, args)?, args))
+    pub fn format(self, id: &str, locale: Locale, args: &[(&str, Arg)]) -> Option<String> {
+        // Enough for most messages. Fluent writes many short pieces, which would each reallocate.
+        let mut text = String::with_capacity(128);
+        self.write(&mut text, id, locale, args)?;
+        Some(text)
     }
 
-    /// The sentence with this key as [`chosen`] leaves it; `None` if the catalogue lacks it.
-    #[must_use]
-    pub fn chosen(&self, key: &str, args: &[(&str, Arg)]) -> Option<String> {
-        let at = self
-            .messages
-            .binary_search_by(|(known, _)| (*known).cmp(key));
-        let (_, text) = self.messages.get(at.ok()?)?;
-        Some(chosen(text, self.plural, args))
+    /// Like [`Self::format`], but writes to `out`.
+    pub(super) fn write(
+        self,
+        out: &mut impl fmt::Write,
+        id: &str,
+        locale: Locale,
+        args: &[(&str, Arg)],
+    ) -> Option<()> {
+        let find = |locale| {
+            let bundle = self.bundle(locale)?;
+            Some((locale, bundle, bundle.get_message(id)?.value()?))
+        };
+        let (locale, bundle, pattern) = find(locale).or_else(|| find(Locale::English))?;
+        // Reversed, so that the first of two arguments with the same name wins.
+        let args: FluentArgs<'_> = args
+            .iter()
+            .rev()
+            .map(|(name, value)| (*name, fluent_value(value, locale)))
+            .collect();
+        // Resolver errors need no handling: Fluent shows the unresolved name in the text.
+        bundle
+            .write_pattern(out, pattern, Some(&args), &mut Vec::new())
+            .ok()
     }
-}
 
-/// The plural category of a count in English.
-#[must_use]
-pub fn english(count: u64) -> &'static str {
-    if count == 1 { "one" } else { "other" }
-}
+    /// Parses the catalogue on first use. Returns `None` if it has no file in this locale.
+    fn bundle(self, locale: Locale) -> Option<&'static Bundle> {
+        static BUNDLES: [OnceLock<Bundle>; SOURCES.len()] =
+            [const { OnceLock::new() }; SOURCES.len()];
+        let ((_, _, source), bundle) = SOURCES
+            .iter()
+            .zip(&BUNDLES)
+            .find(|((tag, name, _), _)| *name == self.name() && *tag == locale.tag())?;
+        Some(bundle.get_or_init(|| parse(source, locale)))
+    }
 
-/// Fills in a compiled text.
-#[must_use]
-pub fn fill(text: &str, plural: fn(u64) -> &'static str, args: &[(&str, Arg)]) -> String {
-    // Values come in after all choices are made, so nothing in them can be taken for a mark.
-    filled(&chosen(text, plural, args), args)
-}
-
-/// A compiled text with its choices made and its values still to come: for [`filled`].
-#[must_use]
-pub fn chosen(text: &str, plural: fn(u64) -> &'static str, args: &[(&str, Arg)]) -> String {
-    let value = |name: &str| args.iter().find(|(known, _)| *known == name);
-    replaced(text, CHOICE, |choice| {
-        let mut parts = choice.split(VARIANT);
-        let value = parts.next().and_then(value);
-        loop {
-            match (parts.next(), parts.next()) {
-                (Some(key), Some(text)) => {
-                    if value.is_some_and(|(_, value)| fits(key, value, plural)) {
-                        return text.to_owned();
-                    }
-                }
-                (last, _) => return last.unwrap_or_default().to_owned(),
-            }
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Core => "core",
+            Self::Rules => "rules",
+            Self::Findings => "findings",
+            Self::Package => "package",
+            Self::Cli => "cli",
+            Self::Page => "page",
         }
-    })
+    }
 }
 
-/// A text without choices, with these values.
-#[must_use]
-pub fn filled(text: &str, args: &[(&str, Arg)]) -> String {
-    let value = |name: &str| args.iter().find(|(known, _)| *known == name);
-    replaced(text, VALUE, |name| match value(name) {
-        Some((_, Arg::Text(text))) => text.clone(),
-        Some((_, Arg::Count(count))) => grouped(*count),
-        Some((_, Arg::Sentences(sentences))) => joined(sentences, Message::text),
-        None => format!("{{${name}}}"),
-    })
+fn parse(source: &str, locale: Locale) -> Bundle {
+    // The build script rejects syntax errors and duplicate ids.
+    let resource = FluentResource::try_new(source.to_owned()).unwrap_or_else(|(valid, _)| valid);
+    let mut bundle = Bundle::new_concurrent(locale.tag().parse().into_iter().collect());
+    // Bidi isolation marks would end up in JSON, terminals and copied commands.
+    bundle.set_use_isolating(false);
+    bundle.add_resource_overriding(resource);
+    bundle
 }
 
-fn fits(key: &str, value: &Arg, plural: fn(u64) -> &'static str) -> bool {
+fn fluent_value(value: &Arg, locale: Locale) -> FluentValue<'_> {
     match value {
-        Arg::Text(text) => key == text,
-        Arg::Count(count) => key == plural(*count) || key == count.to_string(),
-        Arg::Sentences(_) => false,
+        Arg::Text(text) => text.as_str().into(),
+        Arg::Count(count @ ..1000) => (*count).into(),
+        // Fluent numbers are floats without thousands separators. As text, a large count stays
+        // exact and selects the default variant, which is its plural form in both locales.
+        Arg::Count(count) => grouped(*count).into(),
+        Arg::Sentences(messages) => joined(messages, |message| message.text_in(locale)).into(),
     }
 }
 
-/// The text with each part between two of these marks replaced.
-fn replaced(text: &str, mark: char, with: impl Fn(&str) -> String) -> String {
-    let mut out = String::new();
-    for (at, part) in text.split(mark).enumerate() {
-        if at % 2 == 0 {
-            out.push_str(part);
-        } else {
-            out.push_str(&with(part));
-        }
-    }
-    out
-}
+type Bundle = FluentBundle<FluentResource>;
 
-const VALUE: char = '\u{1}';
-const CHOICE: char = '\u{2}';
-const VARIANT: char = '\u{3}';
+/// Language tag, name and text of every `.ftl` file.
+const SOURCES: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/catalogues.rs"));

@@ -4,24 +4,17 @@
 //! formats the same key and arguments from its own catalogue.
 
 mod catalogue;
+mod key;
 
-pub use catalogue::{Catalogue, chosen, english, fill, filled};
+pub use catalogue::{Catalogue, Locale};
+pub use key::{Key, Segment};
 use serde::{Serialize, Serializer, ser::SerializeMap};
 
 /// The keys of the catalogue, one constant each, made at build time.
 pub(crate) mod keys {
-    use super::Key;
+    use super::{Catalogue, Key};
 
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
-}
-
-/// A sentence of a catalogue. It carries its text, so that a program has only those that it says.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Key {
-    /// Its name there.
-    pub id: &'static str,
-    /// Its English text, compiled.
-    pub english: &'static str,
 }
 
 /// A sentence: its key in the catalogue and the values that it names.
@@ -79,7 +72,13 @@ impl Message {
     /// The sentence in English.
     #[must_use]
     pub fn text(&self) -> String {
-        fill(self.key.english, english, &self.args)
+        self.text_in(Locale::English)
+    }
+
+    /// Formats the message in `locale`, or in English if it has no translation.
+    #[must_use]
+    pub fn text_in(&self, locale: Locale) -> String {
+        self.key.format(locale, &self.args)
     }
 
     /// Serialises the sentence in place of its arguments.

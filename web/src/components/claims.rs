@@ -5,15 +5,14 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use orrery::analysis::invariant::INVARIANTS;
-use orrery::base::json;
-use orrery::content::claim::{Evidence, Verdict};
+use orrery::content::{Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome, Verdict};
 use yew::prelude::*;
 
 use super::Shared;
 use super::lessons::marked;
 use super::prove::open_on_click;
-use crate::claims::{self, Checked, Claim};
-use crate::messages::{self, Key, keys, say, t, tell};
+use crate::claims::{self, ClaimCard, Recheck, Section};
+use crate::messages::{Key, keys, locale, say, t, tell};
 use crate::ui;
 
 /// Which claims are shown.
@@ -38,7 +37,7 @@ pub fn cards(
 ) -> Html {
     WANTED.set((**wanted).clone());
     let documents = ALL.with(Rc::clone);
-    let all = || documents.iter().flatten();
+    let all = || documents.iter().flat_map(|(_, cards)| cards);
     let choice = |verdict: Option<Verdict>| {
         let (_, icon, word) = verdict.map_or(("", "filter", keys::ALL), mark);
         let is_chosen = wanted.verdict == verdict;
@@ -49,7 +48,7 @@ pub fn cards(
                 wanted.set(Wanted { verdict, search });
             })
         };
-        html! { <button type="button" class="toggle" aria-pressed={is_chosen.to_string()} {onclick}>{ ui::icon(icon) }{ t(word) }<b>{ all().filter(|claim| is_of(claim, verdict)).count() }</b></button> }
+        html! { <button type="button" class="toggle" aria-pressed={is_chosen.to_string()} {onclick}>{ ui::icon(icon) }{ t(word) }<b>{ all().filter(|state| is_of(state, verdict)).count() }</b></button> }
     };
     let oninput = {
         let wanted = wanted.clone();
@@ -61,16 +60,14 @@ pub fn cards(
     };
     let search = plain(&wanted.search);
     let mut shown = 0;
-    let mut lines = messages::claims().lines();
-    let mut line = || lines.next().unwrap_or_default();
-    let list = documents.iter().map(|claims| {
-        let title = line();
-        let cards = claims.iter().filter_map(|claim| {
-            let texts = [line(), line()];
+    let list = documents.iter().map(|(document, cards)| {
+        let title = document.title.get(locale());
+        let cards = cards.iter().filter_map(|state| {
+            let texts = [&state.claim.says, &state.claim.why].map(|text| text.get(locale()));
             let text = plain(&texts.join("\n"));
-            let fits = is_of(claim, wanted.verdict)
+            let fits = is_of(state, wanted.verdict)
                 && search.split_whitespace().all(|word| text.contains(word));
-            fits.then(|| card(shared, claim, texts, draw))
+            fits.then(|| card(shared, state, texts, draw))
         });
         let cards: Vec<Html> = cards.collect();
         shown += cards.len();
@@ -82,7 +79,7 @@ pub fn cards(
             <div class="row">
                 <span class="kinds" role="group" aria-label={t(keys::FILTER)}>
                     { choice(None) }
-                    { for VERDICTS.map(Some).map(choice) }
+                    { for Verdict::ALL.map(Some).map(choice) }
                 </span>
                 <label class="field">{ ui::icon("search") }<input type="search" aria-label={t(keys::CLAIMS_FIND)} placeholder={t(keys::CLAIMS_FIND)} value={wanted.search.to_string()} {oninput} /></label>
                 <span class="dim" role="status">{ say(keys::LESSONS_DONE).count("done", shown as u64).count("count", all().count() as u64).text() }</span>
@@ -100,45 +97,49 @@ fn plain(text: &str) -> String {
     text.replace('`', "").to_lowercase()
 }
 
-fn is_of(claim: &Claim, verdict: Option<Verdict>) -> bool {
-    verdict.is_none_or(|verdict| claim.verdict == verdict)
+fn is_of(state: &ClaimCard, verdict: Option<Verdict>) -> bool {
+    verdict.is_none_or(|verdict| state.claim.verdict == verdict)
 }
 
 /// What is said, whether it is true, why, and what shows that.
 fn card(
     shared: &Shared,
-    claim: &Rc<Claim>,
+    state: &Rc<ClaimCard>,
     [says, why]: [&str; 2],
     draw: &UseForceUpdateHandle,
 ) -> Html {
+    let claim = state.claim;
     let (class, icon, word) = mark(claim.verdict);
-    let sides = claim
-        .sides
-        .iter()
-        .zip([keys::CLAIM_FOR, keys::CLAIM_AGAINST]);
-    let sides = sides.filter(|(side, _)| !side.is_empty());
+    let sides = [(true, keys::CLAIM_FOR), (false, keys::CLAIM_AGAINST)].map(|(supports, name)| {
+        let side = state
+            .evidence
+            .iter()
+            .filter(|(evidence, _)| evidence.supports == supports);
+        (side.collect::<Vec<_>>(), name)
+    });
+    let sides = sides.into_iter().filter(|(side, _)| !side.is_empty());
     html! {
         <li class="panel" key={says.to_owned()}>
-            <div class="row"><span class={classes!("pill", class)}>{ ui::icon(icon) }{ t(word) }</span><span class="dim">{ "¶ " }{ &claim.paragraphs }</span></div>
+            <div class="row"><span class={classes!("pill", class)}>{ ui::icon(icon) }{ t(word) }</span><span class="dim">{ "¶ " }{ claim.paragraphs() }</span></div>
             <h3>{ marked(says) }</h3>
             <p>{ marked(why) }</p>
             { for sides.map(|(side, name)| html! {
                 <><h4>{ t(name) }</h4><ul>{ for side.iter().map(|(evidence, title)| html! { <li>{ told(shared, evidence, title) }</li> }) }</ul></>
             }) }
             if claim.verdict != Verdict::NotModelled {
-                { check(claim, says, draw) }
+                { check(state, says, draw) }
             }
         </li>
     }
 }
 
 /// Asks the model again, and tells what it says.
-fn check(claim: &Rc<Claim>, says: &str, draw: &UseForceUpdateHandle) -> Html {
-    let count = claim.sides.iter().flatten().count();
-    let result = match claim.checked.get() {
-        Checked::Not => Html::default(),
-        Checked::Running => html! { t(keys::PROVE_RUNNING) },
-        Checked::True(shown) => {
+fn check(state: &Rc<ClaimCard>, says: &str, draw: &UseForceUpdateHandle) -> Html {
+    let count = state.evidence.len();
+    let result = match state.recheck.get() {
+        Recheck::Idle => Html::default(),
+        Recheck::Running => html! { t(keys::PROVE_RUNNING) },
+        Recheck::Done(shown) => {
             let text = say(keys::CLAIM_SHOWN)
                 .count("shown", shown as u64)
                 .count("count", count as u64);
@@ -146,13 +147,14 @@ fn check(claim: &Rc<Claim>, says: &str, draw: &UseForceUpdateHandle) -> Html {
         }
     };
     let onclick = {
-        let (claim, draw) = (claim.clone(), draw.clone());
+        let (state, draw) = (state.clone(), draw.clone());
         Callback::from(move |_: MouseEvent| {
-            claim.checked.set(Checked::Running);
+            state.recheck.set(Recheck::Running);
             draw.force_update();
-            let (claim, draw) = (claim.clone(), draw.clone());
+            let (state, draw) = (state.clone(), draw.clone());
             let ask = move || {
-                claim.check();
+                let reproduced = state.claim.count_reproduced();
+                state.recheck.set(Recheck::Done(reproduced));
                 draw.force_update();
             };
             Timeout::new(FRAME_MS, ask).forget();
@@ -162,47 +164,49 @@ fn check(claim: &Rc<Claim>, says: &str, draw: &UseForceUpdateHandle) -> Html {
 }
 
 /// One piece of evidence: a scenario to open, or what was searched or counted.
-fn told(shared: &Shared, evidence: &Evidence, title: &str) -> Html {
-    match evidence {
-        Evidence::Scenario(number) => {
-            let number = number.clone();
-            let onclick = open_on_click(shared, move || claims::scenario(&number).to_owned());
+fn told(shared: &Shared, evidence: &'static Evidence, title: &str) -> Html {
+    match &evidence.check {
+        Check::Scenario { scenario } => {
+            let onclick = open_on_click(shared, move || scenario.clone());
             html! { <button type="button" class="btn sm" {onclick}>{ ui::icon("stage") }<span lang="en">{ title }</span></button> }
         }
-        Evidence::Search {
+        Check::Invariant(InvariantCheck {
             invariant,
-            head,
-            events,
-            holds,
-        } => {
+            rules,
+            expected,
+        }) => {
+            let (events, outcome) = match expected {
+                SearchOutcome::Holds(events) => (events, format!(" · {}", t(keys::PROVE_HOLDS))),
+                SearchOutcome::Breaks(events) => (events, t(keys::PROVE_BROKEN)),
+            };
             let invariant = INVARIANTS.iter().find(|known| known.id == invariant);
             let steps = say(keys::PROVE_STEPS).count("count", *events);
-            let rules = json::parse(head).ok();
-            let rules = rules
-                .as_ref()
-                .and_then(|head| head.get("rules")?.as_object()?.first());
-            let rules = rules
-                .map(|rule| format!("{} {}", rule.key, rule.value.as_str().unwrap_or_default()));
+            let rules = if rules.is_empty() {
+                t(keys::PROVE_REAL)
+            } else {
+                let variants = rules.iter().map(|(id, variant)| format!("{id} {variant}"));
+                variants.collect::<Vec<_>>().join(", ")
+            };
             html! {
                 <>
                     { invariant.map(|invariant| tell(&invariant.sentence())) }
-                    <span class="dim">{ " " }{ rules.unwrap_or_else(|| t(keys::PROVE_REAL)) }{ " · " }{ steps.text() }{ if *holds { format!(" · {}", t(keys::PROVE_HOLDS)) } else { t(keys::PROVE_BROKEN) } }</span>
+                    <span class="dim">{ " " }{ rules }{ " · " }{ steps.text() }{ outcome }</span>
                 </>
             }
         }
-        Evidence::Moves {
+        Check::Movement(MovementCheck {
             groups,
             before,
             after,
             moved,
-        } => {
+        }) => {
             let moved = say(keys::TABLE_CAPTION)
                 .count("shown", *moved)
                 .count("total", *groups);
-            let [before, after] = [before, after].map(|brokers| {
+            let [before, after] = [before, after].map(|set| {
                 say(keys::CLAIM_BROKERS)
-                    .count("alive", brokers.alive().len() as u64)
-                    .count("count", brokers.len() as u64)
+                    .count("alive", set.alive.len())
+                    .count("count", set.brokers.len())
                     .text()
             });
             html! { <>{ before }{ " → " }{ after }<span class="dim">{ " · " }{ t(keys::MOVED) }{ " · " }{ moved.text() }</span></> }
@@ -223,14 +227,8 @@ fn mark(verdict: Verdict) -> (&'static str, &'static str, Key) {
 thread_local! {
     static WANTED: RefCell<Wanted> = RefCell::default();
     /// What was checked outlives a look at another view, too.
-    static ALL: Rc<Vec<Vec<Rc<Claim>>>> = Rc::new(claims::all());
+    static ALL: Rc<Vec<Section>> = Rc::new(claims::sections());
 }
 
-const VERDICTS: [Verdict; 4] = [
-    Verdict::Holds,
-    Verdict::Conditional,
-    Verdict::False,
-    Verdict::NotModelled,
-];
 /// After this the browser has drawn that the model is at work. No claim keeps it for longer than half a second.
 const FRAME_MS: u32 = 30;

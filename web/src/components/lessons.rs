@@ -1,22 +1,20 @@
 //! Lessons for people on call: a symptom, a question that the model answers, and what to look at.
 
-use std::rc::Rc;
-
-use orrery::content::lesson::Lesson;
+use orrery::content::{self, Lesson, Translated};
 use yew::prelude::*;
 
 use super::Shared;
 use super::story::{scene, tape};
 use crate::browser;
-use crate::lessons::{self, Answers, told};
-use crate::messages::{keys, say, t};
+use crate::lessons::{self, Answers};
+use crate::messages::{keys, locale, say, t};
 use crate::state::Action;
 use crate::ui;
 
 /// The view.
 #[component]
 pub fn Lessons(shared: &Shared) -> Html {
-    let all = use_memo((), |()| lessons::all());
+    let all = content::lessons();
     let answers = use_state(|| Answers::parse(&browser::kept(ANSWERS).unwrap_or_default()));
     let asked = use_memo((), |()| browser::asked("lesson"));
     let named = || {
@@ -26,11 +24,10 @@ pub fn Lessons(shared: &Shared) -> Html {
     let chosen = use_state_eq(|| {
         let open = || {
             all.iter()
-                .position(|lesson| answers.0.get(&lesson.name).is_none())
+                .position(|lesson| !answers.0.contains_key(&lesson.name))
         };
         named().or_else(open).unwrap_or_default()
     });
-    let tongue = shared.state.tongue;
     let Some(lesson) = all.get(*chosen) else {
         return Html::default();
     };
@@ -52,7 +49,7 @@ pub fn Lessons(shared: &Shared) -> Html {
     };
     let done = all
         .iter()
-        .filter(|lesson| answers.0.get(&lesson.name).is_some())
+        .filter(|lesson| answers.0.contains_key(&lesson.name))
         .count();
     html! {
         <main id="main" class="vmain lesson" tabindex="-1" aria-label={t(keys::LESSONS)}>
@@ -62,17 +59,17 @@ pub fn Lessons(shared: &Shared) -> Html {
             <nav class="toc" aria-label={t(keys::LESSONS)}>
                 <h2>{ t(keys::ON_CALL) }<span class="dim">{ say(keys::LESSONS_DONE).count("done", done as u64).count("count", all.len() as u64).text() }</span></h2>
                 <ol>{ for all.iter().enumerate().map(|(at, lesson)| {
-                    let is_done = answers.0.get(&lesson.name).is_some();
+                    let is_done = answers.0.contains_key(&lesson.name);
                     html! {
                         <li key={at}><button type="button" aria-current={(at == *chosen).then_some("page")} onclick={go(at)}>
-                            <span class={classes!("m", is_done.then_some("done"))}>if is_done { { ui::icon("check") } } else { { at + 1 } }</span>{ told(&lesson.title, tongue) }
+                            <span class={classes!("m", is_done.then_some("done"))}>if is_done { { ui::icon("check") } } else { { at + 1 } }</span>{ lesson.title.get(locale()) }
                         </button></li>
                     }
                 }) }</ol>
             </nav>
-            <One key={lesson.name.clone()} lesson={Rc::new(lesson.clone())} given={answers.0.get(&lesson.name).copied()} {answer} shared={shared.clone()} />
+            <One key={lesson.name.clone()} {lesson} given={answers.0.get(&lesson.name).copied()} {answer} shared={shared.clone()} />
             if let Some(next) = all.get(*chosen + 1) {
-                <footer class="nx"><button type="button" class="btn primary" onclick={go(*chosen + 1)}>{ say(keys::LESSON_NEXT).name("title", told(&next.title, tongue)).text() }{ ui::icon("chevr") }</button></footer>
+                <footer class="nx"><button type="button" class="btn primary" onclick={go(*chosen + 1)}>{ say(keys::LESSON_NEXT).name("title", next.title.get(locale())).text() }{ ui::icon("chevr") }</button></footer>
             }
         </main>
     }
@@ -81,7 +78,7 @@ pub fn Lessons(shared: &Shared) -> Html {
 /// What [`One`] gets.
 #[derive(Clone, PartialEq, Properties)]
 struct OneProps {
-    lesson: Rc<Lesson>,
+    lesson: &'static Lesson,
     /// What somebody has answered.
     given: Option<usize>,
     answer: Callback<usize>,
@@ -91,39 +88,38 @@ struct OneProps {
 /// One lesson.
 #[component]
 fn One(props: &OneProps) -> Html {
-    let (lesson, tongue) = (&props.lesson, props.shared.state.tongue);
-    let verdict = use_memo(
-        (lesson.clone(), props.given.is_some()),
-        |(lesson, is_given)| is_given.then(|| lessons::judge(lesson)).flatten(),
-    );
-    let before = use_memo(lesson.clone(), |lesson| lessons::before(lesson));
-    let film = verdict
+    let lesson = props.lesson;
+    let solution = use_memo((lesson, props.given.is_some()), |(lesson, is_given)| {
+        is_given.then(|| lessons::solution(lesson)).flatten()
+    });
+    let before = use_memo(lesson, |lesson| lessons::before(lesson));
+    let film = solution
         .as_ref()
         .as_ref()
-        .map(|verdict| verdict.film.clone());
+        .map(|solution| solution.film.clone());
     let film = film.or_else(|| (*before).clone());
     let at = use_state_eq(|| u32::MAX);
     use_effect_with(props.given.is_some(), {
-        let (at, verdict) = (at.setter(), verdict.clone());
+        let (at, solution) = (at.setter(), solution.clone());
         move |_| {
-            if let Some(verdict) = &*verdict {
-                at.set(verdict.at);
+            if let Some(solution) = &*solution {
+                at.set(solution.at);
             }
         }
     });
-    let said = |text| marked(told(text, tongue));
+    let said = |text: &Translated| marked(text.get(locale()));
     html! {
         <>
             <article>
-                <h1>{ told(&lesson.title, tongue) }</h1>
+                <h1>{ lesson.title.get(locale()) }</h1>
                 <section><h2>{ t(keys::LESSON_SYMPTOM) }</h2><p>{ said(&lesson.symptom) }</p></section>
                 <section>
                     <h2>{ t(keys::LESSON_PREDICT) }</h2>
                     <p id="question">{ said(&lesson.question) }</p>
                     <div class="qs" role="group" aria-labelledby="question">
-                        { for lesson.answers.iter().enumerate().map(|(at, answer)| choice(props, verdict.as_ref().as_ref().map(|verdict| verdict.right), at, told(&answer.text, tongue).to_owned())) }
+                        { for lesson.answers.iter().enumerate().map(|(at, answer)| choice(props, solution.as_ref().as_ref().map(|solution| solution.correct), at, answer.text.get(locale()).to_owned())) }
                     </div>
-                    <div role="status">if verdict.is_some() { <p class="fb">{ ui::icon("info") }<span>{ said(&lesson.cause) }</span></p> }</div>
+                    <div role="status">if solution.is_some() { <p class="fb">{ ui::icon("info") }<span>{ said(&lesson.cause) }</span></p> }</div>
                 </section>
                 if props.given.is_some() {
                     <section><h2>{ t(keys::LESSON_REMEDY) }</h2><p>{ said(&lesson.remedy) }</p></section>
@@ -137,8 +133,8 @@ fn One(props: &OneProps) -> Html {
                 <aside class="lst" aria-label={t(keys::RUN_NOW)}>
                     <div class="row">
                         <b class="mono">{ ui::clock(film.time(*at)) }</b>
-                        if let Some(verdict) = &*verdict {
-                            <button type="button" class="btn sm" onclick={props.shared.on(Action::Story(verdict.text.clone(), None))}>{ ui::icon("clock") }{ t(keys::LESSON_OPEN) }</button>
+                        if let Some(solution) = &*solution {
+                            <button type="button" class="btn sm" onclick={props.shared.on(Action::Story(solution.text.clone(), None))}>{ ui::icon("clock") }{ t(keys::LESSON_OPEN) }</button>
                         }
                     </div>
                     <scene::Scene film={film.clone()} at={(*at).min(film.len())} />

@@ -1,4 +1,4 @@
-# 每条发现为何重要。内容和处理办法在 web/locales/zh-core.ftl。
+# 每条发现为何重要。内容和处理办法在 core.ftl。
 
 assignment-leftover = 出错时该文件会被删除，所以是控制器在写入时崩溃。broker 停留在之前的版本。
 assignment-missing = 没有这个文件，任何 broker 都不负责任何组：消费者无法加入，也无法提交。

@@ -1,5 +1,5 @@
-# Why each finding of a volume matters. What it says and what to do stand in src/messages/en.ftl.
-# The documentation and the command line are made of this; the page does not carry it.
+# Why each finding matters, by code. Its message and advice are in core.ftl.
+# Used for docs/FINDINGS.md, which `analyze --explain` prints.
 
 assignment-leftover = An error would have removed the file, so the controller crashed while it wrote. Brokers stay on the version before.
 assignment-missing = Without this file no broker owns any group: consumers cannot join, and nobody commits.

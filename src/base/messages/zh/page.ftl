@@ -1,4 +1,4 @@
-# The page in Simplified Chinese: the keys of en.ftl.
+# The page in Simplified Chinese: the keys of en/page.ftl.
 
 ## Frame
 skip = 跳到主视图
