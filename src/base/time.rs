@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use time::{Duration, UtcDateTime, format_description::well_known::Rfc3339};
+use time::format_description::well_known::{Iso8601, Rfc3339};
+use time::{Duration, UtcDateTime};
 
 /// Virtual milliseconds since the start of a run.
 pub type Millis = u64;
@@ -26,11 +27,8 @@ impl WallTime {
     pub fn after(self, at: Millis) -> String {
         let at = Duration::milliseconds(i64::try_from(at).unwrap_or(i64::MAX));
         let time = self.0.saturating_add(at);
-        // By hand: the formatter of the crate leaves out zeros at the end, and weighs more.
-        let (year, month, day) = time.to_calendar_date();
-        let (hour, minute, second, nano) = time.as_hms_nano();
-        let month = u8::from(month);
-        format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{nano:09}Z")
+        // `Rfc3339` would drop trailing zeros. Formatting cannot fail, as the year has four digits.
+        time.format(&Iso8601::DEFAULT).unwrap_or_default()
     }
 
     /// Milliseconds since 1970-01-01T00:00:00Z.
@@ -152,6 +150,9 @@ mod tests {
         let parsed = WallTime::parse("2026-09-02T09:41:07.318224518Z").map(|t| t.after(0));
         assert_eq!(parsed.as_deref(), Some("2026-09-02T09:41:07.318224518Z"));
         assert_eq!(WallTime::parse("yesterday"), None);
-        assert_eq!(WallTime::default().after(u64::MAX).len(), 30);
+        assert_eq!(
+            WallTime::default().after(u64::MAX),
+            "9999-12-31T23:59:59.999999999Z"
+        );
     }
 }
