@@ -1,5 +1,6 @@
-//! The caller's mistakes. A refusal by a broker (`NOT_COORDINATOR`, ...) is not an error: it is a
-//! right outcome of the model.
+//! Errors for invalid commands.
+//!
+//! A broker's error response, such as `NOT_COORDINATOR`, is a normal result and not one of these.
 
 use std::fmt;
 
@@ -11,79 +12,79 @@ use crate::base::time::Millis;
 pub enum ModelError {
     /// No broker with this id is registered or running.
     UnknownBroker {
-        /// The id asked for.
+        /// The requested id.
         broker: String,
-        /// The ids there are.
+        /// The ids of the existing brokers.
         known: Vec<String>,
     },
-    /// A broker with this id is there already.
+    /// A broker with this id already exists.
     BrokerExists {
-        /// The id.
+        /// The broker id.
         broker: String,
     },
     /// The broker is down, and the command needs it running.
     BrokerDown {
-        /// The id.
+        /// The broker id.
         broker: String,
     },
-    /// The lease holder is down or nobody holds the lease, so nobody can recompute.
+    /// No live broker holds the controller lease, so the assignment cannot be recomputed.
     NoController,
-    /// Nobody that runs coordinates the group, so nobody can take its first join.
+    /// The group has no live coordinator to accept its first JoinGroup.
     Unserved {
-        /// The group.
+        /// The group id.
         group: String,
     },
-    /// A topic with this name is there already, or is not there.
+    /// The topic to create already exists, or the topic to change does not.
     Topic {
-        /// The topic.
+        /// The topic name.
         topic: String,
         /// Whether it exists.
         exists: bool,
     },
-    /// A topic only grows, and has at least one partition.
+    /// The partition count can only increase and must be at least 1.
     TopicShrinks {
-        /// The topic.
+        /// The topic name.
         topic: String,
-        /// Its number of partitions.
+        /// The current partition count.
         had: u32,
-        /// The number asked for.
+        /// The requested partition count.
         asked: u32,
     },
-    /// A limit of the model.
+    /// A limit of the model is exceeded.
     TooMany {
-        /// What there are too many of.
+        /// What is counted, in the plural.
         what: &'static str,
-        /// How many.
+        /// The actual count.
         got: u64,
-        /// How many there may be.
+        /// The maximum count.
         limit: u64,
     },
-    /// Time only moves forward.
+    /// The requested time is in the past.
     TimeGoesBack {
-        /// The present time in ms.
+        /// The current virtual time.
         now: Millis,
-        /// The time asked for in ms.
+        /// The requested virtual time.
         asked: Millis,
     },
-    /// `startedAt` is no RFC 3339 time.
+    /// `startedAt` is not an RFC 3339 timestamp.
     BadTime {
-        /// The text.
+        /// The invalid value.
         text: String,
     },
-    /// A request that takes a value from an answer which is not there.
+    /// A request refers to a value from a response that has not been received.
     Unsendable {
         /// What is missing.
         reason: Message,
     },
-    /// An id that is no file name, so that the group cannot have an offsets file.
+    /// The group id is not a valid file name, so the group cannot have an offsets file.
     NoFileName {
-        /// The group.
+        /// The group id.
         group: String,
     },
 }
 
 impl ModelError {
-    /// The sentence and its stable code.
+    /// Returns the message. Its key is the stable error code.
     #[must_use]
     pub fn message(&self) -> Message {
         match self {

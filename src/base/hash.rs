@@ -1,4 +1,4 @@
-//! The three hash functions that decide where a group lives, bit for bit as their owners compute them.
+//! The hash functions used for group placement, bit-compatible with Kafka and kaas.
 
 use std::hash::Hasher;
 

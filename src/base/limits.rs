@@ -1,8 +1,8 @@
-//! A limit on everything; each has a typed error.
+//! Limits on the size of inputs and simulations.
 
 use crate::base::error::ModelError;
 
-/// Refuses more than a limit allows.
+/// Checks that `got` does not exceed `limit`.
 ///
 /// # Errors
 /// [`ModelError::TooMany`], which names `what` in the plural.
@@ -13,29 +13,29 @@ pub fn within(what: &'static str, got: u64, limit: u64) -> Result<(), ModelError
     Ok(())
 }
 
-/// Brokers of a cluster (scenario format, section 10).
+/// Maximum number of brokers in a cluster.
 pub const BROKERS_MAX: u32 = 64;
 
-/// Consumers that act by themselves in one scenario.
+/// Maximum number of simulated clients in a scenario.
 pub const CLIENTS_MAX: u64 = 5_000;
 
-/// Partitions of Kafka's offsets topic; real clusters have 50, rarely some hundred.
+/// Maximum number of `__consumer_offsets` partitions. Kafka's default is 50.
 pub const OFFSETS_PARTITIONS_MAX: u32 = 10_000;
 
-/// Instants at which something is due between two steps.
+/// Maximum number of distinct timer deadlines between two steps.
 pub const INSTANTS_MAX: u64 = 5_000_000;
 
-/// Events of a run (scenario format, section 10).
+/// Maximum number of events in a run.
 pub const EVENTS_MAX: u64 = 5_000_000;
 
-/// Brokers up to which counterfactuals are searched.
+/// Maximum number of brokers for a counterfactual search.
 pub const COUNTERFACTUAL_BROKERS_MAX: u32 = 64;
 
-/// Partitions of all topics that a group may read.
+/// Maximum total number of partitions that a group subscribes to.
 pub const PARTITIONS_MAX: u64 = 1_000_000;
 
-/// Steps of a plan.
+/// Maximum number of steps in a plan.
 pub const PLAN_STEPS_MAX: u64 = 1_000;
 
-/// Virtual ms of a run: ten years (scenario format).
+/// Maximum virtual time in milliseconds: ten years.
 pub const TIME_MAX: u64 = 315_576_000_000;

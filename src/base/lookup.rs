@@ -1,4 +1,4 @@
-//! The one hash map of the core: get and insert, nothing that would show the order of a hasher.
+//! A hash map without iteration, so that no result can depend on hash order.
 #![allow(clippy::disallowed_types)]
 
 use std::borrow::Borrow;
@@ -6,12 +6,12 @@ use std::hash::Hash;
 
 use fnv::FnvHashMap;
 
-/// A map for lookups alone. Whatever has to be walked belongs into a `Vec` or a `BTreeMap`.
+/// A lookup-only hash map. Use a `Vec` or a `BTreeMap` to iterate.
 #[derive(Clone, Debug)]
 pub struct Lookup<Key, Value>(FnvHashMap<Key, Value>);
 
 impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
-    /// An empty map with room for this many keys.
+    /// Creates an empty map with capacity for `keys` entries.
     #[must_use]
     pub fn with_capacity(keys: usize) -> Self {
         Self(FnvHashMap::with_capacity_and_hasher(
@@ -20,7 +20,7 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
         ))
     }
 
-    /// The value under this key.
+    /// Returns the value for `key`.
     #[must_use]
     pub fn get<Q>(&self, key: &Q) -> Option<&Value>
     where
@@ -30,12 +30,12 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
         self.0.get(key)
     }
 
-    /// Sets the value under this key; gives back the one it replaces.
+    /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: Key, value: Value) -> Option<Value> {
         self.0.insert(key, value)
     }
 
-    /// Whether there is no key at all.
+    /// Returns whether the map has no entries.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()

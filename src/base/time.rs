@@ -1,4 +1,4 @@
-//! Virtual time. The core never asks for the time; it is told.
+//! Virtual time and timers. The core never reads a clock.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,20 +9,20 @@ use time::{Duration, UtcDateTime};
 /// Virtual milliseconds since the start of a run.
 pub type Millis = u64;
 
-/// The wall time of virtual millisecond 0, for the timestamps in files.
+/// The wall-clock time at virtual time 0, used for timestamps in files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WallTime(UtcDateTime);
 
 impl WallTime {
-    /// Reads an RFC 3339 time.
+    /// Parses an RFC 3339 timestamp.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let time = UtcDateTime::parse(text, &Rfc3339).ok()?;
-        // The offset may lead out of the years that have four digits.
+        // Converting to UTC can move the year out of the four-digit range.
         (0..=9999).contains(&time.year()).then_some(Self(time))
     }
 
-    /// The time `at` ms later, as kaas writes it: nine digits and `Z`.
+    /// Formats the time `at` ms later as kaas does: RFC 3339 in UTC with nine fractional digits.
     #[must_use]
     pub fn after(self, at: Millis) -> String {
         let at = Duration::milliseconds(i64::try_from(at).unwrap_or(i64::MAX));
@@ -45,17 +45,17 @@ impl Default for WallTime {
     }
 }
 
-/// Timers in a total order: by deadline, those of one instant by creation.
+/// Pending timers, ordered by deadline and then by creation.
 ///
-/// A clone shares everything until one of the two changes.
+/// Cloning is cheap: the queue is copied on write.
 #[derive(Clone, Debug)]
 pub(crate) struct TimerQueue<Timer> {
-    /// In `Arc`s: a map moves what it holds when something before it goes.
+    /// Each timer is shared too, so that copying the map does not clone it.
     due: Arc<BTreeMap<TimerId, Arc<Timer>>>,
     created: u64,
 }
 
-/// Names one timer; as ordered as the queue.
+/// Identifies a timer. Ids sort in firing order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TimerId {
     deadline: Millis,
@@ -63,14 +63,14 @@ pub(crate) struct TimerId {
 }
 
 impl TimerId {
-    /// When it is due.
+    /// Returns the timer's deadline.
     pub(crate) const fn deadline(self) -> Millis {
         self.deadline
     }
 }
 
 impl<Timer: Clone> TimerQueue<Timer> {
-    /// Sets a timer.
+    /// Schedules a timer.
     pub(crate) fn set(&mut self, deadline: Millis, timer: Timer) -> TimerId {
         let id = TimerId {
             deadline,
@@ -81,14 +81,14 @@ impl<Timer: Clone> TimerQueue<Timer> {
         id
     }
 
-    /// Takes a timer back, if it is still there.
+    /// Cancels a timer if it is still pending.
     pub(crate) fn cancel(&mut self, id: Option<TimerId>) {
         if let Some(id) = id {
             Arc::make_mut(&mut self.due).remove(&id);
         }
     }
 
-    /// Takes the next timer if it is due by then.
+    /// Removes and returns the next timer if its deadline is at or before `by`.
     pub(crate) fn pop(&mut self, by: Millis) -> Option<(Millis, Timer)> {
         let (id, _) = self.due.first_key_value()?;
         if id.deadline > by {
@@ -98,17 +98,17 @@ impl<Timer: Clone> TimerQueue<Timer> {
         Some((id.deadline, Arc::unwrap_or_clone(timer)))
     }
 
-    /// When the next timer is due.
+    /// Returns the earliest deadline.
     pub(crate) fn next_due(&self) -> Option<Millis> {
         self.due.first_key_value().map(|(id, _)| id.deadline)
     }
 
-    /// Takes back all but those that `keep` names.
+    /// Cancels the timers for which `keep` returns false.
     pub(crate) fn retain(&mut self, keep: impl Fn(&Timer) -> bool) {
         Arc::make_mut(&mut self.due).retain(|_, timer| keep(timer));
     }
 
-    /// All timers in the order in which they will fire.
+    /// Iterates over the timers in firing order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (Millis, &Timer)> {
         self.due.iter().map(|(id, timer)| (id.deadline, &**timer))
     }

@@ -1,11 +1,12 @@
-//! The loops that run over millions of ids, and what they are made of.
+//! FNV-1a 32 and the loops that route millions of group ids.
 //!
-//! A crate of its own because what ships is built for size, and a profile can except only whole crates from that.
-//! The loops must stay functions that are compiled here, neither generic nor inlined, or their callers decide again.
+//! These are written by hand because the `fnv` crate has only the 64-bit variant, and because a
+//! `Hasher` processes one id at a time. Each FNV step depends on the previous multiplication, so
+//! interleaving four ids keeps the CPU busy. `benches/ratios.rs` measures these loops.
 
 use std::num::NonZeroU32;
 
-/// Appends [`fnv1a_32`] of each id of bytes in which a line feed ends each id; the last one may be left out.
+/// Appends the [`fnv1a_32`] hash of each line. The final line feed is optional.
 #[inline(never)]
 pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) {
     let mut rest = bytes;
@@ -20,7 +21,7 @@ pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) {
     hash_each(ids, |hash, _| hashes.push(hash));
 }
 
-/// Replaces each hash by the value of the table at hash mod divisor, or by `beyond` where the table has ended.
+/// Replaces each hash with `table[hash % divisor]`, or with `beyond` if that is out of bounds.
 #[inline(never)]
 pub fn look_up(hashes: &mut [u32], divisor: NonZeroU32, table: &[u32], beyond: u32) {
     for hash in hashes {
@@ -31,7 +32,7 @@ pub fn look_up(hashes: &mut [u32], divisor: NonZeroU32, table: &[u32], beyond: u
     }
 }
 
-/// Hands on [`fnv1a_32`] of each id, in order.
+/// Calls `each` with the [`fnv1a_32`] hash of each id, in order.
 #[inline]
 pub fn hash_each<Id: AsRef<[u8]> + Copy>(
     ids: impl Iterator<Item = Id>,
@@ -54,9 +55,8 @@ pub fn hash_each<Id: AsRef<[u8]> + Copy>(
     }
 }
 
-/// FNV-1a, 32 bit: the hash of kaas' routing, over the UTF-8 bytes of the id.
+/// 32-bit FNV-1a, which kaas applies to the UTF-8 bytes of an id for routing.
 ///
-/// Six lines of our own because the crate `fnv` is FNV-1a **64**.
 /// Source: kaas-rs/kaas 44f5471, `group_hash.rs`.
 #[must_use]
 #[inline]
@@ -64,26 +64,25 @@ pub fn fnv1a_32(bytes: &[u8]) -> u32 {
     bytes.iter().fold(FNV_BASIS, fnv1a_32_step)
 }
 
-/// [`fnv1a_32`] of four ids side by side: each byte of a hash waits for the one before it, and
-/// four chains make use of the time that one would wait.
+/// Hashes four ids, interleaved up to the length of the shortest.
 #[inline]
 fn fnv1a_32_four(ids: [&[u8]; 4]) -> [u32; 4] {
-    let together = ids.iter().map(|id| id.len()).min().unwrap_or(0);
-    let cut = ids.map(|id| id.split_at_checked(together).unwrap_or((id, &[])));
+    let shortest = ids.iter().map(|id| id.len()).min().unwrap_or(0);
+    let cut = ids.map(|id| id.split_at_checked(shortest).unwrap_or((id, &[])));
     let [(a, _), (b, _), (c, _), (d, _)] = cut;
-    let [mut of_a, mut of_b, mut of_c, mut of_d] = [FNV_BASIS; 4];
+    let [mut hash_a, mut hash_b, mut hash_c, mut hash_d] = [FNV_BASIS; 4];
     for (((a, b), c), d) in a.iter().zip(b).zip(c).zip(d) {
-        of_a = fnv1a_32_step(of_a, a);
-        of_b = fnv1a_32_step(of_b, b);
-        of_c = fnv1a_32_step(of_c, c);
-        of_d = fnv1a_32_step(of_d, d);
+        hash_a = fnv1a_32_step(hash_a, a);
+        hash_b = fnv1a_32_step(hash_b, b);
+        hash_c = fnv1a_32_step(hash_c, c);
+        hash_d = fnv1a_32_step(hash_d, d);
     }
     let [(_, a), (_, b), (_, c), (_, d)] = cut;
-    [(of_a, a), (of_b, b), (of_c, c), (of_d, d)]
+    [(hash_a, a), (hash_b, b), (hash_c, c), (hash_d, d)]
         .map(|(hash, rest)| rest.iter().fold(hash, fnv1a_32_step))
 }
 
-/// Index of the first line feed, or the length: looks at eight bytes at a time.
+/// Returns the index of the first line feed, or the length. Scans eight bytes at a time.
 #[must_use]
 #[inline]
 pub fn line_end(bytes: &[u8]) -> usize {
@@ -92,7 +91,7 @@ pub fn line_end(bytes: &[u8]) -> usize {
     let (words, rest) = bytes.as_chunks::<8>();
     let mut at = 0_usize;
     for word in words {
-        // Zero bytes where a line feed was; the lowest high bit marks the first of them exactly.
+        // The XOR turns line feeds into zero bytes; the lowest set bit of `zeros` marks the first.
         let word = u64::from_le_bytes(*word) ^ (ONES * 0x0a);
         let zeros = word.wrapping_sub(ONES) & !word & HIGH;
         if zeros != 0 {
@@ -123,14 +122,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fnv_is_the_32_bit_one_over_bytes() {
+    fn fnv1a_32_matches_the_reference_values() {
         assert_eq!(fnv1a_32(b""), 0x811c_9dc5);
         assert_eq!(fnv1a_32(b"a"), 0xe40c_292c);
         assert_eq!(fnv1a_32(b"foobar"), 0xbf9c_f968);
     }
 
     #[test]
-    fn four_at_a_time_are_hashed_as_one_by_one() {
+    fn interleaved_hashing_matches_sequential_hashing() {
         let ids = [
             "",
             "a",

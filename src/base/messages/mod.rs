@@ -1,7 +1,8 @@
-//! What the core says to people: a key and its arguments, and one English catalogue.
+//! User-facing messages and their translations.
 //!
-//! Nothing in the core builds a sentence by hand. A caller that shows another language
-//! formats the same key and arguments from its own catalogue.
+//! The core returns a [`Message`], a key with arguments, and the caller formats it in a [`Locale`].
+//! The texts for the core, the npm package, the command line and the page are Fluent files in `en/`
+//! and `zh/`; see [`Catalogue`].
 
 mod catalogue;
 mod key;
@@ -10,51 +11,51 @@ pub use catalogue::{Catalogue, Locale};
 pub use key::{Key, Segment};
 use serde::{Serialize, Serializer, ser::SerializeMap};
 
-/// The keys of the catalogue, one constant each, made at build time.
+/// One generated constant per message of `en/core.ftl`.
 pub(crate) mod keys {
     use super::{Catalogue, Key};
 
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 }
 
-/// A sentence: its key in the catalogue and the values that it names.
+/// A message that is not formatted yet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Message {
-    /// Key in the catalogue, also the stable code of a finding or an error.
+    /// The key. Its id is also the stable code of a finding or an error.
     pub key: Key,
-    /// Named values, in the order in which they were given.
+    /// The named arguments, in insertion order.
     pub args: Vec<(&'static str, Arg)>,
 }
 
-/// A value named by a sentence.
+/// An argument of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(untagged)]
 pub enum Arg {
-    /// Text as it is, never interpreted as markup.
+    /// Literal text, never interpreted as markup.
     Text(String),
-    /// A count, a version, a hash: shown with thousands separators.
+    /// An integer, formatted with thousands separators.
     Count(u64),
-    /// Sentences within the sentence, e.g. what was changed. Another language says them itself.
-    #[serde(serialize_with = "serialize_sentences")]
+    /// Nested messages, formatted in the locale of the outer one.
+    #[serde(serialize_with = "serialize_messages")]
     Sentences(Vec<Message>),
 }
 
-/// Sentences within a sentence, each said by `say`.
+/// Formats each message and joins the results with ` + `.
 #[must_use]
-pub fn joined(sentences: &[Message], say: impl Fn(&Message) -> String) -> String {
-    let said: Vec<String> = sentences.iter().map(say).collect();
-    said.join(" + ")
+pub fn joined(messages: &[Message], format: impl Fn(&Message) -> String) -> String {
+    let texts: Vec<String> = messages.iter().map(format).collect();
+    texts.join(" + ")
 }
 
-fn serialize_sentences<S: Serializer>(
-    sentences: &[Message],
+fn serialize_messages<S: Serializer>(
+    messages: &[Message],
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(&joined(sentences, Message::text))
+    serializer.serialize_str(&joined(messages, Message::text))
 }
 
 impl Message {
-    /// The sentence with this key, without arguments yet.
+    /// Creates a message without arguments.
     pub(crate) fn new(key: Key) -> Self {
         Self {
             key,
@@ -69,7 +70,7 @@ impl Message {
         self
     }
 
-    /// The sentence in English.
+    /// Formats the message in English.
     #[must_use]
     pub fn text(&self) -> String {
         self.text_in(Locale::English)
@@ -81,13 +82,13 @@ impl Message {
         self.key.format(locale, &self.args)
     }
 
-    /// Serialises the sentence in place of its arguments.
+    /// Serializes the English text instead of the arguments.
     pub(crate) fn as_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
     }
 }
 
-/// Arguments as an object: their names are the model's own, never user data.
+/// Serializes the arguments as an object. Their names are constants, never user data.
 impl Serialize for Message {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(self.args.len()))?;
@@ -111,8 +112,8 @@ impl From<String> for Arg {
 }
 
 impl From<Vec<Message>> for Arg {
-    fn from(sentences: Vec<Message>) -> Self {
-        Self::Sentences(sentences)
+    fn from(messages: Vec<Message>) -> Self {
+        Self::Sentences(messages)
     }
 }
 
@@ -128,7 +129,7 @@ impl From<u32> for Arg {
     }
 }
 
-/// `1234567` as `1,234,567`.
+/// Formats `1234567` as `1,234,567`. Neither std nor `fluent-bundle` groups digits.
 #[must_use]
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
@@ -142,11 +143,11 @@ pub fn grouped(number: u64) -> String {
     out
 }
 
-/// Controls, and marks that hide or reorder what surrounds them: never shown as they are.
+/// Whether a character must be escaped for display: a control, zero-width or bidi character.
 #[must_use]
-pub fn disturbs(sign: char) -> bool {
-    sign.is_control()
-        || matches!(sign, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
+pub fn disturbs(character: char) -> bool {
+    character.is_control()
+        || matches!(character, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 #[cfg(test)]
