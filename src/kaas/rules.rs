@@ -3,7 +3,7 @@
 //!
 //! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
 
-use crate::base::messages::{Key, Message};
+use crate::base::messages::{Catalogue, Key, Message};
 use crate::protocol::rules::{RuleRef, Verdict};
 
 /// What a rule says; `None` for one of another system. In a catalogue its key is `rule-` and the id.
@@ -13,7 +13,7 @@ pub fn sentence(rule: &RuleRef) -> Option<Message> {
     SENTENCES.get(at).copied().map(Message::new)
 }
 
-/// The comment on a rule is also its sentence.
+/// Defines a constant and a catalogue key for each rule, and the list `ALL`.
 macro_rules! stated {
     ($($(#[doc = $doc:literal])+ $name:ident = $id:literal, $source:literal $(, $verdict:ident)?;)+) => {
         $($(#[doc = $doc])+ pub(crate) const $name: &RuleRef = &RuleRef {
@@ -25,10 +25,7 @@ macro_rules! stated {
         /// All of them, in the order of `docs/MODEL.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];
 
-        const SENTENCES: &[Key] = &[$(Key {
-            id: concat!("rule-", $id),
-            english: concat!($($doc),+).trim_ascii_start(),
-        },)+];
+        const SENTENCES: &[Key] = &[$(Key::new(Catalogue::Rules, concat!("rule-", $id)),)+];
     };
     (@) => { None };
     (@ $verdict:ident) => { Some(Verdict::$verdict) };
