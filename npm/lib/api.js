@@ -1,31 +1,30 @@
 // The functions of the package, for every entry: arguments are checked, the core is asked, refusals become errors.
 import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
-import * as core from "./core-glue.js";
+import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
 import { play, record } from "./scenarios.js";
-import { stage } from "./stage.js";
 
 export { OrreryError };
 export { coordinatorsFor, Placement } from "./bulk.js";
 
 /** See types.d.ts, as for everything here. */
 export function fnv1a32(key) {
-  return core.fnv1a32(check.text(key, "key"));
+  return core().fnv1a32(check.text(key, "key"));
 }
 
 export function javaHashCode(s) {
-  return core.javaHashCode(check.text(s, "s"));
+  return core().javaHashCode(check.text(s, "s"));
 }
 
 export function partitionFor(groupId, partitions = 50) {
   check.text(groupId, "groupId");
-  return core.partitionFor(groupId, check.integer(partitions, "partitions", 1, INT32_MAX));
+  return core().partitionFor(groupId, check.integer(partitions, "partitions", 1, INT32_MAX));
 }
 
 export function coordinatorFor(key, brokers) {
   check.text(key, "key");
-  return ask(() => core.coordinatorFor(key, ...brokerIds(brokers)));
+  return ask(() => core().coordinatorFor(key, ...brokerIds(brokers)));
 }
 
 export function explain(groupId, assignment, settings) {
@@ -33,7 +32,7 @@ export function explain(groupId, assignment, settings) {
   const options = check.options(settings, "options", ["rules"]);
   const { files, written } = check.volume(assignment, "assignment");
   const rules = check.optionalJson(options.rules, "rules");
-  return ask(() => core.explain(groupId, files, rules.text), { assignment: written, rules: rules.written });
+  return ask(() => core().explain(groupId, files, rules.text), { assignment: written, rules: rules.written });
 }
 
 export function recompute(previous, inputs, rules) {
@@ -42,20 +41,20 @@ export function recompute(previous, inputs, rules) {
     inputs: check.json(inputs, "inputs", "{ brokers, reported }"),
     rules: check.optionalJson(rules, "rules"),
   };
-  const call = () => core.recompute(texts.previous.text, texts.inputs.text, texts.rules.text);
+  const call = () => core().recompute(texts.previous.text, texts.inputs.text, texts.rules.text);
   const { json, text, decisions } = ask(call, writtenOf(texts));
   return { assignment: JSON.parse(json), text, decisions };
 }
 
 export function analyze(files, settings) {
   const { redact = false } = check.options(settings, "options", ["redact"]);
-  return JSON.parse(core.analyze(check.volume(files, "files").files, check.flag(redact, "redact")));
+  return JSON.parse(core().analyze(check.volume(files, "files").files, check.flag(redact, "redact")));
 }
 
 export function diff(before, after, settings) {
   const { redact = false } = check.options(settings, "options", ["redact"]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
-  return core.diff(left.files, right.files, check.flag(redact, "redact"));
+  return core().diff(left.files, right.files, check.flag(redact, "redact"));
 }
 
 export function plan(files, changes, settings) {
@@ -67,7 +66,7 @@ export function plan(files, changes, settings) {
     active: { text: active === undefined ? active : JSON.stringify(check.active(active)) },
     rules: check.optionalJson(rules, "rules"),
   };
-  const call = () => core.plan(texts.files.files, texts.changes.text, texts.active.text, texts.rules.text, redact);
+  const call = () => core().plan(texts.files.files, texts.changes.text, texts.active.text, texts.rules.text, redact);
   const { rollout, groups, handovers, moves } = JSON.parse(ask(call, writtenOf(texts)));
   for (const [at, planned] of [rollout, ...rollout.steps].entries()) {
     for (let next = 0; next < moves[at].length; next += 2) {
@@ -85,7 +84,7 @@ export function runScenario(scenario, settings) {
 
 export function twins(scenario) {
   const { text, written } = check.json(scenario, "scenario");
-  return ask(() => stage().twinsOf(text), { scenario: written });
+  return ask(() => core().twinsOf(text), { scenario: written });
 }
 
 export function recordScenario(scenario, settings) {
@@ -96,21 +95,21 @@ export function recordScenario(scenario, settings) {
 export function assign(assignor, group) {
   check.text(assignor, "assignor");
   const { text, written } = check.json(group, "group");
-  const { next, ...report } = ask(() => stage().assign(assignor, text), { group: written });
+  const { next, ...report } = ask(() => core().assign(assignor, text), { group: written });
   return { ...report, next: JSON.parse(next) };
 }
 
 export function compareAssignors(left, right, group) {
   const names = [check.text(left, "left"), check.text(right, "right")];
   const { text, written } = check.json(group, "group");
-  return ask(() => stage().compareAssignors(...names, text), { group: written });
+  return ask(() => core().compareAssignors(...names, text), { group: written });
 }
 
 export function explore(head = {}, settings) {
   const { text, written } = check.json(head, "head");
   const { brokers = 3, groups = 2, depth = 6 } = check.options(settings, "options", ["brokers", "groups", "depth"]);
   const bounds = [check.integer(brokers, "brokers", 1, 4), check.integer(groups, "groups", 1, 2), check.integer(depth, "depth", 0, 1000)];
-  return ask(() => stage().explore(text, ...bounds), { head: written });
+  return ask(() => core().explore(text, ...bounds), { head: written });
 }
 
 /** A cluster that is driven step by step. */
@@ -119,7 +118,7 @@ export class Cluster {
 
   constructor(head) {
     const { text, written } = check.json(head, "head");
-    const glue = stage();
+    const glue = core();
     this.#live = ask(() => new glue.Cluster(text), { head: written });
   }
 

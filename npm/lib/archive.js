@@ -1,16 +1,12 @@
-// Reads a volume out of an archive. archive.wasm starts with the first one that is named.
-import { readFileSync } from "node:fs";
-
-import { initSync, readArchive } from "./archive-glue.js";
+// Reads a volume out of an archive.
+import { core } from "./core.js";
 import { refuse } from "./error.js";
 import { sentence } from "./messages.js";
-
-initSync({ module: readFileSync(new URL("./archive.wasm", import.meta.url)) });
 
 /** The files of the volume in an archive; undefined if these bytes, { length, read(into, position) }, are none. */
 export function unpack(bytes, path, limits) {
   try {
-    return readArchive(bytes, limits).map(({ problem, ...entry }) => (problem ? { ...entry, problem: told(problem) } : entry));
+    return core().readArchive(bytes, limits).map(({ problem, ...entry }) => (problem ? { ...entry, problem: told(problem) } : entry));
   } catch (refusal) {
     if (refusal.key === undefined) throw refusal;
     if (refusal.key === "no-archive") return undefined;

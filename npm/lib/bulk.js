@@ -1,7 +1,7 @@
 // Very many group ids at once. The core hashes UTF-8, JavaScript holds UTF-16: ids cross in pieces of a few thousand,
 // joined with line feeds and encoded straight into the memory of the module, which costs far less than a call per id.
 
-import { Intake, Loaded, moduleMemory, refuse } from "./core-glue.js";
+import { core } from "./core.js";
 import { ask, refuse as refuseArgument } from "./error.js";
 
 /** See types.d.ts. */
@@ -17,7 +17,7 @@ export class Placement {
   #loaded;
 
   constructor(keys) {
-    this.#loaded = ask(() => take(keys, (intake) => new Loaded(intake)));
+    this.#loaded = ask(() => take(keys, (intake) => new (core().HashedIds)(intake)));
   }
 
   coordinators(brokerSet) {
@@ -39,17 +39,17 @@ export function brokerIds(brokerSet) {
     if (typeof ids !== "object" || ids === null) return [null];
     return typeof ids[Symbol.iterator] === "function" ? [...ids] : Object.keys(ids).filter((id) => ids[id] === true);
   });
-  if (!lists.flat().every((id) => typeof id === "string" && id.isWellFormed())) refuse("brokers", 0);
+  if (!lists.flat().every((id) => typeof id === "string" && id.isWellFormed())) core().throwPlacementError("brokers", 0);
   return lists;
 }
 
 /** Fills an intake and hands it on to `use`, which consumes it. */
 function take(keys, use) {
-  const intake = new Intake(Array.isArray(keys) ? keys.length : 0);
+  const intake = new (core().IdHasher)(Array.isArray(keys) ? keys.length : 0);
   try {
     if (Array.isArray(keys)) takeStrings(intake, keys);
     else if (Object.prototype.toString.call(keys) === "[object Uint8Array]") takeBytes(intake, keys);
-    else refuse("keys", 0);
+    else core().throwPlacementError("keys", 0);
   } catch (error) {
     intake.free();
     throw error;
@@ -62,7 +62,7 @@ function takeStrings(intake, keys) {
     const end = stringsEnd(keys, start);
     const piece = keys.slice(start, end);
     const text = piece.join("\n");
-    if (!text.isWellFormed()) refuse("surrogate", start + piece.findIndex((id) => !id.isWellFormed()));
+    if (!text.isWellFormed()) core().throwPlacementError("surrogate", start + piece.findIndex((id) => !id.isWellFormed()));
     // The last line feed is written as a byte: adding it to the text would copy the text.
     const bytes = encode(intake, text);
     if (!intake.lines(bytes, piece.length)) for (const id of piece) intake.id(encode(intake, id) - 1);
@@ -75,7 +75,7 @@ function stringsEnd(keys, start) {
   const most = Math.min(keys.length, start + PIECE_IDS);
   let end = start;
   for (let units = 0; end < most && units < PIECE_UNITS; end++) {
-    if (typeof keys[end] !== "string") refuse("text", end);
+    if (typeof keys[end] !== "string") core().throwPlacementError("text", end);
     units += keys[end].length;
   }
   return end;
@@ -110,8 +110,8 @@ function pieceEnd(bytes, start) {
 
 /** The room as it is now: whatever grows the memory of the module detaches earlier views. */
 export function roomFor(intake, bytes) {
-  const address = intake.room(bytes);
-  return new Uint8Array(moduleMemory().buffer, address, bytes);
+  const address = intake.buffer(bytes);
+  return new Uint8Array(core().moduleMemory().buffer, address, bytes);
 }
 
 const LINE_FEED = 10;

@@ -1,18 +1,8 @@
 // The one error of the package. The core throws plain objects, because a class of its own would need a file of its own.
 import { sentence } from "./messages.js";
+import { OrreryError } from "./orrery-error.js";
 
-/** See types.d.ts. */
-export class OrreryError extends Error {
-  constructor(message, { code, file, path, line, column, problems }) {
-    super(message);
-    this.code = code;
-    for (const [name, value] of Object.entries({ file, path, line, column, problems })) {
-      if (value !== undefined && value !== null) this[name] = value;
-    }
-  }
-}
-// On the prototype, as every error of the language has it.
-Object.defineProperty(OrreryError.prototype, "name", { value: "OrreryError", configurable: true, writable: true });
+export { OrreryError };
 
 /** Throws the sentence with this key. */
 export function refuse(key, args, place = {}) {

@@ -1,17 +1,20 @@
-// The entry with both modules inside: for pages opened from disk, for workers and for strict bundlers.
-import core from "./core-base64.js";
-import { initSync } from "./core-glue.js";
-import stage from "./stage-base64.js";
-import { stageFrom } from "./stage.js";
+// The entry with the module inside: for pages opened from disk, for workers and for strict bundlers.
+import { loadSync } from "./core.js";
+import encoded from "./core-base64.js";
 
-initSync({ module: bytesOf(core) });
-stageFrom(() => bytesOf(stage));
+loadSync(bytesOf(encoded));
 
 /** Nothing to wait for; the same call as in a browser. */
 export async function init() {}
 
 export * from "./api.js";
 
+/** Decoding dominates the import time, so a native decoder is used where the runtime has one. */
 function bytesOf(base64) {
-  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  if (Uint8Array.fromBase64) return Uint8Array.fromBase64(base64);
+  if (globalThis.Buffer) return globalThis.Buffer.from(base64, "base64");
+  const binary = atob(base64);
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < binary.length; index++) bytes[index] = binary.charCodeAt(index);
+  return bytes;
 }

@@ -1,11 +1,9 @@
 // The entry for Node: all is ready when the import returns, for `import` and for `require`.
 import { readFileSync } from "node:fs";
 
-import { initSync } from "./core-glue.js";
-import { stageFrom } from "./stage.js";
+import { loadSync } from "./core.js";
 
-initSync({ module: readFileSync(new URL("./core.wasm", import.meta.url)) });
-stageFrom(() => readFileSync(new URL("./stage.wasm", import.meta.url)));
+loadSync(readFileSync(new URL("./core.wasm", import.meta.url)));
 
 /** Nothing to wait for in Node; the same call as in a browser. */
 export async function init() {}

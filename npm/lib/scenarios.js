@@ -1,13 +1,13 @@
 // Scenarios, for the functions of the package and for the command line, which also names the file.
 import * as check from "./arguments.js";
+import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
-import { stage } from "./stage.js";
 
 /** The scenario with its expectations filled in. */
 export function record(scenario, all, { snapshot, stem }) {
   const { text, written } = check.json(scenario, "scenario");
   const files = filesOf(text, snapshot);
-  return ask(() => stage().recordScenario(text, all, files, stem), { scenario: written });
+  return ask(() => core().recordScenario(text, all, files, stem), { scenario: written });
 }
 
 /** Plays a scenario: the report as JSON, with the trace if asked, and as text, the trace in lines, and what the exit code depends on. */
@@ -15,7 +15,7 @@ export function play(scenario, { seed, snapshot, stem, file, trace = false }) {
   const { text, written } = check.json(scenario, "scenario");
   const number = seed === undefined ? undefined : BigInt(check.integer(seed, "seed", 0, Number.MAX_SAFE_INTEGER));
   const files = filesOf(text, snapshot);
-  return ask(() => stage().playScenario(text, number, files, stem, file, trace), { scenario: written });
+  return ask(() => core().playScenario(text, number, files, stem, file, trace), { scenario: written });
 }
 
 /** The files that the scenario starts from; without them it would be another story. */
@@ -27,15 +27,15 @@ function filesOf(text, snapshot) {
 
 /** The last lines of a run over several scenarios. */
 export function total(all, failed, later) {
-  return stage().runTotal(all, failed, later);
+  return core().runTotal(all, failed, later);
 }
 
 /** Throws what is wrong with a scenario, without playing it. */
 export function refuseWrong(scenario) {
-  ask(() => stage().checkScenario(scenario), { scenario: true });
+  ask(() => core().checkScenario(scenario), { scenario: true });
 }
 
 /** The directory that a scenario lays its volume over, if it names one. */
 export function snapshotOf(text) {
-  return stage().snapshotOf(text);
+  return core().snapshotOf(text);
 }

@@ -5,6 +5,7 @@ import { constants, createReadStream, promises as fs, readSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
+import { unpack } from "./archive.js";
 import { flag, integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
 import { isSecret, volumeLayout, VolumeReader } from "./core-glue.js";
@@ -91,7 +92,7 @@ class Reader {
     const file = await fs.open(path).catch(({ code }) => refuse("usage-file", { path, reason: code }));
     try {
       const { size } = await file.stat();
-      return await this.#archive({ length: size, read: (into, position) => readSync(file.fd, into, 0, into.length, position) }, path);
+      return this.#archive({ length: size, read: (into, position) => readSync(file.fd, into, 0, into.length, position) }, path);
     } finally {
       await file.close();
     }
@@ -108,13 +109,12 @@ class Reader {
     }
     if (length === 0) refuse("volume-nothing", { path });
     const bytes = Buffer.concat(pieces);
-    if (await this.#archive({ length, read: (into, position) => bytes.copy(into, 0, position) }, path)) return { root: path };
+    if (this.#archive({ length, read: (into, position) => bytes.copy(into, 0, position) }, path)) return { root: path };
     this.#take({ path: "assignment.json", kind: "file", bytes });
     return { root: path, single: path };
   }
 
-  async #archive(bytes, path) {
-    const { unpack } = await import("./archive.js");
+  #archive(bytes, path) {
     const entries = unpack(bytes, path, this.#limits);
     entries?.forEach(this.#take);
     return entries !== undefined;

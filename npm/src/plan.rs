@@ -1,72 +1,107 @@
-//! How a plan crosses to JavaScript: a million moves, of which most say the same of another group.
+//! Rollout plans. A plan can hold a million moves that mostly differ only in the group, so group
+//! ids and handovers are encoded to JavaScript once each and referenced by index.
 
+use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
+use orrery::analysis::arguments;
+use orrery::analysis::redact::Redaction;
 use orrery::kaas::movement::{Handover, Move};
 use orrery::plan::Rollout;
 use serde::Serialize;
-use std::collections::BTreeMap;
+use wasm_bindgen::prelude::*;
 
-/// As text, and without the moves, which `api.js` puts back.
-pub fn text(mut rollout: Rollout) -> String {
+use crate::analysis::parse_rules;
+use crate::convert::to_json;
+use crate::error::in_argument;
+use crate::files::{JsFile, accepted_assignment, read_volume};
+
+/// Computes which groups move in each step of the broker changes.
+#[wasm_bindgen]
+pub fn plan(
+    files: Vec<JsFile>,
+    changes: &str,
+    active: Option<String>,
+    rules: Option<String>,
+    redact: bool,
+) -> Result<String, JsValue> {
+    let (volume, rules) = (read_volume(files), parse_rules(rules)?);
+    let assignment = accepted_assignment(&volume, "files")?;
+    let active = arguments::active_of(active.as_deref()).map_err(in_argument("active"))?;
+    let mut redaction = redact.then(|| Redaction::of(&[&volume]));
+    let plan = arguments::changes_of(changes, &assignment)
+        .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &active, rules));
+    let plan = plan.map_err(|error| match &redaction {
+        Some(redaction) => redaction.refusal(error),
+        None => error,
+    });
+    let mut plan = plan.map_err(in_argument("changes"))?;
+    if let Some(redaction) = &mut redaction {
+        redaction.plan(&mut plan);
+    }
+    encode(plan)
+}
+
+/// Serializes the plan with its moves in separate tables, which api.js expands.
+fn encode(mut rollout: Rollout) -> Result<String, JsValue> {
     let plan = &mut rollout.plan;
     let steps = plan.steps.iter_mut().map(|step| &mut step.moved);
     let moves = std::iter::once(&mut plan.moved).chain(steps);
     let moves: Vec<Vec<Move>> = moves.map(mem::take).collect();
 
-    let (mut groups, mut handovers) = (Numbered::default(), Numbered::default());
-    let mut numbers = Vec::new();
+    let (mut groups, mut handovers) = (Interner::default(), Interner::default());
+    let mut indexes = Vec::new();
     for moves in &moves {
         let mut pairs = Vec::with_capacity(2 * moves.len());
         for moved in moves {
-            pairs.push(groups.number(&moved.group_id));
-            pairs.push(handovers.number(&moved.handover));
+            pairs.push(groups.index(&moved.group_id));
+            pairs.push(handovers.index(&moved.handover));
         }
-        numbers.push(pairs);
+        indexes.push(pairs);
     }
-    let sent = Sent {
+    let encoded = EncodedPlan {
         rollout: &rollout,
-        groups: groups.all,
-        handovers: handovers.all,
-        moves: numbers,
+        groups: groups.values,
+        handovers: handovers.values,
+        moves: indexes,
     };
-    serde_json::to_string(&sent).unwrap_or_default()
+    to_json(&encoded)
 }
 
 #[derive(Serialize)]
-struct Sent<'a> {
+struct EncodedPlan<'a> {
     rollout: &'a Rollout,
     groups: Vec<&'a Arc<str>>,
     handovers: Vec<&'a Arc<Handover>>,
-    /// Of the whole plan and of each step: the numbers of a group and of its handover, and so on.
+    /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.
     moves: Vec<Vec<usize>>,
 }
 
-/// What is shared, each once.
-struct Numbered<'a, T: ?Sized> {
-    /// By address.
-    numbers: BTreeMap<usize, usize>,
-    all: Vec<&'a Arc<T>>,
+/// Assigns an index to each distinct shared value.
+struct Interner<'a, T: ?Sized> {
+    /// Index by address.
+    indexes: BTreeMap<usize, usize>,
+    values: Vec<&'a Arc<T>>,
 }
 
-impl<'a, T: ?Sized> Numbered<'a, T> {
-    fn number(&mut self, shared: &'a Arc<T>) -> usize {
-        let next = self.all.len();
+impl<'a, T: ?Sized> Interner<'a, T> {
+    fn index(&mut self, shared: &'a Arc<T>) -> usize {
+        let next = self.values.len();
         let address = Arc::as_ptr(shared).addr();
-        let number = *self.numbers.entry(address).or_insert(next);
-        if number == next {
-            self.all.push(shared);
+        let index = *self.indexes.entry(address).or_insert(next);
+        if index == next {
+            self.values.push(shared);
         }
-        number
+        index
     }
 }
 
-impl<T: ?Sized> Default for Numbered<'_, T> {
+impl<T: ?Sized> Default for Interner<'_, T> {
     fn default() -> Self {
         Self {
-            numbers: BTreeMap::new(),
-            all: Vec::new(),
+            indexes: BTreeMap::new(),
+            values: Vec::new(),
         }
     }
 }

@@ -1,18 +1,19 @@
-//! A volume that comes file by file, and its report in pieces: neither the files nor all groups are ever held by JavaScript.
+//! Streaming volume analysis: JavaScript never holds all files or all group reports at once.
 
 use orrery::analysis::redact::Redaction;
 use orrery::volume::report::{Analysis, Analyzed, GroupReport};
 use orrery::volume::{FileKind, FileView, Reader, Volume};
 use wasm_bindgen::prelude::*;
 
-use crate::bulk::{TIMES_TEXT, reserve, room};
+use crate::convert::to_json;
+use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
 
-/// What has been read of a volume so far; paths start from its `__cluster`.
+/// Accumulates the files of a volume. Paths are relative to `__cluster`.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct VolumeReader {
     reader: Reader,
-    /// Where JavaScript writes the bytes of a file: to give each of them room of its own leaves holes everywhere.
+    /// Input buffer, reused because an allocation per file fragments the heap.
     scratch: Vec<u8>,
     files: usize,
 }
@@ -25,19 +26,20 @@ impl VolumeReader {
         Self::default()
     }
 
-    /// Makes room for a file of this many bytes; its address in the memory of the module.
-    pub fn room(&mut self, bytes: usize) -> usize {
-        room(&mut self.scratch, bytes)
+    /// Grows the input buffer to `bytes` and returns its address.
+    pub fn buffer(&mut self, bytes: usize) -> usize {
+        buffer_address(&mut self.scratch, bytes)
     }
 
-    /// Takes the first bytes of the room as a file. False: they are no UTF-8, and nothing was taken.
+    /// Adds the first `bytes` of the buffer as a file. Returns false, adding nothing, for invalid
+    /// UTF-8.
     pub fn file(&mut self, path: &str, bytes: usize) -> bool {
-        if self.files.is_multiple_of(FILES) {
-            reserve(FILES * BYTES_OF_FILE);
+        if self.files.is_multiple_of(FILES_PER_RESERVATION) {
+            reserve(FILES_PER_RESERVATION * BYTES_PER_FILE);
         }
         self.files += 1;
-        if bytes > LARGE {
-            reserve(bytes.saturating_mul(TIMES_TEXT));
+        if bytes > LARGE_FILE_BYTES {
+            reserve(bytes.saturating_mul(PARSE_EXPANSION));
         }
         let text = self.scratch.get(..bytes).unwrap_or_default();
         let Ok(text) = std::str::from_utf8(text) else {
@@ -52,7 +54,7 @@ impl VolumeReader {
         true
     }
 
-    /// Takes a directory, or a file that was not read.
+    /// Adds a directory, or a file whose content was not read.
     pub fn name(&mut self, path: &str, is_directory: bool, problem: Option<String>) {
         self.reader.take(FileView {
             path,
@@ -65,10 +67,10 @@ impl VolumeReader {
         });
     }
 
-    /// The report on all that was taken.
+    /// Analyzes the files added so far.
     #[must_use]
     pub fn report(self, redact: bool) -> VolumeReport {
-        reserve(self.files * BYTES_OF_FILE / 4);
+        reserve(self.files * BYTES_PER_FILE / 4);
         let volume = self.reader.finish();
         let mut analysis = Analysis::new(&volume);
         while analysis.step(&volume) {}
@@ -85,7 +87,7 @@ impl VolumeReader {
     }
 }
 
-/// A report whose groups are made when they are asked for.
+/// A report whose group entries are computed on demand.
 #[wasm_bindgen]
 pub struct VolumeReport {
     volume: Volume,
@@ -96,41 +98,37 @@ pub struct VolumeReport {
 #[wasm_bindgen]
 impl VolumeReport {
     /// The report without its groups, as JSON.
-    #[must_use]
-    pub fn json(&self) -> String {
-        text(&self.analyzed.report)
+    pub fn json(&self) -> Result<String, JsValue> {
+        to_json(&self.analyzed.report)
     }
 
-    /// How many groups there are.
+    /// Number of groups.
     #[wasm_bindgen(getter)]
     #[must_use]
     pub fn length(&self) -> usize {
         self.analyzed.len()
     }
 
-    /// The groups from one place to before another, as a list in JSON with one group a line.
-    #[must_use]
-    pub fn groups(&self, start: usize, end: usize) -> String {
+    /// Returns groups `start..end` as a JSON array with one group per line.
+    pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
         let groups = self.analyzed.groups(&self.volume, start..end);
-        let lines: Vec<String> = groups.map(|group| self.line(group)).collect();
-        format!("[{}]", lines.join(",\n"))
+        let lines: Vec<String> = groups
+            .map(|group| self.line(group))
+            .collect::<Result<_, _>>()?;
+        Ok(format!("[{}]", lines.join(",\n")))
     }
 
-    fn line(&self, mut group: GroupReport) -> String {
+    fn line(&self, mut group: GroupReport) -> Result<String, JsValue> {
         if let Some(redaction) = &self.redaction {
             redaction.group(&mut group);
         }
-        text(&group)
+        to_json(&group)
     }
 }
 
-fn text(value: &impl serde::Serialize) -> String {
-    serde_json::to_string(value).unwrap_or_default()
-}
-
-/// A file of so many bytes has memory of its own made ready.
-const LARGE: usize = 1 << 20;
-/// Files for which memory is made ready at once.
-const FILES: usize = 1 << 14;
-/// What a file takes that has been read; the analysis takes a fourth of it.
-const BYTES_OF_FILE: usize = 600;
+/// Memory is reserved separately for a file above this size in bytes.
+const LARGE_FILE_BYTES: usize = 1 << 20;
+/// Number of files for which memory is reserved at once.
+const FILES_PER_RESERVATION: usize = 1 << 14;
+/// Estimated memory per parsed file. The analysis needs another quarter of this.
+const BYTES_PER_FILE: usize = 600;

@@ -1,4 +1,4 @@
-// Which of the two Wasm modules starts when. Each entry has a process of its own: modules start once in each.
+// How each entry point loads the Wasm module. Every test has its own process, because the module loads only once.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
@@ -7,56 +7,73 @@ import { pathToFileURL } from "node:url";
 
 import { home } from "./support/project.mjs";
 
+const USE = `
+  seen.hash = orrery.fnv1a32("a");
+  seen.brokers = new orrery.Cluster({ brokers: ["kaas-0"] }).state().brokers.length;
+`;
+const USED = { hash: 0xe40c292c, brokers: 1 };
+const MOCK_FETCH = `
+  seen.fetched = [];
+  globalThis.fetch = async (url) => {
+    seen.fetched.push(url.pathname.split("/").at(-1));
+    return new Response(readFileSync(url), { headers: { "content-type": "application/wasm" } });
+  };
+`;
+
 for (const entry of ["node.js", "inline.js"]) {
-  test(`${entry}: the second module starts at the first call that needs it, without waiting`, () => {
-    const seen = run(entry, `
-      const { analyze, Cluster, runScenario } = orrery;
-      look("imported");
-      analyze([]);
-      look("asked");
-      new Cluster({ brokers: ["kaas-0"] }).free();
-      look("played");
-      try { runScenario("{"); } catch (error) { if (!(error instanceof orrery.OrreryError)) throw error; }
-      await orrery.init();
-      look("played again");
-    `);
-    assert.deepEqual(seen, { imported: 1, asked: 1, played: 2, "played again": 2 });
+  test(`${entry} instantiates one module and works without init()`, () => {
+    const countInstances = `
+      seen.instances = 0;
+      WebAssembly.Instance = class extends WebAssembly.Instance {
+        constructor(...args) { super(...args); seen.instances++; }
+      };
+    `;
+    assert.deepEqual(run(entry, `${USE} await orrery.init();`, countInstances), { ...USED, instances: 1 });
   });
 }
 
-test("browser.js: init fetches both modules at once, and then nothing waits", () => {
-  const seen = run("browser.js", `
-    const fetched = [];
-    globalThis.fetch = async (url) => {
-      fetched.push(url.pathname.split("/").at(-1));
-      await new Promise((resolve) => setTimeout(resolve, 10));
-      return new Response(readFileSync(url), { headers: { "content-type": "application/wasm" } });
-    };
-    const ready = orrery.init();
-    seen.atOnce = fetched.slice();
-    await ready;
-    await orrery.init();
-    seen.inAll = fetched;
-    seen.hash = orrery.fnv1a32("a");
-    seen.brokers = new orrery.Cluster({ brokers: ["kaas-0"] }).state().brokers.length;
-  `);
-  const both = ["core.wasm", "stage.wasm"];
-  assert.deepEqual(seen, { atOnce: both, inAll: both, hash: 0xe40c292c, brokers: 1 });
+test("inline.js works without a native base64 decoder", () => {
+  assert.deepEqual(run("inline.js", USE, "delete Uint8Array.fromBase64; delete globalThis.Buffer;"), USED);
 });
 
-/** What a script notes in `seen`; `look(when)` notes how many modules were started synchronously until then. */
-function run(entry, script) {
-  const around = `
+test("browser.js fetches the module once, however often init() is called", () => {
+  const script = `await Promise.all([orrery.init(), orrery.init()]); await orrery.init(); ${USE}`;
+  assert.deepEqual(run("browser.js", script, MOCK_FETCH), { ...USED, fetched: ["core.wasm"] });
+});
+
+test("browser.js can repeat init() after a failed fetch", () => {
+  const script = `
+    globalThis.fetch = async () => { throw new Error("offline"); };
+    seen.failure = await orrery.init().catch((error) => error.message);
+    ${MOCK_FETCH}
+    await orrery.init();
+    ${USE}
+  `;
+  assert.deepEqual(run("browser.js", script), { ...USED, failure: "offline", fetched: ["core.wasm"] });
+});
+
+test("browser.js asks for init() in every call before it", () => {
+  const script = `
+    const { init, OrreryError, Cluster, Placement, ...functions } = orrery;
+    const validCalls = [() => new Cluster({}), () => new Placement([]), () => orrery.fnv1a32("a")];
+    seen.errors = [...validCalls, ...Object.values(functions)].map((call) => {
+      try { call(); } catch (error) { return [error.name, error.code, error.message].join(" "); }
+    });
+  `;
+  for (const error of run("browser.js", script).errors) {
+    assert.match(error, /^OrreryError not-initialized .*await init\(\)/);
+  }
+});
+
+/** Runs `setup`, imports the entry as `orrery`, runs `script`, and returns what both stored in `seen`. */
+function run(entry, script, setup = "") {
+  const source = `
     import { readFileSync } from "node:fs";
     const seen = {};
-    let started = 0;
-    const look = (when) => { seen[when] = started; };
-    WebAssembly.Instance = class extends WebAssembly.Instance {
-      constructor(...given) { super(...given); started++; }
-    };
+    ${setup}
     const orrery = await import(${JSON.stringify(pathToFileURL(join(home, "dist", entry)).href)});
     ${script}
     console.log(JSON.stringify(seen));
   `;
-  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "--eval", around], { encoding: "utf8" }));
+  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "--eval", source], { encoding: "utf8" }));
 }

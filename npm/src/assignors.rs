@@ -1,0 +1,49 @@
+//! Partition assignors.
+
+use orrery::analysis::arguments::{assignor_of, group_of};
+use orrery::assignor::{Difference, Report, differences};
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::in_argument;
+
+/// Runs one round of an assignor, and also returns the group as it would rejoin.
+#[wasm_bindgen]
+pub fn assign(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
+    let assignor = assignor_of(assignor).map_err(in_argument("assignor"))?;
+    let group = group_of(group).map_err(in_argument("group"))?;
+    let report = Report::of(assignor, &group);
+    // JSON text, because only JSON.parse keeps a topic named `__proto__` as an ordinary key.
+    let next = report.next(&group).to_json().to_text();
+    to_js(&Assigned { report, next })
+}
+
+/// Runs two assignors on the same group.
+#[wasm_bindgen(js_name = compareAssignors)]
+pub fn compare_assignors(left: &str, right: &str, group: &str) -> Result<JsValue, JsValue> {
+    let left = assignor_of(left).map_err(in_argument("left"))?;
+    let right = assignor_of(right).map_err(in_argument("right"))?;
+    let group = group_of(group).map_err(in_argument("group"))?;
+    let (left, right) = (Report::of(left, &group), Report::of(right, &group));
+    let differs = differences(&left, &right);
+    to_js(&Compared {
+        left,
+        right,
+        differs,
+    })
+}
+
+#[derive(Serialize)]
+struct Assigned {
+    #[serde(flatten)]
+    report: Report,
+    next: String,
+}
+
+#[derive(Serialize)]
+struct Compared {
+    left: Report,
+    right: Report,
+    differs: Vec<Difference>,
+}

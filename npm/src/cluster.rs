@@ -1,0 +1,93 @@
+//! A cluster that is driven step by step.
+
+use std::sync::Arc;
+
+use orrery::base::time::Millis;
+use orrery::cluster::{BrokerView, GroupView};
+use orrery::protocol::event::Event;
+use orrery::protocol::handler::Deadline;
+use orrery::scenario::Live;
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::in_argument;
+
+/// A cluster at one moment of virtual time.
+#[wasm_bindgen]
+pub struct Cluster {
+    live: Live,
+}
+
+#[wasm_bindgen]
+impl Cluster {
+    /// Starts a cluster as the head of a scenario says.
+    #[wasm_bindgen(constructor)]
+    pub fn new(head: &str) -> Result<Self, JsValue> {
+        let live = Live::new(head).map_err(in_argument("head"))?;
+        Ok(Self { live })
+    }
+
+    /// Carries out a command, or sends a request.
+    pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
+        self.live.apply(command).map_err(in_argument("command"))
+    }
+
+    /// Lets time pass.
+    #[wasm_bindgen(js_name = advanceTo)]
+    pub fn advance_to(&mut self, ms: Millis) -> Result<(), JsValue> {
+        self.live.advance_to(ms).map_err(in_argument("ms"))
+    }
+
+    /// What happened since the last call.
+    pub fn events(&mut self) -> Result<JsValue, JsValue> {
+        let told = |event: Event| Told {
+            text: event.to_string(),
+            event,
+        };
+        to_js(
+            &self
+                .live
+                .take_events()
+                .into_iter()
+                .map(told)
+                .collect::<Vec<_>>(),
+        )
+    }
+
+    /// Answers since the last call, as JSON.
+    pub fn answers(&mut self) -> String {
+        self.live.take_answers()
+    }
+
+    /// The cluster as it is; as JSON if it is one of Kafka.
+    pub fn state(&self) -> Result<JsValue, JsValue> {
+        let Some(cluster) = self.live.kaas() else {
+            return Ok(self.live.state().into());
+        };
+        let (brokers, groups) = cluster.views();
+        to_js(&State {
+            at: cluster.now(),
+            brokers,
+            groups,
+            listed: cluster.listed_union(),
+            next: cluster.deadlines().collect(),
+        })
+    }
+}
+
+#[derive(Serialize)]
+struct Told {
+    #[serde(flatten)]
+    event: Event,
+    text: String,
+}
+
+#[derive(Serialize)]
+struct State {
+    at: Millis,
+    brokers: Vec<BrokerView>,
+    groups: Vec<GroupView>,
+    listed: Vec<Arc<str>>,
+    next: Vec<Deadline>,
+}

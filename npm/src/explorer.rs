@@ -1,0 +1,26 @@
+//! Exhaustive state exploration of a small cluster.
+
+use orrery::analysis::explore::{Bounds, Explorer};
+use orrery::scenario;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::in_argument;
+
+/// Checks the invariants under the rules set in a scenario head.
+#[wasm_bindgen]
+pub fn explore(head: &str, brokers: u32, groups: u32, depth: u32) -> Result<JsValue, JsValue> {
+    let rules = scenario::setup(head).map_err(in_argument("head"))?.rules;
+    let bounds = Bounds {
+        brokers,
+        groups,
+        depth,
+        states: STATES_MAX,
+    };
+    let mut explorer = Explorer::new(bounds, rules).map_err(in_argument("options"))?;
+    explorer.search(STATES_MAX);
+    to_js(&explorer.report())
+}
+
+/// This many states take about 500 MB.
+const STATES_MAX: u32 = 5_000_000;

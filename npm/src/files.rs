@@ -1,0 +1,68 @@
+//! Volume files passed from JavaScript. arguments.js has already checked their fields.
+
+use std::sync::Arc;
+
+use orrery::analysis::arguments;
+use orrery::assignment::Assignment;
+use orrery::volume::{File, FileKind, Volume};
+use wasm_bindgen::prelude::*;
+
+use crate::error::ArgumentError;
+use crate::memory::{PARSE_EXPANSION, reserve};
+
+#[wasm_bindgen]
+extern "C" {
+    /// One file of a volume.
+    pub type JsFile;
+    #[wasm_bindgen(method, getter)]
+    fn path(this: &JsFile) -> String;
+    #[wasm_bindgen(method, getter)]
+    fn kind(this: &JsFile) -> String;
+    #[wasm_bindgen(method, getter)]
+    fn text(this: &JsFile) -> Option<String>;
+    #[wasm_bindgen(method, getter)]
+    fn problem(this: &JsFile) -> Option<String>;
+}
+
+impl From<JsFile> for File {
+    fn from(file: JsFile) -> Self {
+        Self {
+            path: file.path(),
+            kind: match file.kind().as_str() {
+                "dir" => FileKind::Dir,
+                _ => FileKind::File,
+            },
+            text: file.text(),
+            problem: file.problem(),
+        }
+    }
+}
+
+/// Parses the files as a volume.
+pub fn read_volume(files: Vec<JsFile>) -> Volume {
+    let files: Vec<File> = files.into_iter().map(File::from).collect();
+    let texts = files.iter().filter_map(|file| file.text.as_ref());
+    let bytes: usize = texts.map(String::len).sum();
+    reserve((files.len() * BYTES_PER_FILE).max(bytes.saturating_mul(PARSE_EXPANSION)));
+    Volume::read(files)
+}
+
+/// Estimated memory for a parsed file and its part of the report.
+const BYTES_PER_FILE: usize = 4_000;
+
+/// Returns the assignment, or the reason why brokers reject it as an error in the argument `about`.
+pub fn accepted_assignment(
+    volume: &Volume,
+    about: &'static str,
+) -> Result<Arc<Assignment>, JsValue> {
+    let root: Vec<&str> = volume
+        .root
+        .split_terminator('/')
+        .chain(["assignment.json"])
+        .collect();
+    let in_file = |error| ArgumentError::new(about, error).in_file(root.join("/"));
+    Ok(arguments::assignment_of(volume)
+        .map_err(in_file)?
+        .assignment
+        .clone())
+}

@@ -1,0 +1,112 @@
+//! Running, recording and translating scenarios.
+
+use orrery::scenario::{self, Outcome, ParseOptions};
+use orrery::volume::{File, FileKind};
+use serde::Serialize;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::in_argument;
+use crate::files::JsFile;
+
+/// Runs a scenario on top of the files of its snapshot.
+///
+/// `stem` is the file name without `.json`, which must equal the scenario's name. `file` labels the
+/// reports. A trace can have hundreds of thousands of lines, so the JSON includes it only if
+/// `with_trace` is set.
+#[wasm_bindgen(js_name = playScenario)]
+pub fn play_scenario(
+    text: &str,
+    seed: Option<u64>,
+    snapshot: Vec<JsFile>,
+    stem: Option<String>,
+    file: Option<String>,
+    with_trace: bool,
+) -> Result<JsValue, JsValue> {
+    let snapshot = contents(snapshot);
+    let options = ParseOptions {
+        file_stem: stem.as_deref(),
+        snapshot: &snapshot,
+        allow_holes: false,
+    };
+    let report = scenario::run(
+        &scenario::parse_with(text, options).map_err(in_argument("scenario"))?,
+        seed,
+    );
+    to_js(&RunResult {
+        // JSON text, because only JSON.parse keeps `__proto__` as an ordinary key.
+        json: report.to_json(file.as_deref(), with_trace),
+        text: report.to_text(file.as_deref().unwrap_or(&report.name)),
+        passed: report.outcome() == Outcome::Passed,
+        failed: report.outcome() == Outcome::Failed,
+        stopped: report.stopped.is_some(),
+        trace: report.trace(),
+    })
+}
+
+/// Fills in the scenario's `"?"` placeholders or, with `all`, replaces all of its expectations.
+#[wasm_bindgen(js_name = recordScenario)]
+pub fn record_scenario(
+    text: &str,
+    all: bool,
+    snapshot: Vec<JsFile>,
+    stem: Option<String>,
+) -> Result<String, JsValue> {
+    let snapshot = contents(snapshot);
+    let options = ParseOptions {
+        file_stem: stem.as_deref(),
+        snapshot: &snapshot,
+        allow_holes: true,
+    };
+    scenario::record(text, all, options).map_err(in_argument("scenario"))
+}
+
+/// Runs a scenario on both systems and compares the responses.
+#[wasm_bindgen(js_name = twinsOf)]
+pub fn twins_of(text: &str) -> Result<JsValue, JsValue> {
+    let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
+    to_js(&scenario::twins(&scenario).map_err(in_argument("scenario"))?)
+}
+
+/// Formats the summary of a run over several files.
+#[wasm_bindgen(js_name = runTotal)]
+#[must_use]
+pub fn run_total(all: u32, failed: u32, later: u32) -> String {
+    scenario::total_of(all.into(), failed.into(), later.into())
+}
+
+/// Validates a scenario without running it or reading its snapshot.
+#[wasm_bindgen(js_name = checkScenario)]
+pub fn check_scenario(text: &str) -> Result<(), JsValue> {
+    scenario::parse(text)
+        .map(drop)
+        .map_err(in_argument("scenario"))
+}
+
+/// Returns the snapshot directory that a scenario names.
+#[wasm_bindgen(js_name = snapshotOf)]
+#[must_use]
+pub fn snapshot_of(text: &str) -> Option<String> {
+    scenario::snapshot_of(text)
+}
+
+#[derive(Serialize)]
+struct RunResult {
+    json: String,
+    text: String,
+    passed: bool,
+    failed: bool,
+    stopped: bool,
+    trace: String,
+}
+
+fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
+    let content = |file: File| {
+        Some((
+            file.path,
+            file.text.filter(|_| file.kind == FileKind::File)?,
+        ))
+    };
+    let files = snapshot.into_iter().map(File::from);
+    files.filter_map(content).collect()
+}
