@@ -1,89 +1,92 @@
 //! The sticky assignors where all members subscribe to the same topics. Source: ConstrainedAssignmentBuilder in
 //! AbstractStickyAssignor.java.
 
-use std::collections::BTreeMap;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
+use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::sticky::Claims;
-use super::table::{Seat, Table};
 use super::{Exception, Why};
 
-/// `line`: the members as Java's map gives them. Of several that could keep one more than the minimum, the first do.
+/// `order` lists the members in Java's map order, which decides who keeps an extra partition.
 pub(super) fn assign(
-    table: &Table<'_>,
-    line: &[usize],
+    group: &IndexedGroup<'_>,
+    order: &[usize],
     claims: &Claims,
-) -> Result<Vec<Seat>, Exception> {
-    let racks = table.racks_matter(line.iter().copied(), 0..table.total);
+) -> Result<Vec<IndexedAssignment>, Exception> {
+    let racks = group.use_rack_awareness(order.iter().copied(), 0..group.total);
     let mut builder = Builder {
-        table,
+        group,
         claims,
-        min_quota: table.total / line.len().max(1),
-        max_quota: table.total.div_ceil(line.len().max(1)),
+        min_quota: group.total / order.len().max(1),
+        max_quota: group.total.div_ceil(order.len().max(1)),
         over_min_quota: 0,
-        over_min_quota_expected: table.total % line.len().max(1),
+        over_min_quota_expected: group.total % order.len().max(1),
         under_min_quota: VecDeque::new(),
         exactly_min_quota: VecDeque::new(),
-        size: vec![0; line.len()],
-        released: vec![None; table.places.len()],
-        seats: Vec::with_capacity(table.total),
+        size: vec![0; order.len()],
+        revoked_from: vec![None; group.partitions.len()],
+        assignments: Vec::with_capacity(group.total),
     };
-    builder.assign_owned(line, racks);
-    let mut kept: Vec<usize> = builder.seats.iter().map(|seat| seat.place).collect();
-    let by_name: Vec<usize> = (0..table.topics.len()).collect();
-    let all: Vec<usize> = (0..table.total).collect();
-    let mut free = table.free(&all, &mut kept, &by_name);
+    builder.assign_owned(order, racks);
+    let mut kept: Vec<usize> = builder
+        .assignments
+        .iter()
+        .map(|assignment| assignment.partition)
+        .collect();
+    let by_name: Vec<usize> = (0..group.topics.len()).collect();
+    let all: Vec<usize> = (0..group.total).collect();
+    let mut unassigned = group.unassigned(&all, &mut kept, &by_name);
     builder.sort_unfilled();
     if racks {
-        free = builder.assign_rack_aware(free);
+        unassigned = builder.assign_rack_aware(unassigned);
     }
-    builder.assign_round_robin(free)?;
-    Ok(builder.seats)
+    builder.assign_round_robin(unassigned)?;
+    Ok(builder.assignments)
 }
 
 struct Builder<'t> {
-    table: &'t Table<'t>,
+    group: &'t IndexedGroup<'t>,
     claims: &'t Claims,
-    /// Shares differ by one at most.
+    /// Partitions per member, rounded down. `max_quota` is rounded up.
     min_quota: usize,
     max_quota: usize,
-    /// How many members have more than the minimum, and how many should.
+    /// Number of members above the minimum quota so far.
     over_min_quota: usize,
     over_min_quota_expected: usize,
-    /// Members with less than the minimum.
+    /// Members below the minimum quota.
     under_min_quota: VecDeque<usize>,
-    /// Members with just the minimum, which may get one more.
+    /// Members at the minimum quota that may receive one more partition.
     exactly_min_quota: VecDeque<usize>,
-    /// What each member has.
+    /// Number of partitions assigned to each member.
     size: Vec<usize>,
-    /// Of each place who had to give it up.
-    released: Vec<Option<usize>>,
-    seats: Vec<Seat>,
+    /// For each partition, the member from which it was revoked.
+    revoked_from: Vec<Option<usize>>,
+    assignments: Vec<IndexedAssignment>,
 }
 
 impl Builder<'_> {
-    /// Every member keeps what it owns, up to its share.
-    fn assign_owned(&mut self, line: &[usize], racks: bool) {
-        let mut owned: Vec<Vec<usize>> = vec![Vec::new(); line.len()];
-        for (place, owner) in self.claims.owner.iter().enumerate() {
+    /// Lets every member keep its owned partitions, up to its quota.
+    fn assign_owned(&mut self, order: &[usize], racks: bool) {
+        let mut owned: Vec<Vec<usize>> = vec![Vec::new(); order.len()];
+        for (partition, owner) in self.claims.owner.iter().enumerate() {
             let Some(owner) = *owner else { continue };
-            if racks && !self.table.near(owner, place) {
-                self.released[place] = Some(owner);
-            } else if !self.claims.multiple_owners[place] {
-                owned[owner].push(place);
+            if racks && !self.group.rack_compatible(owner, partition) {
+                self.revoked_from[partition] = Some(owner);
+            } else if !self.claims.multiple_owners[partition] {
+                owned[owner].push(partition);
             }
         }
-        for member in line {
-            let mine = &mut owned[*member];
-            let key = |place: &usize| {
-                let place = self.table.places[*place];
-                (place.number, place.topic)
+        for member in order {
+            let claimed = &mut owned[*member];
+            let key = |partition: &usize| {
+                let partition = self.group.partitions[*partition];
+                (partition.number, partition.topic)
             };
-            mine.sort_by_key(|left| key(left));
-            let keeps = if mine.len() < self.min_quota {
+            claimed.sort_by_key(key);
+            let keeps = if claimed.len() < self.min_quota {
                 self.under_min_quota.push_back(*member);
-                mine.len()
-            } else if mine.len() >= self.max_quota
+                claimed.len()
+            } else if claimed.len() >= self.max_quota
                 && self.over_min_quota < self.over_min_quota_expected
             {
                 self.one_more_over_min_quota();
@@ -94,63 +97,62 @@ impl Builder<'_> {
                 }
                 self.min_quota
             };
-            for place in mine.drain(keeps..) {
-                self.released[place] = Some(*member);
+            for partition in claimed.drain(keeps..) {
+                self.revoked_from[partition] = Some(*member);
             }
             self.size[*member] = keeps;
-            let keep = |place| Seat {
-                place,
+            let keep = |partition| IndexedAssignment {
+                partition,
                 member: *member,
                 why: Why::Kept,
             };
-            self.seats.extend(mine.drain(..).map(keep));
+            self.assignments.extend(claimed.drain(..).map(keep));
         }
     }
 
-    /// So far members were taken in the order of Java's map; from here on Kafka goes by their ids.
+    /// Sorts the unfilled members by id. From this point Kafka no longer uses map order.
     fn sort_unfilled(&mut self) {
         let mut rank = vec![0; self.size.len()];
-        for (at, member) in self.table.by_id().into_iter().enumerate() {
+        for (at, member) in self.group.by_id().into_iter().enumerate() {
             rank[member] = at;
         }
         for queue in [&mut self.under_min_quota, &mut self.exactly_min_quota] {
-            let mut members = Vec::from(std::mem::take(queue));
-            members.sort_by(|left, right| rank[*left].cmp(&rank[*right]));
-            *queue = members.into();
+            queue.make_contiguous().sort_by_key(|member| rank[*member]);
         }
     }
 
-    /// First to members beside a replica, beginning with the partitions that the fewest are beside of.
-    /// Returns what is left.
-    fn assign_rack_aware(&mut self, mut free: Vec<usize>) -> Vec<usize> {
-        let mut residents: BTreeMap<&str, usize> = BTreeMap::new();
-        for rack in (0..self.size.len()).filter_map(|member| self.table.rack(member)) {
-            *residents.entry(rack).or_default() += 1;
+    /// Assigns partitions to members in a replica's rack, starting with the partitions that have
+    /// the fewest such members. Returns the partitions that remain unassigned.
+    fn assign_rack_aware(&mut self, mut unassigned: Vec<usize>) -> Vec<usize> {
+        let mut members_per_rack: BTreeMap<&str, usize> = BTreeMap::new();
+        for rack in (0..self.size.len()).filter_map(|member| self.group.rack(member)) {
+            *members_per_rack.entry(rack).or_default() += 1;
         }
-        let beside = |place: &usize| -> usize {
-            let racks = self.table.racks(*place);
+        let rack_local = |partition: &usize| -> usize {
+            let racks = self.group.racks(*partition);
             let distinct = racks
                 .iter()
                 .enumerate()
                 .filter(|(at, rack)| !racks[..*at].contains(rack));
             distinct
-                .filter_map(|(_, rack)| residents.get(&**rack))
+                .filter_map(|(_, rack)| members_per_rack.get(&**rack))
                 .sum()
         };
-        free.sort_by_key(|left| beside(left));
+        unassigned.sort_by_key(rack_local);
         let mut next = 0;
-        free.retain(|place| !self.give_to_neighbour(*place, &mut next));
-        free
+        unassigned.retain(|partition| !self.assign_within_rack(*partition, &mut next));
+        unassigned
     }
 
-    /// `next`: where among the members with less than the minimum the search begins.
-    fn give_to_neighbour(&mut self, place: usize, next: &mut usize) -> bool {
+    /// Tries to assign the partition within a replica's rack, searching `under_min_quota` from
+    /// `next`.
+    fn assign_within_rack(&mut self, partition: usize, next: &mut usize) -> bool {
         let count = self.under_min_quota.len();
         let around = (0..count).map(|step| (*next + step) % count);
-        let beside = |member: usize| self.table.beside(member, place);
+        let rack_local = |member: usize| self.group.rack_local(member, partition);
         if let Some(at) = around
             .into_iter()
-            .find(|at| beside(self.under_min_quota[*at]))
+            .find(|at| rack_local(self.under_min_quota[*at]))
         {
             let member = self.under_min_quota[at];
             *next = at + 1;
@@ -166,13 +168,13 @@ impl Builder<'_> {
             *next = next
                 .checked_rem(self.under_min_quota.len())
                 .unwrap_or_default();
-            self.give(place, member, Why::Rack);
+            self.assign_to(partition, member, Why::Rack);
             return true;
         }
         let Some(at) = self
             .exactly_min_quota
             .iter()
-            .position(|member| beside(*member))
+            .position(|member| rack_local(*member))
         else {
             return false;
         };
@@ -181,17 +183,17 @@ impl Builder<'_> {
             self.exactly_min_quota.remove(at);
             self.one_more_over_min_quota();
         }
-        self.give(place, member, Why::Rack);
+        self.assign_to(partition, member, Why::Rack);
         true
     }
 
-    /// Round the members with less than the minimum, then one each to those that may have one more.
-    fn assign_round_robin(&mut self, free: Vec<usize>) -> Result<(), Exception> {
-        for place in free {
+    /// Fills members up to the minimum quota in turn, then distributes the remainder.
+    fn assign_round_robin(&mut self, unassigned: Vec<usize>) -> Result<(), Exception> {
+        for partition in unassigned {
             let below = self.under_min_quota.pop_front();
             let member = below.or_else(|| self.exactly_min_quota.pop_front());
             let member = member.ok_or(Exception::IllegalState)?;
-            self.give(place, member, Why::Balanced);
+            self.assign_to(partition, member, Why::Balanced);
             if self.size[member] == self.min_quota {
                 self.exactly_min_quota.push_back(member);
                 continue;
@@ -214,7 +216,7 @@ impl Builder<'_> {
         }
     }
 
-    /// When as many members as should have more than the minimum, the others are done.
+    /// Counts a member above the minimum quota. Once enough are, all other members are full.
     fn one_more_over_min_quota(&mut self) {
         self.over_min_quota += 1;
         if self.over_min_quota == self.over_min_quota_expected {
@@ -222,14 +224,18 @@ impl Builder<'_> {
         }
     }
 
-    fn give(&mut self, place: usize, member: usize, why: Why) {
-        let why = match self.released[place] {
-            _ if self.claims.multiple_owners[place] => Why::Moved,
+    fn assign_to(&mut self, partition: usize, member: usize, why: Why) {
+        let why = match self.revoked_from[partition] {
+            _ if self.claims.multiple_owners[partition] => Why::Moved,
             Some(from) if from == member => Why::Kept,
             Some(_) => Why::Moved,
             None => why,
         };
         self.size[member] += 1;
-        self.seats.push(Seat { place, member, why });
+        self.assignments.push(IndexedAssignment {
+            partition,
+            member,
+            why,
+        });
     }
 }

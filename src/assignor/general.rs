@@ -3,70 +3,80 @@
 
 use std::collections::BTreeMap;
 
+use super::indexed::{IndexedAssignment, IndexedGroup, IndexedTopic};
 use super::sticky::Claims;
-use super::table::{Row, Seat, Table};
 use super::{Exception, java};
 
-/// `line`: the members as Java's map gives them.
+/// `order` lists the members in Java's map order.
 pub(super) fn assign(
-    table: &Table<'_>,
-    line: &[usize],
+    group: &IndexedGroup<'_>,
+    order: &[usize],
     claims: &Claims,
-) -> Result<Vec<Seat>, Exception> {
-    let readers = table.readers(line).into_iter();
-    let readers = readers.map(|readers| readers.into_iter().map(|at| line[at]).collect());
+) -> Result<Vec<IndexedAssignment>, Exception> {
+    let subscribers = group.subscribers(order).into_iter();
+    let subscribers =
+        subscribers.map(|subscribers| subscribers.into_iter().map(|at| order[at]).collect());
     let mut builder = Builder {
-        table,
-        readers: readers.collect(),
-        rank: vec![0; line.len()],
-        previous: previous_owners(table, line, claims),
+        group,
+        subscribers: subscribers.collect(),
+        rank: vec![0; order.len()],
+        previous: previous_owners(group, order, claims),
         owner: claims.owner.clone(),
-        size: vec![0; line.len()],
-        fixed: vec![false; line.len()],
-        moved: vec![None; table.places.len()],
+        size: vec![0; order.len()],
+        fixed: vec![false; order.len()],
+        moved: vec![None; group.partitions.len()],
         moves: BTreeMap::new(),
         balanced: None,
-        unfair: None,
+        imbalance: None,
     };
-    for (at, member) in table.by_id().into_iter().enumerate() {
+    for (at, member) in group.by_id().into_iter().enumerate() {
         builder.rank[member] = at;
     }
-    let racks = table.racks_matter(line.iter().copied(), 0..table.total);
+    let racks = group.use_rack_awareness(order.iter().copied(), 0..group.total);
     let revocation_required = builder.revoke(racks);
     let initializing = builder.size.iter().all(|size| *size == 0);
-    let (mut all, mut free) = builder.partitions();
-    builder.assign_free(&free, racks);
+    let (mut all, mut unassigned) = builder.partitions();
+    builder.assign_free(&unassigned, racks);
     builder.fix_assignments();
-    all.retain(|place| builder.can_be_reassigned(*place));
-    free.retain(|place| builder.can_be_reassigned(*place));
+    all.retain(|partition| builder.can_be_reassigned(*partition));
+    unassigned.retain(|partition| builder.can_be_reassigned(*partition));
     let before = (
         builder.owner.clone(),
         builder.size.clone(),
         builder.balance_score(),
     );
     if !revocation_required {
-        builder.perform_reassignments(&free)?;
+        builder.perform_reassignments(&unassigned)?;
     }
     let moved = builder.perform_reassignments(&all)?;
     if moved && !initializing && builder.balance_score() >= before.2 {
         (builder.owner, builder.size, _) = before;
     }
     let owners = builder.owner.iter().enumerate();
-    let seats = owners
-        .filter_map(|(place, owner)| Some(Table::seat(place, (*owner)?, claims.owner[place])));
-    Ok(seats.collect())
+    let assignments = owners.filter_map(|(partition, owner)| {
+        Some(IndexedGroup::assignment(
+            partition,
+            (*owner)?,
+            claims.owner[partition],
+        ))
+    });
+    Ok(assignments.collect())
 }
 
-/// Who claims a place from a generation before the highest one: the latest of them may get it back.
-fn previous_owners(table: &Table<'_>, line: &[usize], claims: &Claims) -> Vec<Option<usize>> {
-    let mut previous: Vec<Option<usize>> = vec![None; table.places.len()];
+/// Returns each partition's latest claimant from an older generation, which may get it back.
+fn previous_owners(
+    group: &IndexedGroup<'_>,
+    order: &[usize],
+    claims: &Claims,
+) -> Vec<Option<usize>> {
+    let mut previous: Vec<Option<usize>> = vec![None; group.partitions.len()];
     let generation = |member: usize| claims.generation[member];
-    for member in line
+    for member in order
         .iter()
         .filter(|member| generation(**member) < claims.max_generation)
     {
-        for place in &table.claims[*member] {
-            let known = &mut previous[*place];
+        for partition in &group.claims[*member] {
+            let known = &mut previous[*partition];
             if known.is_none_or(|known| generation(known) < generation(*member)) {
                 *known = Some(*member);
             }
@@ -76,36 +86,39 @@ fn previous_owners(table: &Table<'_>, line: &[usize], claims: &Claims) -> Vec<Op
 }
 
 struct Builder<'t> {
-    table: &'t Table<'t>,
-    /// Of each topic, in line.
-    readers: Vec<Vec<usize>>,
-    /// Of each member among the ids.
+    group: &'t IndexedGroup<'t>,
+    /// Subscribers of each topic, in map order.
+    subscribers: Vec<Vec<usize>>,
+    /// Position of each member when sorted by id.
     rank: Vec<usize>,
     previous: Vec<Option<usize>>,
     owner: Vec<Option<usize>>,
     size: Vec<usize>,
     /// Members whose partitions cannot move.
     fixed: Vec<bool>,
-    /// From whom and to whom each place has moved.
+    /// Original and current owner of each moved partition.
     moved: Vec<Option<(usize, usize)>>,
-    /// The same by topic, source and destination.
+    /// Moved partitions by topic, source and destination.
     moves: BTreeMap<(usize, usize, usize), java::HashSet<usize>>,
-    /// What `is_balanced` answers until a partition moves.
+    /// Cached result of `is_balanced`, cleared when a partition moves.
     balanced: Option<bool>,
-    /// Who last could get which partition from somebody with two more or above: mostly still true after a move,
-    /// and quicker to see than to find.
-    unfair: Option<(usize, usize)>,
+    /// The last imbalance found: a member, and a partition whose owner has at least two more. It
+    /// usually survives a move, and rechecking it is faster than a new search.
+    imbalance: Option<(usize, usize)>,
 }
 
 impl Builder<'_> {
-    /// Drops what a member no longer reads or has no replica of in its rack. Returns whether there was any.
+    /// Revokes partitions that are unsubscribed or outside the owner's rack. Returns whether any
+    /// were.
     fn revoke(&mut self, racks: bool) -> bool {
         let mut dropped = false;
-        for (place, owner) in self.owner.iter_mut().enumerate() {
+        for (partition, owner) in self.owner.iter_mut().enumerate() {
             let Some(member) = *owner else { continue };
-            let topic = self.table.places[place].topic;
-            let reads = self.table.reads[member].binary_search(&topic).is_ok();
-            if reads && (!racks || self.table.near(member, place)) {
+            let topic = self.group.partitions[partition].topic;
+            let subscribed = self.group.subscriptions[member]
+                .binary_search(&topic)
+                .is_ok();
+            if subscribed && (!racks || self.group.rack_compatible(member, partition)) {
                 self.size[member] += 1;
             } else {
                 dropped = true;
@@ -115,32 +128,34 @@ impl Builder<'_> {
         dropped
     }
 
-    /// All partitions, those of topics with few readers first, and the free ones among them.
+    /// Returns all partitions and the unassigned ones, topics with the fewest subscribers first.
     fn partitions(&self) -> (Vec<usize>, Vec<usize>) {
-        let mut topics: Vec<usize> = (0..self.table.topics.len()).collect();
-        topics.sort_by(|left, right| self.readers[*left].len().cmp(&self.readers[*right].len()));
+        let mut topics: Vec<usize> = (0..self.group.topics.len()).collect();
+        topics.sort_by_key(|topic| self.subscribers[*topic].len());
         let mut rank = vec![0; topics.len()];
         for (at, topic) in topics.iter().enumerate() {
             rank[*topic] = at;
         }
-        let rows = topics.iter().map(|topic| &self.table.topics[*topic]);
-        let all: Vec<usize> = rows.flat_map(Row::places).collect();
-        let mut kept = (0..self.owner.len())
-            .filter(|place| self.owner[*place].is_some())
+        let rows = topics.iter().map(|topic| &self.group.topics[*topic]);
+        let all: Vec<usize> = rows.flat_map(IndexedTopic::partitions).collect();
+        let mut kept: Vec<usize> = (0..self.owner.len())
+            .filter(|partition| self.owner[*partition].is_some())
             .collect();
-        let free = self.table.free(&all, &mut kept, &rank);
-        (all, free)
+        let unassigned = self.group.unassigned(&all, &mut kept, &rank);
+        (all, unassigned)
     }
 
-    /// Each free partition to the reader with the least; with racks first where that puts it beside a replica.
-    fn assign_free(&mut self, free: &[usize], racks: bool) {
-        let mut left = free.to_vec();
-        for near in [true, false].into_iter().skip(usize::from(!racks)) {
-            left.retain(|place| {
-                let may_have = |member| !near || self.table.near(member, *place);
-                let least = self.least_loaded(*place, may_have);
+    /// Assigns each partition to its least loaded subscriber. With `racks`, a rack-aware pass runs
+    /// first.
+    fn assign_free(&mut self, unassigned: &[usize], racks: bool) {
+        let mut left = unassigned.to_vec();
+        for rack_compatible in [true, false].into_iter().skip(usize::from(!racks)) {
+            left.retain(|partition| {
+                let eligible =
+                    |member| !rack_compatible || self.group.rack_compatible(member, *partition);
+                let least = self.least_loaded(*partition, eligible);
                 if let Some(member) = least {
-                    self.owner[*place] = Some(member);
+                    self.owner[*partition] = Some(member);
                     self.size[member] += 1;
                 }
                 least.is_none()
@@ -148,43 +163,43 @@ impl Builder<'_> {
         }
     }
 
-    /// Leaves out members that have all they can get and nothing that another one reads.
+    /// Excludes from balancing the members that can neither gain nor lose a partition.
     fn fix_assignments(&mut self) {
-        for (member, reads) in self.table.reads.iter().enumerate() {
-            self.fixed[member] = self.size[member] >= self.most(reads);
+        for (member, subscriptions) in self.group.subscriptions.iter().enumerate() {
+            self.fixed[member] = self.size[member] >= self.partition_count(subscriptions);
         }
-        for (place, owner) in self.owner.iter().enumerate() {
-            if let Some(owner) = owner.filter(|_| self.can_be_reassigned(place)) {
+        for (partition, owner) in self.owner.iter().enumerate() {
+            if let Some(owner) = owner.filter(|_| self.can_be_reassigned(partition)) {
                 self.fixed[owner] = false;
             }
         }
     }
 
-    /// Moves partitions of the list until nothing gets better. Returns whether any moved.
-    fn perform_reassignments(&mut self, places: &[usize]) -> Result<bool, Exception> {
+    /// Moves the listed partitions until the balance stops improving. Returns whether any moved.
+    fn perform_reassignments(&mut self, partitions: &[usize]) -> Result<bool, Exception> {
         let mut any = false;
-        // Every pass makes the shares more even, except with claims that no client sends; Kafka might then go
-        // round for ever.
-        for _ in 0..=places.len() {
+        // Every pass improves the balance unless the claims are malformed. Kafka may then loop
+        // forever, so the number of passes is bounded here.
+        for _ in 0..=partitions.len() {
             let mut moved = false;
-            for place in places {
+            for partition in partitions {
                 if self.is_balanced() {
                     break;
                 }
-                let Some(owner) = self.owner[*place] else {
+                let Some(owner) = self.owner[*partition] else {
                     continue;
                 };
-                if let Some(previous) = self.previous[*place]
+                if let Some(previous) = self.previous[*partition]
                     && self.size[owner] > self.size_of(previous)? + 1
                 {
-                    self.reassign(*place, owner, previous);
+                    self.reassign(*partition, owner, previous);
                     moved = true;
                     continue;
                 }
-                let least = self.least_loaded(*place, |member| !self.fixed[member]);
+                let least = self.least_loaded(*partition, |member| !self.fixed[member]);
                 if let Some(least) = least.filter(|least| self.size[owner] > self.size[*least] + 1)
                 {
-                    self.reassign(*place, owner, least);
+                    self.reassign(*partition, owner, least);
                     moved = true;
                 }
             }
@@ -196,44 +211,46 @@ impl Builder<'_> {
         Ok(any)
     }
 
-    /// The reader of this partition with the least, by id among equals, of those that may have it.
-    fn least_loaded(&self, place: usize, may_have: impl Fn(usize) -> bool) -> Option<usize> {
-        let readers = self.readers[self.table.places[place].topic].iter().copied();
-        let readers = readers.filter(|member| may_have(*member));
-        readers.min_by_key(|member| (self.size[*member], self.rank[*member]))
+    /// Returns the eligible subscriber with the fewest partitions. Ties go to the lowest id.
+    fn least_loaded(&self, partition: usize, eligible: impl Fn(usize) -> bool) -> Option<usize> {
+        let subscribers = self.subscribers[self.group.partitions[partition].topic]
+            .iter()
+            .copied();
+        let subscribers = subscribers.filter(|member| eligible(*member));
+        subscribers.min_by_key(|member| (self.size[*member], self.rank[*member]))
     }
 
-    /// Moves the partition or, so that fewer change hands, another one of its topic that went the other way.
-    fn reassign(&mut self, place: usize, owner: usize, to: usize) {
-        let topic = self.table.places[place].topic;
-        let from = self.moved[place].map_or(owner, |(source, _)| source);
+    /// Moves the partition or, for stickiness, undoes an opposite move within the same topic.
+    fn reassign(&mut self, partition: usize, owner: usize, to: usize) {
+        let topic = self.group.partitions[partition].topic;
+        let from = self.moved[partition].map_or(owner, |(source, _)| source);
         let returning = self
             .moves
             .get(&(topic, to, from))
             .and_then(java::HashSet::first);
-        let place = returning.unwrap_or(place);
-        let owner = self.owner[place].replace(to).unwrap_or(owner);
+        let partition = returning.unwrap_or(partition);
+        let owner = self.owner[partition].replace(to).unwrap_or(owner);
         self.size[owner] -= 1;
         self.size[to] += 1;
         let mut source = owner;
-        if let Some((first, last)) = self.moved[place].take() {
-            let lane = (topic, first, last);
-            if let Some(places) = self.moves.get_mut(&lane) {
-                places.remove(place);
-                if places.is_empty() {
-                    self.moves.remove(&lane);
+        if let Some((first, last)) = self.moved[partition].take() {
+            let movement = (topic, first, last);
+            if let Some(partitions) = self.moves.get_mut(&movement) {
+                partitions.remove(partition);
+                if partitions.is_empty() {
+                    self.moves.remove(&movement);
                 }
             }
             source = first;
         }
         if source != to {
-            let number = self.table.places[place].number;
-            let hash = java::partition_hash(self.table.topics[topic].name, number);
-            self.moved[place] = Some((source, to));
+            let number = self.group.partitions[partition].number;
+            let hash = java::partition_hash(self.group.topics[topic].name, number);
+            self.moved[partition] = Some((source, to));
             self.moves
                 .entry((topic, source, to))
                 .or_default()
-                .insert(hash, place);
+                .insert(hash, partition);
         }
         self.balanced = None;
     }
@@ -242,20 +259,20 @@ impl Builder<'_> {
         if let Some(balanced) = self.balanced {
             return balanced;
         }
-        let still_unfair = |(member, place): &(usize, usize)| {
-            let owner = self.owner[*place];
+        let still_imbalanced = |(member, partition): &(usize, usize)| {
+            let owner = self.owner[*partition];
             self.can_get_more(*member)
                 && owner.is_some_and(|owner| self.size[*member] + 1 < self.size[owner])
         };
-        if !self.unfair.as_ref().is_some_and(still_unfair) {
-            self.unfair = if self.is_even() {
+        if !self.imbalance.as_ref().is_some_and(still_imbalanced) {
+            self.imbalance = if self.is_even() {
                 None
             } else {
-                self.find_unfair()
+                self.find_imbalance()
             };
         }
-        self.balanced = Some(self.unfair.is_none());
-        self.unfair.is_none()
+        self.balanced = Some(self.imbalance.is_none());
+        self.imbalance.is_none()
     }
 
     fn is_even(&self) -> bool {
@@ -266,29 +283,31 @@ impl Builder<'_> {
             .is_none_or(|(least, most)| least + 1 >= most)
     }
 
-    fn find_unfair(&self) -> Option<(usize, usize)> {
-        // Of each topic a partition of the member with the most, and how much that has.
-        let mut largest = vec![(0, 0); self.readers.len()];
-        for (place, owner) in self.owner.iter().enumerate() {
-            let largest = &mut largest[self.table.places[place].topic];
+    fn find_imbalance(&self) -> Option<(usize, usize)> {
+        // For each topic, the load of its most loaded owner and one of that owner's partitions.
+        let mut largest = vec![(0, 0); self.subscribers.len()];
+        for (partition, owner) in self.owner.iter().enumerate() {
+            let largest = &mut largest[self.group.partitions[partition].topic];
             let size = owner.map_or(0, |owner| self.size[owner]);
             if size > largest.0 {
-                *largest = (size, place);
+                *largest = (size, partition);
             }
         }
         let mut members = self.movable().filter(|member| self.can_get_more(*member));
         members.find_map(|member| {
-            let mut reads = self.table.reads[member].iter().map(|topic| largest[*topic]);
-            let (_, place) = reads.find(|(most, _)| self.size[member] + 1 < *most)?;
-            Some((member, place))
+            let mut subscriptions = self.group.subscriptions[member]
+                .iter()
+                .map(|topic| largest[*topic]);
+            let (_, partition) = subscriptions.find(|(most, _)| self.size[member] + 1 < *most)?;
+            Some((member, partition))
         })
     }
 
     fn can_get_more(&self, member: usize) -> bool {
-        self.size[member] != self.most(&self.table.reads[member])
+        self.size[member] != self.partition_count(&self.group.subscriptions[member])
     }
 
-    /// Sum of the differences between all pairs of members.
+    /// Sums the load differences of all pairs of members. Lower is better.
     fn balance_score(&self) -> usize {
         let mut sizes: Vec<usize> = self.movable().map(|member| self.size[member]).collect();
         sizes.sort();
@@ -305,7 +324,7 @@ impl Builder<'_> {
         (0..self.size.len()).filter(|member| !self.fixed[*member])
     }
 
-    /// Kafka has taken fixed members out of the map in which it looks.
+    /// Returns a member's load. Kafka throws for a fixed member, which it has removed from its map.
     fn size_of(&self, member: usize) -> Result<usize, Exception> {
         if self.fixed[member] {
             Err(Exception::NullPointer)
@@ -314,15 +333,15 @@ impl Builder<'_> {
         }
     }
 
-    /// How many partitions there are in these topics.
-    fn most(&self, topics: &[usize]) -> usize {
+    /// Returns the total number of partitions of `topics`.
+    fn partition_count(&self, topics: &[usize]) -> usize {
         topics
             .iter()
-            .map(|topic| self.table.topics[*topic].partitions)
+            .map(|topic| self.group.topics[*topic].partition_count)
             .sum()
     }
 
-    fn can_be_reassigned(&self, place: usize) -> bool {
-        self.readers[self.table.places[place].topic].len() > 1
+    fn can_be_reassigned(&self, partition: usize) -> bool {
+        self.subscribers[self.group.partitions[partition].topic].len() > 1
     }
 }

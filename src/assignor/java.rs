@@ -1,63 +1,67 @@
-//! Java's order of strings, and the order in which its hash maps and sets are walked.
+//! Java's string ordering and the iteration order of `HashMap` and `HashSet`.
 //!
-//! Kafka's results depend on it: which of several members that could keep one more partition does so is
-//! decided by the bucket of its id. Buckets with more than eight entries, which Java turns into trees, are
-//! not imitated.
+//! Kafka's assignments depend on this order. For example, the hash bucket of a member id decides
+//! which member keeps an extra partition.
+//!
+//! No Rust map can replace this module: std and `indexmap` iterate in sorted, insertion or their
+//! own hash order, while Java's order follows from its hash spreading and resize rules. Only the
+//! order is computed here. Buckets of more than eight entries, which Java converts to trees, are
+//! not modelled.
 
 use std::cmp::Ordering;
 
 use crate::base::cast::u64_of;
 
-/// By UTF-16 code units.
+/// `String.compareTo`: compares UTF-16 code units.
 pub(super) fn compare(left: &str, right: &str) -> Ordering {
     left.encode_utf16().cmp(right.encode_utf16())
 }
 
-/// Indexes in the order in which a map walks keys with these hashes, put in one after the other.
+/// Returns the indexes of `hashes` in the iteration order of a map into which they were inserted.
 ///
-/// `size` is the size of its table at the start.
-pub(super) fn walk(hashes: impl Iterator<Item = i32>, mut size: u32) -> Vec<usize> {
+/// `capacity` is the initial number of buckets.
+pub(super) fn iteration_order(hashes: impl Iterator<Item = i32>, mut capacity: u32) -> Vec<usize> {
     let hashes: Vec<i32> = hashes.collect();
     for count in 1..=hashes.len() {
-        size = grown(size, &hashes[..count]);
+        capacity = capacity_after_insert(capacity, &hashes[..count]);
     }
     let mut order: Vec<(u32, usize)> = hashes
         .iter()
-        .map(|hash| bucket(*hash, size))
+        .map(|hash| bucket(*hash, capacity))
         .zip(0..)
         .collect();
     order.sort();
     order.into_iter().map(|(_, index)| index).collect()
 }
 
-/// Size of the table of a map that nobody gave a size.
-pub(super) const DEFAULT: u32 = 16;
+/// Number of buckets of `new HashMap<>()`.
+pub(super) const DEFAULT_CAPACITY: u32 = 16;
 
-/// Size of the table of a set that is made from a collection of this size.
-pub(super) fn table_for(count: usize) -> u32 {
+/// Number of buckets of `new HashSet<>(collection)` for a collection of `count` elements.
+pub(super) fn capacity_for(count: usize) -> u32 {
     let wanted = u64_of(count) * 4 / 3 + 1;
     u32::try_from(wanted)
         .unwrap_or(u32::MAX / 2)
-        .max(DEFAULT)
+        .max(DEFAULT_CAPACITY)
         .next_power_of_two()
 }
 
-/// A set that things are put into and taken out of again.
+/// A set with Java's iteration order that supports removal.
 #[derive(Clone, Debug)]
 pub(super) struct HashSet<T> {
-    /// Hashes and items in the order in which they were put in.
+    /// Hashes of `items`. Both are in insertion order.
     hashes: Vec<i32>,
     items: Vec<T>,
-    /// Size of its table, which never shrinks.
-    size: u32,
+    /// Number of buckets. It never shrinks.
+    capacity: u32,
 }
 
 impl<T: Copy + Eq> HashSet<T> {
-    /// The item must not be in it.
+    /// Inserts an item that is not yet in the set.
     pub(super) fn insert(&mut self, hash: i32, item: T) {
         self.hashes.push(hash);
         self.items.push(item);
-        self.size = grown(self.size, &self.hashes);
+        self.capacity = capacity_after_insert(self.capacity, &self.hashes);
     }
 
     pub(super) fn remove(&mut self, item: T) {
@@ -71,13 +75,13 @@ impl<T: Copy + Eq> HashSet<T> {
         self.items.is_empty()
     }
 
-    /// The first one that a walk meets.
+    /// Returns the first item in iteration order.
     pub(super) fn first(&self) -> Option<T> {
         let first = self
             .hashes
             .iter()
             .zip(&self.items)
-            .min_by_key(|(hash, _)| bucket(**hash, self.size));
+            .min_by_key(|(hash, _)| bucket(**hash, self.capacity));
         first.map(|(_, item)| *item)
     }
 }
@@ -87,44 +91,45 @@ impl<T> Default for HashSet<T> {
         Self {
             hashes: Vec::new(),
             items: Vec::new(),
-            size: DEFAULT,
+            capacity: DEFAULT_CAPACITY,
         }
     }
 }
 
-/// Size of the table after the last of these was put in: it doubles when more than three quarters are full,
-/// and, as long as it is small, when a ninth one comes into a bucket.
-fn grown(mut size: u32, hashes: &[i32]) -> u32 {
-    if let Some(last) = hashes.last().filter(|_| size < 64) {
-        let crowd = hashes
+/// Returns the capacity after the last of `hashes` was inserted.
+///
+/// It doubles above a load of 0.75 and, below 64 buckets, when a bucket receives a ninth entry.
+fn capacity_after_insert(mut capacity: u32, hashes: &[i32]) -> u32 {
+    if let Some(last) = hashes.last().filter(|_| capacity < 64) {
+        let colliding = hashes
             .iter()
-            .filter(|hash| bucket(**hash, size) == bucket(*last, size));
-        if crowd.count() > 8 {
-            size *= 2;
+            .filter(|hash| bucket(**hash, capacity) == bucket(*last, capacity));
+        if colliding.count() > 8 {
+            capacity *= 2;
         }
     }
-    if u64_of(hashes.len()) * 4 > u64::from(size) * 3 {
-        size = size.saturating_mul(2);
+    if u64_of(hashes.len()) * 4 > u64::from(capacity) * 3 {
+        capacity = capacity.saturating_mul(2);
     }
-    size
+    capacity
 }
 
-/// Java's hash of a Kafka Uuid, by its 128 bits.
+/// Kafka's `Uuid.hashCode`.
 pub(super) fn uuid_hash(id: u128) -> i32 {
     let both = (id >> 64) ^ id;
     let low = ((both >> 32) ^ both) & u128::from(u32::MAX);
     u32::try_from(low).unwrap_or_default().cast_signed()
 }
 
-/// Java's hash of a TopicPartition.
+/// Kafka's `TopicPartition.hashCode`.
 pub(super) fn partition_hash(topic: &str, partition: i32) -> i32 {
     let number = partition.wrapping_add(31).wrapping_mul(31);
     number.wrapping_add(crate::base::hash::java_hash_code(topic))
 }
 
-fn bucket(hash: i32, table: u32) -> u32 {
+fn bucket(hash: i32, capacity: u32) -> u32 {
     let hash = hash.cast_unsigned();
-    (hash ^ (hash >> 16)) & (table - 1)
+    (hash ^ (hash >> 16)) & (capacity - 1)
 }
 
 #[cfg(test)]
@@ -132,11 +137,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_map_is_walked_by_bucket_and_then_by_age() {
+    fn iterates_by_bucket_then_insertion_order() {
         // 17 falls into the bucket of 1 until the 13th entry doubles the table.
-        assert_eq!(walk([17, 3, 1].into_iter(), DEFAULT), [0, 2, 1]);
-        assert_eq!(walk((0..12).chain([17]), DEFAULT).last(), Some(&12));
-        assert_eq!(walk((0..11).chain([17]), DEFAULT)[2], 11);
-        assert_eq!([11, 12, 24].map(table_for), [16, 32, 64]);
+        assert_eq!(
+            iteration_order([17, 3, 1].into_iter(), DEFAULT_CAPACITY),
+            [0, 2, 1]
+        );
+        assert_eq!(
+            iteration_order((0..12).chain([17]), DEFAULT_CAPACITY).last(),
+            Some(&12)
+        );
+        assert_eq!(
+            iteration_order((0..11).chain([17]), DEFAULT_CAPACITY)[2],
+            11
+        );
+        assert_eq!([11, 12, 24].map(capacity_for), [16, 32, 64]);
     }
 }

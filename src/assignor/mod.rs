@@ -1,128 +1,131 @@
-//! Who reads which partitions: what the leader of a group computes or, in the new protocol (KIP-848), its coordinator.
+//! Partition assignors, as run by a group's leader or, under KIP-848, by its coordinator.
 //!
-//! All results are those of Kafka's Java code, also where they follow from the order of its hash maps;
-//! that order is imitated in one file, `java.rs`. Source: apache/kafka 1eb7644; each file names its classes.
+//! [`Assignor::assign`] computes one assignment, [`Report`] compares it with the previous one, and
+//! [`rebalance`] runs all rounds of a cooperative rebalance.
+//!
+//! Results equal those of apache/kafka 1eb7644, including those that depend on the iteration order
+//! of Java's hash maps (see `java.rs`). Each file names the Java classes that it follows.
 #![allow(
     clippy::indexing_slicing,
-    reason = "all indexes are numbers that table.rs gave out, and all lists have an entry for each of them"
+    reason = "all indexes come from indexed.rs, and every list has an entry for each"
 )]
 
 mod constrained;
 mod general;
+mod indexed;
 mod java;
 mod range;
 mod report;
 mod round_robin;
 mod sticky;
-mod table;
 mod uniform;
 mod user_data;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub use report::{Difference, OfTopic, Report, Row, Share, Totals, differences};
+pub use report::{Difference, MemberAssignment, Report, Row, TopicPartitions, Totals, differences};
 pub use user_data::user_data;
 
-/// What an assignor knows of a group.
+/// The input of an assignor: topic metadata and the members' subscriptions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// Topics that the leader has metadata of; a topic without partitions is as good as unknown.
+    /// Topics in the leader's metadata. A topic without partitions is treated as unknown.
     pub topics: BTreeMap<Arc<str>, Topic>,
-    /// In the order of the answer to the leader's JoinGroup.
+    /// Members in the order of the leader's JoinGroup response.
     pub members: Vec<Member>,
-    /// The highest generation that this leader's assignor has met before; none: it is new.
+    /// Highest generation that this assignor instance has seen; `None` for a new instance.
     pub generation_seen: Option<i32>,
 }
 
-/// A topic.
+/// Metadata of a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Topic {
     /// Number of partitions.
     pub partitions: u32,
     /// Racks of the replicas of each partition, as far as they are known.
     pub racks: Vec<Vec<Arc<str>>>,
-    /// Kafka's id of it, for the new protocol.
+    /// Topic id. Only the `uniform` assignor uses it.
     pub id: u128,
 }
 
-/// A member.
+/// A group member and its subscription.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its id.
+    /// Member id.
     pub id: Arc<str>,
-    /// Its group.instance.id, if it is a static member.
+    /// `group.instance.id` of a static member.
     pub instance: Option<Arc<str>>,
-    /// Its client.rack.
+    /// `client.rack`.
     pub rack: Option<Arc<str>>,
-    /// Topics that it subscribes to.
+    /// Subscribed topics.
     pub topics: Vec<Arc<str>>,
-    /// What it says that it owns: in the user data for `sticky`, in the subscription for `cooperative-sticky`,
-    /// its present target in the new protocol.
+    /// Partitions that the member claims to own. They come from the user data for `sticky`, from
+    /// the subscription for `cooperative-sticky`, and from the target assignment under KIP-848.
     pub owned: Vec<Partition>,
-    /// Generation in which it owned that; -1: none.
+    /// Generation in the assignor's user data, or -1.
     pub generation: i32,
-    /// Generation in the subscription itself, which other members' claims are compared with; -1: none.
+    /// Generation field of the subscription, or -1. Competing claims are compared with this value.
     pub subscription_generation: i32,
 }
 
-/// A partition.
+/// A topic partition.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Partition {
     /// Topic name.
     pub topic: Arc<str>,
-    /// Number.
+    /// Partition number.
     pub partition: i32,
 }
 
-/// The assignors.
+/// Kafka's built-in assignors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
-    /// Per topic, neighbouring partitions to each member.
+    /// Gives each member a consecutive range of each topic's partitions.
     Range,
-    /// All partitions in turn.
+    /// Distributes the partitions of all topics to the members in turn.
     RoundRobin,
-    /// Balanced, and as it was as far as possible.
+    /// Balances the assignment while moving as few partitions as possible.
     Sticky,
-    /// The same in two rounds, so that nobody stops reading what it keeps.
+    /// Like `Sticky`, but revokes a partition in one round and reassigns it in the next.
     CooperativeSticky,
-    /// The new protocol's default, in the broker.
+    /// The default server-side assignor of KIP-848.
     Uniform,
-    /// The new protocol's range, in the broker.
+    /// The server-side range assignor of KIP-848.
     ServerRange,
 }
 
-/// A partition and its member, with the step that put it there.
+/// A partition assigned to a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Placed {
+pub struct AssignedPartition {
     /// The partition.
     pub partition: Partition,
-    /// Index of the member.
+    /// Index into [`Group::members`].
     pub member: usize,
-    /// Why there.
+    /// Why this member was chosen.
     pub why: Why,
 }
 
-/// The step that placed a partition.
+/// Why a partition was assigned to its member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Why {
-    /// It was there before.
+    /// The member already owned it.
     Kept,
-    /// Within the share that every subscriber gets.
+    /// It is within the quota that every subscriber receives.
     Share,
-    /// One of the remainder, which goes to the first members.
+    /// It is part of the remainder, which goes to the first members.
     Extra,
     /// A replica is in the member's rack.
     Rack,
-    /// It was free, and the member had the least.
+    /// It was unassigned, and the member had the fewest partitions.
     Balanced,
-    /// Taken from a member that had more.
+    /// It was taken from a member with more partitions.
     Moved,
-    /// Nobody gets it in this round: its old owner must give it up first. The member is the next one.
+    /// It stays unassigned in this round, until its previous owner has revoked it.
     Withheld,
 }
 
-/// Where Kafka's own code throws an exception: the group gets no assignment.
+/// An exception thrown by Kafka's assignor. The group receives no assignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exception {
     /// java.lang.IllegalStateException
@@ -134,7 +137,7 @@ pub enum Exception {
 }
 
 impl Topic {
-    /// A topic of which only the number of partitions is known.
+    /// Creates a topic without rack information or id.
     #[must_use]
     pub fn of(partitions: u32) -> Self {
         Self {
@@ -145,7 +148,7 @@ impl Topic {
 }
 
 impl Partition {
-    /// Several partitions of one topic, by their numbers.
+    /// Returns the partitions of `topic` with the given numbers.
     pub(crate) fn of_topic(
         topic: Arc<str>,
         numbers: impl IntoIterator<Item = i32>,
@@ -157,7 +160,7 @@ impl Partition {
     }
 }
 
-/// A member that was never given anything.
+/// A member without a previous assignment.
 impl Default for Member {
     fn default() -> Self {
         Self {
@@ -173,7 +176,7 @@ impl Default for Member {
 }
 
 impl Assignor {
-    /// All of them.
+    /// Every assignor.
     pub const ALL: [Self; 6] = [
         Self::Range,
         Self::RoundRobin,
@@ -183,7 +186,8 @@ impl Assignor {
         Self::ServerRange,
     ];
 
-    /// Kafka's name. The new protocol has a `range` of its own.
+    /// Returns Kafka's protocol name. KIP-848's `range` is `server-range` here, to keep names
+    /// unique.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -196,7 +200,7 @@ impl Assignor {
         }
     }
 
-    /// The assignor of this name.
+    /// Looks up an assignor by the name that [`Self::as_str`] returns.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL
@@ -204,30 +208,32 @@ impl Assignor {
             .find(|assignor| assignor.as_str() == name)
     }
 
-    /// Places every partition of the topics that take part, sorted by partition.
-    ///
-    /// A topic takes part if a member subscribes to it and it has partitions.
+    /// Assigns every partition of the subscribed topics. The result is sorted by partition.
     ///
     /// # Errors
-    /// Where Kafka's own code throws an exception.
-    pub fn assign(self, group: &Group) -> Result<Vec<Placed>, Exception> {
-        let table = table::Table::of(group);
-        let mut seats = match self {
-            Self::Range => range::assign(&table, true),
-            Self::ServerRange => range::assign(&table, false),
-            Self::RoundRobin => round_robin::assign(&table),
-            Self::Sticky => sticky::assign(&table, false)?,
-            Self::CooperativeSticky => sticky::assign(&table, true)?,
-            Self::Uniform => uniform::assign(&table)?,
+    /// Returns the exception that Kafka's assignor throws for this input.
+    pub fn assign(self, group: &Group) -> Result<Vec<AssignedPartition>, Exception> {
+        let indexed = indexed::IndexedGroup::of(group);
+        let mut assignments = match self {
+            Self::Range => range::assign(&indexed, true),
+            Self::ServerRange => range::assign(&indexed, false),
+            Self::RoundRobin => round_robin::assign(&indexed),
+            Self::Sticky => sticky::assign(&indexed, false)?,
+            Self::CooperativeSticky => sticky::assign(&indexed, true)?,
+            Self::Uniform => uniform::assign(&indexed)?,
         };
-        let place = |seat: &table::Seat| table.places[seat.place];
-        seats.sort_by_key(|left| place(left));
-        Ok(seats.into_iter().map(|seat| table.placed(seat)).collect())
+        let partition =
+            |assignment: &indexed::IndexedAssignment| indexed.partitions[assignment.partition];
+        assignments.sort_by_key(partition);
+        Ok(assignments
+            .into_iter()
+            .map(|assignment| indexed.resolve(assignment))
+            .collect())
     }
 }
 
 impl Why {
-    /// The word in reports.
+    /// Returns the name used in reports.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -243,7 +249,7 @@ impl Why {
 }
 
 impl Exception {
-    /// Java's name.
+    /// Returns the Java class name.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {

@@ -1,153 +1,180 @@
-//! `range`: per topic, neighbouring partitions to each member. Source: RangeAssignor.java of the clients and,
-//! without racks, of the group coordinator.
+//! The `range` assignor: each member receives consecutive partitions of each topic.
+//!
+//! Source: RangeAssignor.java of the clients and, without racks, of the group coordinator.
 
-use std::collections::BTreeMap;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::Why;
-use super::table::{Seat, Table};
+use super::indexed::{IndexedAssignment, IndexedGroup};
 
-/// `racks`: whether members should get partitions with a replica in their rack, as far as the shares allow.
-pub(super) fn assign(table: &Table<'_>, racks: bool) -> Vec<Seat> {
-    let line = table.by_instance();
-    let readers = table.readers(&line).into_iter().enumerate();
-    let mut shares: Vec<Share<'_>> = readers
-        .map(|(topic, readers)| Share::new(table, topic, &line, readers))
+/// With `racks`, members prefer partitions with a replica in their rack, within their quotas.
+pub(super) fn assign(group: &IndexedGroup<'_>, racks: bool) -> Vec<IndexedAssignment> {
+    let order = group.by_instance();
+    let subscribers = group.subscribers(&order).into_iter().enumerate();
+    let mut states: Vec<TopicState<'_>> = subscribers
+        .map(|(topic, subscribers)| TopicState::new(group, topic, &order, subscribers))
         .collect();
-    let mut seats = Vec::with_capacity(table.total);
-    if racks && shares.iter().any(Share::racks_matter) {
-        by_rack(&mut shares, &mut seats);
+    let mut assignments = Vec::with_capacity(group.total);
+    if racks && states.iter().any(TopicState::use_rack_awareness) {
+        by_rack(&mut states, &mut assignments);
     }
-    for share in &mut shares {
-        for reader in 0..share.readers.len() {
-            share.take(reader, false, &mut seats);
+    for state in &mut states {
+        for subscriber in 0..state.subscribers.len() {
+            state.take(subscriber, false, &mut assignments);
         }
     }
-    seats
+    assignments
 }
 
-/// Topics with the same readers and as many partitions are dealt together, so that a member gets the same
-/// numbers of all of them and can join them.
-fn by_rack(shares: &mut [Share<'_>], seats: &mut Vec<Seat>) {
-    let mut alike: BTreeMap<(Vec<usize>, usize), Vec<usize>> = BTreeMap::new();
-    for (topic, share) in shares.iter().enumerate() {
-        let mut readers = share.readers.iter();
-        let has_racks = readers.any(|member| share.table.rack(*member).is_some());
-        // Kafka counts the partitions only where a reader has a rack.
-        let partitions = if has_racks { share.free.len() } else { 0 };
-        alike
-            .entry((share.readers.clone(), partitions))
+/// Assigns rack-local partitions. Topics with the same subscribers and partition count are assigned
+/// together, so that they stay co-partitioned.
+fn by_rack(states: &mut [TopicState<'_>], assignments: &mut Vec<IndexedAssignment>) {
+    let mut co_partitioned: BTreeMap<(Vec<usize>, usize), Vec<usize>> = BTreeMap::new();
+    for (topic, state) in states.iter().enumerate() {
+        let mut subscribers = state.subscribers.iter();
+        let has_racks = subscribers.any(|member| state.group.rack(*member).is_some());
+        // Kafka counts the partitions only if a subscriber has a rack.
+        let partitions = if has_racks { state.unassigned.len() } else { 0 };
+        co_partitioned
+            .entry((state.subscribers.clone(), partitions))
             .or_default()
             .push(topic);
     }
-    for ((readers, partitions), topics) in &alike {
+    for ((subscribers, partitions), topics) in &co_partitioned {
         match topics.as_slice() {
             [topic] => {
-                let share = &mut shares[*topic];
-                if share.racks_matter() {
-                    (0..readers.len()).for_each(|reader| share.take(reader, true, seats));
+                let state = &mut states[*topic];
+                if state.use_rack_awareness() {
+                    (0..subscribers.len())
+                        .for_each(|subscriber| state.take(subscriber, true, assignments));
                 }
             }
-            topics => assign_co_partitioned(shares, topics, readers, *partitions, seats),
+            topics => assign_co_partitioned(states, topics, subscribers, *partitions, assignments),
         }
     }
 }
 
-/// Gives a member the same number of all these topics at once, if all these partitions have a replica in its rack.
+/// Assigns the same partition number of all `topics` to a member whose rack has a replica of each.
 fn assign_co_partitioned(
-    shares: &mut [Share<'_>],
+    states: &mut [TopicState<'_>],
     topics: &[usize],
-    readers: &[usize],
+    subscribers: &[usize],
     partitions: usize,
-    seats: &mut Vec<Seat>,
+    assignments: &mut Vec<IndexedAssignment>,
 ) {
-    let mut left: Vec<usize> = (0..readers.len()).collect();
+    let mut left: Vec<usize> = (0..subscribers.len()).collect();
     for number in 0..partitions {
-        let fits = |reader: &usize| {
+        let fits = |subscriber: &usize| {
             topics.iter().all(|topic| {
-                let share = &shares[*topic];
-                share.room(*reader) > 0 && share.table.near(readers[*reader], share.first + number)
+                let state = &states[*topic];
+                state.remaining_quota(*subscriber) > 0
+                    && state
+                        .group
+                        .rack_compatible(subscribers[*subscriber], state.first + number)
             })
         };
         let Some(at) = left.iter().position(fits) else {
             continue;
         };
-        let reader = left[at];
+        let subscriber = left[at];
         for topic in topics {
-            let share = &mut shares[*topic];
-            share.give(reader, share.first + number, Why::Rack, seats);
+            let state = &mut states[*topic];
+            state.assign_to(subscriber, state.first + number, Why::Rack, assignments);
         }
-        if topics.iter().all(|topic| shares[*topic].room(reader) == 0) {
+        if topics
+            .iter()
+            .all(|topic| states[*topic].remaining_quota(subscriber) == 0)
+        {
             left.remove(at);
         }
     }
 }
 
-/// What is left of a topic.
-struct Share<'t> {
-    table: &'t Table<'t>,
+/// Assignment state of one topic.
+struct TopicState<'t> {
+    group: &'t IndexedGroup<'t>,
     first: usize,
-    /// Members that read it, in line.
-    readers: Vec<usize>,
-    free: VecDeque<usize>,
-    /// What every reader gets.
+    /// Subscribed members, in assignment order.
+    subscribers: Vec<usize>,
+    unassigned: VecDeque<usize>,
+    /// Number of partitions that every subscriber receives.
     quota: usize,
-    /// How many readers still get one more.
+    /// Number of subscribers that may still exceed the quota by one.
     extras: usize,
-    /// What each reader has.
-    has: Vec<usize>,
+    /// Number of partitions assigned to each subscriber.
+    counts: Vec<usize>,
 }
 
-impl<'t> Share<'t> {
-    fn new(table: &'t Table<'t>, topic: usize, line: &[usize], readers: Vec<usize>) -> Self {
-        let row = &table.topics[topic];
+impl<'t> TopicState<'t> {
+    fn new(
+        group: &'t IndexedGroup<'t>,
+        topic: usize,
+        order: &[usize],
+        subscribers: Vec<usize>,
+    ) -> Self {
+        let row = &group.topics[topic];
         Self {
-            table,
+            group,
             first: row.first,
-            free: row.places().collect(),
-            quota: row.partitions / readers.len().max(1),
-            extras: row.partitions % readers.len().max(1),
-            has: vec![0; readers.len()],
-            readers: readers.into_iter().map(|at| line[at]).collect(),
+            unassigned: row.partitions().collect(),
+            quota: row.partition_count / subscribers.len().max(1),
+            extras: row.partition_count % subscribers.len().max(1),
+            counts: vec![0; subscribers.len()],
+            subscribers: subscribers.into_iter().map(|at| order[at]).collect(),
         }
     }
 
-    fn racks_matter(&self) -> bool {
-        let partitions = self.first..self.first + self.free.len();
-        self.table
-            .racks_matter(self.readers.iter().copied(), partitions)
+    fn use_rack_awareness(&self) -> bool {
+        let partitions = self.first..self.first + self.unassigned.len();
+        self.group
+            .use_rack_awareness(self.subscribers.iter().copied(), partitions)
     }
 
-    /// How many more a reader may take.
-    fn room(&self, reader: usize) -> usize {
-        (self.quota + usize::from(self.extras > 0)).saturating_sub(self.has[reader])
+    /// Returns how many more partitions the subscriber may receive.
+    fn remaining_quota(&self, subscriber: usize) -> usize {
+        (self.quota + usize::from(self.extras > 0)).saturating_sub(self.counts[subscriber])
     }
 
-    fn take(&mut self, reader: usize, near: bool, seats: &mut Vec<Seat>) {
-        let member = self.readers[reader];
-        let free = self.free.iter().copied();
-        let fitting = free.filter(|place| !near || self.table.near(member, *place));
-        for place in fitting.take(self.room(reader)).collect::<Vec<_>>() {
-            let why = if near {
+    fn take(
+        &mut self,
+        subscriber: usize,
+        rack_compatible: bool,
+        assignments: &mut Vec<IndexedAssignment>,
+    ) {
+        let member = self.subscribers[subscriber];
+        let unassigned = self.unassigned.iter().copied();
+        let fitting = unassigned
+            .filter(|partition| !rack_compatible || self.group.rack_compatible(member, *partition));
+        for partition in fitting
+            .take(self.remaining_quota(subscriber))
+            .collect::<Vec<_>>()
+        {
+            let why = if rack_compatible {
                 Why::Rack
-            } else if self.has[reader] < self.quota {
+            } else if self.counts[subscriber] < self.quota {
                 Why::Share
             } else {
                 Why::Extra
             };
-            self.give(reader, place, why, seats);
+            self.assign_to(subscriber, partition, why, assignments);
         }
     }
 
-    fn give(&mut self, reader: usize, place: usize, why: Why, seats: &mut Vec<Seat>) {
-        if let Ok(at) = self.free.binary_search(&place) {
-            self.free.remove(at);
+    fn assign_to(
+        &mut self,
+        subscriber: usize,
+        partition: usize,
+        why: Why,
+        assignments: &mut Vec<IndexedAssignment>,
+    ) {
+        if let Ok(at) = self.unassigned.binary_search(&partition) {
+            self.unassigned.remove(at);
         }
-        self.has[reader] += 1;
-        self.extras -= usize::from(self.has[reader] > self.quota);
-        seats.push(Seat {
-            place,
-            member: self.readers[reader],
+        self.counts[subscriber] += 1;
+        self.extras -= usize::from(self.counts[subscriber] > self.quota);
+        assignments.push(IndexedAssignment {
+            partition,
+            member: self.subscribers[subscriber],
             why,
         });
     }

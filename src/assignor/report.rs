@@ -1,4 +1,4 @@
-//! What an assignment gives and what it costs, member by member and partition by partition.
+//! An assignment compared with the previous one, by member and by partition.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,112 +6,112 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
-use super::{Assignor, Exception, Group, Partition, Placed, Why};
+use super::{AssignedPartition, Assignor, Exception, Group, Partition, Why};
 use crate::base::cast::u32_of;
 
 /// One round of a group's rebalance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
-    /// Who computed it.
+    /// The assignor that ran.
     pub assignor: Assignor,
-    /// Kafka's own code throws it here, and nobody gets anything.
+    /// The exception that Kafka throws for this input, in which case nothing is assigned.
     pub exception: Option<Exception>,
-    /// What each member gets, in the group's order.
-    pub members: Vec<Share>,
-    /// Where each partition goes, by topic and number.
+    /// Assignments in the order of [`Group::members`].
+    pub members: Vec<MemberAssignment>,
+    /// Assignments sorted by topic and partition.
     pub partitions: Vec<Row>,
-    /// All of it in numbers.
+    /// Summary counts.
     pub totals: Totals,
 }
 
-/// What a member gets.
+/// The partitions assigned to one member.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Share {
-    /// The member.
+pub struct MemberAssignment {
+    /// Member id.
     pub member_id: Arc<str>,
-    /// How many partitions.
+    /// Number of assigned partitions.
     pub count: u32,
-    /// How many of them it had before.
+    /// Number of assigned partitions that the member already owned.
     pub kept: u32,
-    /// How many it had and loses.
+    /// Number of previously owned partitions that the member loses.
     pub lost: u32,
-    /// Which, by topic.
-    pub topics: Vec<OfTopic>,
+    /// The assigned partitions, by topic.
+    pub topics: Vec<TopicPartitions>,
 }
 
 /// Partitions of a topic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct OfTopic {
-    /// Its name.
+pub struct TopicPartitions {
+    /// Topic name.
     pub topic: Arc<str>,
-    /// Ascending.
+    /// Partition numbers in ascending order.
     pub partitions: Vec<i32>,
 }
 
-/// Where a partition goes.
+/// The previous and the new owner of one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
     /// Topic name.
     pub topic: Arc<str>,
-    /// Number.
+    /// Partition number.
     pub partition: i32,
-    /// Who gets it; if it is withheld, in the next round.
+    /// The new owner or, for a withheld partition, the intended owner.
     pub to: Arc<str>,
-    /// Who claimed to have it, of several the one with the latest generation.
+    /// The previous owner. Among competing claims, the one with the latest generation.
     pub from: Option<Arc<str>>,
-    /// The step that put it there.
+    /// Why the new owner was chosen.
     pub why: Why,
 }
 
-/// An assignment in numbers.
+/// Partition counts of an assignment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Totals {
-    /// Partitions in all.
+    /// All partitions.
     pub partitions: u32,
-    /// They stay where they were.
+    /// Partitions that keep their owner.
     pub kept: u32,
-    /// They leave a member that had them.
+    /// Partitions that are taken from their owner.
     pub moved: u32,
-    /// Nobody reads them until the next round.
+    /// Partitions that stay unassigned until the next round.
     pub withheld: u32,
-    /// The smallest share.
+    /// Size of the smallest member assignment.
     pub least: u32,
-    /// The largest share.
+    /// Size of the largest member assignment.
     pub most: u32,
 }
 
 impl Report {
-    /// What the assignor gives to the group.
+    /// Runs the assignor for one round.
     #[must_use]
     pub fn of(assignor: Assignor, group: &Group) -> Self {
-        let (placed, exception) = match assignor.assign(group) {
-            Ok(placed) => (placed, None),
+        let (assigned, exception) = match assignor.assign(group) {
+            Ok(assigned) => (assigned, None),
             Err(exception) => (Vec::new(), Some(exception)),
         };
         let mut owners: BTreeMap<&Partition, Vec<usize>> = BTreeMap::new();
-        let mut members: Vec<Share> = Vec::with_capacity(group.members.len());
+        let mut members: Vec<MemberAssignment> = Vec::with_capacity(group.members.len());
         for (index, member) in group.members.iter().enumerate() {
             for owned in &member.owned {
                 owners.entry(owned).or_default().push(index);
             }
-            members.push(Share {
+            members.push(MemberAssignment {
                 member_id: Arc::clone(&member.id),
                 lost: u32_of(member.owned.iter().collect::<BTreeSet<_>>().len()),
-                ..Share::default()
+                ..MemberAssignment::default()
             });
         }
         let mut totals = Totals {
-            partitions: u32_of(placed.len()),
+            partitions: u32_of(assigned.len()),
             ..Totals::default()
         };
-        let mut partitions = Vec::with_capacity(placed.len());
-        for Placed {
+        let mut partitions = Vec::with_capacity(assigned.len());
+        for AssignedPartition {
             partition,
             member: to,
             why,
-        } in placed
+        } in assigned
         {
             let owners = owners.get(&partition).map_or(&[][..], Vec::as_slice);
             let stays = owners.contains(&to) && why != Why::Withheld;
@@ -119,7 +119,7 @@ impl Report {
                 let owner = &group.members[owner];
                 owner.generation.max(owner.subscription_generation)
             };
-            // Of several claims the latest one, and of equals the first.
+            // The latest generation wins; ties go to the first member.
             let latest = owners
                 .iter()
                 .copied()
@@ -139,7 +139,7 @@ impl Report {
                 why,
             });
         }
-        let counts = || members.iter().map(|share| share.count);
+        let counts = || members.iter().map(|assignment| assignment.count);
         totals.least = counts().min().unwrap_or_default();
         totals.most = counts().max().unwrap_or_default();
         Self {
@@ -151,7 +151,7 @@ impl Report {
         }
     }
 
-    /// The group as it joins again with what it was given.
+    /// Returns the group as it rejoins in the next generation, owning this assignment.
     #[must_use]
     pub fn next(&self, group: &Group) -> Group {
         let mut next = group.clone();
@@ -160,13 +160,14 @@ impl Report {
             .iter()
             .map(|member| member.generation.max(member.subscription_generation));
         let generation = generations.max().unwrap_or(-1).saturating_add(1);
-        for (member, share) in next.members.iter_mut().zip(&self.members) {
-            let owned = share
-                .topics
-                .iter()
-                .flat_map(|OfTopic { topic, partitions }| {
-                    Partition::of_topic(Arc::clone(topic), partitions.iter().copied())
-                });
+        for (member, assignment) in next.members.iter_mut().zip(&self.members) {
+            let owned =
+                assignment
+                    .topics
+                    .iter()
+                    .flat_map(|TopicPartitions { topic, partitions }| {
+                        Partition::of_topic(Arc::clone(topic), partitions.iter().copied())
+                    });
             member.owned = owned.collect();
             member.generation = generation;
             member.subscription_generation = generation;
@@ -180,15 +181,15 @@ impl Report {
 pub struct Difference {
     /// Topic name.
     pub topic: Arc<str>,
-    /// Number.
+    /// Partition number.
     pub partition: i32,
-    /// Who gets it from the first.
+    /// Owner under the first assignor.
     pub left: Option<Arc<str>>,
-    /// Who gets it from the second.
+    /// Owner under the second assignor.
     pub right: Option<Arc<str>>,
 }
 
-/// Where two reports about one group differ, by topic and number.
+/// Lists the partitions whose owners differ between two reports, by topic and partition.
 #[must_use]
 pub fn differences(left: &Report, right: &Report) -> Vec<Difference> {
     let mut members = BTreeMap::new();
@@ -196,7 +197,7 @@ pub fn differences(left: &Report, right: &Report) -> Vec<Difference> {
         for row in &report.partitions {
             let key = (&row.topic, row.partition);
             let sides: &mut [Option<&Arc<str>>; 2] = members.entry(key).or_default();
-            // What is withheld goes to nobody yet.
+            // A withheld partition has no owner yet.
             sides[side] = Some(&row.to).filter(|_| row.why != Why::Withheld);
         }
     }
@@ -210,12 +211,12 @@ pub fn differences(left: &Report, right: &Report) -> Vec<Difference> {
     differing.collect()
 }
 
-impl Share {
-    /// Adds a partition; those of a topic must come one after the other.
+impl MemberAssignment {
+    /// Adds a partition. Partitions of one topic must be added consecutively.
     fn add(&mut self, partition: &Partition, stays: bool) {
         self.count += 1;
         self.kept += u32::from(stays);
-        // Where a partition that does not exist is claimed, Kafka may give a member another one twice.
+        // After a claim on a nonexistent partition, Kafka may assign another partition twice.
         self.lost = self.lost.saturating_sub(u32::from(stays));
         match self
             .topics
@@ -223,7 +224,7 @@ impl Share {
             .filter(|last| last.topic == partition.topic)
         {
             Some(last) => last.partitions.push(partition.partition),
-            None => self.topics.push(OfTopic {
+            None => self.topics.push(TopicPartitions {
                 topic: Arc::clone(&partition.topic),
                 partitions: vec![partition.partition],
             }),

@@ -1,26 +1,27 @@
-//! `roundrobin`: all partitions in turn. Source: RoundRobinAssignor.java.
+//! The `roundrobin` assignor. Source: RoundRobinAssignor.java.
 
 use super::Why;
-use super::table::{Seat, Table};
+use super::indexed::{IndexedAssignment, IndexedGroup};
 
-pub(super) fn assign(table: &Table<'_>) -> Vec<Seat> {
-    let line = table.by_instance();
-    let mut seats = Vec::with_capacity(table.total);
-    // Where in the line the next partition looks for its member; a new topic goes on from there.
+pub(super) fn assign(group: &IndexedGroup<'_>) -> Vec<IndexedAssignment> {
+    let order = group.by_instance();
+    let mut assignments = Vec::with_capacity(group.total);
+    // Position in `order` at which the search for the next member starts. It carries over between
+    // topics.
     let mut next = 0;
-    for (topic, readers) in table.topics.iter().zip(table.readers(&line)) {
-        for place in topic.places() {
-            let at = readers.partition_point(|reader| *reader < next);
-            let Some(reader) = readers.get(at).or(readers.first()) else {
+    for (topic, subscribers) in group.topics.iter().zip(group.subscribers(&order)) {
+        for partition in topic.partitions() {
+            let at = subscribers.partition_point(|subscriber| *subscriber < next);
+            let Some(subscriber) = subscribers.get(at).or(subscribers.first()) else {
                 continue;
             };
-            next = reader + 1;
-            seats.push(Seat {
-                place,
-                member: line[*reader],
+            next = subscriber + 1;
+            assignments.push(IndexedAssignment {
+                partition,
+                member: order[*subscriber],
                 why: Why::Share,
             });
         }
     }
-    seats
+    assignments
 }

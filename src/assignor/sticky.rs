@@ -1,45 +1,52 @@
-//! `sticky` and `cooperative-sticky`: who owned what, and which of the two algorithms goes on from there.
+//! The `sticky` and `cooperative-sticky` assignors: resolves ownership and selects the algorithm.
+//!
 //! Source: AbstractStickyAssignor.java, StickyAssignor.java, CooperativeStickyAssignor.java.
 
 use std::collections::BTreeSet;
 
-use super::table::{Seat, Table};
+use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::{Exception, Why, constrained, general};
 
-pub(super) fn assign(table: &Table<'_>, cooperative: bool) -> Result<Vec<Seat>, Exception> {
-    let line = table.as_mapped();
-    let claims = Claims::of(table, &line, cooperative);
-    let mut seats = if equal(table, &line) {
-        constrained::assign(table, &line, &claims)?
+pub(super) fn assign(
+    group: &IndexedGroup<'_>,
+    cooperative: bool,
+) -> Result<Vec<IndexedAssignment>, Exception> {
+    let order = group.in_map_order();
+    let claims = Claims::of(group, &order, cooperative);
+    let mut assignments = if all_subscriptions_equal(group, &order) {
+        constrained::assign(group, &order, &claims)?
     } else {
-        let mut seats = general::assign(table, &line, &claims)?;
-        mark_transfers(table, &mut seats);
-        seats
+        let mut assignments = general::assign(group, &order, &claims)?;
+        mark_transfers(group, &mut assignments);
+        assignments
     };
     if cooperative {
-        for seat in seats.iter_mut().filter(|seat| seat.why == Why::Moved) {
-            seat.why = Why::Withheld;
+        for assignment in assignments
+            .iter_mut()
+            .filter(|assignment| assignment.why == Why::Moved)
+        {
+            assignment.why = Why::Withheld;
         }
     }
-    Ok(seats)
+    Ok(assignments)
 }
 
-/// What is left of the members' claims when clashes are settled.
+/// Partition ownership after conflicting claims are resolved.
 pub(super) struct Claims {
-    /// Of each place.
+    /// Owner of each partition.
     pub(super) owner: Vec<Option<usize>>,
-    /// Places that two members of one generation claimed: neither keeps them.
+    /// Whether two members of one generation claimed the partition. Neither keeps it.
     pub(super) multiple_owners: Vec<bool>,
-    /// Of each member, in which it owned what it claims.
+    /// Generation of each member's claims.
     pub(super) generation: Vec<i32>,
-    /// The highest generation that the assignor ever met.
+    /// Highest generation that the assignor instance has seen.
     pub(super) max_generation: i32,
 }
 
 impl Claims {
-    fn of(table: &Table<'_>, line: &[usize], cooperative: bool) -> Self {
-        let generation = table.members.iter().map(|member| {
-            // The cooperative one looks into the subscription first, and only then into its user data.
+    fn of(group: &IndexedGroup<'_>, order: &[usize], cooperative: bool) -> Self {
+        let generation = group.members.iter().map(|member| {
+            // The cooperative assignor prefers the subscription's generation to the user data's.
             if cooperative && member.subscription_generation >= 0 {
                 member.subscription_generation
             } else {
@@ -48,43 +55,43 @@ impl Claims {
         });
         let generation: Vec<i32> = generation.collect();
         let mut claims = Self {
-            owner: vec![None; table.places.len()],
-            multiple_owners: vec![false; table.places.len()],
+            owner: vec![None; group.partitions.len()],
+            multiple_owners: vec![false; group.partitions.len()],
             max_generation: generation
                 .iter()
                 .copied()
-                .fold(table.generation_seen, i32::max),
+                .fold(group.generation_seen, i32::max),
             generation,
         };
-        let mut last_to_claim: Vec<Option<usize>> = vec![None; table.places.len()];
-        for member in line {
-            for place in &table.claims[*member] {
-                let Some(other) = last_to_claim[*place] else {
-                    last_to_claim[*place] = Some(*member);
-                    claims.owner[*place] = Some(*member);
+        let mut last_to_claim: Vec<Option<usize>> = vec![None; group.partitions.len()];
+        for member in order {
+            for partition in &group.claims[*member] {
+                let Some(other) = last_to_claim[*partition] else {
+                    last_to_claim[*partition] = Some(*member);
+                    claims.owner[*partition] = Some(*member);
                     continue;
                 };
-                // Kafka compares with the other's subscription, also where its user data says otherwise.
-                let theirs = table.members[other].subscription_generation.max(-1);
+                // Kafka uses the other member's subscription, even if its user data differs.
+                let theirs = group.members[other].subscription_generation.max(-1);
                 let mine = claims.generation[*member];
                 if mine < theirs {
                     continue;
                 }
-                last_to_claim[*place] = Some(*member);
-                claims.multiple_owners[*place] |= mine == theirs;
-                claims.owner[*place] = Some(*member).filter(|_| mine > theirs);
+                last_to_claim[*partition] = Some(*member);
+                claims.multiple_owners[*partition] |= mine == theirs;
+                claims.owner[*partition] = Some(*member).filter(|_| mine > theirs);
             }
         }
         claims
     }
 }
 
-/// Whether all members subscribe to the same topics, as Kafka sees it: members without topics that come
-/// first are not noticed, and get partitions that they never asked for.
-fn equal(table: &Table<'_>, line: &[usize]) -> bool {
+/// Whether all members subscribe to the same topics. Like Kafka, this overlooks leading members
+/// with an empty subscription, which then receive partitions.
+fn all_subscriptions_equal(group: &IndexedGroup<'_>, order: &[usize]) -> bool {
     let mut first: BTreeSet<&str> = BTreeSet::new();
-    for member in line {
-        let topics = &table.members[*member].topics;
+    for member in order {
+        let topics = &group.members[*member].topics;
         if first.is_empty() {
             first.extend(topics.iter().map(|topic| &**topic));
         } else if topics.len() != first.len()
@@ -96,20 +103,20 @@ fn equal(table: &Table<'_>, line: &[usize]) -> bool {
     true
 }
 
-/// A partition changes hands if its member does not list it and somebody else does, outdated or not.
-fn mark_transfers(table: &Table<'_>, seats: &mut [Seat]) {
-    let mut claimants: Vec<Vec<usize>> = vec![Vec::new(); table.places.len()];
-    for (member, claims) in table.claims.iter().enumerate() {
-        for place in claims {
-            claimants[*place].push(member);
+/// Marks a partition as moved if only other members claim it, in any generation.
+fn mark_transfers(group: &IndexedGroup<'_>, assignments: &mut [IndexedAssignment]) {
+    let mut claimants: Vec<Vec<usize>> = vec![Vec::new(); group.partitions.len()];
+    for (member, claims) in group.claims.iter().enumerate() {
+        for partition in claims {
+            claimants[*partition].push(member);
         }
     }
-    for seat in seats {
-        let claimants = &claimants[seat.place];
-        if claimants.contains(&seat.member) {
-            seat.why = Why::Kept;
+    for assignment in assignments {
+        let claimants = &claimants[assignment.partition];
+        if claimants.contains(&assignment.member) {
+            assignment.why = Why::Kept;
         } else if !claimants.is_empty() {
-            seat.why = Why::Moved;
+            assignment.why = Why::Moved;
         }
     }
 }

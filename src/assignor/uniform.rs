@@ -1,38 +1,43 @@
-//! `uniform`: the default of group coordinators in the new protocol. Source:
-//! UniformHomogeneousAssignmentBuilder.java and UniformHeterogeneousAssignmentBuilder.java.
+//! The `uniform` assignor, the server-side default of KIP-848.
+//!
+//! Source: UniformHomogeneousAssignmentBuilder.java, UniformHeterogeneousAssignmentBuilder.java.
 
-use std::collections::VecDeque;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::Exception;
+use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::java;
-use super::table::{Seat, Table};
 use crate::base::collect::grouped;
 use crate::base::hash::java_hash_code;
 
-pub(super) fn assign(table: &Table<'_>) -> Result<Vec<Seat>, Exception> {
-    let line = table.as_mapped();
-    let mut before = vec![None; table.places.len()];
-    for (member, claims) in table.claims.iter().enumerate() {
-        for place in claims {
-            before[*place] = Some(member);
+pub(super) fn assign(group: &IndexedGroup<'_>) -> Result<Vec<IndexedAssignment>, Exception> {
+    let order = group.in_map_order();
+    let mut before = vec![None; group.partitions.len()];
+    for (member, claims) in group.claims.iter().enumerate() {
+        for partition in claims {
+            before[*partition] = Some(member);
         }
     }
-    let holder = if is_homogeneous(table) {
-        homogeneous(table, &line, &before)?
+    let owner = if is_homogeneous(group) {
+        homogeneous(group, &order, &before)?
     } else {
-        Heterogeneous::new(table, &line, &before).assign()
+        Heterogeneous::new(group, &order, &before).assign()
     };
-    let holders = holder.into_iter().enumerate();
-    let seats =
-        holders.filter_map(|(place, holder)| Some(Table::seat(place, holder?, before[place])));
-    Ok(seats.collect())
+    let owners = owner.into_iter().enumerate();
+    let assignments = owners.filter_map(|(partition, owner)| {
+        Some(IndexedGroup::assignment(
+            partition,
+            owner?,
+            before[partition],
+        ))
+    });
+    Ok(assignments.collect())
 }
 
-/// Whether every topic that anybody subscribes to is subscribed to by all.
-fn is_homogeneous(table: &Table<'_>) -> bool {
+/// Whether all members subscribe to the same topics.
+fn is_homogeneous(group: &IndexedGroup<'_>) -> bool {
     let mut subscribers: BTreeMap<&str, usize> = BTreeMap::new();
-    for member in table.members {
+    for member in group.members {
         let mut topics: BTreeSet<&str> = BTreeSet::new();
         topics.extend(member.topics.iter().map(|topic| &**topic));
         for topic in &topics {
@@ -41,58 +46,59 @@ fn is_homogeneous(table: &Table<'_>) -> bool {
     }
     subscribers
         .values()
-        .all(|count| *count == table.members.len())
+        .all(|count| *count == group.members.len())
 }
 
-/// Everybody keeps what it has up to its quota, then the rest goes to those with less.
+/// Lets members keep partitions up to their quota, then fills the members below it.
 fn homogeneous(
-    table: &Table<'_>,
-    line: &[usize],
+    group: &IndexedGroup<'_>,
+    order: &[usize],
     before: &[Option<usize>],
 ) -> Result<Vec<Option<usize>>, Exception> {
-    let mut holder = before.to_vec();
-    let mut free: VecDeque<usize> = VecDeque::new();
-    for topic in topics_in_order(table, line) {
-        let places = table.topics[topic].places();
-        free.extend(places.filter(|place| before[*place].is_none()));
+    let mut owner = before.to_vec();
+    let mut unassigned: VecDeque<usize> = VecDeque::new();
+    for topic in topics_in_order(group, order) {
+        let partitions = group.topics[topic].partitions();
+        unassigned.extend(partitions.filter(|partition| before[*partition].is_none()));
     }
-    let quota = table.total / line.len().max(1);
-    let with_one_more = table.total % line.len().max(1);
+    let quota = group.total / order.len().max(1);
+    let with_one_more = group.total % order.len().max(1);
     let mut unfilled = Vec::new();
-    for (at, member) in line.iter().enumerate() {
-        let mut room = quota + usize::from(at < with_one_more);
-        for places in held_in_order(table, *member) {
-            let (_, surplus) = places.split_at(room.min(places.len()));
-            room -= places.len() - surplus.len();
-            for place in surplus {
-                holder[*place] = None;
-                free.push_back(*place);
+    for (at, member) in order.iter().enumerate() {
+        let mut remaining_quota = quota + usize::from(at < with_one_more);
+        for partitions in owned_in_order(group, *member) {
+            let (_, surplus) = partitions.split_at(remaining_quota.min(partitions.len()));
+            remaining_quota -= partitions.len() - surplus.len();
+            for partition in surplus {
+                owner[*partition] = None;
+                unassigned.push_back(*partition);
             }
         }
-        unfilled.push((*member, room));
+        unfilled.push((*member, remaining_quota));
     }
-    for (member, room) in unfilled {
-        for place in free.drain(..room.min(free.len())) {
-            holder[place] = Some(member);
+    for (member, remaining_quota) in unfilled {
+        for partition in unassigned.drain(..remaining_quota.min(unassigned.len())) {
+            owner[partition] = Some(member);
         }
     }
-    if free.is_empty() {
-        Ok(holder)
+    if unassigned.is_empty() {
+        Ok(owner)
     } else {
         Err(Exception::PartitionAssignor)
     }
 }
 
-/// As Java walks the set of their ids, which it fills by walking the set of their names.
-fn topics_in_order(table: &Table<'_>, line: &[usize]) -> Vec<usize> {
-    let names = line
+/// Returns the topics in the order of Java's set of topic ids, which is filled from the set of
+/// names.
+fn topics_in_order(group: &IndexedGroup<'_>, order: &[usize]) -> Vec<usize> {
+    let names = order
         .first()
-        .map_or(&[][..], |first| &table.members[*first].topics);
-    let size = java::table_for(names.len());
-    let order = java::walk(names.iter().map(|name| java_hash_code(name)), size);
+        .map_or(&[][..], |first| &group.members[*first].topics);
+    let size = java::capacity_for(names.len());
+    let order = java::iteration_order(names.iter().map(|name| java_hash_code(name)), size);
     let names = order.into_iter().map(|at| &names[at]);
     let known = names.filter_map(|name| {
-        table
+        group
             .topics
             .binary_search_by(|topic| topic.name.cmp(name))
             .ok()
@@ -100,74 +106,77 @@ fn topics_in_order(table: &Table<'_>, line: &[usize]) -> Vec<usize> {
     let known: Vec<usize> = known.collect();
     let hashes = known
         .iter()
-        .map(|topic| java::uuid_hash(table.topics[*topic].id));
-    let order = java::walk(hashes, size).into_iter();
+        .map(|topic| java::uuid_hash(group.topics[*topic].id));
+    let order = java::iteration_order(hashes, size).into_iter();
     order.map(|at| known[at]).collect()
 }
 
-/// What a member has, by topic: as Java walks the map of topics and the set of numbers.
-fn held_in_order(table: &Table<'_>, member: usize) -> Vec<Vec<usize>> {
+/// Returns a member's owned partitions by topic, both levels in Java's iteration order.
+fn owned_in_order(group: &IndexedGroup<'_>, member: usize) -> Vec<Vec<usize>> {
     let mut seen = BTreeSet::new();
-    let places = table.claims[member]
+    let partitions = group.claims[member]
         .iter()
-        .filter(|place| seen.insert(**place));
-    let topics = grouped(places.map(|place| (table.places[*place].topic, *place)));
+        .filter(|partition| seen.insert(**partition));
+    let topics =
+        grouped(partitions.map(|partition| (group.partitions[*partition].topic, *partition)));
     let hashes = topics
         .iter()
-        .map(|(topic, _)| java::uuid_hash(table.topics[*topic].id));
-    let order = java::walk(hashes, java::DEFAULT).into_iter();
+        .map(|(topic, _)| java::uuid_hash(group.topics[*topic].id));
+    let order = java::iteration_order(hashes, java::DEFAULT_CAPACITY).into_iter();
     let in_order = order.map(|at| {
-        let places = &topics[at].1;
-        let numbers = places.iter().map(|place| table.places[*place].number);
-        let order = java::walk(numbers, java::table_for(places.len()));
-        order.into_iter().map(|at| places[at]).collect()
+        let partitions = &topics[at].1;
+        let numbers = partitions
+            .iter()
+            .map(|partition| group.partitions[*partition].number);
+        let order = java::iteration_order(numbers, java::capacity_for(partitions.len()));
+        order.into_iter().map(|at| partitions[at]).collect()
     });
     in_order.collect()
 }
 
-/// Members by what they have, for subscriptions that differ.
+/// Assignment state for members with different subscriptions. Members are positions in `order`.
 struct Heterogeneous<'t> {
-    table: &'t Table<'t>,
-    line: &'t [usize],
-    /// Of each topic, by their places in line.
-    readers: Vec<Vec<usize>>,
-    /// Of each partition, by place in line.
-    holder: Vec<Option<usize>>,
-    /// By place in line.
+    group: &'t IndexedGroup<'t>,
+    order: &'t [usize],
+    /// Subscribers of each topic.
+    subscribers: Vec<Vec<usize>>,
+    /// Owner of each partition.
+    owner: Vec<Option<usize>>,
+    /// Number of partitions assigned to each member.
     size: Vec<usize>,
 }
 
 impl<'t> Heterogeneous<'t> {
-    fn new(table: &'t Table<'t>, line: &'t [usize], before: &[Option<usize>]) -> Self {
-        let mut at = vec![0; line.len()];
-        for (place, member) in line.iter().enumerate() {
-            at[*member] = place;
+    fn new(group: &'t IndexedGroup<'t>, order: &'t [usize], before: &[Option<usize>]) -> Self {
+        let mut at = vec![0; order.len()];
+        for (position, member) in order.iter().enumerate() {
+            at[*member] = position;
         }
-        let mut size = vec![0; line.len()];
-        let holder = before.iter().enumerate().map(|(place, holder)| {
-            let topic = table.places[place].topic;
-            let holder =
-                holder.filter(|holder| table.reads[*holder].binary_search(&topic).is_ok())?;
-            size[at[holder]] += 1;
-            Some(at[holder])
+        let mut size = vec![0; order.len()];
+        let owner = before.iter().enumerate().map(|(partition, owner)| {
+            let topic = group.partitions[partition].topic;
+            let owner =
+                owner.filter(|owner| group.subscriptions[*owner].binary_search(&topic).is_ok())?;
+            size[at[owner]] += 1;
+            Some(at[owner])
         });
-        let holder = holder.collect();
+        let owner = owner.collect();
         Self {
-            table,
-            line,
-            readers: table.readers(line),
-            holder,
+            group,
+            order,
+            subscribers: group.subscribers(order),
+            owner,
             size,
         }
     }
 
     fn assign(mut self) -> Vec<Option<usize>> {
-        let mut topics: Vec<usize> = (0..self.table.topics.len()).collect();
-        topics.sort_by(|left, right| self.key(*left, *right));
+        let mut topics: Vec<usize> = (0..self.group.topics.len()).collect();
+        topics.sort_by(|left, right| self.compare_topics(*left, *right));
         for topic in &topics {
             self.fill(*topic);
         }
-        topics.retain(|topic| self.readers[*topic].len() > 1);
+        topics.retain(|topic| self.subscribers[*topic].len() > 1);
         for _ in 0..ROUNDS_MAX {
             let moved = topics
                 .iter()
@@ -177,64 +186,66 @@ impl<'t> Heterogeneous<'t> {
                 break;
             }
         }
-        self.holder
+        self.owner
             .into_iter()
-            .map(|holder| holder.map(|at| self.line[at]))
+            .map(|owner| owner.map(|at| self.order[at]))
             .collect()
     }
 
-    /// Many partitions a reader first, then few readers, then by id as Java compares it.
-    fn key(&self, left: usize, right: usize) -> std::cmp::Ordering {
+    /// Orders topics by most partitions per subscriber, then fewest subscribers, then topic id.
+    fn compare_topics(&self, left: usize, right: usize) -> std::cmp::Ordering {
         let key = |topic: usize| {
             (
-                self.table.topics[topic].partitions,
-                self.readers[topic].len(),
+                self.group.topics[topic].partition_count,
+                self.subscribers[topic].len(),
             )
         };
-        let ((partitions, readers), (of_right, readers_of_right)) = (key(left), key(right));
-        let load = (of_right * readers).cmp(&(partitions * readers_of_right));
+        let ((partitions, subscribers), (right_partitions, right_subscribers)) =
+            (key(left), key(right));
+        let load = (right_partitions * subscribers).cmp(&(partitions * right_subscribers));
         let id = |topic: usize| {
-            let id = self.table.topics[topic].id.cast_signed();
-            // Its lower half is a signed number as well.
+            let id = self.group.topics[topic].id.cast_signed();
+            // Java compares the lower 64 bits as a signed number too.
             id ^ (1 << 63)
         };
-        load.then(readers.cmp(&readers_of_right))
+        load.then(subscribers.cmp(&right_subscribers))
             .then_with(|| id(left).cmp(&id(right)))
     }
 
-    /// The free partitions of a topic to the readers with the least.
+    /// Assigns a topic's unassigned partitions to its least loaded subscribers.
     fn fill(&mut self, topic: usize) {
         let mut least_loaded = LeastLoaded::new(self.by_size(topic), &self.size);
-        for place in self.table.topics[topic].places() {
-            if self.holder[place].is_none()
+        for partition in self.group.topics[topic].partitions() {
+            if self.owner[partition].is_none()
                 && let Some(member) = least_loaded.next(&self.size)
             {
-                self.holder[place] = Some(member);
+                self.owner[partition] = Some(member);
                 self.size[member] += 1;
             }
         }
     }
 
-    /// Moves partitions of a topic from readers with much to readers with little. Returns whether any moved.
+    /// Moves a topic's partitions from the most to the least loaded subscribers. Returns whether
+    /// any moved.
     fn balance_topic(&mut self, topic: usize) -> bool {
-        let mut held: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        for place in self.table.topics[topic].places() {
-            if let Some(holder) = self.holder[place] {
-                held.entry(holder).or_default().push(place);
+        let mut owned: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        for partition in self.group.topics[topic].partitions() {
+            if let Some(owner) = self.owner[partition] {
+                owned.entry(owner).or_default().push(partition);
             }
         }
         let by_size = self.by_size(topic);
         let mut most_loaded = MostLoaded::new(by_size.clone(), &self.size);
         let mut least_loaded = LeastLoaded::new(by_size, &self.size);
         let mut moved = false;
-        while let Some((from, place)) = most_loaded.next(&self.size, &mut held) {
+        while let Some((from, partition)) = most_loaded.next(&self.size, &mut owned) {
             let Some(to) = least_loaded.next(&self.size) else {
                 break;
             };
             if most_loaded.level <= least_loaded.level + 1 {
                 break;
             }
-            self.holder[place] = Some(to);
+            self.owner[partition] = Some(to);
             self.size[from] -= 1;
             self.size[to] += 1;
             moved = true;
@@ -242,21 +253,21 @@ impl<'t> Heterogeneous<'t> {
         moved
     }
 
-    /// Readers of a topic, those with the least first.
+    /// Returns a topic's subscribers, least loaded first.
     fn by_size(&self, topic: usize) -> Vec<usize> {
-        let mut readers = self.readers[topic].clone();
-        readers.sort_by(|left, right| self.size[*left].cmp(&self.size[*right]));
-        readers
+        let mut subscribers = self.subscribers[topic].clone();
+        subscribers.sort_by_key(|member| self.size[*member]);
+        subscribers
     }
 }
 
-/// Members with the least, to give to in turn.
+/// Cycles through the least loaded members.
 struct LeastLoaded {
     members: Vec<usize>,
-    /// So many of them are at the lowest level.
+    /// Number of members at the lowest load.
     end: usize,
     next: usize,
-    /// What those had before this turn.
+    /// Their load at the start of this cycle.
     level: usize,
 }
 
@@ -289,14 +300,14 @@ impl LeastLoaded {
     }
 }
 
-/// Members with the most, to take from in turn.
+/// Cycles through the most loaded members.
 struct MostLoaded {
     members: Vec<usize>,
-    /// Those at the highest level are the ones from here on.
+    /// Index of the first member at the highest load.
     start: usize,
-    /// How many are left to take from in this turn, counted from `start`.
+    /// Number of members from `start` that this cycle has yet to visit.
     left: usize,
-    /// What those had before this turn.
+    /// Their load at the start of this cycle.
     level: usize,
 }
 
@@ -313,11 +324,11 @@ impl MostLoaded {
         most_loaded
     }
 
-    /// A member and its last partition of the topic. One without any is left out from now on.
+    /// Returns the next member and its last partition of the topic. Drops members that have none.
     fn next(
         &mut self,
         size: &[usize],
-        held: &mut BTreeMap<usize, Vec<usize>>,
+        owned: &mut BTreeMap<usize, Vec<usize>>,
     ) -> Option<(usize, usize)> {
         loop {
             while self.left == 0 {
@@ -330,8 +341,8 @@ impl MostLoaded {
             self.left -= 1;
             let at = self.start + self.left;
             let member = self.members[at];
-            if let Some(place) = held.get_mut(&member).and_then(Vec::pop) {
-                return Some((member, place));
+            if let Some(partition) = owned.get_mut(&member).and_then(Vec::pop) {
+                return Some((member, partition));
             }
             self.members.swap_remove(at);
         }

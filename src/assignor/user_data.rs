@@ -1,4 +1,4 @@
-//! What the sticky assignors write into the user data of a subscription, and what a leader makes of one.
+//! Encodes and decodes the subscription user data of the sticky assignors.
 
 use std::sync::Arc;
 
@@ -7,22 +7,22 @@ use crate::base::collect::grouped;
 use crate::base::hash::java_hash_code;
 use crate::protocol::consumer_protocol::{Partitions, ProtocolError, Reader, Subscription, Writer};
 
-/// What a client adds to its subscription after it was given these partitions in this generation.
+/// Encodes the user data of a member that was assigned these partitions in `generation`.
 ///
-/// Before that there are none, and the generation is -1.
+/// Before the first assignment, pass `None` and -1.
 #[must_use]
 pub fn user_data(
     assignor: Assignor,
-    given: Option<&[Partition]>,
+    assigned: Option<&[Partition]>,
     generation: i32,
 ) -> Option<Vec<u8>> {
     let mut out = Writer::default();
     match assignor {
         Assignor::Sticky => {
-            let given = given?.iter();
-            let topics = grouped(given.map(|own| (&own.topic, own.partition)));
+            let assigned = assigned?.iter();
+            let topics = grouped(assigned.map(|own| (&own.topic, own.partition)));
             let hashes = topics.iter().map(|(topic, _)| java_hash_code(topic));
-            let order = java::walk(hashes, java::DEFAULT).into_iter();
+            let order = java::iteration_order(hashes, java::DEFAULT_CAPACITY).into_iter();
             out.partitions(order.map(|at| (&**topics[at].0, topics[at].1.as_slice())));
             out.int32(generation);
         }
@@ -33,7 +33,7 @@ pub fn user_data(
 }
 
 impl Member {
-    /// A member as the leader sees it that runs this assignor.
+    /// Decodes a subscription as a leader running `assignor` does.
     #[must_use]
     pub fn read(
         assignor: Assignor,
@@ -46,7 +46,7 @@ impl Member {
             .as_deref()
             .filter(|bytes| !bytes.is_empty());
         let (owned, generation) = match (assignor, user_data) {
-            // Bytes that are neither the new nor the old form claim nothing.
+            // User data in neither the V0 nor the V1 format claims no partitions.
             (Assignor::Sticky, bytes) => {
                 let previous = bytes.and_then(|bytes| previous(bytes).ok());
                 previous.unwrap_or((Partitions::new(), -1))
@@ -78,7 +78,7 @@ impl Member {
     }
 }
 
-/// What `sticky` gave last, and in which generation; old clients leave that out.
+/// Decodes the previous assignment of `sticky` and its generation, which V0 omits.
 fn previous(bytes: &[u8]) -> Result<(Partitions, i32), ProtocolError> {
     let mut from = Reader(bytes);
     let mut owned = Partitions::new();
