@@ -1,7 +1,7 @@
 //! Partition assignors.
 
 use orrery::analysis::arguments::{assignor_of, group_of};
-use orrery::assignor::{Difference, Report, differences};
+use orrery::assignor::{Difference, Report, differences, rebalance};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -17,6 +17,14 @@ pub fn assign(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
     // JSON text, because only JSON.parse keeps a topic named `__proto__` as an ordinary key.
     let next = report.next(&group).to_json().to_text();
     to_js(&Assigned { report, next })
+}
+
+/// Runs an assignor until no partition is withheld.
+#[wasm_bindgen(js_name = assignRounds)]
+pub fn assign_rounds(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
+    let assignor = assignor_of(assignor).map_err(in_argument("assignor"))?;
+    let group = group_of(group).map_err(in_argument("group"))?;
+    to_js(&rebalance(assignor, group))
 }
 
 /// Runs two assignors on the same group.

@@ -17,6 +17,7 @@ mod java;
 mod range;
 mod report;
 mod round_robin;
+mod rounds;
 mod sticky;
 mod uniform;
 mod user_data;
@@ -25,6 +26,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use report::{Difference, MemberAssignment, Report, Row, TopicPartitions, Totals, differences};
+pub use rounds::rebalance;
 pub use user_data::user_data;
 
 /// The input of an assignor: topic metadata and the members' subscriptions.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use base64::Engine as _;
-use orrery::assignor::{Assignor, Group, Member, Partition, Topic, Why, user_data};
+use orrery::assignor::{Assignor, Group, Member, Partition, Topic, Why, rebalance, user_data};
 use orrery::protocol::consumer_protocol::{Assignment, Subscription};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -37,6 +37,35 @@ fn uniform() {
 #[test]
 fn server_range() {
     equal_kafka(Assignor::ServerRange, 61);
+}
+
+#[test]
+fn only_a_cooperative_handover_takes_a_second_round() {
+    let member = |id: &str, owned: i32| Member {
+        id: id.into(),
+        topics: vec!["t".into()],
+        owned: (0..owned)
+            .map(|partition| Partition {
+                topic: "t".into(),
+                partition,
+            })
+            .collect(),
+        ..Member::default()
+    };
+    let group = Group {
+        topics: [("t".into(), Topic::of(4))].into(),
+        members: vec![member("a", 4), member("b", 0)],
+        generation_seen: None,
+    };
+    for assignor in Assignor::ALL {
+        let rounds = rebalance(assignor, group.clone());
+        let withheld: Vec<u32> = rounds.iter().map(|round| round.totals.withheld).collect();
+        match assignor {
+            Assignor::CooperativeSticky => assert_eq!(withheld, [2, 0]),
+            _ => assert_eq!(withheld, [0], "{assignor:?}"),
+        }
+        assert_eq!(rounds.last().map(|round| round.totals.least), Some(2));
+    }
 }
 
 fn equal_kafka(assignor: Assignor, count: usize) {
