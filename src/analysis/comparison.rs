@@ -1,4 +1,5 @@
-//! Two states side by side: which broker coordinated how many groups before and after, and why they moved.
+//! Compares two cluster states: groups per coordinator before and after, and the causes of the
+//! moves.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,97 +15,97 @@ use crate::kaas::ownership::{Tier, View};
 /// One side of a comparison.
 #[derive(Clone, Debug, Default)]
 pub struct Side {
-    /// The assignment that answers; `None`: none that can be read, so nobody coordinates anything.
+    /// The assignment in effect. Without a valid one, no group has a coordinator.
     pub view: Option<Arc<View>>,
-    /// The groups that are known there.
+    /// The groups that exist on this side.
     pub groups: BTreeSet<Arc<str>>,
 }
 
-/// What differs between two sides.
+/// The differences between two sides.
 #[derive(Clone, Debug)]
 pub struct Comparison {
-    /// Brokers that either side names, in the order of slots.
+    /// Brokers of either side, in slot order.
     pub brokers: Vec<Place>,
-    /// Groups that either side knows, by id.
+    /// Groups of either side, sorted by id.
     pub groups: Vec<Pair>,
-    /// Groups that both sides know and that have another coordinator, by id.
+    /// Groups that exist on both sides and change coordinator, sorted by id.
     pub moves: Vec<Move>,
-    /// Groups per pair of spots: row by row, as many as there are spots.
+    /// A square matrix of group counts by (location before, location after), in row-major order.
     counts: Vec<u32>,
 }
 
 /// A broker on both sides.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// Its id.
+    /// Broker id.
     pub id: Arc<str>,
-    /// Its row before.
+    /// Status before.
     pub before: Row,
-    /// Its row after.
+    /// Status after.
     pub after: Row,
 }
 
-/// The row of a broker on one side.
+/// The status of a broker on one side.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Row {
-    /// Its slot; `None` without a row.
+    /// Slot; `None` if the broker is not listed.
     pub slot: Option<u32>,
-    /// Its health; `None` without a row.
+    /// Health; `None` if the broker is not listed.
     pub health: Option<Health>,
 }
 
-/// Where a group is on one side.
+/// The location of a group on one side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Spot {
     /// At the broker with this index in [`Comparison::brokers`].
     Broker(u32),
-    /// Known, and nobody coordinates it.
+    /// The group has no coordinator.
     Nobody,
-    /// This side does not know the group.
+    /// The group does not exist on this side.
     Unknown,
 }
 
 /// A group on both sides.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pair {
-    /// Its id.
+    /// Group id.
     pub id: Arc<str>,
-    /// Where it was.
+    /// Location before.
     pub from: Spot,
-    /// Where it is.
+    /// Location after.
     pub to: Spot,
-    /// What said so before.
+    /// How the coordinator was selected before.
     pub was: Held,
-    /// What says so after.
+    /// How the coordinator is selected after.
     pub is: Held,
     /// Index of its move in [`Comparison::moves`].
     pub moved: Option<u32>,
 }
 
-/// What gives a group its coordinator.
+/// How a group's coordinator is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Held {
-    /// The tier.
+    /// By entry or by hash.
     pub tier: Tier,
-    /// Epoch of its entry.
+    /// Epoch of the group's entry, if any.
     pub epoch: Option<u32>,
 }
 
-/// Groups on one side of one spot.
+/// Group counts for one location.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
     /// Groups there before.
     pub before: u32,
     /// Groups there after.
     pub after: u32,
-    /// Groups that went elsewhere; those that one side does not know do not count.
+    /// Groups that moved away. Groups that exist on only one side are not counted.
     pub lost: u32,
     /// Groups that came from elsewhere.
     pub gained: u32,
 }
 
 impl Side {
-    /// A volume under the rules of kaas.
+    /// The state of a volume under the default rules.
     #[must_use]
     pub fn of_volume(volume: &Volume) -> Self {
         Self {
@@ -123,7 +124,7 @@ impl Side {
         }
     }
 
-    /// Where a group is, and what says so.
+    /// The location of a group and how it is selected.
     fn look(&self, group: &str, brokers: &[Place]) -> (Spot, Held) {
         let view = self.view.as_ref();
         let owner = view.map(|view| view.owner(group));
@@ -188,20 +189,20 @@ impl Comparison {
         self.moves.extend(moved);
     }
 
-    /// Every spot: brokers in the order of slots, then nobody, then unknown.
+    /// All locations: brokers in slot order, then "no coordinator", then "does not exist".
     pub fn spots(&self) -> impl Iterator<Item = Spot> + Clone {
         let brokers = (0..u32_of(self.brokers.len())).map(Spot::Broker);
         brokers.chain([Spot::Nobody, Spot::Unknown])
     }
 
-    /// How many groups were here and are there.
+    /// Number of groups located at `from` before and at `to` after.
     #[must_use]
     pub fn count(&self, from: Spot, to: Spot) -> u32 {
         let at = self.at(from, to);
         self.counts.get(at).copied().unwrap_or_default()
     }
 
-    /// What a spot had, has, lost and gained.
+    /// The group counts of a location.
     #[must_use]
     pub fn load(&self, spot: Spot) -> Load {
         let mut load = Load::default();
@@ -217,7 +218,7 @@ impl Comparison {
         load
     }
 
-    /// Groups that nobody serves, before and after: they have no coordinator, or it is not up.
+    /// Number of groups without a running coordinator, before and after.
     #[must_use]
     pub fn unserved(&self) -> [u32; 2] {
         let mut unserved = [0, 0];
@@ -238,7 +239,7 @@ impl Comparison {
         unserved
     }
 
-    /// The broker at a spot.
+    /// The broker at a location.
     #[must_use]
     pub fn broker(&self, spot: Spot) -> Option<&Place> {
         match spot {
@@ -253,7 +254,7 @@ impl Comparison {
         self.moves.get(usize_of(pair.moved?))
     }
 
-    /// Why groups moved, one sentence for each cause, the largest first.
+    /// One message per cause of moves, the most frequent first.
     #[must_use]
     pub fn causes(&self) -> Vec<Message> {
         causes(&self.moves)
@@ -270,7 +271,7 @@ impl Comparison {
     }
 }
 
-/// Brokers with a row or an entry on either side, sorted by the bytes of their ids, as slots are.
+/// Brokers listed or named by an entry on either side, in slot order (by id).
 fn brokers(before: &Side, after: &Side) -> Vec<Place> {
     let mut ids: BTreeSet<&str> = BTreeSet::new();
     for view in [before, after].iter().filter_map(|side| side.view.as_ref()) {
@@ -286,10 +287,10 @@ fn brokers(before: &Side, after: &Side) -> Vec<Place> {
     places.collect()
 }
 
-/// A key and the arguments of a move's reason that it repeats.
+/// The key of a summary message, and the arguments that it copies from a move's reason.
 type Cause = (Key, &'static [&'static str]);
 
-/// A cause as a sentence tells it: its key, and the arguments that are repeated.
+/// Moves are grouped by summary key and copied argument values.
 type Told<'m> = (&'m str, Vec<(&'m str, Arg)>);
 
 fn causes(moves: &[Move]) -> Vec<Message> {
@@ -312,7 +313,7 @@ fn causes(moves: &[Move]) -> Vec<Message> {
     causes.into_iter().map(|(_, message)| message).collect()
 }
 
-/// What to say of many moves with this reason.
+/// The summary for moves with this reason.
 fn cause(reason: Key) -> Cause {
     const LEFT: Cause = (keys::MOVED_LEFT, &["broker", "state"]);
     let causes: &[(Key, Cause)] = &[

@@ -1,8 +1,8 @@
-//! Results without the names in them: for an issue, or for somebody outside.
+//! Replaces names in results with pseudonyms, so that the results can be shared.
 //!
-//! A name is replaced after everything is computed, because the hash of another name would give another
-//! coordinator. Sentences keep their words. Of the values in them only numbers, words of the model and known names have
-//! something to show: whatever else stands there may be a name that nothing else knows, and is left out.
+//! Redaction runs after the analysis, because a renamed group would hash to another coordinator.
+//! Message arguments are filtered by an allowlist: numbers and keywords stay, known names get their
+//! pseudonym, and anything else is hidden because it may be an unknown name.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,14 +17,14 @@ use crate::base::json;
 use crate::base::messages::{Arg, Message};
 use crate::kaas::movement::{Handover, Move};
 
-/// Names, and what stands for them: `group-1`, `topic-3`, `broker-2`. One name is one word wherever it stands.
+/// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]
 pub struct Redaction {
     words: BTreeMap<String, Arc<str>>,
 }
 
 impl Redaction {
-    /// Words for all names in these volumes, numbered in the order of the names.
+    /// Assigns pseudonyms to all names in these volumes, numbered in name order.
     #[must_use]
     pub fn of(volumes: &[&Volume]) -> Self {
         let mut all = Self::default();
@@ -37,7 +37,7 @@ impl Redaction {
         all
     }
 
-    /// The report with words for names; its findings may name brokers that should have a file and have none.
+    /// Redacts a report. Brokers that appear only in findings get new pseudonyms.
     pub fn report(&mut self, report: &mut Report) {
         let args = report
             .findings
@@ -71,7 +71,7 @@ impl Redaction {
         }
     }
 
-    /// The same of one of its groups.
+    /// Redacts one group of a report.
     pub fn group(&self, group: &mut GroupReport) {
         self.replace(&mut group.group_id);
         for broker in [
@@ -83,12 +83,12 @@ impl Redaction {
         }
         for offset in &mut group.offsets {
             self.replace(&mut offset.topic);
-            // Clients write there what they like, their own names among it.
+            // Commit metadata is free text and may contain names.
             offset.metadata = offset.metadata.take().map(|_| HIDDEN.to_owned());
         }
     }
 
-    /// The diff with words for names.
+    /// Redacts a diff.
     pub fn diff(&self, diff: &mut Diff) {
         self.moves(&mut diff.moved);
         for groups in [&mut diff.only_before, &mut diff.only_after] {
@@ -96,7 +96,7 @@ impl Redaction {
         }
     }
 
-    /// The plan with words for names; its steps may bring brokers, and its assumption groups, that no file knows.
+    /// Redacts a plan. Brokers and groups that are not in the volume get new pseudonyms.
     pub fn plan(&mut self, rollout: &mut Rollout) {
         let plan = &mut rollout.plan;
         let groups = plan.steps.iter().flat_map(|step| &step.moved);
@@ -132,7 +132,7 @@ impl Redaction {
         }
     }
 
-    /// Why there is no result, without the names in it.
+    /// Redacts an error.
     #[must_use]
     pub fn refusal(&self, mut error: RequestError) -> RequestError {
         for problem in &mut error.problems {
@@ -155,8 +155,8 @@ impl Redaction {
     }
 
     fn moves(&self, moves: &mut [Move]) {
-        // Groups that fare alike share a handover, and go on sharing it. The old ones stay until all are replaced, so
-        // that no new one has the address of an old one.
+        // Groups of one class share a `Handover`; preserve that. The originals are kept alive so
+        // that their addresses, used as keys, are not reused.
         let mut known: BTreeMap<usize, (Arc<Handover>, Arc<Handover>)> = BTreeMap::new();
         for moved in moves {
             moved.group_id = self.word(&moved.group_id);
@@ -205,7 +205,7 @@ impl Redaction {
         }
     }
 
-    /// The path of a file below `__cluster`, or its name.
+    /// Redacts a file name or a path relative to `__cluster`.
     fn file(&self, path: &str) -> String {
         if path.is_empty() || LAYOUT.files.contains(&path) || LAYOUT.folders.contains(&path) {
             return path.to_owned();
@@ -228,7 +228,7 @@ impl Redaction {
         [folder, slash, &shown, ending].concat()
     }
 
-    /// Of the path of a file that has no name of its own: a slot, a marker, or something of a broker.
+    /// Redacts one component of a slot, marker or per-broker path.
     fn part(&self, part: &str) -> String {
         let slot = part.strip_prefix("slot-").unwrap_or(part);
         let of_broker = ["from-", "to-"].into_iter();
@@ -241,7 +241,7 @@ impl Redaction {
         }
     }
 
-    /// A JSON path. In a text that was refused, it may have names that nothing else knows.
+    /// Redacts a JSON path. A path into a rejected file may contain unknown names.
     fn path(&self, path: &str) -> String {
         let (mut out, mut rest) = ("$".to_owned(), path.strip_prefix('$').unwrap_or(path));
         while !rest.is_empty() {
@@ -262,7 +262,7 @@ impl Redaction {
         out
     }
 
-    /// A member of an object: a field of kaas, a name, or `topic/partition`.
+    /// Redacts an object key: a kaas field, a name, or `topic/partition`.
     fn member(&self, name: &str) -> String {
         if FIELDS.contains(&name) {
             return name.to_owned();
@@ -276,7 +276,7 @@ impl Redaction {
         }
     }
 
-    /// Names with commas between them, and with what is said of each.
+    /// Redacts a comma-separated list argument. Items may be quoted or followed by a number.
     fn list(&self, text: &str) -> String {
         if text.is_empty() || self.words.contains_key(text) {
             return self.name(text);
@@ -318,7 +318,7 @@ impl Redaction {
         self.word(name).as_ref().to_owned()
     }
 
-    /// The same for those that many share.
+    /// The pseudonym of a name, or [`HIDDEN`] if the name is unknown.
     fn word(&self, name: &str) -> Arc<str> {
         let word = self.words.get(name).cloned();
         word.unwrap_or_else(|| Arc::from(if name.is_empty() { "" } else { HIDDEN }))
@@ -350,7 +350,7 @@ fn brokers(volume: &Volume) -> Vec<String> {
     names.into_iter().map(str::to_owned).collect()
 }
 
-/// The broker whose leftover this may be.
+/// The broker id in the path of a stray file.
 fn broker_of(path: &str) -> Option<&str> {
     let (folder, rest) = path.split_once('/')?;
     let name = rest.split_once('/').map_or(rest, |(inbox, _)| inbox);
@@ -394,7 +394,7 @@ fn topics(volume: &Volume) -> Vec<String> {
             let place = committed.place();
             names.push(place.map_or_else(|| start(&committed.key), |(topic, _)| topic));
         }
-        // Keys that are no offsets to kaas.
+        // Keys that kaas does not load as offsets can still contain topic names.
         let odd = offsets.oddities.iter().flat_map(|oddity| &oddity.items);
         names.extend(odd.map(|item| start(item)));
     }
@@ -433,7 +433,7 @@ fn transactions(volume: &Volume) -> Vec<String> {
         .collect()
 }
 
-/// Files beside those of the groups: copies and leftovers have names of groups that may be gone.
+/// Names of stray and outside files, which may reveal deleted groups.
 fn files(volume: &Volume) -> Vec<String> {
     let strays = volume.strays.iter().map(|stray| stray.path.as_str());
     let names = strays.filter_map(|path| path.strip_prefix("__consumer_offsets/"));
@@ -447,7 +447,7 @@ fn files(volume: &Volume) -> Vec<String> {
         .collect()
 }
 
-/// The topic in a key, which Kafka lets have no slash.
+/// The topic part of a key. Kafka topic names contain no slash.
 fn start(key: &str) -> &str {
     key.split(['/', '=']).next().unwrap_or(key)
 }
@@ -456,7 +456,7 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<(&'a str, &'a st
     text.strip_prefix(start)?.split_once(end)
 }
 
-/// The name of a member at the start of a JSON path, where that is no plain word.
+/// Splits a leading `["key"]` from a JSON path and unescapes the key.
 fn in_quotes(path: &str) -> Option<(String, &str)> {
     let text = path.strip_prefix('[')?;
     let mut is_escaped = false;
@@ -475,7 +475,7 @@ fn hidden_unless(text: &str, is_harmless: fn(&str) -> bool) -> String {
     text.to_owned()
 }
 
-/// Also two with a dash between them, as markers are called.
+/// Also accepts `PID-EPOCH`, the name of a marker file.
 fn is_number(text: &str) -> bool {
     !text.is_empty()
         && text
@@ -484,13 +484,13 @@ fn is_number(text: &str) -> bool {
 }
 
 const HIDDEN: &str = "…";
-/// Values of sentences that show a piece of a text, or where the volume was.
+/// Message arguments that quote file content or the volume's location.
 const EXCERPTS: [&str; 3] = ["codes", "found", "root"];
-/// What sentences call a missing broker.
+/// The argument value that means "no broker".
 const NOBODY: &str = "nobody";
-/// Values of sentences that are paths or names of files.
+/// Message arguments that are file names or paths.
 const FILES: [&str; 2] = ["blockfile", "target"];
-/// Values of sentences that are numbers or words of the model.
+/// Message arguments that hold only numbers or keywords.
 const WORDS: [&str; 22] = [
     "age",
     "assignment",
@@ -515,7 +515,7 @@ const WORDS: [&str; 22] = [
     "version",
     "which",
 ];
-/// What kaas calls the members of its objects.
+/// JSON field names used by kaas.
 const FIELDS: [&str; 32] = [
     "assignmentVersion",
     "assignment_version",

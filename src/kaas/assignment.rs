@@ -1,4 +1,4 @@
-//! `assignment.json`: the one file in which the controller writes what every broker reads.
+//! `assignment.json`, which the controller writes and every broker reads.
 //!
 //! Source: kaas-rs/kaas 44f5471, assignment.rs (field names are camelCase, every field is
 //! required except `consumerGroups`, unknown fields are ignored by kaas and kept here).
@@ -10,20 +10,20 @@ use serde::Serialize;
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
 use crate::base::messages::{Message, keys};
 
-/// Health of a broker row. Only `Alive` counts as alive for routing.
+/// The health of a broker. Hash routing selects only `Alive` brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Health {
     /// Connected, healthy, not draining.
     Alive,
-    /// Has announced its shutdown; still serves until the file says otherwise.
+    /// Shutting down; still serves its groups until they are reassigned.
     Draining,
     /// Registered but not connected.
     Dead,
 }
 
 impl Health {
-    /// The word in the file.
+    /// The value used in the file.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -34,7 +34,7 @@ impl Health {
     }
 }
 
-/// A row of `brokers`: part of the divisor whatever its health.
+/// An element of `brokers`. It counts toward the hash divisor regardless of health.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokerRow {
     /// Broker id, e.g. `kaas-0`.
@@ -47,7 +47,7 @@ pub struct BrokerRow {
     pub extra: Extra,
 }
 
-/// A row of `partitions`.
+/// An element of `partitions`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartitionEntry {
     /// Topic name.
@@ -64,14 +64,14 @@ pub struct PartitionEntry {
     pub extra: Extra,
 }
 
-/// A row of `consumerGroups`: the explicit tier.
+/// An element of `consumerGroups`, which pins a group to a coordinator.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupEntry {
     /// Group id, any string.
     pub group_id: Arc<str>,
-    /// Broker that coordinates it, whether or not it has a row.
+    /// The coordinator, which need not be listed in `brokers`.
     pub broker: Arc<str>,
-    /// Counts re-picks; restarts at 1 when the entry was dropped. Nobody reads it.
+    /// Incremented on reassignment; restarts at 1 after the entry is dropped. Routing ignores it.
     pub epoch: u32,
     /// Fields kaas does not know, in file order.
     pub extra: Extra,
@@ -88,11 +88,11 @@ pub struct Assignment {
     pub generated_at: String,
     /// Broker id of the controller that wrote it.
     pub controller: String,
-    /// Broker rows; their number is the divisor of the hash tier.
+    /// Registered brokers. Their number is the hash divisor.
     pub brokers: Vec<BrokerRow>,
     /// Partition leaders.
     pub partitions: Vec<PartitionEntry>,
-    /// Explicit entries; the first entry of a group wins for readers.
+    /// Pinned groups. If a group has several entries, brokers use the first.
     pub consumer_groups: Vec<GroupEntry>,
     /// Fields kaas does not know, in file order.
     pub extra: Extra,
@@ -102,23 +102,24 @@ pub struct Assignment {
 pub type Extra = Vec<(String, Json)>;
 
 impl Assignment {
-    /// Reads the file's text and accepts exactly what kaas accepts: every field is required
-    /// except `consumerGroups`, which may be left out but not be null; integers must fit; a field
-    /// twice is refused; a struct may be written as an array of its fields by position, and a
-    /// health as `{"alive":null}`, because serde takes both. Anything else and the whole file is
-    /// refused, as a broker does that then stays on the file it has.
+    /// Parses the file, accepting exactly what kaas accepts. A broker that rejects the file keeps
+    /// its previous assignment.
+    ///
+    /// Every field is required except `consumerGroups`, which may be absent but not null. Integers
+    /// must be in range and fields must not repeat. As in serde, a struct may be an array of its
+    /// fields in order, and a health may be `{"alive":null}`.
     ///
     /// # Errors
-    /// What is wrong, with JSON path, line and column.
+    /// The first violation, with JSON path, line and column.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         Self::of(&json::parse_skipping(text)?)
     }
 
-    /// The same from a text that is already read, by [`json::parse_skipping`] (exact) or
-    /// [`json::parse`] (which also refuses odd values in fields that kaas ignores).
+    /// Like [`Self::parse`], from parsed JSON. Use [`json::parse_skipping`] to match kaas exactly;
+    /// [`json::parse`] also rejects unrepresentable values in fields that kaas ignores.
     ///
     /// # Errors
-    /// What is wrong, with JSON path, line and column.
+    /// The first violation, with JSON path, line and column.
     pub fn of(json: &Json) -> Result<Self, JsonError> {
         let mut fields = Fields::of(json, Path::root(), &ASSIGNMENT_FIELDS)?;
         Ok(Self {
@@ -137,7 +138,7 @@ impl Assignment {
         })
     }
 
-    /// All entries of a group in file order; more than one is an oddity.
+    /// The entries of a group in file order. Normally there is at most one.
     pub fn entries_of<'a>(
         &'a self,
         group_id: &'a str,
@@ -154,13 +155,13 @@ impl Assignment {
         self.to_json().to_text()
     }
 
-    /// The same, indented for people.
+    /// Like [`Self::to_text`], but indented.
     #[must_use]
     pub fn to_pretty(&self) -> String {
         self.to_json().to_pretty()
     }
 
-    /// The file as a value.
+    /// The file as a JSON value.
     #[must_use]
     pub fn to_json(&self) -> Json {
         let mut members = vec![
@@ -232,7 +233,7 @@ impl PartitionEntry {
 }
 
 impl GroupEntry {
-    /// Reads one row; see [`Assignment::of`].
+    /// Decodes one entry; see [`Assignment::of`].
     pub(crate) fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
         let mut fields = Fields::of(json, path, &GROUP_FIELDS)?;
         Ok(Self {
@@ -254,7 +255,7 @@ impl GroupEntry {
 }
 
 impl Health {
-    /// The health with this word.
+    /// The inverse of [`Self::as_str`].
     #[must_use]
     pub fn from_word(word: &str) -> Option<Self> {
         [Self::Alive, Self::Draining, Self::Dead]
@@ -285,7 +286,7 @@ fn list<T>(items: &[T], write: impl Fn(&T) -> Json) -> Json {
     Json::new(Kind::Array(items.iter().map(write).collect()))
 }
 
-// Field names in schema order, which is also the order by position.
+// Field names in declaration order, which the array form also uses.
 const ASSIGNMENT_FIELDS: [&str; 7] = [
     "controllerEpoch",
     "assignmentVersion",

@@ -1,4 +1,4 @@
-//! Who moved between two assignments, and why.
+//! Finds the groups that change coordinator between two assignments, with the reason for each.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -11,25 +11,25 @@ use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Ownership, Tier, View};
 use crate::protocol::rules::RuleId;
 
-/// A group whose coordinator is another one than before.
+/// A change of one group's coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// The group.
     pub group_id: Arc<str>,
-    /// What happens to it, and to others that fare alike: its fields read as those of the move.
+    /// The details, shared by groups that move identically. Also accessible through `Deref`.
     pub handover: Arc<Handover>,
 }
 
-/// From whom to whom, and why.
+/// The source, destination and reason of a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handover {
-    /// Coordinator before; `None`: nobody.
+    /// The old coordinator, if any.
     pub from: Option<Arc<str>>,
-    /// Coordinator after; `None`: nobody.
+    /// The new coordinator, if any.
     pub to: Option<Arc<str>>,
-    /// Why, as a sentence.
+    /// Why the group moved.
     pub reason: Message,
-    /// The rule that moved it.
+    /// The rule that caused the move.
     pub rule: RuleId,
 }
 
@@ -41,9 +41,9 @@ impl Deref for Move {
     }
 }
 
-/// The moves of these groups, in their order.
+/// The moves of these groups, in input order.
 ///
-/// `None` stands for "no assignment that can be read": then nobody coordinates anything.
+/// `None` means that there is no valid assignment, so no group has a coordinator.
 #[must_use]
 pub fn moves<'a>(
     before: Option<&View>,
@@ -150,7 +150,7 @@ fn why(
                     .with("hash", is.hash_broker.unwrap_or("nobody")),
                 RuleId::FirstEntry,
             ),
-            // Entries that follow the hash differ where the rules of the hash do.
+            // Both entries agree with the hash, so the divisor is the cause.
             None if was.agrees() && is.agrees() && divisors_differ(before, after) => {
                 why_hash(before, after, group)
             }
@@ -182,7 +182,7 @@ fn why(
     }
 }
 
-/// Why somebody coordinates a group that nobody did, or the reverse, unless an entry says it all.
+/// The reason a group loses its coordinator or gets one, where the general cases do not apply.
 fn nobody(was: Ownership<'_>, is: Ownership<'_>) -> Option<(Message, RuleId)> {
     let said = |key: Key, rule| Some((Message::new(key), rule));
     match (was.broker, is.broker) {
@@ -201,7 +201,7 @@ fn nobody(was: Ownership<'_>, is: Ownership<'_>) -> Option<(Message, RuleId)> {
     }
 }
 
-/// A sentence on an entry whose broker is not alive, and on what the hash says instead.
+/// Describes an entry whose broker is not alive and the hash result that replaces it.
 fn by_hash(key: Key, view: &View, group: &str, broker: &str, state: &str) -> Message {
     let (slot, preferred) = preferred(view, group);
     Message::new(key)
@@ -212,7 +212,7 @@ fn by_hash(key: Key, view: &View, group: &str, broker: &str, state: &str) -> Mes
         .with("alive", alive(view))
 }
 
-/// Why the hash tier gives another answer.
+/// The reason the hash selects a different broker.
 fn why_hash(before: &View, after: &View, group: &str) -> (Message, RuleId) {
     if before.brokers().ids() != after.brokers().ids() {
         let message = Message::new(keys::MOVE_ROWS_CHANGED)
@@ -253,13 +253,13 @@ fn why_hash(before: &View, after: &View, group: &str) -> (Message, RuleId) {
     (message, RuleId::Alternate)
 }
 
-/// Whether the same rows are counted in another way.
+/// Whether the same broker list yields different divisors.
 fn divisors_differ(before: &View, after: &View) -> bool {
     before.brokers().ids() == after.brokers().ids()
         && before.brokers().slots() != after.brokers().slots()
 }
 
-/// The slot of a group and the broker there, whatever its health.
+/// The slot and home broker of a group, regardless of health.
 fn preferred<'a>(view: &'a View, group: &str) -> (u32, &'a str) {
     let route = view.brokers().route(group);
     let broker = route.preferred.and_then(|index| view.brokers().id(index));
@@ -270,7 +270,7 @@ fn alive(view: &View) -> u32 {
     u32_of(view.brokers().alive().len())
 }
 
-/// What keeps a broker from being alive; `None` if it is alive.
+/// `"draining"`, `"dead"` or `"gone"`; `None` if the broker is alive.
 fn state(view: &View, broker: &str) -> Option<&'static str> {
     match view.health(broker) {
         Some(Health::Alive) => None,

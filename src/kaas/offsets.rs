@@ -12,35 +12,35 @@ use std::collections::BTreeMap;
 
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path, Pos};
 
-/// What a coordinator has after loading the file.
+/// A decoded offsets file.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct OffsetsFile {
     /// Every key with its offset, sorted by the bytes of the key.
     pub offsets: Vec<Committed>,
     /// Metadata of keys that have no offset, sorted by key: `(key, metadata)`.
     pub stray_metadata: Vec<(String, String)>,
-    /// Stamp of the assignment under which the file was written.
+    /// The assignment under which the file was written.
     pub fence: Fence,
-    /// Where the stamp stands, if there is one.
+    /// Position of the `fence` value, if present.
     pub fence_at: Option<Pos>,
-    /// What is unusual, in file order.
+    /// Anomalies that do not prevent loading.
     pub oddities: Vec<Oddity>,
 }
 
 /// A committed offset.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Committed {
-    /// The key as it stands in the file.
+    /// The key verbatim, normally `topic/partition`.
     pub key: String,
     /// The offset.
     pub offset: i64,
     /// Metadata committed with it.
     pub metadata: Option<String>,
-    /// Where the key stands.
+    /// Position of the key.
     pub at: Pos,
 }
 
-/// Stamp of an assignment; 0/0 is the same as no stamp. Compared epoch first.
+/// A fencing token that identifies an assignment. Ordered by epoch, then version; 0/0 means unset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Fence {
     /// Controller epoch of the assignment.
@@ -52,28 +52,28 @@ pub struct Fence {
 /// Something unusual in a file that loads.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Oddity {
-    /// What it is.
+    /// The type of anomaly.
     pub kind: OddityKind,
-    /// JSON path of the first place.
+    /// JSON path of the first occurrence.
     pub path: String,
-    /// The first place.
+    /// Position of the first occurrence.
     pub at: Pos,
-    /// What is concerned, in file order: keys, or `key=value` where the value matters.
+    /// The affected keys in file order, as `key=value` where the value matters.
     pub items: Vec<String>,
 }
 
-/// What can be unusual.
+/// Types of [`Anomaly`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OddityKind {
-    /// The plain map of old releases: no reader is left, so it loads as no offsets.
+    /// The flat map that old releases wrote. Current kaas loads no offsets from it.
     OldShape,
-    /// An array, taken by position.
+    /// An array, whose elements are read as the fields in order.
     ByPosition,
-    /// No `offsets` at all.
+    /// The `offsets` field is missing.
     NoOffsets,
-    /// Offsets without a stamp: any writer may overwrite them.
+    /// Offsets without a fence, which any broker may overwrite.
     NoFence,
-    /// A stamp in camelCase, which is not read.
+    /// A fence with camelCase field names, which kaas ignores.
     CamelFence,
     /// Metadata of a key without an offset.
     StrayMetadata,
@@ -83,13 +83,13 @@ pub enum OddityKind {
     Beyond53Bits,
     /// Keys that no OffsetFetch asks for.
     Unreachable,
-    /// Keys that are found only under an unlikely topic or partition.
+    /// Keys with an invalid topic name or a negative partition.
     UnlikelyKey,
-    /// Keys that stand twice.
+    /// Duplicate keys.
     DuplicateKey,
     /// Fields that are ignored, and lost with the next write.
     UnknownField,
-    /// White space: not written by a broker.
+    /// Whitespace between tokens, which brokers never write.
     WhiteSpace,
 }
 
@@ -138,13 +138,13 @@ impl OffsetsFile {
         })
     }
 
-    /// Keys that the file holds, each once.
+    /// Number of distinct keys.
     #[must_use]
     pub fn keys_in_file(&self) -> u32 {
         crate::base::cast::u32_of(self.offsets.len())
     }
 
-    /// Keys under which OffsetFetch finds an offset. -1 cannot be told from "none", so it is none.
+    /// Number of offsets that OffsetFetch can return. -1 means "no offset" and is not counted.
     #[must_use]
     pub fn reachable_offsets(&self) -> u32 {
         let found = |committed: &&Committed| committed.offset != -1 && committed.place().is_some();
@@ -176,7 +176,7 @@ impl OffsetsFile {
 }
 
 impl Committed {
-    /// The topic and partition for which OffsetFetch finds it; `None`: for none.
+    /// The topic and partition of the key; `None` if OffsetFetch never looks it up.
     #[must_use]
     pub fn place(&self) -> Option<(&str, i32)> {
         place_of(&self.key)
@@ -184,7 +184,7 @@ impl Committed {
 }
 
 impl Fence {
-    /// Whether it is a stamp at all.
+    /// Whether the fence differs from 0/0.
     #[must_use]
     pub fn is_set(self) -> bool {
         self != Self::default()
@@ -202,8 +202,8 @@ impl Oddity {
     }
 }
 
-/// The topic and partition for which OffsetFetch builds this key: split at the last slash, and
-/// the partition written as a number is written. `beans/07` is none, because kaas asks for `beans/7`.
+/// Splits a `topic/partition` key at its last slash. Returns `None` unless the partition is in
+/// canonical form: kaas looks up `beans/7`, never `beans/07`.
 #[must_use]
 pub fn place_of(key: &str) -> Option<(&str, i32)> {
     let (topic, digits) = key.rsplit_once('/')?;
@@ -212,14 +212,14 @@ pub fn place_of(key: &str) -> Option<(&str, i32)> {
     is_written.then_some((topic, partition))
 }
 
-/// Whether there can be such a partition: Kafka has no topic without a name or with a slash in it.
+/// Whether Kafka could have this partition. Topic names are non-empty and contain no slash.
 pub(crate) fn is_likely(topic: &str, partition: i32) -> bool {
     partition >= 0 && !topic.is_empty() && !topic.contains('/')
 }
 
-/// A map as serde fills it, and where the keys stand.
+/// A JSON map with key positions. As in serde, the last duplicate wins.
 struct Entries<T> {
-    /// Key -> value and place of the last member with this key.
+    /// Key -> value and position of its last occurrence.
     last: BTreeMap<String, (T, Pos)>,
     /// Every member in file order.
     order: Vec<(String, Pos)>,
@@ -237,7 +237,7 @@ impl<T> Default for Entries<T> {
 }
 
 impl<T> Entries<T> {
-    /// An oddity of the keys that `pick` has something to say about, in file order.
+    /// Builds an anomaly from the keys for which `pick` returns an item, in file order.
     fn oddity(
         &self,
         kind: OddityKind,
@@ -282,7 +282,7 @@ fn map<T>(
     Ok(entries)
 }
 
-/// The stamp, and the fields beside it that are not read.
+/// Decodes the fence and also returns its unknown fields.
 fn fence(json: &Json, path: &Path) -> Result<(Fence, Vec<(String, Json)>), JsonError> {
     let mut fields = Fields::of(json, path.clone(), &FENCE_FIELDS)?;
     let number = |name| fields.optional(name, json::integer);
@@ -368,7 +368,7 @@ fn offset_oddities(offsets: &Entries<i64>) -> Vec<Oddity> {
     found.into_iter().flatten().collect()
 }
 
-/// At the first member that a later one of the same name replaces.
+/// Reports duplicate keys at the first occurrence that is overridden.
 fn duplicates(offsets: &Entries<i64>) -> Option<Oddity> {
     let mut place = None;
     let mut items = Vec::new();
@@ -410,12 +410,12 @@ fn fence_oddities(
             items,
         ));
     }
-    // What has no offsets has nothing to lose, and an array is odd enough.
+    // A file without offsets needs no fence, and the array form is already reported.
     let unprotected = !fence.is_set() && !offsets.last.is_empty() && json.as_object().is_some();
     unprotected.then(|| Oddity::new(OddityKind::NoFence, &Path::root(), json.at, Vec::new()))
 }
 
-/// White space between the values: brokers write none.
+/// Whether the text has whitespace outside strings.
 fn has_white_space(text: &str) -> bool {
     let (mut inside, mut escaped) = (false, false);
     for byte in text.bytes() {
@@ -433,7 +433,7 @@ fn has_white_space(text: &str) -> bool {
 const FIELDS: [&str; 3] = ["offsets", "metadata", "fence"];
 const FENCE_FIELDS: [&str; 2] = ["controller_epoch", "assignment_version"];
 const CAMEL_FENCE_FIELDS: [&str; 2] = ["controllerEpoch", "assignmentVersion"];
-/// 2^53 - 1, the largest integer that a JavaScript number holds exactly and alone.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
 const SAFE_MAX: i64 = 9_007_199_254_740_991;
 
 #[cfg(test)]

@@ -1,9 +1,8 @@
-//! Routing for millions of ids at once: arrays instead of a value per id, and no allocation per id.
+//! Bulk routing of group ids, with flat arrays and no allocation per id.
 //!
-//! A loaded [`Placement`] keeps two numbers per id: its hash, and its *place*, which is the broker
-//! that an entry names or else the slot of the hash. As long as the number of slots stays the
-//! same, a what-if (a broker goes, a broker returns) reads one array against a small table:
-//! no hash, no remainder, no text.
+//! A [`Placement`] stores two numbers per id: its hash and its *bucket*, which is the pinned broker
+//! or else the hash slot. While the number of slots is unchanged, evaluating a health change takes
+//! one table lookup per id.
 
 use std::borrow::Cow;
 use std::num::NonZeroU32;
@@ -14,22 +13,22 @@ use crate::base::lookup::Lookup;
 use crate::base::messages::{Message, keys};
 use crate::kaas::routing::{Brokers, NONE};
 
-/// Where very many ids are, in the order in which they came.
+/// Routing data for many ids, in input order.
 #[derive(Clone, Debug)]
 pub struct Placement {
     hashes: Vec<u32>,
-    /// Per id an index into the named brokers, or their number plus the slot.
+    /// Per id, an index into `pinned_brokers`, or their count plus the hash slot.
     places: Vec<u32>,
     named: Vec<String>,
-    /// Number of slots that `places` was made for.
+    /// The number of slots that `buckets` was computed for.
     slots: u32,
 }
 
-/// The explicit tier, prepared for lookup: which broker each entry's group is given to.
+/// The `consumerGroups` entries, indexed by group id.
 #[derive(Clone, Debug)]
 pub struct Entries<'a> {
     by_group: Lookup<&'a str, u32>,
-    /// Brokers that entries name, each once, in order of first appearance.
+    /// Distinct brokers of the entries, in order of first appearance.
     named: Vec<&'a str>,
 }
 
@@ -38,20 +37,20 @@ pub struct Entries<'a> {
 pub struct Move {
     /// Position of the id among those loaded, from 0.
     pub key: u32,
-    /// Index into the rows of the broker set before; none if nobody coordinated it.
+    /// Index of the coordinator, if any, in the old broker set.
     pub from: Option<u32>,
-    /// Index into the rows of the broker set after; none if nobody coordinates it.
+    /// Index of the coordinator, if any, in the new broker set.
     pub to: Option<u32>,
 }
 
 /// How many ids each broker coordinates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Load {
-    /// Per row of the broker set; ids on entries of a broker with several rows count for its first.
+    /// Count per broker index. Ids pinned to a duplicated broker count toward its first index.
     pub rows: Vec<u32>,
-    /// Per broker that entries name and that has no row, in order of first appearance.
+    /// Count per broker that appears only in entries, in order of first appearance.
     pub unlisted: Vec<(String, u32)>,
-    /// Ids of the hash tier that nobody coordinates, because nobody is alive.
+    /// Unpinned ids that have no coordinator because no broker is alive.
     pub nobody: u32,
 }
 
@@ -69,14 +68,14 @@ pub enum PlacementError {
         /// Position of the id, from 0.
         index: u32,
     },
-    /// What stands at this position is no text at all. For callers whose lists may hold anything.
+    /// The element at this position is not a string. For dynamically typed callers.
     NotText {
         /// Position of the id, from 0.
         index: u32,
     },
-    /// The ids are neither a list of strings nor bytes. For callers that take anything.
+    /// The ids are neither a list of strings nor bytes. For dynamically typed callers.
     NotKeys,
-    /// The broker set is not made of lists of strings. For callers that take anything.
+    /// The broker set is not given as lists of strings. For dynamically typed callers.
     NotBrokers,
     /// More ids than [`KEYS_MAX`].
     TooMany,
@@ -117,7 +116,7 @@ impl Placement {
     /// Loads ids from UTF-8 text in which a line feed ends each id, as [`lines`] reads it.
     ///
     /// # Errors
-    /// [`PlacementError::NotUtf8`] with the position of the first id that is not; otherwise as [`Placement::of`].
+    /// [`PlacementError::NotUtf8`] for the first invalid id; otherwise as [`Placement::of`].
     pub fn of_lines(
         bytes: &[u8],
         entries: &Entries<'_>,
@@ -126,7 +125,7 @@ impl Placement {
         Self::of(lines(bytes)?, entries, brokers)
     }
 
-    /// Places ids of the hash tier whose hashes are known, as [`hash_lines`] gives them.
+    /// Loads unpinned ids from their hashes, as computed by [`hash_lines`].
     ///
     /// # Errors
     /// [`PlacementError::TooMany`] beyond [`KEYS_MAX`] ids.
@@ -144,8 +143,8 @@ impl Placement {
         })
     }
 
-    /// Makes the places fit this broker set, so that what-ifs with as many slots need no remainder.
-    /// Results never depend on it, only their speed.
+    /// Recomputes the buckets for this broker set, which speeds up queries with the same number of
+    /// slots. Results are unaffected.
     pub fn fit(&mut self, brokers: &Brokers) {
         if let Cow::Owned(places) = self.places_for(brokers) {
             self.places = places;
@@ -153,8 +152,9 @@ impl Placement {
         }
     }
 
-    /// Per id the index of the row of its coordinator: the broker that its entry names, whatever its health,
-    /// else the one of the hash tier. [`NONE`] if nobody is alive, or if the entry names a broker without a row.
+    /// The coordinator's index for each id: the pinned broker regardless of health, or else the one
+    /// selected by hash. [`NONE`] if the pinned broker is not listed or the hash finds no alive
+    /// broker.
     #[must_use]
     pub fn coordinators(&self, brokers: &Brokers) -> Vec<u32> {
         let mut coordinators = Vec::new();
@@ -162,7 +162,7 @@ impl Placement {
         coordinators
     }
 
-    /// As [`Placement::coordinators`], into a buffer that is cleared first: repeated what-ifs need no fresh memory.
+    /// Like [`Placement::coordinators`], but clears and reuses a buffer.
     pub fn coordinators_into(&self, brokers: &Brokers, coordinators: &mut Vec<u32>) {
         let by_place = self.by_place(brokers);
         coordinators.clear();
@@ -173,13 +173,14 @@ impl Placement {
         );
     }
 
-    /// The ids that change their coordinator between two broker sets, in order. Brokers are compared by id, not by
-    /// index, so the two sets may have different rows. An id with an entry never moves: its entry stays what it is.
+    /// The ids that change coordinator between two broker sets, in input order. Brokers are
+    /// compared by id, so the sets may differ. Pinned ids never move.
     #[must_use]
     pub fn moved(&self, before: &Brokers, after: &Brokers) -> Vec<Move> {
         let (places_before, places_after) = (self.places_for(before), self.places_for(after));
         let (rows_before, rows_after) = (self.by_place(before), self.by_place(after));
-        // A row of `before` as the first row of the same broker in `after`, so that two numbers compare as two ids do.
+        // Map both sets to each broker's first index in `after`, so that equal indexes mean equal
+        // ids.
         let same: Vec<u32> = before
             .ids()
             .iter()
@@ -219,7 +220,7 @@ impl Placement {
     #[must_use]
     pub fn load(&self, brokers: &Brokers) -> Load {
         let by_place = self.by_place(brokers);
-        // One more for the place of ids when there is no slot.
+        // The extra bucket holds the ids when there are no slots.
         let mut count_by_place = vec![0_u32; by_place.len().saturating_add(1)];
         for &place in self.places_for(brokers).iter() {
             if let Some(count) = count_by_place.get_mut(usize_of(place)) {
@@ -250,7 +251,7 @@ impl Placement {
         &self.hashes
     }
 
-    /// The broker that the entry of the id at this position names; none on the hash tier.
+    /// The broker to which the id at this position is pinned, if any.
     #[must_use]
     pub fn entry(&self, key: u32) -> Option<&str> {
         let place = self.places.get(usize_of(key))?;
@@ -269,7 +270,7 @@ impl Placement {
         self.hashes.is_empty()
     }
 
-    /// The places for the slots of this broker set: the kept ones if their number is the same.
+    /// The buckets for this broker set, borrowed if the number of slots is unchanged.
     fn places_for(&self, brokers: &Brokers) -> Cow<'_, [u32]> {
         if brokers.slots() == self.slots {
             return Cow::Borrowed(&self.places);
@@ -285,7 +286,7 @@ impl Placement {
         Cow::Owned(self.places.iter().zip(&self.hashes).map(again).collect())
     }
 
-    /// Per place the row of the coordinator or [`NONE`].
+    /// The coordinator's index for each bucket, or [`NONE`].
     fn by_place(&self, brokers: &Brokers) -> Vec<u32> {
         let named = self
             .named
@@ -298,7 +299,7 @@ impl Placement {
 }
 
 impl<'a> Entries<'a> {
-    /// No entries: everything is on the hash tier.
+    /// No entries: every id is placed by hash.
     #[must_use]
     pub fn none() -> Self {
         Self::of([])
@@ -330,7 +331,7 @@ impl<'a> Entries<'a> {
 
     #[inline]
     fn place_of(&self, group: &str) -> Option<u32> {
-        // Spares a million ids the hash of the map where there is nothing to find.
+        // Avoids hashing every id a second time when there are no entries.
         if self.named.is_empty() {
             None
         } else {
@@ -339,8 +340,8 @@ impl<'a> Entries<'a> {
     }
 }
 
-/// The index of the coordinator of each id on the hash tier, [`NONE`] where there is none: for
-/// ids that are asked about once. Nothing else is kept.
+/// Routes ids by hash without building a [`Placement`]. Returns each coordinator's index, or
+/// [`NONE`].
 #[must_use]
 pub fn coordinators_of<'a>(keys: impl IntoIterator<Item = &'a str>, brokers: &Brokers) -> Vec<u32> {
     let (by_slot, divisor) = (brokers.coordinators_by_slot(), divisor(brokers.slots()));
@@ -355,7 +356,7 @@ pub fn coordinators_of<'a>(keys: impl IntoIterator<Item = &'a str>, brokers: &Br
 /// As [`coordinators_of`], for UTF-8 text in which a line feed ends each id, as [`lines`] reads it.
 ///
 /// # Errors
-/// [`PlacementError::NotUtf8`] with the position of the first id that is not.
+/// [`PlacementError::NotUtf8`] for the first invalid id.
 pub fn coordinators_of_lines(bytes: &[u8], brokers: &Brokers) -> Result<Vec<u32>, PlacementError> {
     let mut coordinators = Vec::new();
     hash_lines(bytes, &mut coordinators)?;
@@ -369,12 +370,12 @@ pub fn coordinators_of_hashes(hashes: &mut [u32], brokers: &Brokers) {
     crate::base::hash::bulk::look_up(hashes, divisor(brokers.slots()), by_slot, NONE);
 }
 
-/// Appends the hash of each id of UTF-8 text in which a line feed ends each id, as [`lines`] reads it.
-/// For text that comes in pieces, each of which ends with an id.
+/// Appends the hash of each id in the format of [`lines`]. Input may come in chunks that end at id
+/// boundaries.
 ///
 /// # Errors
-/// [`PlacementError::NotUtf8`] with the position of the first id that is not, counted from the first hash there is;
-/// [`PlacementError::TooMany`] beyond [`KEYS_MAX`] hashes. Nothing was appended then.
+/// [`PlacementError::NotUtf8`] for the first invalid id, counted from the start of `hashes`;
+/// [`PlacementError::TooMany`] beyond [`KEYS_MAX`] hashes. On error `hashes` is unchanged.
 pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) -> Result<(), PlacementError> {
     let before = hashes.len();
     utf8(bytes).map_err(|error| match error {
@@ -391,18 +392,18 @@ pub fn hash_lines(bytes: &[u8], hashes: &mut Vec<u32>) -> Result<(), PlacementEr
     Ok(())
 }
 
-/// The ids of UTF-8 text in which a line feed ends each id. The last line feed may be left out;
-/// empty text holds no id, and a line feed alone is the empty id: `a`, line feed, line feed, `b` are three ids.
-/// Nothing else is special: a carriage return or a space belongs to its id.
+/// Splits UTF-8 text into ids, each terminated by a line feed. The last terminator is optional and
+/// ids may be empty: `a\n\nb` has three ids, and empty text has none. Carriage returns and spaces
+/// are part of the id.
 ///
 /// # Errors
-/// [`PlacementError::NotUtf8`] with the position of the first id that is not.
+/// [`PlacementError::NotUtf8`] for the first invalid id.
 pub fn lines(bytes: &[u8]) -> Result<impl Iterator<Item = &str>, PlacementError> {
     Ok(Lines { rest: utf8(bytes)? })
 }
 
 impl PlacementError {
-    /// What to tell people.
+    /// The user-facing message.
     #[must_use]
     pub fn message(&self) -> Message {
         match *self {
@@ -424,7 +425,7 @@ impl PlacementError {
     }
 }
 
-/// What [`lines`] gives; measured to be twice as fast as `str::split_terminator` on ids, which are short.
+/// The iterator behind [`lines`]. Faster than `str::split_terminator` on short lines.
 struct Lines<'a> {
     rest: &'a str,
 }
@@ -437,7 +438,7 @@ impl<'a> Iterator for Lines<'a> {
         if self.rest.is_empty() {
             return None;
         }
-        // A line feed is a character of its own, so both cuts are between characters.
+        // A line feed is ASCII, so both cuts are on character boundaries.
         let end = line_end(self.rest.as_bytes());
         let key = self.rest.get(..end).unwrap_or_default();
         self.rest = self.rest.get(end.saturating_add(1)..).unwrap_or_default();
@@ -447,7 +448,7 @@ impl<'a> Iterator for Lines<'a> {
 
 fn utf8(bytes: &[u8]) -> Result<&str, PlacementError> {
     std::str::from_utf8(bytes).map_err(|error| {
-        // A line feed is never part of a longer character: those before the fault count the ids before it.
+        // The number of line feeds before the invalid byte is the index of its id.
         let valid = bytes.iter().take(error.valid_up_to());
         PlacementError::NotUtf8 {
             index: u32_of(valid.filter(|&&byte| byte == b'\n').count()),
@@ -461,7 +462,7 @@ fn at(table: &[u32], index: u32) -> u32 {
     table.get(usize_of(index)).copied().unwrap_or(NONE)
 }
 
-/// What a hash is divided by. Without slots every id shares one place, at which no table has a broker.
+/// The hash divisor. Without slots, all ids share one bucket that maps to no broker.
 fn divisor(slots: u32) -> NonZeroU32 {
     NonZeroU32::new(slots).unwrap_or(NonZeroU32::MIN)
 }
@@ -470,7 +471,7 @@ fn some(index: u32) -> Option<u32> {
     if index == NONE { None } else { Some(index) }
 }
 
-/// Ids that one placement holds at most.
+/// Maximum number of ids in a placement.
 pub const KEYS_MAX: u32 = 100_000_000;
 
 #[cfg(test)]
@@ -527,7 +528,7 @@ mod tests {
         fn lines_and_single_questions_agree_with_a_placement(groups in ids(40), brokers in broker_set(), last in any::<bool>()) {
             let groups: Vec<String> = groups.iter().map(|group| group.replace('\n', "")).collect();
             let mut text = groups.iter().map(|group| format!("{group}\n")).collect::<String>();
-            // The last line feed may be left out, unless it is all there is of an empty id.
+            // The last line feed is optional unless the last id is empty.
             if last && groups.last().is_some_and(|group| !group.is_empty()) {
                 text.pop();
             }

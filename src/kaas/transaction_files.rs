@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path, Pos};
 use crate::base::messages::{Message, keys};
 
-/// A slot file: transactional id -> entry. Of an id that stands twice the last wins.
+/// A slot file: transactional id -> state. The last duplicate wins.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Slot {
     /// Entries sorted by the bytes of the transactional id.
@@ -33,21 +33,21 @@ pub struct Transaction {
     pub state: TransactionState,
     /// Groups whose offsets are part of it.
     pub groups: Vec<String>,
-    /// Where the entry stands.
+    /// Position of the entry in the slot file.
     pub at: Pos,
 }
 
 /// States of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize)]
 pub enum TransactionState {
-    /// None so far; left out in the file, or written as the empty text.
+    /// No transaction yet. Stored as an absent field or an empty string.
     #[default]
     Empty,
     /// Partitions or offsets were added.
     Ongoing,
-    /// Commit decided, markers owed.
+    /// Commit decided, markers not yet written.
     PrepareCommit,
-    /// Abort decided, markers owed.
+    /// Abort decided, markers not yet written.
     PrepareAbort,
     /// Committed.
     CompleteCommit,
@@ -67,16 +67,16 @@ pub struct TopicPartitions {
 /// `producer_ids/BROKER.json`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerIds {
-    /// First number of the broker's slice that is not handed out yet.
+    /// The first unallocated number within the broker's producer id range.
     pub next_block: i64,
-    /// Where it stands.
+    /// Position of the value.
     pub at: Pos,
 }
 
-/// `producer_fences/from-BROKER.json`: text of a producer id -> epoch.
+/// `producer_fences/from-BROKER.json`: producer id in decimal -> epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Fences {
-    /// Sorted by key; keys that are no number are skipped by kaas.
+    /// Epoch and position by key. kaas skips non-numeric keys.
     pub epochs: BTreeMap<String, (i16, Pos)>,
 }
 
@@ -96,10 +96,10 @@ pub struct Marker {
 }
 
 impl Slot {
-    /// Decodes a slot file; no bytes at all are no entries.
+    /// Decodes a slot file. The caller handles a zero-length file, which has no entries.
     ///
     /// # Errors
-    /// Where kaas fails: then every request for an id of this slot is COORDINATOR_NOT_AVAILABLE.
+    /// kaas would reject the file and answer COORDINATOR_NOT_AVAILABLE for every id in the slot.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         let json = json::parse_skipping(text)?;
         let mut entries = BTreeMap::new();
@@ -187,7 +187,7 @@ impl Transaction {
         })
     }
 
-    /// Whether its outcome is decided and not yet carried out.
+    /// Whether the state is PrepareCommit or PrepareAbort.
     #[must_use]
     pub const fn is_prepared(&self) -> bool {
         matches!(
@@ -246,7 +246,7 @@ impl ProducerIds {
     /// Decodes a block file.
     ///
     /// # Errors
-    /// Where kaas fails: the broker then counts in memory, from 1.
+    /// kaas would reject the file and allocate ids in memory, starting at 1.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         let json = json::parse_skipping(text)?;
         let fields = Fields::of(&json, Path::root(), &BLOCK_FIELDS)?;
@@ -262,7 +262,7 @@ impl Fences {
     /// Decodes a fence file.
     ///
     /// # Errors
-    /// Where kaas fails: the whole file is skipped.
+    /// kaas would reject and skip the whole file.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         let json = json::parse_skipping(text)?;
         let mut epochs = BTreeMap::new();
@@ -287,7 +287,7 @@ impl Marker {
     /// Decodes a marker file.
     ///
     /// # Errors
-    /// Where kaas fails: the file stays and is tried again every 2 s.
+    /// kaas would reject the file, leave it in the queue and retry every 2 s.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         let json = json::parse_skipping(text)?;
         let fields = Fields::of(&json, Path::root(), &MARKER_FIELDS)?;
@@ -343,21 +343,21 @@ fn topics_json(topics: &[TopicPartitions]) -> Json {
     Json::new(Kind::Array(topics.collect()))
 }
 
-/// First producer id of a broker's slice, by its ordinal.
+/// The first producer id in the range of the broker with this node id.
 #[must_use]
 pub const fn first_of_slice(ordinal: i64) -> i64 {
     ordinal.saturating_add(1).saturating_mul(SLICE)
 }
 
-/// The broker whose slice a producer id comes from, by ordinal, and the number within the slice.
-/// Slices have 2^40 ids, and the one of `kaas-N` begins at (N+1) * 2^40.
+/// Splits a producer id into the allocating broker's node id and the number within its range. Each
+/// range has 2^40 ids; that of `kaas-N` starts at (N+1) * 2^40.
 #[must_use]
 pub fn slice_of(producer_id: i64) -> Option<(i64, i64)> {
     let slice = producer_id.checked_div(SLICE)?;
     (slice >= 1).then(|| (slice - 1, producer_id.rem_euclid(SLICE)))
 }
 
-/// Members of a map that a file is as a whole: name, place, value, path.
+/// The members of a top-level object as (key, position, value, path).
 fn members(json: &Json) -> Result<impl Iterator<Item = (&str, Pos, &Json, Path)>, JsonError> {
     let Some(members) = json.as_object() else {
         return Err(json::not_an_object(json, &Path::root()));

@@ -1,4 +1,4 @@
-//! The sample volumes in every format, hostile archives, and any damage survived.
+//! The archive reader: sample volumes in every format, bad entries, limits and corruption.
 
 use std::io::Write as _;
 
@@ -30,7 +30,7 @@ fn a_volume_is_the_same_in_every_format() {
             .collect();
         assert!(read_all(&packed(&tar)).unwrap() == entries, "{name}.tar.gz");
         assert!(read_all(&zip(&files)).unwrap() == entries, "{name}.zip");
-        // Without its folders, and with something before and behind it.
+        // No directory entries, and extra data before and after the archive.
         let alone: Vec<_> = files
             .iter()
             .filter(|(_, text)| text.is_some())
@@ -218,7 +218,7 @@ fn limits_hold_and_name_themselves() {
         limited(&tar.0, files),
         ["./: Count { limit: 3 }", folder, &a, b]
     );
-    // The first two entries, and not a byte more.
+    // Exactly the size of the first two entries.
     let between = Limits {
         unpacked_bytes: 2560,
         ..LIMITS
@@ -247,7 +247,7 @@ fn limits_hold_and_name_themselves() {
 fn a_label_is_no_entry() {
     let mut tar = Tar::new();
     tar.odd("label", EntryType::new(b'V'));
-    // It has no size at all.
+    // A label has an empty size field.
     tar.0[124..136].fill(0);
     let sum = tar.0[..512]
         .iter()
@@ -272,7 +272,7 @@ fn what_a_cut_archive_still_holds_is_read_and_the_rest_is_named() {
         .file("__cluster/txn_state/slot-0.json", "{\"a\":{}}");
     let [first, second] = ["assignment.json = {}", "txn_state/slot-0.json = {\"a\":{}}"];
     assert_eq!(shown(&tar.0), [first, "txn_state/", second]);
-    // The end need not be marked.
+    // The end-of-archive marker is optional.
     assert_eq!(shown(&tar.0[..2048]), [first, "txn_state/", second]);
     let cut = [
         "./: Broken { at: 1024 }",
@@ -283,7 +283,7 @@ fn what_a_cut_archive_still_holds_is_read_and_the_rest_is_named() {
     assert_eq!(shown(&tar.0[..1540]), cut);
     assert_eq!(shown(&tar.0[..1100]), ["./: Broken { at: 1024 }", first]);
     assert_eq!(shown(&tar.0[..1024]), [first]);
-    // So is one that claims more than there can be.
+    // An impossible declared size is treated as truncation.
     let endless = [("size", "18446744073709551104")];
     tar.pax(&endless, "__cluster/txn_state/slot-1.json", "");
     assert_eq!(shown(&tar.0)[0], "./: Broken { at: 2048 }");
@@ -294,12 +294,12 @@ fn what_a_cut_archive_still_holds_is_read_and_the_rest_is_named() {
     );
 }
 
-/// The sum of a packed archive stands behind the end of the archive in it.
+/// The gzip checksum follows the end of the tar data.
 #[test]
 fn a_packed_archive_with_another_sum_is_called_damaged() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}").end();
-    // Much may follow the end, and none of it is an entry.
+    // Padding after the end marker must be read to reach the checksum.
     tar.0.extend([0; 1 << 18]);
     let mut packed = packed(&tar.0);
     assert_eq!(shown(&packed), ["assignment.json = {}"]);
@@ -330,7 +330,7 @@ fn an_archive_without_its_one_volume_is_refused() {
         tar(&["assignment.json", "old/assignment.json"]),
         Err(Refusal::Several { folders })
     );
-    // What is called __cluster wins over what only looks like it, in any order.
+    // A directory named __cluster wins over other candidates, in any order.
     assert_eq!(
         tar(&[
             "old/assignment.json",
@@ -344,7 +344,7 @@ fn an_archive_without_its_one_volume_is_refused() {
     for other in [b"".as_slice(), b"{}", &packed(b"{}"), &[7; 2000]] {
         assert_eq!(read_all(other), Err(Refusal::NoArchive));
     }
-    // Cut off in the first entry, or before the directory at the end.
+    // Truncated in the first entry, or before the central directory.
     let mut long = Tar::new();
     long.file("log", &"x".repeat(9000));
     let cut = |at| {
@@ -394,7 +394,7 @@ fn any_damage_is_survived() {
     });
 }
 
-/// As old programs of Windows write them.
+/// Old Windows tools write such names.
 #[test]
 fn backslashes_between_folders_are_slashes() {
     let file = |name: &str| (name.to_owned(), Some("{}"));
@@ -412,7 +412,7 @@ fn backslashes_between_folders_are_slashes() {
     );
 }
 
-/// A tar archive made by hand, since builders refuse what is hostile.
+/// Builds tar archives, including invalid entries that `tar::Builder` rejects.
 struct Tar(Vec<u8>);
 
 impl Tar {
@@ -462,7 +462,7 @@ impl Tar {
         self
     }
 
-    /// Takes off the two empty blocks that end it.
+    /// Removes the end-of-archive marker.
     fn end(&mut self) {
         self.0.truncate(self.0.len() - 1024);
     }

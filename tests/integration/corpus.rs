@@ -1,10 +1,10 @@
-//! What the fuzz targets have found, or start from, replayed without them.
+//! Replays the fuzz corpus without a fuzzer.
 
 use crate::properties;
 
 type Property = fn(&[u8]);
 
-/// Each target with what it looks at.
+/// Each fuzz target with the property that it checks.
 const TARGETS: [(&str, Property); 6] = [
     ("assignment", properties::assignment),
     ("offsets", properties::offsets),

@@ -1,6 +1,7 @@
-//! What the design rules promise, in every order of events: held against every wrong variant, and against another checker.
+//! Model-checks the invariants under every rule variant and cross-checks the search with
+//! stateright.
 //!
-//! `cargo xtask bless` writes the table of docs/MODEL.md and the counterexamples anew.
+//! `cargo xtask bless` regenerates the table in docs/MODEL.md and the counterexamples.
 
 use checker::Checked;
 use orrery::analysis::explore::{self, Bounds, Explorer, Model, Report};
@@ -39,7 +40,7 @@ fn each_variant_breaks_what_the_table_says_and_a_cluster_shows_it() {
                 0 => " |".to_owned(),
                 _ => format!(" {steps}{mark} |"),
             };
-            // What the real rules break needs no broken one.
+            // If the default rules violate the invariant, keep only that counterexample.
             let real = format!("{}.json", verdict.invariant);
             if let Some(story) = verdict.scenario.as_ref().filter(|_| !names.contains(&real)) {
                 let name = scenario::parse(story).unwrap().head.name;
@@ -79,7 +80,7 @@ fn a_whole_cluster_breaks_what_the_explorer_breaks() {
     }
 }
 
-/// The rules see of a group only where the hash has it, so every two groups fare like some of these.
+/// The rules depend only on a group's slot, so these pairs cover all pairs of groups.
 #[test]
 fn what_holds_holds_whichever_groups_there_are() {
     let ids = ["kaas-0", "kaas-1", "kaas-2"];
@@ -106,7 +107,7 @@ fn what_holds_holds_whichever_groups_there_are() {
     }
 }
 
-/// Two groups that the hash has at the same broker can change places, in each state and in each counterexample.
+/// Two groups that hash to the same broker are interchangeable.
 #[test]
 fn groups_that_nothing_tells_apart_are_searched_once() {
     let groups = ["group-0", "group-3"];
@@ -116,7 +117,7 @@ fn groups_that_nothing_tells_apart_are_searched_once() {
         assert_eq!(broken(&report), broken(&search(bounds, rules)), "{name}");
         let checked = Checked(Model::of(bounds.brokers, &groups, rules).unwrap());
         let (all, _) = checked.count(bounds.depth);
-        // Where the alive brokers are counted or ids are weighed, these two fare differently.
+        // Some variants distinguish the two groups, so no reduction applies.
         let least = if TELL_APART.contains(&&*name) {
             all
         } else {
@@ -156,7 +157,7 @@ fn searched(mut explorer: Explorer) -> Report {
     explorer.report()
 }
 
-/// Each invariant with the length of the shortest way to break it, and whether a whole cluster shows it.
+/// Per invariant: id, counterexample length, and whether a scenario reproduces it.
 fn broken(report: &Report) -> Vec<(&'static str, usize, bool)> {
     let verdicts = report.verdicts.iter();
     let each = verdicts.map(|verdict| {
@@ -169,7 +170,7 @@ fn broken(report: &Report) -> Vec<(&'static str, usize, bool)> {
     each.collect()
 }
 
-/// The real rules, then one broken rule at a time.
+/// The default rules, then each incorrect variant.
 fn variants() -> impl Iterator<Item = (String, Rules)> {
     let broken = explore::variants().map(|(rule, variant)| {
         let mut rules = Rules::default();

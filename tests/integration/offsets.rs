@@ -1,6 +1,6 @@
-//! What becomes of committed offsets and of generations, in every order of events, in whole clusters.
+//! Searches the full simulation for event orders that lose committed offsets or reuse generations.
 //!
-//! `cargo xtask bless` writes the table of docs/MODEL.md and the counterexamples anew.
+//! `cargo xtask bless` regenerates the table in docs/MODEL.md and the counterexamples.
 
 use std::collections::BTreeSet;
 
@@ -48,7 +48,7 @@ fn each_edge_has_its_shortest_story() {
     table_of_model(&format!("{start}{heads}\n|{lines}"), &rows);
 }
 
-/// What nobody would expect, and how a scenario says so.
+/// Scenario name, violated expectation and check.
 const EDGES: &[(&str, &str, Edge)] = &[
     (
         "a-commit-is-forgotten",
@@ -79,10 +79,11 @@ const EDGES: &[(&str, &str, Edge)] = &[
     ),
 ];
 
-/// Looks at a broker on which somebody has just joined; what the group there should be instead.
+/// Checks a broker after a join. On a violation, returns the expected group fields.
 type Edge = fn(&Way, &str) -> Option<String>;
 
-/// The shortest way to an edge with these rules, and the step that shows it; `None` if there is none so short.
+/// The shortest violating trace and its failing assertion; `None` if there is none within
+/// `EVENTS_MAX` events.
 fn shortest(rules: &str, edge: Edge) -> Option<(Way, String)> {
     let mut ways = vec![Way::start(rules)];
     let mut seen = BTreeSet::new();
@@ -113,15 +114,15 @@ fn shortest(rules: &str, edge: Edge) -> Option<(Way, String)> {
     None
 }
 
-/// What has happened, and what came of it.
+/// A sequence of events and the resulting state.
 #[derive(Clone)]
 struct Way {
     live: Live,
-    /// Every offset is one higher than the one before.
+    /// Number of commits; also the offset of the latest one.
     commits: i64,
-    /// The last one that a broker took since the group was deleted.
+    /// The last offset accepted since the group was deleted.
     committed: Option<i64>,
-    /// The highest one since then.
+    /// The highest generation since the group was deleted.
     generation: i32,
     events: Vec<String>,
     steps: Vec<String>,
@@ -139,10 +140,10 @@ impl Way {
         }
     }
 
-    /// `None` if a broker refuses.
+    /// Appends an event. Returns `None` if the broker rejects it.
     fn with(&self, event: &Event, broker: &str) -> Option<Self> {
         let mut way = self.clone();
-        // Only the last generation counts, not that of this join.
+        // Record the generation before this event.
         way.generation = ["kaas-0", "kaas-1"]
             .map(|broker| self.generation_at(broker))
             .into_iter()
@@ -154,7 +155,7 @@ impl Way {
             let now = way.cluster().now();
             way.live.apply(&format!("{{{step}}}")).ok()?;
             way.steps.push(format!(r#"{{"at": {now}, {step}}}"#));
-            // The first round of a group takes its time.
+            // Wait out the initial rebalance delay.
             let wait = if step.contains("JoinGroup") { 3000 } else { 0 };
             way.live.advance_to(now + wait).unwrap();
         }
@@ -172,7 +173,7 @@ impl Way {
         Some(way)
     }
 
-    /// What a broker tells members.
+    /// The committed offset that a broker returns.
     fn told(&self, broker: &str) -> Option<i64> {
         let offsets = self.cluster().group_offsets("search", Some(broker));
         offsets.memory?.first()?.offset
@@ -183,7 +184,7 @@ impl Way {
         group.map_or(0, |group| group.generation())
     }
 
-    /// All that the future depends on.
+    /// A key for deduplicating states.
     fn state(&self) -> String {
         let cluster = self.cluster();
         let view = cluster.file_view().unwrap();
@@ -241,7 +242,7 @@ const EVENTS: &[Event] = &[
         brokers: &["kaas-0", "kaas-1"],
         steps: &[r#""cluster": "apply", "broker": "BROKER""#],
     },
-    // kaas-1 is at home for the group, and kaas-0 takes its place.
+    // kaas-1 is the group's home broker and kaas-0 its fallback.
     Event {
         word: "drain",
         brokers: &["kaas-1"],

@@ -1,4 +1,4 @@
-//! Plans over a real volume, against what its notes say (snapshots/mid-rollout).
+//! Plans for the sample volume `mid-rollout`, checked against its documented figures.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
@@ -24,7 +24,7 @@ fn after_a_drained_broker_returns_it_coordinates_only_its_hash_tier_groups() {
         loads(&plan.load),
         [("kaas-0", 20), ("kaas-1", 0), ("kaas-2", 10)]
     );
-    // kaas-1 drains already: its announcement moves nothing more.
+    // kaas-1 is already draining, so this step moves nothing.
     assert_eq!(plan.steps[0].moved, []);
     let back = &plan.steps[1];
     assert_eq!(ids(&back.moved), ["gdpr-erase", "load-test-7"]);
@@ -208,8 +208,8 @@ fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
             .map(|step| step.moved.len())
             .collect::<Vec<_>>()
     };
-    // kaas-2 coordinates 8 groups by entry and 2 as alternate of kaas-1. Nobody but kaas-0 is
-    // alive then, and home broker kaas-1 stays down, so what hashes to slot 1 returns to kaas-2.
+    // kaas-2 coordinates 8 pinned groups and 2 as fallback for kaas-1. While it is down only kaas-0
+    // is alive. kaas-1 stays down, so the groups of slot 1 return to kaas-2.
     assert_eq!(moves(How::Crash), [10, 10]);
     assert_eq!(moves(How::Drain), [10, 2]);
 }

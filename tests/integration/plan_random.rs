@@ -1,6 +1,6 @@
-//! A plan plays one group of each kind and says it of all: each group alone fares the same.
+//! Planning by equivalence class must give the same result as planning each group alone.
 //!
-//! `SEED=7 cargo test --test plan_random` plays one plan and prints it; `RUNS=100000` plays more of them.
+//! Set `SEED=7` to run and print one case, or `RUNS=100000` to run more.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -55,7 +55,7 @@ fn a_group_fares_alone_as_among_others() {
     });
 }
 
-/// What plans for some of the groups each say together.
+/// Combines plans for disjoint sets of groups.
 fn told(plans: &[Plan]) -> (Vec<Move>, [u32; 4], Vec<Step>) {
     let sum = |count: fn(&Plan) -> u32| plans.iter().map(count).sum();
     let steps = (0..plans[0].steps.len()).map(|at| {
@@ -109,7 +109,7 @@ fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
     };
     let mut brokers: Vec<BrokerRow> = (0..rows).map(&mut row).collect();
     if rows == 4 {
-        // Twice in the file is twice in the divisor.
+        // A duplicated broker counts toward the divisor each time.
         let again = [row(2), row(2), row(2), row(2)];
         brokers.extend_from_slice(&again[..1 + random.below(4) as usize]);
     }
@@ -119,7 +119,7 @@ fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
         if random.below(4) > 0 {
             entries.push(GroupEntry {
                 group_id: group.clone(),
-                // One more than there are: an entry may name a stranger.
+                // An entry may point to an unlisted broker.
                 broker: Arc::from(format!("kaas-{}", random.below(rows + 1))),
                 epoch: 1,
                 extra: Vec::new(),

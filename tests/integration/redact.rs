@@ -1,4 +1,4 @@
-//! Redacted results say the same of the same things, and name none of them.
+//! Redaction removes every name and changes nothing else.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +59,7 @@ fn a_refusal_names_nobody() {
     );
 }
 
-/// Nothing else in the volume knows the names in a file that kaas refuses.
+/// Names in a rejected file have no pseudonym.
 #[test]
 fn names_in_refused_texts_are_hidden() {
     let volume = Volume::read(vec![
@@ -91,7 +91,7 @@ fn names_in_refused_texts_are_hidden() {
     );
 }
 
-/// No row names them, and groups are called as other things are.
+/// Covers unlisted brokers, and group ids that look like numbers, extensions or path syntax.
 #[test]
 fn names_that_only_leftovers_have_are_hidden_and_numbers_stay() {
     let file = |path: &str, text: &str| file(&format!("acme-prod/{path}"), text);
@@ -120,7 +120,7 @@ fn names_that_only_leftovers_have_are_hidden_and_numbers_stay() {
     support::golden("redacted.txt", &(redacted(&volume).join("\n") + "\n"));
 }
 
-/// Its findings without names, a line each.
+/// The redacted findings, one line each.
 fn redacted(volume: &Volume) -> Vec<String> {
     let mut report = analyze(volume);
     Redaction::of(&[volume]).report(&mut report);
@@ -147,7 +147,7 @@ fn compare(names: &BTreeSet<String>, before: &Value, after: &Value) {
     same(before, after, &mut words);
 }
 
-/// Numbers and lists are equal, and a name has one word.
+/// Asserts equal structure and numbers, and one pseudonym per name.
 fn same(before: &Value, after: &Value, words: &mut BTreeMap<String, String>) {
     match (before, after) {
         (Value::Object(before), Value::Object(after)) => {
@@ -170,7 +170,7 @@ fn same(before: &Value, after: &Value, words: &mut BTreeMap<String, String>) {
     }
 }
 
-/// Whether a name stands anywhere, not as a part of a longer word.
+/// Whether `name` occurs as a whole word in any string.
 fn holds(value: &Value, name: &str) -> bool {
     match value {
         Value::Object(members) => members.values().any(|value| holds(value, name)),

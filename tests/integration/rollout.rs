@@ -1,4 +1,5 @@
-//! A plan beside those that could have been, against the numbers that kaas' own functions gave.
+//! Rule variants, restart orders and impact of a plan, checked against figures from kaas' own
+//! functions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -78,7 +79,8 @@ fn groups_with_members_pay_and_the_others_do_not() {
     );
 }
 
-/// So many brokers and groups, of which so many have an entry where the hash says, and members. Each reads two partitions.
+/// Plans for a cluster in which `entries` groups are active and pinned to their home broker. Each
+/// group consumes two partitions.
 fn played(brokers: u32, groups: u32, entries: usize, changes: &[Change]) -> Rollout {
     let ids: Vec<String> = (0..brokers).map(|at| format!("kaas-{at}")).collect();
     let groups: BTreeSet<Arc<str>> = (0..groups)

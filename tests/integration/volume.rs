@@ -1,7 +1,7 @@
-//! The three sample volumes: every mapped field against what kaas' own loaders print, every
-//! finding against a golden report, and any damage to any file survived.
+//! Volume analysis: the sample volumes against the output of kaas' own loaders and against golden
+//! reports, and robustness against corrupted files.
 //!
-//! `ORRERY_BLESS=1 cargo test --test volume` rewrites the golden files.
+//! `cargo xtask bless` rewrites the golden files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
@@ -97,7 +97,6 @@ fn transactions_are_what_the_loaders_of_kaas_make_of_them() {
     assert_eq!(compared, 7 + 5 + 9);
 }
 
-/// The whole report: what changes in it shows in review.
 #[test]
 fn reports_are_golden() {
     for name in SNAPSHOTS {
@@ -106,7 +105,7 @@ fn reports_are_golden() {
     }
 }
 
-/// Every finding of a snapshot in one line: severity, code, place. Whole lists.
+/// One line per finding: severity, code and location.
 #[test]
 fn findings_are_golden() {
     for name in SNAPSHOTS {
@@ -147,7 +146,7 @@ fn messy_has_every_row_and_no_error_beyond_the_rows_that_are_errors() {
             assert_eq!(row_severity(finding.kind.row), "E", "{}", line_of(finding));
         }
     }
-    // And each row that is an error is found as one.
+    // Conversely, every expected error is reported as an error.
     for row in all.iter().filter(|row| row_severity(row) == "E") {
         let is_error =
             |finding: &&orrery::volume::Finding| finding.kind.severity == Severity::Error;
@@ -176,7 +175,7 @@ fn each_place_has_each_code_once() {
             );
             assert!(seen.insert(place), "{}", line_of(finding));
         }
-        // Every name in a sentence and in its advice has its value.
+        // No placeholder is left unfilled in a message or its advice.
         for finding in &report.findings {
             let shown = finding.message.text() + &finding.advice();
             assert!(!shown.contains("{$"), "{shown}");
@@ -208,7 +207,6 @@ fn a_healthy_volume_has_only_information() {
     assert_eq!(load, [5, 6, 5, 5, 3]);
 }
 
-/// A volume is the same whatever folders its paths begin with, and in whatever order they come.
 #[test]
 fn paths_are_taken_from_the_folder_that_holds_the_volume() {
     for name in SNAPSHOTS {
@@ -311,7 +309,7 @@ fn an_assignment_alone_or_nothing_at_all_is_a_volume_too() {
     assert_eq!(nothing.assignment_version, None);
 }
 
-/// Nobody may take that for a cluster in order, or for one without an assignment.
+/// It must not be mistaken for a healthy cluster or for a missing assignment.
 #[test]
 fn an_assignment_that_could_not_be_read_is_an_error() {
     let unread = |path: &str, kind| File {
@@ -339,7 +337,7 @@ fn an_assignment_that_could_not_be_read_is_an_error() {
     }
 }
 
-/// Nobody can tell then which groups have committed.
+/// The report would otherwise omit groups silently.
 #[test]
 fn a_folder_that_is_none_or_was_not_read_is_an_error() {
     let file = |path: &str, text: Option<&str>, problem: Option<&str>| File {
@@ -487,7 +485,7 @@ fn a_diff_says_who_moved_and_why() {
             "group-1: kaas-1 > kaas-0 move-entry-changed (explicit-entry-wins) Its entry was changed from kaas-1 to kaas-0 although kaas-1 is alive."
         ]
     );
-    // On the hash tier: `known` gives both sides the group by a file.
+    // Placement by hash: the group has an offsets file on both sides and no entry.
     let by_hash = |before: &str, after: &str| {
         let known = |text: &str| {
             let file = File {
@@ -563,7 +561,7 @@ fn a_diff_lists_groups_that_one_side_lacks() {
     );
 }
 
-/// Many of everything at once: whatever is quadratic would not come back.
+/// Large enough that a quadratic algorithm would not finish.
 #[test]
 fn a_large_and_hostile_volume_is_read_whole() {
     const MANY: usize = 20_000;
@@ -634,7 +632,7 @@ proptest! {
         ..ProptestConfig::default()
     })]
 
-    /// Torn, overwritten, emptied, renamed, turned into directories: analysis and diff go on.
+    /// Files are truncated, overwritten, emptied, renamed or turned into directories.
     #[test]
     fn no_damage_stops_the_analysis(
         name in prop::sample::select(SNAPSHOTS.to_vec()),
@@ -671,7 +669,7 @@ proptest! {
     }
 }
 
-/// As a page reads that paints in between.
+/// Reads in batches, as the page does.
 fn step_by_step(files: &[File]) -> Volume {
     let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
     files.iter().for_each(|file| reader.take(file.view()));
@@ -730,7 +728,7 @@ impl Damage {
                 files[at].text = text;
             }
             7 => {
-                // Numbers at their limits, in whatever field they stand.
+                // Replace the first number with a boundary value.
                 let text: String = text.iter().collect();
                 let number = [
                     "9223372036854775807",

@@ -1,7 +1,8 @@
-//! Random ways through clusters that are too large to search: the invariants hold, and a whole cluster does the same.
+//! Random walks through models too large to search: the invariants hold and the full simulation
+//! agrees.
 //!
-//! `SEED=7 cargo test --test walks` plays one way of 100 events and prints it; `RUNS=100000` plays ten million events,
-//! and `FROM=100000 RUNS=100000` the next ones.
+//! Set `SEED=7` to run and print one walk of 100 events. `RUNS=100000` runs ten million events, and
+//! `FROM=100000 RUNS=100000` the next ten million.
 
 use std::sync::LazyLock;
 
@@ -16,7 +17,7 @@ use crate::support::random;
 fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
     every_seed("walks", 2_000, |seed, print| {
         let mut random = Random::new(seed);
-        // One way in four has a broken rule; what that breaks is in docs/MODEL.md.
+        // One walk in four uses an incorrect variant; docs/MODEL.md lists its violations.
         let is_broken = random.one_of(&[true, false, false, false]);
         let (_, model) = match is_broken {
             true => &BROKEN[random.below(BROKEN.len() as u64) as usize],
@@ -47,7 +48,7 @@ fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
     });
 }
 
-/// A list that is wrong between reading and sweeping shows in no scenario.
+/// A violation between loading an assignment and sweeping has no scenario.
 #[test]
 fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
     let mut left = Vec::new();
@@ -76,7 +77,8 @@ fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
             }
         }
     }
-    // The variant, what it breaks, the events until then, those that are left, and whether a scenario fails at its end.
+    // Variant, invariant, events before and after shrinking, and whether the scenario fails at its
+    // last step.
     let expected = [
         ("alive-count", "narrow-moves", 1, 1, Some(true)),
         ("alive-only", "narrow-moves", 1, 1, Some(true)),
@@ -115,7 +117,7 @@ fn model(rules: Rules) -> Model {
 
 static REAL: LazyLock<(&str, Model)> = LazyLock::new(|| ("", model(Rules::default())));
 
-/// By its word, each wrong variant of a rule that the explorer knows.
+/// A model for each incorrect rule variant.
 static BROKEN: LazyLock<Vec<(&str, Model)>> = LazyLock::new(|| {
     let broken = variants().map(|(rule, variant)| {
         let mut rules = Rules::default();
@@ -125,6 +127,6 @@ static BROKEN: LazyLock<Vec<(&str, Model)>> = LazyLock::new(|| {
     broken.collect()
 });
 
-/// What the real rules break too: docs/MODEL.md.
+/// Invariants that the default rules also violate; see docs/MODEL.md.
 const NEVER_HELD: [&str; 2] = ["one-coordinator", "deleted-stays-deleted"];
 const EVENTS: u32 = 100;

@@ -1,4 +1,4 @@
-//! Why a group is coordinated where it is, step by step, and what would change it.
+//! Explains how a group's coordinator is selected and what would change it.
 
 mod trials;
 
@@ -16,34 +16,34 @@ use crate::kaas::controller::{Inputs, recompute};
 use crate::kaas::ownership::{Ownership, Tier, View};
 use crate::protocol::rules::{Divisor, ListedBrokers, RuleId, Rules};
 
-/// The whole argument for one group.
+/// How the coordinator of one group is selected.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
     /// The group.
     pub group_id: String,
-    /// The tier that answers.
+    /// Whether an entry or the hash selects the coordinator.
     pub tier: Tier,
-    /// Whom the rules name, whatever its health; `None`: nobody.
+    /// The coordinator, if any, regardless of its health.
     pub coordinator: Option<String>,
-    /// Whether that broker serves: its row is alive or draining.
+    /// Whether the coordinator is alive or draining.
     pub served: bool,
-    /// Health of that broker's row; `None` without a row.
+    /// The coordinator's health; `None` if it is not listed.
     pub health: Option<Health>,
-    /// What the hash alone says.
+    /// The coordinator that the group would have without an entry.
     pub hash_coordinator: Option<String>,
     /// Whether both tiers name the same broker, so that losing the entry would move nothing.
     pub agrees: bool,
     /// FNV-1a 32 of the id.
     pub hash: u32,
-    /// Hash modulo the divisor; `None` without rows.
+    /// Hash modulo the divisor; `None` without brokers.
     pub slot: Option<u32>,
-    /// Where the hash points when everybody is alive.
+    /// The broker that the hash selects when all brokers are alive.
     pub home_broker: Option<String>,
-    /// Version of the assignment that was asked; a decimal string beyond 2^53.
+    /// Assignment version; serialized as a decimal string from 2^53.
     #[serde(serialize_with = "crate::base::json::safe")]
     pub assignment_version: i64,
-    /// The argument, in order.
+    /// The steps of the lookup, in order.
     pub steps: Vec<Step>,
     /// Every minimal change that would give another coordinator, each verified by computing it.
     pub counterfactual: Vec<Counterfactual>,
@@ -51,116 +51,116 @@ pub struct Explanation {
     pub counterfactual_searched: bool,
 }
 
-/// One step of the argument.
+/// One step of a coordinator lookup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The sentence.
+    /// Description of the step.
     pub message: Message,
-    /// The rule it applies.
+    /// The rule applied.
     pub rule: RuleId,
-    /// What it found.
+    /// The step's result as data.
     pub finding: Finding,
 }
 
-/// What a step of the argument found, for readers that draw it. Reports have the sentence alone.
+/// The structured result of a [`Step`], for graphical views. Not serialized.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
     /// Whether the group has an entry.
     Entry {
-        /// Version that was asked.
+        /// Assignment version.
         version: i64,
-        /// The first entry, which counts: its broker and its epoch.
+        /// Broker and epoch of the first entry, which brokers use.
         first: Option<(String, u32)>,
-        /// How many there are.
+        /// Number of entries for the group.
         entries: u32,
     },
     /// The hash of the id.
     Hash {
-        /// Length of the id.
+        /// Length of the id in UTF-8.
         bytes: u32,
-        /// FNV-1a 32 of it.
+        /// FNV-1a 32 of the id.
         hash: u32,
     },
-    /// The slot: the hash modulo the number of rows.
+    /// The slot: the hash modulo the number of brokers.
     Slot {
         /// The hash.
         hash: u32,
-        /// What it is divided by, and the slot.
+        /// The brokers in the divisor and the selected slot.
         strip: Strip,
     },
-    /// The broker of the slot, and the health of its row.
+    /// The home broker, which occupies the slot.
     Preferred {
         /// The broker.
         broker: String,
-        /// Health of its row.
+        /// The broker's health.
         health: Option<Health>,
     },
-    /// The slot modulo the number of alive rows.
+    /// The fallback broker: the slot modulo the number of alive brokers.
     Alternate {
         /// The slot.
         slot: u32,
-        /// The alive rows, and the one that serves.
+        /// The alive brokers and the selected one.
         strip: Strip,
     },
-    /// There is no row, so there is no slot.
+    /// The assignment lists no brokers.
     NoRows,
-    /// Nobody is alive.
+    /// No broker is alive.
     NobodyAlive,
-    /// Both tiers together.
+    /// The final result, combining entry and hash.
     Answer,
 }
 
-/// Broker rows in order, and the one that a remainder names.
+/// An ordered list of brokers, one of which is selected by a modulo operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// Ids with the health of their rows.
+    /// Broker ids and their health.
     pub rows: Vec<(String, Option<Health>)>,
-    /// Index of the one that is named.
+    /// Index of the selected broker.
     pub hit: u32,
 }
 
-/// A minimal change and what it would lead to.
+/// A minimal set of changes that gives the group another coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Counterfactual {
     /// The changes, all of them needed.
     pub changes: Vec<Change>,
-    /// Coordinator then; `None`: nobody.
+    /// The resulting coordinator, if any.
     pub coordinator: Option<String>,
-    /// The sentence.
+    /// A one-sentence summary.
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
 
 /// One change to the health of a broker or to the group's entry.
 ///
-/// A change of health takes effect with the next version: the controller recomputes over the
-/// changed rows, and the group counts as reported if it has an entry on a broker that runs.
+/// A health change takes effect through a recompute. The group counts as reported if it is pinned
+/// to a running broker.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Change {
-    /// A broker's row gets this health.
+    /// Sets a broker's health.
     Health {
         /// The broker.
         broker: String,
-        /// Its health.
+        /// The new health.
         health: Health,
     },
-    /// The group's entries go.
+    /// Removes the group's entries.
     DropEntry,
-    /// The group gets an entry.
+    /// Pins the group to a broker.
     AddEntry {
-        /// Broker it names.
+        /// The broker.
         broker: String,
     },
-    /// The group's entry names another broker.
+    /// Points the group's entry to another broker.
     RetargetEntry {
-        /// Broker it names.
+        /// The new broker.
         broker: String,
     },
 }
 
-/// Explains who coordinates a group, and what would change that.
+/// Explains which broker coordinates a group and what would change that.
 #[must_use]
 pub fn explain(view: &View, group: &str, rules: &Rules) -> Explanation {
     let searched = view.brokers().len() <= COUNTERFACTUAL_BROKERS_MAX;
@@ -175,7 +175,7 @@ pub fn explain(view: &View, group: &str, rules: &Rules) -> Explanation {
     }
 }
 
-/// Explains who coordinates a group. What would change that is not searched.
+/// Like [`explain`], without the counterfactual search.
 #[must_use]
 pub fn argue(view: &View, group: &str) -> Explanation {
     let owner = view.owner(group);
@@ -198,8 +198,8 @@ pub fn argue(view: &View, group: &str) -> Explanation {
     }
 }
 
-/// Every minimal change after which the group has another coordinator: single changes, then
-/// pairs of which neither half would do alone. Ordered by number of changes, kind and broker.
+/// Finds the minimal changes that give the group another coordinator: single changes, then pairs in
+/// which neither suffices alone. Sorted by number of changes, kind and broker.
 #[must_use]
 pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfactual> {
     let now = view.owner(group).broker.map(ToOwned::to_owned);
@@ -387,7 +387,7 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
         Tier::Explicit => RuleId::ExplicitEntryWins,
         Tier::Hash if route.alternate.is_some() => RuleId::Alternate,
         Tier::Hash => RuleId::Divisor,
-        // The hash has an answer, but entries alone are asked.
+        // The hash selects a broker, but this rule variant consults only entries.
         Tier::None if owner.hash_broker.is_some() => RuleId::OwnershipCheck,
         Tier::None if view.brokers().is_empty() => RuleId::Divisor,
         Tier::None => RuleId::Alternate,
@@ -421,7 +421,7 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
 }
 
 impl Strip {
-    /// All rows, or the alive ones.
+    /// Lists all brokers, or only the alive ones.
     fn of(view: &View, is_all: bool, hit: u32) -> Self {
         let brokers = view.brokers();
         let rows = (0..brokers.len()).filter(|index| is_all || brokers.is_alive(*index));
@@ -434,7 +434,7 @@ impl Strip {
 }
 
 fn version_text(view: &View) -> String {
-    // A version is a name, not an amount: no thousands separators.
+    // Passed as text so that it is printed without thousands separators.
     view.assignment().assignment_version.to_string()
 }
 
@@ -470,7 +470,8 @@ fn candidates(view: &View, group: &str) -> Vec<Change> {
     changes
 }
 
-/// Two changes of one thing are no pair.
+/// Whether two changes can be combined: they must not modify the same broker or both modify the
+/// entry.
 fn compatible(first: &Change, second: &Change) -> bool {
     match (first, second) {
         (Change::Health { broker: a, .. }, Change::Health { broker: b, .. }) => a != b,
@@ -479,7 +480,7 @@ fn compatible(first: &Change, second: &Change) -> bool {
     }
 }
 
-/// The coordinator after these changes, computed and not guessed.
+/// Applies the changes to a copy of the assignment and returns the group's coordinator.
 fn after(
     view: &View,
     group: &str,
@@ -513,7 +514,7 @@ fn after(
     answer(rows, entries, health_changed, group, rules)
 }
 
-/// Whom these rows and entries name, or what the controller makes of them.
+/// The group's coordinator under these brokers and entries, optionally after a recompute.
 fn answer(
     brokers: Vec<BrokerRow>,
     consumer_groups: Vec<GroupEntry>,
@@ -537,9 +538,9 @@ fn answer(
         .map(ToOwned::to_owned)
 }
 
-/// What the controller writes over the changed rows.
+/// Runs the controller's recompute on an edited assignment.
 fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
-    // Readers take the first entry, so that one's broker has the group in memory, if it runs.
+    // Brokers use the first entry, so its broker holds and reports the group while running.
     let holder = edited.consumer_groups.first().map(|entry| &*entry.broker);
     let runs = edited
         .brokers

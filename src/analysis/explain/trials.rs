@@ -1,25 +1,25 @@
-//! Every single change of the brokers or of the group's entry, each tried on its own.
+//! Evaluates every single change to the brokers or to a group's entry.
 
 use super::{Change, after, answer, candidates};
 use crate::kaas::assignment::{BrokerRow, GroupEntry, Health};
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
 
-/// A change that was tried, and what it would lead to.
+/// A hypothetical change and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
     /// The change.
     pub what: Tried,
-    /// Coordinator then; `None`: nobody.
+    /// The resulting coordinator, if any.
     pub coordinator: Option<String>,
 }
 
-/// What was tried.
+/// The change evaluated by a [`Trial`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tried {
-    /// Another health of a broker, or another entry.
+    /// A change of broker health or of the group's entry.
     Change(Change),
-    /// A broker is deregistered: it has no row in the next version.
+    /// A broker is deregistered.
     Removed {
         /// The broker.
         broker: String,
@@ -31,7 +31,8 @@ pub enum Tried {
     },
 }
 
-/// Tries everything that one act can change, also what changes nothing: by broker, then by entry.
+/// Evaluates every single change, including those without effect: health changes, entry changes,
+/// removals, and the addition of `newcomer`.
 #[must_use]
 pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Trial> {
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
@@ -74,7 +75,6 @@ mod tests {
     use crate::kaas::command::Setup;
     use crate::sim::session::{Edit, Session};
 
-    /// What is promised is what the cluster does.
     #[test]
     fn every_trial_ends_where_the_cluster_ends() {
         for group in ["search", "orders", "billing", "g"] {

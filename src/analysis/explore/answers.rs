@@ -1,7 +1,7 @@
-//! What the rules say about a small cluster, asked once for every assignment that is possible.
+//! Precomputed rule results for every possible assignment of a small cluster.
 //!
-//! No rule stands here: the hash, both tiers, the controller, reports, lists and the takeover pass are those of the
-//! model, on the values that they always work with. The tables only remember what they said.
+//! No rule is implemented here. The tables are filled by calling the routing, controller,
+//! coordinator and sweep code that the full simulation uses.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -16,9 +16,10 @@ use crate::kaas::ownership::View;
 use crate::kaas::takeover;
 use crate::protocol::rules::Rules;
 
-/// Every assignment that is possible, by number, with what the rules say under it.
+/// Rule results, indexed by encoded assignment.
 ///
-/// A number has two bits for the health of each broker, and above them the entry of each group: none, nobody, or a broker.
+/// An encoded assignment has two health bits per broker. Above them is one digit per group in base
+/// `brokers + 2`: no entry, an entry with an empty broker id, or an entry for a broker.
 pub(crate) struct Answers {
     brokers: Vec<Arc<str>>,
     groups: Vec<Arc<str>>,
@@ -27,43 +28,44 @@ pub(crate) struct Answers {
     places: Vec<Place>,
     /// By assignment, then by broker.
     duties: Vec<Duties>,
-    /// What a recompute writes, by the assignment before with the health of now, then by reported groups.
+    /// The result of a recompute, by previous assignment with current health, then by reported
+    /// groups.
     recomputed: Vec<u32>,
 }
 
-/// Where an assignment has a group.
+/// The ownership of one group under an assignment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Place {
-    /// Whom both tiers name.
+    /// The coordinator, by entry or else by hash.
     pub(crate) coordinator: Option<u32>,
-    /// Whom the hash alone names.
+    /// The broker that the hash selects.
     pub(crate) by_hash: Option<u32>,
-    /// Whom its entry names; an entry may name nobody.
+    /// The broker in the group's entry; `Some(None)` for an empty broker id.
     pub(crate) entry: Option<Option<u32>>,
 }
 
-/// What a broker does that works with an assignment.
+/// How a broker treats each group under an assignment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Duties {
-    /// Groups whose requests it takes.
+    /// Groups whose requests it accepts.
     pub(crate) accepts: Groups,
     /// Groups that it lists if they are in memory.
     pub(crate) lists: Groups,
     /// Groups that it reports if they are in memory.
     pub(crate) reports: Groups,
-    /// Groups that its sweep drops if the assignment before had no entry that named it.
+    /// Groups that its sweep drops if the previous assignment did not pin them to it.
     pub(crate) drops: Groups,
-    /// Groups that its sweep drops if there was one.
+    /// Groups that its sweep drops if the previous assignment pinned them to it.
     pub(crate) drops_entered: Groups,
 }
 
-/// Some of the groups, a bit each.
+/// A bit set of group indexes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Groups(u8);
 
 impl Answers {
     /// # Errors
-    /// More brokers or groups than there are numbers for.
+    /// More than [`BROKERS_MAX`] brokers or [`GROUPS_MAX`] groups.
     pub(crate) fn new(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         within("brokers", brokers.into(), BROKERS_MAX.into())?;
         within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
@@ -82,9 +84,10 @@ impl Answers {
         Ok(answers)
     }
 
-    /// Whether the rules tell one group from the other at all: they do not where the hash has both at the same broker.
+    /// Whether swapping the two groups leaves every table unchanged, as when both hash to the same
+    /// broker.
     ///
-    /// Brokers they always tell apart, by the hash of each group.
+    /// Brokers are never symmetric, because the hash distinguishes them.
     pub(crate) fn are_groups_alike(&self) -> bool {
         let is_alike = |number: &u32| {
             let (number, other) = (*number, self.exchanged(*number));
@@ -104,7 +107,7 @@ impl Answers {
             && (0..u32_of(self.recomputed.len() >> 2)).all(|number| is_alike(&number))
     }
 
-    /// The same assignment with the entry of each of two groups for the other.
+    /// The assignment with the entries of the two groups swapped.
     pub(crate) fn exchanged(&self, assignment: u32) -> u32 {
         let (entries, choices) = (
             assignment >> self.health_bits(),
@@ -114,13 +117,13 @@ impl Answers {
         (entries % choices * choices + entries / choices) << self.health_bits() | health
     }
 
-    /// What the controller writes after an assignment: its number.
+    /// The assignment that the controller writes next.
     pub(crate) fn recomputed(&self, assignment: u32, reported: Groups) -> u32 {
         let case = usize_of(assignment) << self.groups.len() | usize::from(reported.0);
         self.recomputed.get(case).copied().unwrap_or_default()
     }
 
-    /// The same assignment with another health of one broker.
+    /// The assignment with one broker's health replaced.
     pub(crate) const fn turned(assignment: u32, broker: u32, health: Health) -> u32 {
         let bits = match health {
             Health::Alive => 0,
@@ -149,7 +152,7 @@ impl Answers {
         self.duties.get(at).copied().unwrap_or_default()
     }
 
-    /// Where the hash has a group when everybody is alive.
+    /// The broker that the hash selects when all brokers are alive.
     pub(crate) fn home(&self, group: u32) -> Option<u32> {
         self.place(0, group).by_hash
     }
@@ -210,7 +213,7 @@ impl Answers {
         }
     }
 
-    /// The entries that the controller writes for these rows after these entries: their part of the number.
+    /// Runs the controller and returns the encoded entries of its result.
     fn recompute(&self, before: &Assignment, reported: Groups) -> u32 {
         let inputs = Inputs {
             previous: Some(before),
@@ -237,7 +240,7 @@ impl Answers {
         groups.fold(0, |number, id| number * choices + choice(id))
     }
 
-    /// Notes what follows an assignment, where it has each group, and what it makes each broker do.
+    /// Appends the results for one assignment to the tables.
     fn ask(&mut self, number: u32) {
         let assignment = self.assignment(number);
         for reported in 0..1 << self.groups.len() {
@@ -295,7 +298,7 @@ impl Answers {
     }
 }
 
-/// Nobody reads the epoch.
+/// The epoch is constant because routing ignores it.
 fn entry_of(group: &Arc<str>, broker: Arc<str>) -> GroupEntry {
     GroupEntry {
         group_id: group.clone(),
@@ -318,7 +321,7 @@ impl Duties {
 }
 
 impl Groups {
-    /// Each of two groups for the other.
+    /// The set with the two groups swapped.
     pub(crate) const fn exchanged(self) -> Self {
         Self((self.0 & 1) << 1 | self.0 >> 1)
     }
@@ -327,12 +330,12 @@ impl Groups {
         Self(1 << group)
     }
 
-    /// As a number.
+    /// The raw bits.
     pub(crate) fn bits(self) -> u32 {
         self.0.into()
     }
 
-    /// From the lowest bits of a number.
+    /// Takes the lowest [`GROUPS_MAX`] bits.
     pub(crate) fn of(bits: u32) -> Self {
         let bits = bits & ((1 << GROUPS_MAX) - 1);
         Self(u8::try_from(bits).unwrap_or_default())
@@ -346,25 +349,22 @@ impl Groups {
         self.0 == 0
     }
 
-    /// These and those.
     pub(crate) const fn and(self, those: Self) -> Self {
         Self(self.0 | those.0)
     }
 
-    /// These that are among those.
     pub(crate) const fn among(self, those: Self) -> Self {
         Self(self.0 & those.0)
     }
 
-    /// These less those.
     pub(crate) const fn less(self, those: Self) -> Self {
         Self(self.0 & !those.0)
     }
 }
 
-/// Brokers of an explored cluster.
+/// Maximum number of brokers in an explored cluster.
 pub const BROKERS_MAX: u32 = 4;
-/// Groups of an explored cluster.
+/// Maximum number of groups in an explored cluster.
 pub const GROUPS_MAX: u32 = 2;
-/// Ids of groups that live at different brokers, if there are three.
+/// Default group ids. In a three-broker cluster they have different home brokers.
 pub(crate) const GROUPS: [&str; usize_of(GROUPS_MAX)] = ["search", "orders"];

@@ -1,34 +1,34 @@
-//! What can happen in an explored cluster: its words, and its steps in a scenario.
+//! The events of the abstract model.
 
 use super::answers::Answers;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::Health;
 
-/// Something that happens. Brokers and groups are numbers.
+/// The label of a state transition. Brokers and groups are indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
     reason = "`broker` is where it happens, `group` to which group"
 )]
 pub enum Event {
-    /// A broker becomes alive, draining or dead, and the controller writes a version that says so.
+    /// A broker's health changes and the controller writes a new assignment.
     Health { broker: u32, health: Health },
-    /// The controller recomputes and writes; a report leaves out a group.
+    /// The controller recomputes, optionally with one group missing from the brokers' reports.
     Recompute { unreported: Option<u32> },
-    /// A broker reads the newest version and works with it.
+    /// A broker loads the latest assignment.
     Read { broker: u32 },
-    /// A broker drops what it does not coordinate under the version that it has read.
+    /// A broker drops the groups that it does not coordinate under its loaded assignment.
     Sweep { broker: u32 },
     /// The first member joins a group.
     Join { broker: u32, group: u32 },
-    /// The last member leaves it.
+    /// The last member leaves a group.
     Leave { broker: u32, group: u32 },
-    /// Somebody deletes a group that has no members.
+    /// An empty group is deleted.
     Delete { broker: u32, group: u32 },
 }
 
 impl Event {
-    /// The same with each of two groups for the other.
+    /// The event with the two groups swapped.
     pub(crate) fn exchanged(mut self) -> Self {
         if let Self::Recompute {
             unreported: Some(group),
@@ -42,7 +42,7 @@ impl Event {
         self
     }
 
-    /// What happens, in words.
+    /// Describes the event.
     pub(crate) fn sentence(self, answers: &Answers) -> Message {
         let at = |key, broker| Message::new(key).with("broker", answers.broker(broker));
         let of = |key, broker, group| at(key, broker).with("group", answers.group(group));

@@ -1,7 +1,11 @@
-//! Every order of events in a small kaas cluster, and the shortest way to break each invariant.
+//! A bounded model checker for small kaas clusters.
 //!
-//! [`Explorer`] searches breadth first, so no shorter way exists than the one it tells. It knows no clock: whoever
-//! calls it asks for a piece of the search at a time, shows [`Explorer::report`] in between, and stops when he likes.
+//! [`Explorer`] searches all event orders breadth first, so each counterexample is a shortest one.
+//! The caller runs the search in batches and may read [`Explorer::report`] or stop between them.
+//!
+//! The search is our own because it must be resumable on a browser's single thread and check
+//! invariants on transitions. `stateright` runs on OS threads and checks states; the tests use it
+//! to cross-check the state counts.
 
 mod answers;
 mod event;
@@ -25,35 +29,36 @@ use crate::base::messages::Message;
 use crate::protocol::rules::{RULES, Rules, wrong_variants};
 use crate::scenario::{self, Outcome, ParseOptions};
 
-/// What is searched, and how far.
+/// The size of the model and the limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// Brokers, at most [`BROKERS_MAX`](answers::BROKERS_MAX).
+    /// Number of brokers, at most 4.
     pub brokers: u32,
-    /// Groups.
+    /// Number of groups, at most 2.
     pub groups: u32,
-    /// Events one after the other.
+    /// Maximum number of events in a trace.
     pub depth: u32,
-    /// States at which the search ends wherever it is.
+    /// The search stops after finding this many states.
     pub states: u32,
 }
 
-/// A search.
+/// A resumable breadth-first search.
 pub struct Explorer {
     model: Model,
     bounds: Bounds,
-    /// If nothing tells two groups apart: of two states that differ only in which is which, one is kept.
+    /// Whether the two groups are interchangeable, so that only one state of each symmetric pair is
+    /// stored.
     mirror: Option<Mirror>,
-    /// Every state found, in that order.
+    /// All states in discovery order. Also the search queue.
     states: Vec<State>,
     seen: Lookup<State, ()>,
-    /// By state: from which one it was reached, and how.
+    /// The predecessor and incoming event of each state.
     origins: Vec<(u32, Event)>,
-    /// New states after each number of events.
+    /// Number of new states at each depth.
     levels: Vec<u32>,
-    /// The next state to go on from.
+    /// Index of the next state to expand.
     next: u32,
-    /// The first one that takes more events to reach than the one before it.
+    /// Index of the first state of the next depth.
     level_ends: u32,
     changes: u64,
     /// By invariant.
@@ -67,27 +72,27 @@ struct Mirror {
     event: fn(Event) -> Event,
 }
 
-/// The first change that breaks an invariant.
+/// The first transition found that violates an invariant.
 struct Break {
     from: u32,
     event: Event,
 }
 
-/// What a search has found so far.
+/// The results of a search so far.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
-    /// Brokers of the cluster.
+    /// Number of brokers.
     pub brokers: u32,
-    /// Its groups.
+    /// Number of groups.
     pub groups: u32,
-    /// Different states that were reached.
+    /// Distinct states reached.
     pub states: u32,
-    /// Changes from one state to the next that were looked at.
+    /// Transitions examined.
     pub changes: u64,
-    /// New states after each number of events, from none on.
+    /// Number of new states at each depth, starting at depth 0.
     pub levels: Vec<u32>,
-    /// No events lead to any other state: what holds, holds for ever.
+    /// Whether the state space is exhausted, so that the verdicts hold at any depth.
     pub is_complete: bool,
     /// One for each invariant.
     pub verdicts: Vec<Verdict>,
@@ -99,19 +104,20 @@ pub struct Report {
 pub struct Verdict {
     /// Id of the invariant.
     pub invariant: &'static str,
-    /// What it states.
+    /// The statement of the invariant.
     #[serde(serialize_with = "Message::as_text")]
     pub sentence: Message,
-    /// The events of the shortest way to break it; none if it holds.
+    /// The events of a shortest counterexample; empty if the invariant holds.
     #[serde(serialize_with = "sentences")]
     pub steps: Vec<Message>,
-    /// A scenario that plays them and expects what the invariant states, so that it fails. None for what shows only
-    /// in the microseconds between reading and sweeping, which scenarios do not have.
+    /// A scenario that replays the counterexample and fails on its final assertion. `None` if the
+    /// violation exists only between loading an assignment and sweeping, which is one step in a
+    /// scenario.
     pub scenario: Option<String>,
 }
 
 impl Explorer {
-    /// A search that has seen how a cluster starts.
+    /// Starts a search from the initial state.
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
@@ -120,8 +126,8 @@ impl Explorer {
         Ok(Self::of(model, bounds, None))
     }
 
-    /// The same for groups of one's own, each another, in place of `bounds.groups`. If the hash has two of them at the
-    /// same broker, states that differ only in which is which count once.
+    /// Like [`Self::new`], with distinct group ids in place of `bounds.groups`. If both groups hash
+    /// to the same broker, symmetric states count once.
     ///
     /// # Errors
     /// More brokers or groups than can be explored.
@@ -154,7 +160,7 @@ impl Explorer {
         }
     }
 
-    /// Goes on from at most so many states. Returns whether there are more.
+    /// Expands up to `states` states and returns whether more remain.
     pub fn search(&mut self, states: u32) -> bool {
         for _ in 0..states {
             if !self.has_more() {
@@ -165,13 +171,13 @@ impl Explorer {
         self.has_more()
     }
 
-    /// How many states were found so far.
+    /// Number of states found so far.
     #[must_use]
     pub fn states(&self) -> u32 {
         u32_of(self.states.len())
     }
 
-    /// What was found so far.
+    /// The results so far.
     #[must_use]
     pub fn report(&self) -> Report {
         let verdicts = INVARIANTS.iter().zip(&self.breaks);
@@ -194,7 +200,7 @@ impl Explorer {
         self.next < found && found < self.bounds.states && !is_deep
     }
 
-    /// Looks at everything that can happen in the next state.
+    /// Generates and checks all successors of the next state.
     fn step(&mut self) {
         let Some(before) = self.states.get(usize_of(self.next)).copied() else {
             return;
@@ -246,7 +252,7 @@ impl Explorer {
         Verdict::of(&self.model, invariant, found)
     }
 
-    /// The events from the start to a break, each with the state that it meets, and the state after them.
+    /// Reconstructs the trace to a violation as (state before, event) pairs, and the final state.
     fn way(&self, found: &Break) -> (Vec<(State, Event)>, State) {
         let mut events = vec![found.event];
         let mut at = found.from;
@@ -261,7 +267,7 @@ impl Explorer {
         let mut way = Vec::new();
         let mut state = State::default();
         for event in events.into_iter().rev() {
-            // An event was noted as it happens in the state that was kept.
+            // Events were recorded against the canonical state.
             let mirror = self
                 .mirror
                 .filter(|_| kept(answers, state, self.mirror) != state);
@@ -278,13 +284,14 @@ impl Explorer {
     }
 }
 
-/// Of a state and its mirror image, that which a search keeps.
+/// The representative of a state under group symmetry.
 fn kept(answers: &Answers, state: State, mirror: Option<Mirror>) -> State {
     mirror.map_or(state, |mirror| state.min((mirror.state)(state, answers)))
 }
 
 impl Verdict {
-    /// What a search found out about an invariant: perhaps the way to break it, and what was expected in the end.
+    /// Builds a verdict from an optional counterexample: a trace and the assertion that fails after
+    /// it.
     fn of(
         Model { answers, .. }: &Model,
         invariant: &Invariant,
@@ -314,7 +321,8 @@ impl Verdict {
     }
 }
 
-/// Every wrong variant that makes a difference here, after the id of its rule: nobody boots in this model.
+/// The incorrect rule variants that affect this model, as (rule, variant). Bootstrap is not
+/// modelled.
 pub fn variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     wrong_variants().filter(|(rule, _)| *rule != "bootstrap")
 }

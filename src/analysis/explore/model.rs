@@ -1,7 +1,7 @@
-//! A kaas cluster in a few bytes, and everything that can happen to it.
+//! The transition relation of an abstract kaas cluster.
 //!
-//! What decides who coordinates a group, and nothing else: time, sessions, generations, offsets, transactions and the
-//! lease are left out. Somebody who runs recomputes.
+//! Only group ownership is modelled. Time, sessions, generations, offsets, transactions and the
+//! lease are omitted. Any live broker acts as controller.
 
 use super::answers::{Answers, BROKERS_MAX, Duties, GROUPS, GROUPS_MAX, Groups, Place};
 use super::event::Event;
@@ -11,26 +11,27 @@ use crate::base::limits::within;
 use crate::kaas::assignment::Health;
 use crate::protocol::rules::{Rules, Sweep};
 
-/// The whole state of a cluster, packed: a search keeps millions of them.
+/// The state of a cluster, bit-packed because a search stores millions.
 ///
-/// From the lowest bit: what each broker has in memory, the number of the assignment in the file, and the groups that
-/// somebody has joined and nobody deleted since.
+/// From the lowest bit: the state of each broker, the encoded assignment on disk, and the set of
+/// existing groups.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(u128);
 
-/// What a broker has in memory; nothing while it is down.
+/// The in-memory state of a broker; the default while it is down.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Memory {
-    /// Number of the assignment that it works with.
+    /// The encoded assignment that the broker has loaded.
     pub(crate) applied: u32,
-    /// The file has a newer version, perhaps with the same content.
+    /// A newer version is on disk, possibly with the same content.
     pub(crate) is_behind: bool,
-    /// It has read a version and not swept since.
+    /// The broker has loaded an assignment and not swept yet.
     pub(crate) owes_sweep: bool,
-    /// Groups whose entry named it when it swept last, where the sweep asks for that.
+    /// Groups pinned to the broker at its last sweep. Tracked only under the `sweep: owned`
+    /// variant.
     entered: Groups,
     pub(crate) resident: Groups,
-    /// Those with members.
+    /// Resident groups that have members.
     pub(crate) joined: Groups,
 }
 
@@ -42,13 +43,13 @@ pub(crate) struct Change<'m> {
     pub(crate) after: &'m State,
 }
 
-/// What can happen in a cluster of some brokers and groups.
+/// The abstract model of a cluster with fixed brokers, groups and rules.
 pub struct Model {
     pub(crate) answers: Answers,
 }
 
 impl Change<'_> {
-    /// Groups with their places in the file before and after, if that has changed at all.
+    /// The ownership of each group before and after; empty if the assignment is unchanged.
     pub(crate) fn places(&self) -> impl Iterator<Item = (u32, Place, Place)> {
         let [before, after] = [self.before, self.after].map(|state| state.file());
         let groups = self.answers.each_group().filter(move |_| before != after);
@@ -58,7 +59,7 @@ impl Change<'_> {
         })
     }
 
-    /// Brokers whose process runs, with their memory and the groups that they accept.
+    /// Each running broker after the transition, with its state and the groups that it accepts.
     pub(crate) fn running(&self) -> impl Iterator<Item = (u32, Memory, Groups)> {
         let running = self
             .answers
@@ -76,27 +77,29 @@ impl Change<'_> {
 }
 
 impl Model {
+    /// Creates a model with the default group ids.
+    ///
     /// # Errors
-    /// More brokers or groups than there is room for.
+    /// More than 4 brokers or 2 groups.
     pub fn new(brokers: u32, groups: u32, rules: Rules) -> Result<Self, ModelError> {
         within("groups", groups.into(), GROUPS_MAX.into())?;
         let ids = GROUPS.iter().take(usize_of(groups)).copied();
         Self::of(brokers, &ids.collect::<Vec<_>>(), rules)
     }
 
-    /// The same with groups of one's own, each another.
+    /// Creates a model with the given distinct group ids.
     ///
     /// # Errors
-    /// More brokers or groups than there is room for.
+    /// More than 4 brokers or 2 groups.
     pub fn of(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         Ok(Self {
             answers: Answers::new(brokers, groups, rules)?,
         })
     }
 
-    /// Everything that can happen next, with the state that it leads to.
+    /// Calls `visit` with each enabled event and its successor state.
     ///
-    /// Of several ways of the same length the one with the earlier events is told.
+    /// The order of the calls breaks ties between counterexamples of equal length.
     pub fn each_next(&self, state: &State, mut then: impl FnMut(Event, State)) {
         let running = || {
             self.answers
@@ -139,7 +142,7 @@ impl Model {
         }
     }
 
-    /// What clients and operators can do at a broker.
+    /// Visits the join, leave and delete requests that a broker accepts.
     fn each_request(&self, state: &State, broker: u32, then: &mut impl FnMut(Event, State)) {
         let memory = state.memory(broker);
         let Duties { accepts, .. } = self.answers.duties(memory.applied, broker);
@@ -167,7 +170,7 @@ impl Model {
                 Event::Join { broker, group },
                 state.with(broker, joined).with_known(known),
             );
-            // Whoever deletes a group sees to it that nobody uses it any more.
+            // Assume that operators delete a group only when it has no members on any broker.
             let is_used = self
                 .answers
                 .each_broker()
@@ -186,16 +189,17 @@ impl Model {
         }
     }
 
-    /// A broker becomes something else, and a version is written that says so. One that starts reads it at once.
+    /// Changes a broker's health and writes a new assignment, which a starting broker loads
+    /// immediately.
     fn turned(&self, state: &State, broker: u32, health: Health) -> Option<State> {
         let before = Answers::health(state.file(), broker);
         let mut others = self.answers.each_broker().filter(|other| *other != broker);
         let is_last = !others.any(|other| state.runs(other));
-        // Without anybody who runs no version is written.
+        // One broker must keep running to act as controller.
         if health == before || (health == Health::Dead && is_last) {
             return None;
         }
-        // A drain cannot be taken back: the broker exits and a fresh process returns.
+        // A drain cannot be cancelled: the broker becomes alive only by restarting.
         let starts = before == Health::Dead || health == Health::Alive;
         let stopped = if starts || health == Health::Dead {
             state.with(broker, Memory::default())
@@ -215,7 +219,7 @@ impl Model {
         })
     }
 
-    /// The controller recomputes, with the health that `file` has, and writes.
+    /// Recomputes with the broker health in `file` and writes the result.
     fn written(&self, state: &State, file: u32, reported: Groups) -> State {
         let file = self.answers.recomputed(file, reported);
         let next = state.with_file(file);
@@ -234,7 +238,7 @@ impl Model {
         })
     }
 
-    /// Groups that at least one report names.
+    /// Groups reported by at least one broker.
     fn reported(&self, state: &State) -> Groups {
         let told = self.answers.each_broker().map(|broker| {
             let memory = state.memory(broker);
@@ -263,7 +267,7 @@ impl Model {
         }
     }
 
-    /// A broker drops what it has to.
+    /// Runs a broker's sweep.
     pub(super) fn swept(&self, state: &State, broker: u32) -> State {
         let memory = state.memory(broker);
         let Duties {
@@ -286,12 +290,12 @@ impl Model {
 }
 
 impl State {
-    /// Number of the assignment in the file.
+    /// The encoded assignment on disk.
     pub(crate) fn file(self) -> u32 {
         self.bits(FILE_AT, ASSIGNMENT_BITS)
     }
 
-    /// Groups that somebody has joined and nobody deleted since.
+    /// Groups that were joined and have not been deleted since.
     pub(crate) fn known(self) -> Groups {
         Groups::of(self.bits(KNOWN_AT, GROUPS_MAX))
     }
@@ -310,12 +314,12 @@ impl State {
         }
     }
 
-    /// Whether the process of a broker runs; it may drain.
+    /// Whether a broker is alive or draining.
     pub(crate) fn runs(self, broker: u32) -> bool {
         Answers::health(self.file(), broker) != Health::Dead
     }
 
-    /// Each of two groups in the place of the other.
+    /// The state with the two groups swapped.
     pub(crate) fn exchanged(self, answers: &Answers) -> Self {
         let file = answers.exchanged(self.file());
         let state = self.with_file(file).with_known(self.known().exchanged());

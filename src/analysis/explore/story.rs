@@ -1,4 +1,4 @@
-//! The shortest way to break an invariant as a scenario, which plays in a whole cluster.
+//! Converts a trace of the abstract model into a scenario for the full simulation.
 
 use super::answers::Answers;
 use super::event::Event;
@@ -8,7 +8,7 @@ use crate::kaas::assignment::Health;
 use crate::scenario::rules_json;
 use crate::scenario::value::{NULL, array, member, number, object, string};
 
-/// A scenario file: the events, each with the state that it meets, and what is expected in the end.
+/// Builds a scenario that replays `trace` and ends with the `expected` assertions.
 pub(super) fn tell(
     answers: &Answers,
     (name, title): (&str, String),
@@ -30,7 +30,7 @@ pub(super) fn tell(
             step.push(note);
         }
     }
-    // Who coordinates a group is known to those who have read the last version.
+    // An `expectOwner` without `via` needs every broker to have loaded the latest assignment.
     let asks_all =
         |step: &Json| member(step, "expectOwner").is_some() && member(step, "via").is_none();
     if expected.iter().any(asks_all) {
@@ -51,7 +51,7 @@ pub(super) fn tell(
     ])
 }
 
-/// Steps that expect everything that the model knows.
+/// Assertions that the full simulation is in the given abstract state.
 pub(super) fn seen(answers: &Answers, state: State) -> Vec<Json> {
     let id = |broker: Option<u32>| string(broker.map_or("", |broker| answers.broker(broker)));
     let mut steps = Vec::new();
@@ -95,7 +95,7 @@ pub(super) fn seen(answers: &Answers, state: State) -> Vec<Json> {
 
 struct Story<'a> {
     answers: &'a Answers,
-    /// Who holds the lease.
+    /// The broker that holds the controller lease.
     holder: u32,
     steps: Vec<Vec<(&'static str, Json)>>,
 }
@@ -121,7 +121,7 @@ impl Story<'_> {
                 }
             }
             Event::Read { broker } => self.at("apply", broker),
-            // Follows the reading by itself.
+            // The `apply` step already sweeps.
             Event::Sweep { .. } => {}
             Event::Join { broker, group } => {
                 let member = [
@@ -135,7 +135,7 @@ impl Story<'_> {
                 self.ask("LeaveGroup", broker, group, [("members", array([member]))]);
             }
             Event::Delete { broker, group } => {
-                // A group that is in no memory can be deleted once somebody has committed.
+                // DeleteGroups finds a non-resident group only after an offset commit.
                 if !state.memory(broker).resident.has(group) {
                     self.ask("OffsetCommit", broker, group, []);
                 }
@@ -202,5 +202,5 @@ impl Story<'_> {
 }
 
 const MEMBER: &str = "c1";
-/// Longer than any story.
+/// Long enough that no session expires during a trace.
 const SESSION_MS: u32 = 1_800_000;

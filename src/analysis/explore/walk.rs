@@ -1,4 +1,4 @@
-//! One long way through a cluster that is too large to search, and the short one that is left of it.
+//! Random walks through models too large to search, with shrinking of counterexamples.
 
 use super::event::Event;
 use super::model::{Change, Model, State};
@@ -10,19 +10,19 @@ use crate::kaas::assignment::Health;
 use crate::protocol::rules::ListedBrokers;
 use crate::scenario::{self, ParseOptions, Scenario, ScenarioError};
 
-/// What happens in a cluster, one event after the other. Whoever walks chooses, so the same choices are the same way.
+/// One trace through a model. The caller supplies the choices, so a walk is reproducible.
 ///
-/// A sweep follows the reading at once, as it does in a whole cluster.
+/// As in the full simulation, a broker sweeps immediately after loading an assignment.
 #[derive(Clone)]
 pub struct Walk<'m> {
     model: &'m Model,
     state: State,
-    /// The events, each with the state that it met.
+    /// (State before, event) pairs.
     way: Vec<(State, Event)>,
 }
 
 impl<'m> Walk<'m> {
-    /// A way that begins as a cluster does.
+    /// Starts at the initial state.
     #[must_use]
     pub fn new(model: &'m Model) -> Self {
         Self {
@@ -38,7 +38,8 @@ impl<'m> Walk<'m> {
         u32_of(self.way.len())
     }
 
-    /// Goes on with one of the events that can happen next; any number chooses one. Returns the invariants that it breaks.
+    /// Applies the enabled event at `choice` modulo their number. Returns the invariants that it
+    /// violates.
     pub fn step(&mut self, choice: u32) -> Vec<&'static Invariant> {
         let nexts = self.nexts();
         let chosen = choice.checked_rem(u32_of(nexts.len()));
@@ -54,7 +55,7 @@ impl<'m> Walk<'m> {
         INVARIANTS.iter().filter(breaks).collect()
     }
 
-    /// What is left when events are taken out for as long as it still holds: it does not without any one of the rest.
+    /// Removes events while `holds` stays true, until no single event can be removed.
     #[must_use]
     pub fn shortened(self, holds: impl Fn(&Self) -> bool) -> Self {
         let mut kept = self;
@@ -71,7 +72,7 @@ impl<'m> Walk<'m> {
                     from += piece;
                 }
             }
-            // After one event has gone, another one may be able to.
+            // Removing one event may make another removable, so repeat at size 1.
             if piece > 1 || is_done {
                 piece /= 2;
             }
@@ -79,7 +80,7 @@ impl<'m> Walk<'m> {
         kept
     }
 
-    /// The shortest way to break an invariant that is left of this one, up to its first break.
+    /// Shrinks the walk to a minimal counterexample for the invariant, if it is violated.
     #[must_use]
     pub fn verdict(&self, invariant: &Invariant) -> Verdict {
         let breaks = |walk: &Self| walk.first_break(invariant).is_some();
@@ -91,10 +92,10 @@ impl<'m> Walk<'m> {
         Verdict::of(self.model, invariant, found)
     }
 
-    /// The way as a scenario, which expects all that is known in the end: a whole cluster passes it.
+    /// The walk as a scenario that asserts the final state. The full simulation must pass it.
     ///
     /// # Errors
-    /// A way that is too long for a scenario.
+    /// The walk exceeds the limits of a scenario.
     pub fn story(&self) -> Result<Scenario, ScenarioError> {
         let answers = &self.model.answers;
         let seen = story::seen(answers, self.state);
@@ -102,13 +103,13 @@ impl<'m> Walk<'m> {
         scenario::checked(&story, ParseOptions::default())
     }
 
-    /// How many events lead to the first break, and what was expected there.
+    /// The number of events up to the first violation, and the assertion that fails there.
     fn first_break(&self, invariant: &Invariant) -> Option<(usize, Json)> {
         let mut changes = self.changes(0).zip(1..);
         changes.find_map(|(change, events)| Some((events, (invariant.broken_by)(&change)?)))
     }
 
-    /// What has changed since so many events.
+    /// The transitions after the first `events` events.
     fn changes(&self, events: usize) -> impl Iterator<Item = Change<'_>> {
         let way = self.way.get(events..).unwrap_or_default();
         let afters = way.iter().skip(1).map(|(state, _)| state);
@@ -121,7 +122,7 @@ impl<'m> Walk<'m> {
         })
     }
 
-    /// The same way without some events, and without what cannot happen then.
+    /// Replays the walk without a range of events, skipping those that are no longer enabled.
     fn without(&self, from: usize, piece: usize) -> Self {
         let mut less = Self::new(self.model);
         let events = self.way.iter().enumerate();
@@ -144,10 +145,11 @@ impl<'m> Walk<'m> {
         }
     }
 
-    /// What can happen next, but for sweeps.
+    /// The enabled events and their successors. Sweeps never appear, because `apply` runs them.
     fn nexts(&self) -> Vec<(Event, State)> {
         let mut nexts = Vec::new();
-        // A controller that drains still lists itself, and the model does not know who that is.
+        // Under `alive-only` a draining controller still lists itself. The model does not track the
+        // controller, so skip drains.
         let drains = self.model.answers.rules.listed_brokers == ListedBrokers::All;
         self.model
             .each_next(&self.state, |event, next| match event {

@@ -1,4 +1,4 @@
-//! The sweep walks every group in memory, so that none stays that is coordinated elsewhere.
+//! After a sweep, a broker holds no stale copy of a group coordinated elsewhere.
 
 use super::{Invariant, expected_groups};
 use crate::analysis::explore::{Change, Event};

@@ -1,4 +1,4 @@
-//! A deleted group does not come back in the union of all lists.
+//! Once all brokers have caught up, none lists a deleted group.
 
 use super::{Invariant, expected_groups};
 use crate::analysis::explore::{Change, Memory};

@@ -1,4 +1,4 @@
-//! A group's first entry confirms what the hash has said so far.
+//! A group's first entry pins it to the broker that the hash selects.
 
 use super::{Invariant, expected_owner};
 use crate::analysis::explore::Change;

@@ -1,4 +1,4 @@
-//! A copy that was left behind is never visible to clients.
+//! ListGroups never returns a stale copy of a group.
 
 use super::{Invariant, expected_groups};
 use crate::analysis::explore::Change;

@@ -1,4 +1,4 @@
-//! An entry is retired when its broker leaves, and stays what it is until then.
+//! An entry does not change while its broker is alive.
 
 use super::{Invariant, expected};
 use crate::analysis::explore::{Answers, Change};

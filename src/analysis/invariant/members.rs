@@ -1,4 +1,4 @@
-//! Members lose their coordinator only when it goes, or when an entry names another one.
+//! An active group leaves an alive coordinator only if an entry pins it elsewhere.
 
 use super::{Invariant, expected_owner};
 use crate::analysis::explore::{Answers, Change};

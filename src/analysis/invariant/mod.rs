@@ -1,8 +1,8 @@
-//! What must hold in every cluster, whatever happens in whatever order.
+//! The safety properties that the explorer checks.
 //!
-//! One invariant a file, with the sentence that it states and where kaas promises it: a paragraph of its chapter on
-//! consumer groups (docs/src/architecture/consumer-groups.md of kaas-rs/kaas 44f5471). `docs/MODEL.md` shows which of them the rules and
-//! their wrong variants break, and in how many steps.
+//! Each file holds one invariant and cites its source in docs/src/architecture/consumer-groups.md
+//! of kaas-rs/kaas 44f5471. `docs/MODEL.md` lists which rule variants violate each one, and in how
+//! many steps.
 
 mod clean_sweep;
 mod deleted;
@@ -22,28 +22,28 @@ use crate::base::json::Json;
 use crate::base::messages::{Key, Message};
 use crate::scenario::value::{NULL, array, number, object, string};
 
-/// Something that must hold after every step.
+/// A property that should hold after every transition.
 pub struct Invariant {
     /// Kebab-case, in reports and `docs/MODEL.md`.
     pub id: &'static str,
-    /// The paragraph that promises it.
+    /// The passage of the kaas documentation that states it.
     pub source: &'static str,
     says: Key,
-    /// Whether it is about a state alone, however that was reached.
+    /// Whether it depends only on the resulting state, so that each state needs one check.
     pub(crate) is_of_state: bool,
-    /// The step with which a scenario expects what this change breaks.
+    /// If the transition violates the invariant, returns a scenario assertion that exposes it.
     pub(crate) broken_by: fn(&Change<'_>) -> Option<Json>,
 }
 
 impl Invariant {
-    /// What it states.
+    /// The statement of the invariant.
     #[must_use]
     pub fn sentence(&self) -> Message {
         Message::new(self.says)
     }
 }
 
-/// All of them, in the order of `docs/MODEL.md`.
+/// All invariants, in the order of `docs/MODEL.md`.
 pub const INVARIANTS: &[Invariant] = &[
     one_answer::INVARIANT,
     narrow_moves::INVARIANT,
@@ -59,12 +59,12 @@ pub const INVARIANTS: &[Invariant] = &[
     honest_list::INVARIANT,
 ];
 
-/// A step that expects something of a broker or a group.
+/// An assertion step about a broker or a group.
 fn expected(look: &'static str, of: &str, is: Json) -> Json {
     object([(look, string(of)), ("is", is)])
 }
 
-/// A step that expects a broker to coordinate a group, or nobody.
+/// Asserts the coordinator of a group, or that it has none.
 fn expected_owner(change: &Change<'_>, group: u32, broker: Option<u32>) -> Json {
     let answers = change.answers;
     let broker = broker.map_or(NULL, |broker| string(answers.broker(broker)));
@@ -75,14 +75,14 @@ fn expected_owner(change: &Change<'_>, group: u32, broker: Option<u32>) -> Json 
     )
 }
 
-/// A step that expects these groups in the memory or in the list of a broker.
+/// Asserts the resident or listed groups of a broker.
 fn expected_groups(look: &'static str, change: &Change<'_>, broker: u32, groups: Groups) -> Json {
     let ids = change.answers.ids(groups);
     let ids = array(ids.iter().map(|id| string(&**id)));
     expected(look, change.answers.broker(broker), ids)
 }
 
-/// Of two brokers for which `compare` holds not both accept a group.
+/// Checks that no two brokers for which `compare` holds accept the same group.
 fn at_most_one_accepts(change: &Change<'_>, compare: fn(Memory, Memory) -> bool) -> Option<Json> {
     let (via, group) = change.running().find_map(|(via, memory, own)| {
         let others = change.running().filter(|(other, ..)| via < *other);

@@ -1,4 +1,4 @@
-//! A recompute alone moves no group: neither a report that leaves one out, nor a first entry.
+//! A recompute alone moves no group, even if the group is unreported or gets its first entry.
 
 use super::{Invariant, expected_owner};
 use crate::analysis::explore::{Change, Event};

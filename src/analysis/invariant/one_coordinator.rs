@@ -1,4 +1,5 @@
-//! Two brokers may both think that they coordinate a group until both have read the newest version.
+//! At most one broker accepts a group. kaas violates this until all brokers have loaded the latest
+//! assignment.
 
 use super::{Invariant, at_most_one_accepts};
 use crate::analysis::explore::Change;

@@ -1,4 +1,4 @@
-//! Coordination keeps working as long as somebody is alive.
+//! Every group has an alive coordinator while any broker is alive.
 
 use super::{Invariant, expected};
 use crate::analysis::explore::{Answers, Change};

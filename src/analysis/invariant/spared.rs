@@ -1,4 +1,4 @@
-//! The sweep asks both tiers, so that no group goes that the broker still coordinates.
+//! A sweep keeps every group that the broker coordinates, by entry or by hash.
 
 use super::{Invariant, expected_groups};
 use crate::analysis::explore::{Change, Event};

@@ -1,65 +1,66 @@
-//! What new coordinators cost the consumers of a plan's groups.
+//! Estimates the impact of coordinator changes on consumers.
 //!
-//! Nobody simulates a hundred thousand groups. Two consumers were, for every way in which a group gets a new
-//! coordinator; `tests/bills.rs` plays them again and compares.
+//! Simulating the clients of every group would be too slow. The constants here come from simulating
+//! a two-consumer group for each type of failover; an integration test repeats those runs and
+//! compares.
 
 use serde::Serialize;
 
 use crate::base::collect::grouped;
 
-/// What two consumers pay for a new coordinator.
+/// The simulated impact of one coordinator failover on a group of two consumers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailoverEstimate {
-    /// Errors that they are answered in all [`PLAYS`], by Kafka's names.
+    /// Error responses by Kafka error name, summed over all [`PLAYS`] runs.
     pub refusals: &'static [(&'static str, u64)],
-    /// For how many ms each of their partitions has no reader, in every play.
+    /// How long each partition is unconsumed, in ms. The same in every run.
     pub unread_ms: u64,
 }
 
-/// Its old coordinator has died, or has forgotten it.
+/// The old coordinator crashed, or restarted and lost the group.
 pub const DIED: FailoverEstimate = FailoverEstimate {
     refusals: &[("DISCONNECTED", 128), ("UNKNOWN_MEMBER_ID", 48)],
     unread_ms: 3_000,
 };
 
-/// Its old coordinator runs on and sends it away.
+/// The old coordinator is still running and answers NOT_COORDINATOR.
 pub const LEFT: FailoverEstimate = FailoverEstimate {
     refusals: &[("NOT_COORDINATOR", 48), ("UNKNOWN_MEMBER_ID", 48)],
     unread_ms: 3_000,
 };
 
-/// Each way was played so often, begun at other moments.
+/// Simulation runs per failover type, each with a different start time.
 pub const PLAYS: u64 = 24;
 
-/// What the consumers of many groups pay.
+/// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Impact {
-    /// Groups with members that join a new coordinator.
+    /// Active groups that rejoin at a new coordinator.
     pub rebalances: u32,
-    /// Requests that are answered with an error.
+    /// Error responses, by error.
     pub refusals: Vec<Refused>,
-    /// Seconds without a reader, of all partitions together.
+    /// Partition-seconds unconsumed.
     pub unowned_seconds: u64,
 }
 
-/// How often an error is answered.
+/// The number of responses with one error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Refused {
-    /// Kafka's name; `DISCONNECTED` for a connection that broke.
+    /// The Kafka error name, or `DISCONNECTED` for a lost connection.
     pub error: &'static str,
-    /// How often.
+    /// Number of responses.
     pub count: u64,
 }
 
-/// Groups and the partitions that they read.
+/// A number of groups and the total number of partitions they consume.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Many {
     pub(super) groups: u32,
     pub(super) partitions: u64,
 }
 
-/// Groups with members that get a new coordinator.
+/// Active groups that rejoin at a new coordinator, by failover type.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Joining {
     pub(super) died: Many,

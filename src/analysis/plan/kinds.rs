@@ -1,4 +1,8 @@
-//! Groups that fare alike: one of each kind is played, and what happens to it happens to all of them.
+//! Partitions groups into equivalence classes, so that a plan simulates one representative per
+//! class.
+//!
+//! Two groups move identically if they agree in activity, in the brokers of their entries, and in
+//! their hash modulo every divisor that can occur.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,12 +18,12 @@ use crate::kaas::cluster::UNDESCRIBED;
 use crate::kaas::movement::Move;
 use crate::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
 
-/// What decides how the groups of a plan fare, and what that costs.
+/// The groups of a plan, with the attributes that determine their moves and impact.
 pub(super) struct Groups<'g> {
     pub(super) given: &'g Assignment,
-    /// In the order of their ids.
+    /// Sorted by id.
     all: Vec<Group<'g>>,
-    /// What was assumed about who has members.
+    /// States which groups are assumed to be active.
     assumption: Message,
 }
 
@@ -27,7 +31,7 @@ struct Group<'g> {
     id: &'g Arc<str>,
     has_members: bool,
     hash: u64,
-    /// Whom its entries name: a number of its own for each sequence of brokers.
+    /// Identifies the sequence of brokers in the group's entries.
     named: usize,
     partitions: u64,
 }
@@ -83,18 +87,18 @@ impl<'g> Groups<'g> {
     }
 }
 
-/// The groups of a plan by kind.
+/// The equivalence classes of a plan's groups.
 pub(super) struct Kinds<'g> {
     pub(super) groups: &'g Groups<'g>,
-    /// Groups whose hashes leave the same rest by it are in one slot throughout.
+    /// See [`hash_period`].
     pub(super) cycle: Option<u64>,
-    /// The groups that are played, one of each kind, and how many there are of the kind.
+    /// The first group of each class, with the size of the class.
     pub(super) played: BTreeMap<Arc<str>, Many>,
-    /// Those of them that have members.
+    /// The representatives that have members.
     pub(super) active: Vec<Arc<str>>,
-    /// What the brokers start from, without the entries of groups that are not played.
+    /// The initial assignment, reduced to the entries of representatives.
     pub(super) start: Assignment,
-    /// For each group, the place of the one that is played for it.
+    /// The class index of each group.
     like: Vec<usize>,
 }
 
@@ -148,7 +152,7 @@ impl<'g> Kinds<'g> {
         self.groups.assumption.clone()
     }
 
-    /// How many groups fare like these, which are played.
+    /// The total number of groups in the classes of these representatives.
     pub(super) fn like<'i>(&self, groups: impl IntoIterator<Item = &'i Arc<str>>) -> u32 {
         let counts = groups
             .into_iter()
@@ -156,9 +160,9 @@ impl<'g> Kinds<'g> {
         counts.map(|many| many.groups).sum()
     }
 
-    /// The moves of all groups, from those of the groups that are played, in their order.
+    /// Expands the moves of representatives, sorted by id, to the moves of all groups.
     pub(super) fn each(&self, played: &[Move]) -> Vec<Move> {
-        // The played ones stand in the order of their places, too: each is the first group of its kind.
+        // Id order equals class order, because each representative is the first group of its class.
         let mut moves = played.iter().peekable();
         let handovers = self.played.keys().map(|group| {
             let moved = moves.next_if(|moved| moved.group_id == *group)?;
@@ -177,8 +181,10 @@ impl<'g> Kinds<'g> {
     }
 }
 
-/// The smallest number that every divisor divides which there may be: hashes that leave the same rest are in one slot
-/// throughout. `None` where more of a group counts than its hash.
+/// The least common multiple of all hash divisors that can occur during the plan. Hashes that are
+/// congruent modulo this value always share a slot.
+///
+/// Returns `None` if the rules use more of the group id than its hash.
 pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Option<u64> {
     let mut followed = vec![*rules];
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
@@ -208,7 +214,7 @@ pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Op
     if any(|rules| rules.divisor != Divisor::default())
         || any(|rules| rules.listed_brokers != ListedBrokers::default())
     {
-        // A broker may have several rows.
+        // A broker may be listed more than once.
         let others = rows.filter(|row| row.health != Health::Alive);
         let others: BTreeSet<&str> = others.map(|row| row.id.as_str()).collect();
         least -= others.len();
@@ -222,7 +228,7 @@ pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Op
     Some(divisors.fold(1, |cycle: u64, divisor| {
         let multiples = (1..=divisor).map(|times| cycle * times);
         let common = multiples.filter(|multiple| multiple % divisor == 0).min();
-        // No hash is larger.
+        // Hashes have 32 bits.
         common.unwrap_or(cycle).min(1 << 32)
     }))
 }

@@ -1,4 +1,4 @@
-//! Which groups a change of brokers moves, step by step, and back.
+//! Predicts which groups move at each step of a rolling restart, scaling operation or rule change.
 
 pub mod bill;
 mod kinds;
@@ -25,43 +25,43 @@ use crate::kaas::movement::Move;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", untagged)]
 pub enum Change {
-    /// One batch after the other: goes down, comes back.
+    /// A rolling restart: each batch of brokers stops and starts again before the next.
     Restart {
-        /// `"all"` in slot order, or these in this order.
+        /// The brokers to restart.
         restart: Which,
-        /// Whether it announces its shutdown first.
+        /// How the brokers stop.
         how: How,
-        /// So many at a time: they go down together and come back together.
+        /// Number of brokers restarted together.
         batch: NonZeroU32,
     },
-    /// Several at a time: those of a round go down together and come back together.
+    /// A rolling restart with explicit batches.
     Rounds {
         /// The brokers of each round.
         rounds: Vec<Vec<String>>,
-        /// Whether they announce their shutdown first.
+        /// How the brokers stop.
         how: How,
     },
-    /// Crashes and stays down.
+    /// A broker crashes and stays down.
     Down {
         /// The broker.
         down: String,
     },
-    /// Announces its shutdown and stays up.
+    /// A broker starts draining and keeps running.
     Drain {
         /// The broker.
         drain: String,
     },
     /// A new broker joins.
     Add {
-        /// Its id.
+        /// The broker.
         add: String,
     },
-    /// A broker leaves for good.
+    /// A broker is deregistered.
     Remove {
-        /// Its id.
+        /// The broker.
         remove: String,
     },
-    /// From then on all brokers follow another variant of a rule.
+    /// All brokers switch to another variant of a rule.
     Rule {
         /// One of [`RULES`](crate::protocol::rules::RULES).
         rule: &'static str,
@@ -70,91 +70,92 @@ pub enum Change {
     },
 }
 
-/// Which brokers a restart goes through.
+/// The brokers of a rolling restart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Which {
     /// `"all"`.
     All(AllWord),
-    /// These, in this order.
+    /// The listed brokers, in order.
     These(Vec<String>),
 }
 
-/// The word `all`.
+/// The JSON keyword `"all"`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum AllWord {
-    /// Every broker that runs, in slot order.
+    /// Every running broker, in slot order.
     All,
 }
 
-/// How a broker goes down.
+/// How a broker stops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum How {
-    /// Its report ends with it: its entries are dropped, the hash answers.
+    /// The broker stops reporting its groups, so their entries are dropped and they are placed by
+    /// hash.
     #[default]
     Crash,
-    /// It still reports while it drains: its entries are re-picked.
+    /// The broker keeps reporting its groups while it drains, so their entries are reassigned.
     Drain,
 }
 
-/// Which groups have members. A volume shows no memory, so this is an assumption.
+/// Which groups are assumed to have members. A volume does not record membership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Active {
-    /// Groups with an entry; groups on the hash tier are quiet.
+    /// Groups pinned in `assignment.json`.
     #[default]
     Entries,
     /// All groups.
     All,
-    /// These.
+    /// The listed groups.
     These(BTreeSet<String>),
 }
 
-/// What the changes do, step by step.
+/// The predicted effect of a list of changes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Plan {
-    /// What was assumed about who has members.
+    /// States which groups are assumed to be active.
     #[serde(serialize_with = "Message::as_text")]
     pub assumption: Message,
-    /// Groups looked at.
+    /// Number of groups considered.
     pub groups: u32,
-    /// Groups that have another coordinator at the end than at the start, by group id.
+    /// Groups whose final coordinator differs from their initial one, sorted by id.
     pub moved: Vec<Move>,
     /// The steps.
     pub steps: Vec<PlanStep>,
-    /// Moves of all steps together: a group that goes and returns counts twice.
+    /// Total moves over all steps. A group that leaves and returns counts twice.
     pub moves: u32,
     /// Groups that move in at least one step.
     pub touched: u32,
     /// Groups per coordinator before the first step.
     pub load: Vec<Load>,
-    /// What all steps cost the consumers.
+    /// Consumer impact of all steps.
     pub bill: Impact,
 }
 
-/// One step and what it moves.
+/// One action of a plan and its effect.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PlanStep {
-    /// Stable code of what is done.
+    /// Stable code of the action.
     pub code: &'static str,
-    /// What is done, as a sentence.
+    /// Description of the action.
     #[serde(serialize_with = "Message::as_text")]
     pub action: Message,
-    /// The brokers it is done to; none where a rule changes.
+    /// The affected brokers; empty for a rule change.
     pub brokers: Vec<String>,
-    /// Assignment version after it; `None` if there is none that can be read.
+    /// Assignment version after the step; `None` without a valid assignment.
     #[serde(serialize_with = "crate::base::json::safe_or_null")]
     pub version: Option<i64>,
     /// Groups that move, by group id.
     pub moved: Vec<Move>,
-    /// Groups that nobody serves after it.
+    /// Groups without a running coordinator after the step.
     pub unserved: u32,
-    /// Groups per coordinator after it.
+    /// Groups per coordinator after the step.
     pub load: Vec<Load>,
-    /// What it costs the consumers.
+    /// Consumer impact of the step.
     pub bill: Impact,
 }
 
@@ -164,22 +165,22 @@ pub struct PlanStep {
 pub struct Load {
     /// The broker.
     pub broker: Arc<str>,
-    /// Groups with an entry.
+    /// Groups pinned by an entry.
     pub entries: u32,
-    /// Groups on the hash tier.
+    /// Groups placed by hash.
     pub hash: u32,
 }
 
-/// What a plan costs, in the numbers by which plans are compared.
+/// Metrics for comparing plans.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cost {
-    /// Moves of all steps together.
+    /// Total moves over all steps.
     pub moves: u32,
     /// Moves of the group that moves most often.
     pub most_for_one: u32,
-    /// The broker that coordinates most groups after any step, and how many.
+    /// The peak load after any step, as (broker, groups).
     pub fullest: Option<(Arc<str>, u32)>,
-    /// Groups of the fullest and of the emptiest broker at the end.
+    /// The (maximum, minimum) number of groups per broker at the end.
     pub end: (u32, u32),
 }
 
@@ -192,14 +193,14 @@ impl Load {
 }
 
 impl Plan {
-    /// Most groups that nobody serves after any step.
+    /// The peak number of groups without a running coordinator.
     #[must_use]
     pub fn unserved(&self) -> u32 {
         let steps = self.steps.iter().map(|step| step.unserved);
         steps.max().unwrap_or_default()
     }
 
-    /// What it costs.
+    /// Computes the metrics for comparing this plan with others.
     #[must_use]
     pub fn cost(&self) -> Cost {
         let mut times: BTreeMap<&Arc<str>, u32> = BTreeMap::new();
@@ -229,13 +230,14 @@ impl Plan {
     }
 }
 
-/// Plays the changes on a cluster that starts from an assignment.
+/// Simulates the changes on a cluster that starts from `assignment`.
 ///
-/// `groups` are the groups to look at, besides those with an entry. Active groups rejoin at
-/// their new coordinator after every step, as clients do.
+/// The plan covers `groups` and every group with an entry. Active groups rejoin at their new
+/// coordinator after each step, as clients do.
 ///
 /// # Errors
-/// A broker that is not there or is there already, too many brokers or steps.
+/// A change names an unknown broker or adds an existing one, or there are too many brokers or
+/// steps.
 pub fn plan(
     assignment: &Assignment,
     groups: &BTreeSet<Arc<str>>,
@@ -254,7 +256,7 @@ pub fn plan(
     whole(&Kinds::of(groups, cycle), changes, setup)
 }
 
-/// A plan with the moves of all groups.
+/// Simulates the representatives and expands their moves to all groups.
 fn whole(kinds: &Kinds<'_>, changes: &[Change], setup: &Setup) -> Result<Plan, ModelError> {
     let mut plan = play(kinds, changes, setup)?;
     plan.moved = kinds.each(&plan.moved);

@@ -1,4 +1,4 @@
-//! The cluster that the changes of a plan are played on.
+//! Applies the changes of a plan to a simulated cluster.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,7 +17,8 @@ use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
 use crate::sim::session::refresh;
 
-/// A plan that counts all groups, and names the moves of those that are played.
+/// Returns a plan whose counts cover all groups but whose move lists contain only class
+/// representatives.
 pub(super) fn play(
     kinds: &Kinds<'_>,
     changes: &[Change],
@@ -41,7 +42,7 @@ pub(super) fn play(
     let (load, _) = play.loads();
     let mut steps = Vec::new();
     for change in changes {
-        // Which brokers "all" are is known only when this change's turn comes.
+        // "all" depends on earlier changes, so each change is expanded just before it runs.
         for act in acts(&play.cluster, change) {
             within("steps of a plan", u64_of(steps.len()) + 1, PLAN_STEPS_MAX)?;
             steps.push(play.step(act)?);
@@ -64,9 +65,9 @@ pub(super) fn play(
 struct Play<'k> {
     cluster: Cluster,
     kinds: &'k Kinds<'k>,
-    /// Who serves each of the groups that have members.
+    /// The running coordinator of each active representative.
     servers: Vec<Option<Arc<str>>>,
-    /// At all steps so far.
+    /// Accumulated over all steps.
     joined: Joining,
 }
 
@@ -102,7 +103,7 @@ impl Play<'_> {
         movement::moves(before, after, self.kinds.played.keys())
     }
 
-    /// Groups by coordinator, and how many nobody serves.
+    /// Returns the load per coordinator and the number of groups without a running one.
     fn loads(&self) -> (Vec<Load>, u32) {
         let idle = |broker| Load {
             broker,
@@ -124,7 +125,7 @@ impl Play<'_> {
                 unserved += count;
             }
             let at = place(&loads, broker, |load| &load.broker).unwrap_or_else(|at| {
-                // An entry may name a stranger.
+                // An entry may point to an unregistered broker.
                 loads.insert(at, idle(Arc::from(broker)));
                 at
             });
@@ -139,8 +140,8 @@ impl Play<'_> {
         (loads, unserved)
     }
 
-    /// Groups with members join the broker that coordinates them now, unless it has them in memory. One that nobody
-    /// serves waits.
+    /// Joins each active group at its coordinator, unless the group is already loaded there or the
+    /// coordinator is down.
     fn join(&mut self, done: &[Command]) -> Joining {
         let live = self.cluster.live();
         let runs_on = |id: &Arc<str>| {
@@ -156,7 +157,7 @@ impl Play<'_> {
             if owner.is_none_or(|id| self.cluster.group(group, Some(id)).is_some()) {
                 continue;
             }
-            // The only refusal possible is that nobody serves it.
+            // This fails only if the group has no running coordinator.
             let _ = self.cluster.apply(&Command::Touch {
                 group: group.to_string(),
                 broker: None,
@@ -174,18 +175,18 @@ impl Play<'_> {
     }
 }
 
-/// Where a broker stands among those that are sorted by id, or would stand.
+/// Binary search by broker id.
 fn place<T>(sorted: &[T], id: &str, of: impl Fn(&T) -> &Arc<str>) -> Result<usize, usize> {
     sorted.binary_search_by(|one| (**of(one)).cmp(id))
 }
 
-/// What is done in one step, mostly to one broker.
+/// The commands or rule change of one plan step.
 struct Act {
     action: Message,
     brokers: Vec<String>,
     /// One for each broker.
     commands: Vec<Command>,
-    /// Those that hold from now on, if they change.
+    /// The new rules, if they change.
     rules: Option<Rules>,
 }
 
@@ -206,7 +207,7 @@ impl Act {
     }
 }
 
-/// The single acts of a change, in order.
+/// Expands a change into steps.
 fn acts(cluster: &Cluster, change: &Change) -> Vec<Act> {
     let down =
         |ids: &[String]| Act::of_all(keys::PLAN_DOWN, ids, |broker| Command::Kill { broker });
@@ -227,7 +228,7 @@ fn acts(cluster: &Cluster, change: &Change) -> Vec<Act> {
             batch,
         } => {
             let ids: Vec<String> = match restart {
-                // One that is down already has nothing to restart.
+                // Brokers that are already down are not restarted.
                 Which::All(_) => cluster.live().iter().map(ToString::to_string).collect(),
                 Which::These(ids) => ids.clone(),
             };

@@ -1,4 +1,4 @@
-//! A plan beside those that could have been: under wrong variants of the rules, and in other orders.
+//! Compares a plan with the same changes under incorrect rule variants.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,69 +16,69 @@ use crate::kaas::assignment::{Assignment, Health};
 use crate::kaas::command::Setup;
 use crate::protocol::rules::wrong_variants;
 
-/// What is known before a rollout.
+/// The cluster state that a plan starts from.
 pub struct Known<'a> {
-    /// What the brokers start from.
+    /// The initial assignment.
     pub assignment: &'a Assignment,
-    /// The groups to look at, besides those with an entry.
+    /// Groups to consider in addition to those with an entry.
     pub groups: &'a BTreeSet<Arc<str>>,
-    /// How many partitions a group reads.
+    /// Number of partitions consumed, by group id.
     pub partitions: &'a BTreeMap<&'a str, u32>,
     /// Which groups have members.
     pub active: &'a Active,
 }
 
-/// A plan and what it is compared with.
+/// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Rollout {
     /// The plan.
     #[serde(flatten)]
     pub plan: Plan,
-    /// Whose bills its own are made of.
+    /// Describes the consumers that the impact estimate assumes.
     #[serde(serialize_with = "Message::as_text")]
     pub consumers: Message,
-    /// The same changes under each wrong variant of a rule.
+    /// The outcome under each incorrect rule variant.
     pub wrong: Vec<Wrong>,
-    /// The order that moves least; `None` unless the first change restarts several batches, where too many groups fare
-    /// differently to play them all, and from [`rollout_as_given`].
+    /// The restart order with the fewest moves. `None` if the first change is not a restart of
+    /// several batches, if the search would be too expensive, and from [`rollout_as_given`].
     pub order: Option<Order>,
 }
 
-/// The same changes under a wrong variant of one rule.
+/// The outcome of a plan under an incorrect variant of one rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Wrong {
     /// One of [`RULES`](crate::protocol::rules::RULES).
     pub rule: &'static str,
     /// Its variant.
     pub variant: &'static str,
-    /// Moves of all steps together; `None`: too many groups fare differently to play them all.
+    /// Total moves; `None` if there are too many group classes to simulate.
     pub moves: Option<u32>,
-    /// Most groups that nobody serves after any step.
+    /// The peak number of groups without a running coordinator.
     pub unserved: Option<u32>,
-    /// The same as a sentence.
+    /// A one-sentence summary.
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
 
-/// The order of a restart that moves least.
+/// The restart order with the fewest moves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Order {
-    /// The brokers; in the order of the plan itself if no other moves less.
+    /// The brokers in restart order. The requested order wins ties.
     pub brokers: Vec<String>,
-    /// Moves of all steps together.
+    /// Total moves over all steps.
     pub moves: u32,
-    /// Whether it is the best of all orders, not only of the simple ones.
+    /// Whether all permutations were tried, rather than only the orders by slot and by load.
     pub exhaustive: bool,
-    /// The same as a sentence.
+    /// A one-sentence summary.
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
 
-/// Plays the changes as [`plan`](super::plan) does, and again under other rules and in other orders.
+/// Computes a [`plan`](super::plan) and compares it with other rule variants and restart orders.
 ///
 /// # Errors
-/// Those of a plan.
+/// See [`plan`](super::plan).
 pub fn rollout(
     known: &Known<'_>,
     changes: &[Change],
@@ -91,10 +91,10 @@ pub fn rollout(
     })
 }
 
-/// The same in the given order alone: others can take a hundred times as long.
+/// Like [`rollout`], without the search for a better order, which simulates up to 120 more plans.
 ///
 /// # Errors
-/// Those of a plan.
+/// See [`plan`](super::plan).
 pub fn rollout_as_given(
     known: &Known<'_>,
     changes: &[Change],
@@ -123,14 +123,14 @@ fn wrong(
     let groups = own.groups;
     let variants = (0..).zip(wrong_variants()).map(|(place, (rule, variant))| {
         let mut setup = setup.clone();
-        // It is one of the rule's own.
+        // Cannot fail: the variant comes from the rule table.
         let _ = setup.rules.set(rule, variant);
         let cycle = cycle(groups.given, changes, &setup.rules);
         (cycle, (place, rule, variant, setup))
     });
     let mut all = Vec::new();
     for (cycle, alike) in grouped(variants) {
-        // Each group is of its own kind without a cycle: too many are not even sorted.
+        // Without a period each group is its own class, so check the limit before classifying.
         let is_bearable = |kinds| work(kinds, plan, 1) <= JOINS_MAX;
         let others;
         let kinds = if cycle == own.cycle {
@@ -174,7 +174,7 @@ fn wrong(
     Ok(all.into_iter().map(|(_, wrong)| wrong).collect())
 }
 
-/// Joins that it takes to play a plan so many times.
+/// An upper bound on the joins needed to simulate a plan `times` times.
 fn work(kinds: usize, plan: &Plan, times: usize) -> u64 {
     let steps = u64_of(plan.steps.len());
     u64_of(kinds)
@@ -182,10 +182,10 @@ fn work(kinds: usize, plan: &Plan, times: usize) -> u64 {
         .saturating_mul(u64_of(times))
 }
 
-/// The order that moves least; see [`Rollout::order`].
+/// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
 ///
 /// # Errors
-/// Those of a plan.
+/// See [`plan`](super::plan).
 pub fn cheapest_order(
     known: &Known<'_>,
     changes: &[Change],
@@ -259,7 +259,8 @@ fn order(
     }))
 }
 
-/// Brokers that an assignment does not call dead, in slot order. Of several rows of a broker the last counts.
+/// Alive and draining brokers in slot order. If a broker is listed more than once, the last record
+/// wins.
 fn running(assignment: &Assignment) -> Vec<String> {
     let mut running: BTreeMap<&String, bool> = BTreeMap::new();
     for row in &assignment.brokers {
@@ -283,7 +284,7 @@ fn permutations(ids: &[String]) -> Vec<Vec<String>> {
     orders.collect()
 }
 
-/// By slot and by load, either way.
+/// The orders by slot and by load, descending and ascending.
 fn simple(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     let groups: BTreeMap<&str, u32> = load
         .iter()
@@ -296,7 +297,7 @@ fn simple(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     vec![reversed(&by_slot), reversed(&by_load), by_slot, by_load]
 }
 
-/// Brokers up to which all orders are tried: 120 of them.
+/// Up to this many brokers, all permutations (120) are tried.
 const PERMUTED_MAX: usize = 5;
-/// Groups times steps that are played for one wrong variant, or for all orders.
+/// Limit on classes × steps simulated for one rule variant, or for all restart orders together.
 const JOINS_MAX: u64 = 100_000;

@@ -1,4 +1,4 @@
-//! Two snapshots of a volume, or two assignments: which groups change coordinator, and why.
+//! Compares two volumes: which groups change coordinator, and why.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,16 +10,16 @@ use crate::analysis::volume::report::{group_ids, view_of};
 use crate::base::cast::u32_of;
 use crate::kaas::movement::{Move, moves};
 
-/// What differs; in JSON all names are camelCase.
+/// The differences between two volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Diff {
-    /// Groups that change coordinator, sorted by the bytes of their ids. A group that only one
-    /// side knows is asked for on both, because the rules answer for any id.
+    /// Groups that change coordinator, sorted by id. Any id can be routed, so this includes groups
+    /// present in only one volume.
     pub moved: Vec<Move>,
-    /// Groups that only the first side knows, by entry or file.
+    /// Groups with an entry or offsets file only in the first volume.
     pub only_before: Vec<String>,
-    /// Groups that only the second side knows.
+    /// Groups with an entry or offsets file only in the second volume.
     pub only_after: Vec<String>,
     /// Counts.
     pub totals: DiffTotals,
@@ -29,15 +29,15 @@ pub struct Diff {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DiffTotals {
-    /// Groups that either side knows.
+    /// Groups in either volume.
     pub groups: u32,
-    /// Those that change coordinator.
+    /// Groups that change coordinator.
     pub moved: u32,
-    /// Those that do not.
+    /// Groups that keep their coordinator.
     pub stayed: u32,
-    /// Groups that only the first side knows.
+    /// Groups only in the first volume.
     pub only_before: u32,
-    /// Groups that only the second side knows.
+    /// Groups only in the second volume.
     pub only_after: u32,
 }
 

@@ -1,4 +1,4 @@
-//! `assignment.json` with very many entries, decoded some at a time.
+//! Decodes `assignment.json` in batches, so that a large file does not block the page.
 
 use std::sync::Arc;
 
@@ -6,23 +6,23 @@ use crate::analysis::volume::AssignmentFile;
 use crate::base::json::{Json, Kind, Members, Path};
 use crate::kaas::assignment::{Assignment, GroupEntry};
 
-/// What has been decoded so far.
+/// A partly decoded `assignment.json`.
 #[derive(Default)]
 pub(super) struct Decoder {
     text: Members,
-    /// The file without its entries, and those.
+    /// The file with `consumerGroups` taken out of its JSON, and the elements of that array.
     parts: Option<(AssignmentFile, Vec<Json>)>,
     is_done: bool,
 }
 
 impl Decoder {
-    /// Goes on in a text, which is always the same. False: it is done, or this text is odd, and whoever reads it at once
-    /// learns why.
+    /// Decodes the next batch of `text`, which must be the same on every call. Returns `false` when
+    /// done, or when the text is invalid or unusual and needs [`AssignmentFile::parse`].
     pub fn step(&mut self, text: &str) -> bool {
         self.go_on(text).unwrap_or(false)
     }
 
-    /// The file, if all of it is decoded.
+    /// Returns the file if it was decoded completely.
     pub fn finish(self) -> Option<AssignmentFile> {
         let (mut file, rows) = self.parts.filter(|_| self.is_done)?;
         *entries_of(Arc::get_mut(&mut file.json)?)? = rows;
@@ -66,5 +66,5 @@ fn entries_of(json: &mut Json) -> Option<&mut Vec<Json>> {
     }
 }
 
-/// Entries at a time.
+/// Entries decoded per step.
 const STEP: usize = 500;

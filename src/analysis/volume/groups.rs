@@ -1,32 +1,32 @@
-//! The groups of a volume, those with a file and those with an entry brought together.
+//! Joins the offsets files and the assignment entries of a volume by group id.
 
 use crate::analysis::volume::{GroupFile, Volume};
 use crate::base::cast::{u32_of, usize_of};
 use crate::kaas::assignment::GroupEntry;
 
-/// A group that a volume knows.
+/// A group that has an offsets file, an entry or both.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Group<'a> {
-    /// Its id.
+    /// Group id.
     pub id: &'a str,
-    /// The file that its coordinator opens.
+    /// The offsets file that the coordinator opens.
     pub file: Option<&'a GroupFile>,
-    /// Its entries, if it has any.
+    /// The group's entries in `assignment.json`.
     pub entries: Option<Entries>,
 }
 
-/// The entries of a group: places in `consumerGroups`.
+/// Indexes of a group's entries in `consumerGroups`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Entries {
-    /// The first one, which readers take.
+    /// The first entry, which brokers use.
     pub first: u32,
-    /// The last one.
+    /// The last entry, which the controller uses.
     pub last: u32,
-    /// How many there are.
+    /// Number of entries.
     pub count: u32,
 }
 
-/// A group by the places of what belongs to it, which last as long as the volume is the same.
+/// A [`Group`] stored as indexes into its volume, so that it holds no borrow.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Known {
     file: Option<u32>,
@@ -60,12 +60,12 @@ impl Known {
         all
     }
 
-    /// Room for so many groups is mostly enough.
+    /// An estimate of the number of groups, for preallocation.
     pub fn about(volume: &Volume) -> usize {
         volume.groups.len().max(rows(volume).len())
     }
 
-    /// The group itself.
+    /// Looks up the group in the volume that this reference was made from.
     pub fn of(self, volume: &Volume) -> Group<'_> {
         let rows = rows(volume);
         let named = self.entries.map(|entries| id(rows, entries.first));

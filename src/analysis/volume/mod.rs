@@ -29,50 +29,50 @@ use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 
-/// One file or directory of a snapshot.
+/// A file or directory of a volume snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct File {
-    /// Path with `/`, relative to the volume or to any folder above it.
+    /// `/`-separated path, relative to the volume or to any directory above it.
     pub path: String,
-    /// What it is.
+    /// File or directory.
     pub kind: FileKind,
-    /// Its text; none for directories and for what could not be read.
+    /// The content; `None` for directories and for files that were not read.
     pub text: Option<String>,
-    /// Why there is no text.
+    /// Why the file could not be read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
 }
 
-/// A file of a snapshot whose texts somebody else holds; see [`File`].
+/// A borrowed [`File`].
 #[derive(Clone, Copy, Debug)]
 pub struct FileView<'a> {
-    /// Path with `/`.
+    /// `/`-separated path.
     pub path: &'a str,
-    /// What it is.
+    /// File or directory.
     pub kind: FileKind,
-    /// Its text.
+    /// The content, if it was read.
     pub text: Option<&'a str>,
-    /// Why there is no text.
+    /// Why the file could not be read.
     pub problem: Option<&'a str>,
 }
 
-/// What a path names.
+/// The type of a directory entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FileKind {
     /// A file.
     #[default]
     File,
-    /// A directory; pickers of browsers cannot see empty ones.
+    /// A directory. Browser folder pickers omit empty ones.
     Dir,
 }
 
-/// The volume, decoded. Paths are relative to `__cluster`.
+/// A decoded volume. Paths are relative to `__cluster`.
 #[derive(Clone, Debug, Default)]
 pub struct Volume {
-    /// What stood before the relative paths: `""`, `__cluster`, `backup/__cluster`, ...
+    /// The prefix removed from the input paths, such as `""`, `__cluster` or `backup/__cluster`.
     pub root: String,
-    /// `assignment.json`; `None` if it is not there.
+    /// `assignment.json`; `None` if it is missing.
     pub assignment: Option<Content<AssignmentFile>>,
     /// Files and directories named `*.json` in `__consumer_offsets`, sorted by group id.
     pub groups: Vec<GroupFile>,
@@ -88,56 +88,56 @@ pub struct Volume {
     pub markers: Vec<OfBroker<Marker>>,
     /// Everything else inside the known directories, sorted by path.
     pub strays: Vec<Stray>,
-    /// Known directories that are missing here though they are there, or of which a part is missing, and why; none: it is
-    /// a file. `__cluster` stands for all of them.
+    /// Coordination directories that could not be listed completely, each with the reason (`None`:
+    /// the path is a file). `__cluster` means the whole volume.
     pub unread: Vec<(String, Option<String>)>,
-    /// Paths that do not belong to this volume, as they were given.
+    /// Input paths outside the volume's root.
     pub outside: Vec<String>,
 }
 
-/// A file as its reader in kaas meets it.
+/// The result of loading a file as kaas would.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Content<T> {
-    /// It decodes.
+    /// The decoded value.
     Loaded(T),
-    /// It has no bytes at all.
+    /// The file has zero length.
     Empty,
-    /// kaas refuses it.
+    /// kaas rejects the content.
     Refused(JsonError),
-    /// There is no text to judge, and this is why.
+    /// This tool could not read the file, for the given reason.
     Unreadable(String),
-    /// It is a directory.
+    /// The path is a directory.
     Directory,
 }
 
-/// `assignment.json` decoded, and its text as a value for places.
+/// A decoded `assignment.json`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AssignmentFile {
     /// The assignment.
     pub assignment: Arc<Assignment>,
-    /// The same with places.
+    /// The parsed JSON, which gives findings their line and column.
     pub json: Arc<Json>,
 }
 
-/// The file of one group.
+/// The offsets file of a consumer group.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GroupFile {
     /// Group id: the name without `.json`.
     pub group_id: String,
     /// Relative path.
     pub path: String,
-    /// What is in it.
+    /// The load result.
     pub content: Content<OffsetsFile>,
 }
 
-/// A transaction slot.
+/// A transaction state file, `txn_state/slot-N.json`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlotFile {
-    /// Number, 0 to 49.
+    /// Slot number, 0 to 49.
     pub slot: u32,
     /// Relative path.
     pub path: String,
-    /// What is in it.
+    /// The load result.
     pub content: Content<Slot>,
 }
 
@@ -148,38 +148,38 @@ pub struct OfBroker<T> {
     pub broker: String,
     /// Relative path.
     pub path: String,
-    /// What is in it.
+    /// The load result.
     pub content: Content<T>,
 }
 
-/// Something that no reader of kaas takes for content.
+/// A file in a coordination directory that kaas never loads.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stray {
     /// Relative path.
     pub path: String,
-    /// What it is.
+    /// Classification by name.
     pub kind: StrayKind,
-    /// Its text, if it could be read.
+    /// The content, if it was read.
     pub text: Option<String>,
-    /// Why it could not be read. Then its name may be another one too.
+    /// Why the file could not be read. If the name is not UTF-8, `path` only approximates it.
     pub problem: Option<String>,
 }
 
-/// Kinds of strays.
+/// Why a stray file exists, judged by its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StrayKind {
-    /// `NAME.tmp`: the write it came from did not happen.
+    /// `NAME.tmp`, left by an interrupted atomic write.
     Leftover,
-    /// `.nfs…`: a file deleted while somebody had it open.
+    /// `.nfs…`, left when an open file is deleted on NFS.
     NfsTombstone,
-    /// In `txn_state`, named almost like a slot.
+    /// `txn_state/slot-X.json` where X is not a valid slot number.
     NoSlot,
-    /// A name that means nothing here.
+    /// Any other name.
     Other,
 }
 
 impl File {
-    /// The same without its texts.
+    /// Borrows the file.
     #[must_use]
     pub fn view(&self) -> FileView<'_> {
         FileView {
@@ -234,20 +234,22 @@ pub fn is_secret(path: &str) -> bool {
     !of_groups && LAYOUT.secrets.iter().any(is_copy)
 }
 
-/// Reads a snapshot file by file: nobody has to hold all texts, or to wait until all of them are decoded.
+/// Builds a [`Volume`] one file at a time, so that a caller need not hold every text in memory and
+/// can yield between files.
 #[derive(Default)]
 pub struct Reader {
     root: Vec<String>,
     volume: Volume,
-    /// All but the files of groups, by relative path.
+    /// Every file except group offsets files, by relative path.
     others: BTreeMap<String, File>,
     entries: entries::Decoder,
-    /// Why not all of the volume was there to take.
+    /// Why the input ended early, if it did.
     cut: Option<String>,
 }
 
 impl Reader {
-    /// For the volume that these paths lead to. Without any it stands at the root of its files.
+    /// Creates a reader whose root is detected from `paths`. With no paths, files are taken as
+    /// relative to `__cluster`.
     #[must_use]
     pub fn of<'a>(paths: impl Iterator<Item = &'a str>) -> Self {
         Self {
@@ -256,7 +258,7 @@ impl Reader {
         }
     }
 
-    /// Takes one more file, in any order; of two with the same path the last counts.
+    /// Adds a file, in any order. If a path is added twice, the last file wins.
     pub fn take(&mut self, file: FileView<'_>) {
         let parts = components(file.path);
         let inside = parts.split_at_checked(self.root.len());
@@ -286,8 +288,10 @@ impl Reader {
         }
     }
 
-    /// Decodes some more entries of `assignment.json`, after the last file. False: there are no more. Who does not wait
-    /// for that has [`Self::finish`] decode them at once.
+    /// Decodes the next batch of `assignment.json` entries and returns whether more remain. Call it
+    /// after the last file.
+    ///
+    /// Optional: otherwise [`Self::finish`] decodes the file in one go.
     pub fn step(&mut self) -> bool {
         let file = self.others.get(ASSIGNMENT);
         let file = file.filter(|file| file.kind == FileKind::File);
@@ -295,7 +299,7 @@ impl Reader {
         text.is_some_and(|text| self.entries.step(text))
     }
 
-    /// The volume with all that was taken.
+    /// Decodes the remaining files and returns the volume.
     #[must_use]
     pub fn finish(mut self) -> Volume {
         let mut volume = self.volume;
@@ -308,7 +312,7 @@ impl Reader {
             volume.take(path, file);
         }
         if let Some(reason) = self.cut {
-            // It may be in the part that is missing.
+            // A missing assignment.json may be in the part that was not read.
             match volume.assignment {
                 None => volume.assignment = Some(Content::Unreadable(reason)),
                 Some(_) => volume.unread.push(("__cluster".to_owned(), Some(reason))),
@@ -330,7 +334,7 @@ impl Reader {
 }
 
 impl Volume {
-    /// Reads a snapshot. Files in any order; of two with the same path the last counts.
+    /// Decodes a snapshot from files in any order. If a path occurs twice, the last file wins.
     #[must_use]
     pub fn read(files: Vec<File>) -> Self {
         let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
@@ -349,27 +353,28 @@ impl Volume {
         }
     }
 
-    /// Whether each group has its file here that has one at all.
+    /// Whether `__consumer_offsets` was listed completely.
     pub(crate) fn has_all_groups(&self) -> bool {
         let mut unread = self.unread.iter();
         !unread.any(|(folder, _)| ["__cluster", "__consumer_offsets"].contains(&folder.as_str()))
     }
 
-    /// The file that a coordinator opens for this group, also for an id with slashes.
+    /// The offsets file that a coordinator opens for this group. The id may contain slashes.
     #[must_use]
     pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {
         let at = self.place_of_file(group_id)?;
         self.files_like(group_id).get(usize_of(at))
     }
 
-    /// Where it stands in [`Self::files_like`].
+    /// The index of the group's file in [`Self::files_for`].
     fn place_of_file(&self, group_id: &str) -> Option<u32> {
         let files = self.files_like(group_id);
         let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
         at.ok().map(u32_of)
     }
 
-    /// The files among which that of this group is: a direct one has no slash in its id, a nested one has.
+    /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
+    /// otherwise `groups`.
     fn files_like(&self, group_id: &str) -> &[GroupFile] {
         if group_id.contains('/') {
             &self.nested_groups
@@ -413,7 +418,7 @@ impl Volume {
                     .filter(|_| name.ends_with(".json"));
                 take_of_broker(&mut self.markers, strays, broker, path, file, Marker::parse);
             }
-            // Directories above, and whatever else lies at the top: credentials and acls among it.
+            // Intermediate directories and other top-level files, including credentials and ACLs.
             _ => {}
         }
     }
@@ -448,7 +453,7 @@ impl Volume {
 }
 
 impl<T> Content<T> {
-    /// What it decodes to.
+    /// The decoded value, if the file loaded.
     #[must_use]
     pub const fn loaded(&self) -> Option<&T> {
         match self {
@@ -502,7 +507,8 @@ fn content<T>(file: FileView<'_>, parse: impl Fn(&str) -> Result<T, JsonError>) 
     }
 }
 
-/// The problem of a file whose bytes are no text: kaas refuses it too, whatever it is.
+/// The [`File::problem`] code for content that is not UTF-8. Unlike other read failures, it means
+/// that kaas rejects the file too. Never translate it.
 pub const NOT_UTF8: &str = "not UTF-8";
 
 fn group_file(group_id: &str, file: FileView<'_>) -> GroupFile {
@@ -539,8 +545,8 @@ fn stray(path: String, file: File) -> Stray {
     }
 }
 
-/// The folder that holds the volume: the parent of something that kaas keeps at its top.
-/// Of several the one called `__cluster`, then the one highest up, then the first by name.
+/// Finds the volume's root: the parent of a top-level kaas file or directory. Prefers one named
+/// `__cluster`, then the shallowest, then the first by name.
 fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut best: Option<(bool, usize, Vec<&str>)> = None;
     for path in paths {
@@ -557,7 +563,7 @@ fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String> {
             if best.as_ref().is_none_or(|best| candidate < *best) {
                 best = Some(candidate);
             }
-            // What lies deeper in this path lies inside that root.
+            // Deeper components are inside this root.
             break;
         }
     }
@@ -565,7 +571,7 @@ fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String> {
     root.into_iter().map(str::to_owned).collect()
 }
 
-/// The names of a path; empty ones and `.` name nothing.
+/// Splits a path, dropping empty and `.` components.
 fn components(path: &str) -> Vec<&str> {
     path.split('/')
         .filter(|part| !part.is_empty() && *part != ".")

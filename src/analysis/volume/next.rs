@@ -1,4 +1,4 @@
-//! What the next recompute would move if nothing else changed before it.
+//! Predicts which groups the controller's next recompute moves if nothing else changes.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -14,11 +14,11 @@ use crate::kaas::movement::{Move, moves};
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
 
-/// Those of the groups with these places in the order of their ids that the next recompute gives another coordinator.
-/// What becomes of a group depends on no other group, so that a caller may ask for some at a time.
+/// Returns the moves that the next recompute causes for a range of groups, in id order. Groups are
+/// independent, so a caller can work in batches.
 ///
-/// A volume shows no memory. Assumed is that a group with an entry is reported by the broker that
-/// the entry names, if that broker runs, and that no other group is reported.
+/// A volume does not record broker memory. This assumes that each pinned group is reported by its
+/// broker, if that broker is running, and that no other group is reported.
 #[must_use]
 pub fn next_recompute(volume: &Volume, analyzed: &Analyzed, range: Range<usize>) -> Vec<Move> {
     let (Some(view), Some(known)) = (analyzed.view.as_deref(), analyzed.groups.get(range)) else {
@@ -44,7 +44,7 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
     let entries = groups.iter().filter_map(|group| group.entries);
     let reported = entries.clone().filter_map(|entries| entry(entries.first));
     let reported = reported.filter(|entry| view.serves(&entry.broker));
-    // The controller knows the last entry, readers take the first.
+    // With duplicate entries the controller uses the last and brokers use the first.
     let previous = entries.filter_map(|entries| entry(entries.last));
     let inputs = Inputs {
         previous: Some(&Assignment {
@@ -75,7 +75,7 @@ mod tests {
     use crate::analysis::volume::report::Analysis;
     use crate::analysis::volume::{File, FileKind};
 
-    /// Of all groups, asked for so many at a time.
+    /// The moves of all groups, computed `batch` groups at a time.
     fn all(volume: &Volume, piece: usize) -> Vec<Move> {
         let mut analysis = Analysis::new(volume);
         while analysis.step(volume) {}

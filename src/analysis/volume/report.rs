@@ -1,4 +1,4 @@
-//! What a volume says: every group, every transaction, every finding.
+//! The report on a volume: brokers, groups, transactions and findings.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -17,49 +17,49 @@ use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::{Divisor, Rules};
 
-/// The report on a volume; in JSON all names are camelCase.
+/// The result of [`analyze`].
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
-    /// Whether brokers accept `assignment.json`. If not, nobody coordinates anything.
+    /// Whether brokers accept `assignment.json`. If not, no group has a coordinator.
     pub assignment_accepted: bool,
-    /// Its version; a decimal string beyond 2^53.
+    /// Assignment version; serialized as a decimal string from 2^53.
     #[serde(serialize_with = "json::safe_or_null")]
     pub assignment_version: Option<i64>,
-    /// Its controller epoch; a decimal string beyond 2^53.
+    /// Controller epoch; serialized as a decimal string from 2^53.
     #[serde(serialize_with = "json::safe_or_null")]
     pub controller_epoch: Option<i64>,
-    /// The broker that wrote it.
+    /// The controller that wrote the assignment.
     pub controller: Option<String>,
-    /// When it was written, as it stands in the file.
+    /// The assignment's `generatedAt`, verbatim.
     pub generated_at: Option<String>,
-    /// Broker rows in slot order, duplicates included.
+    /// Brokers in slot order, duplicates included.
     pub brokers: Vec<BrokerReport>,
     /// Every group that has an entry or a file in `__consumer_offsets`, sorted by the bytes of its id.
     pub groups: Vec<GroupReport>,
     /// Every transaction in a slot that kaas reads, sorted by the bytes of its id, then by slot.
     pub transactions: Vec<TransactionReport>,
-    /// What was found, sorted by file, line, column and code.
+    /// Findings, sorted by file, line, column and code.
     pub findings: Vec<Finding>,
     /// Counts.
     pub totals: Totals,
 }
 
-/// A broker row.
+/// A broker listed in `assignment.json`, with its load.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerReport {
     /// Broker id.
     pub id: String,
-    /// Its slot: hash mod number of rows.
+    /// The value of `hash % broker count` that selects this broker.
     pub slot: u32,
-    /// Health of the broker (of its last row).
+    /// Health. If the broker is listed more than once, the last record wins.
     pub health: Health,
-    /// As it stands in the file.
+    /// The broker's `lastSeen`, verbatim.
     pub last_seen: String,
     /// Groups that it coordinates.
     pub groups: u32,
-    /// Those of them with an entry.
+    /// How many of those groups are pinned by an entry.
     pub explicit: u32,
     /// Transactions that it coordinates.
     pub transactions: u32,
@@ -67,25 +67,25 @@ pub struct BrokerReport {
     pub partitions: u32,
 }
 
-/// A group.
+/// A consumer group with its coordinator and committed offsets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupReport {
     /// Group id.
     pub group_id: String,
-    /// The broker that the rules name, whatever its health.
+    /// The coordinator, regardless of its health.
     pub owner: Option<String>,
-    /// Whether that broker has a row and is alive or draining.
+    /// Whether the coordinator is listed as alive or draining.
     pub served: bool,
-    /// The tier that named it.
+    /// Whether an entry or the hash selected the coordinator.
     pub tier: Tier,
-    /// Entries of this group in the file.
+    /// Number of entries for this group in `assignment.json`.
     pub entries: u32,
-    /// What the hash alone says.
+    /// The coordinator that the group would have without an entry.
     pub hash_answer: Option<String>,
-    /// Where the hash points when everybody is alive.
+    /// The broker that the hash selects when all brokers are alive.
     pub home_broker: Option<String>,
-    /// Its offsets file; none if it has none.
+    /// The group's offsets file, if any.
     pub file: Option<FileReport>,
     /// The offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`.
     pub offsets: Vec<OffsetReport>,
@@ -93,13 +93,13 @@ pub struct GroupReport {
     pub oddities: Vec<&'static str>,
 }
 
-/// An offsets file.
+/// A summary of an offsets file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FileReport {
-    /// Whether kaas loads it. If not, it has no keys for kaas.
+    /// Whether kaas loads the file. If not, both counts are 0.
     pub loads: bool,
-    /// Keys, each once.
+    /// Number of distinct keys.
     pub keys_in_file: u32,
     /// Keys under which OffsetFetch finds an offset.
     pub reachable_offsets: u32,
@@ -124,11 +124,11 @@ pub struct OffsetReport {
 pub struct TransactionReport {
     /// Transactional id.
     pub transactional_id: String,
-    /// The broker that the hash names.
+    /// The transaction coordinator, selected by hash.
     pub coordinator: Option<String>,
-    /// The slot that it stands in.
+    /// The slot file that stores the transaction.
     pub slot: u32,
-    /// Kafka's name of its state.
+    /// The state, by its Kafka name.
     pub state: &'static str,
     /// Producer id, decimal.
     pub producer_id: String,
@@ -144,11 +144,11 @@ pub struct TransactionReport {
 pub struct Totals {
     /// Groups.
     pub groups: u32,
-    /// Groups with an entry.
+    /// Groups pinned by an entry.
     pub explicit: u32,
-    /// Groups on the hash tier.
+    /// Groups placed by hash.
     pub hash: u32,
-    /// Groups that nobody serves.
+    /// Groups without a running coordinator.
     pub unserved: u32,
     /// Entries in the file, duplicates included.
     pub entries: u32,
@@ -162,11 +162,11 @@ pub struct Totals {
     pub errors: u32,
     /// Findings that are warnings.
     pub warnings: u32,
-    /// Findings that are information.
+    /// Informational findings.
     pub infos: u32,
 }
 
-/// Reports on a volume. Works for any content.
+/// Analyzes a volume. Never fails: invalid content becomes findings.
 #[must_use]
 pub fn analyze(volume: &Volume) -> Report {
     let mut analysis = Analysis::new(volume);
@@ -179,29 +179,29 @@ pub fn analyze(volume: &Volume) -> Report {
     }
 }
 
-/// A report in the making, some hundred groups at a call: in between a caller can paint, or give up.
+/// An incremental [`analyze`]. Between steps the caller can render progress or cancel.
 ///
-/// Every call takes the same volume.
+/// Pass the same volume to every call.
 pub struct Analysis {
     view: Option<Arc<View>>,
     groups: Vec<Known>,
-    /// Whether the groups are there.
+    /// Whether `groups` has been filled.
     is_listed: bool,
-    /// How many groups have been looked at.
+    /// Number of groups scanned.
     done: usize,
-    /// All of them have been, and what concerns none of them.
+    /// Whether all per-group and volume-wide checks have run.
     is_whole: bool,
     tally: Tally,
     search: Search,
-    /// All of them, once they are in order.
+    /// All findings, once sorted.
     findings: Option<Vec<Finding>>,
-    /// What was found about each group, of so many findings.
+    /// Finding kinds per group, covering the first `indexed` findings.
     noted: Vec<Vec<&'static FindingKind>>,
     read: usize,
 }
 
 impl Analysis {
-    /// Begins.
+    /// Starts an analysis.
     #[must_use]
     pub fn new(volume: &Volume) -> Self {
         let view = view_of(volume);
@@ -219,7 +219,7 @@ impl Analysis {
         }
     }
 
-    /// Looks at some more groups, and then at what was found. False: there is no more.
+    /// Does the next batch of work and returns whether more remains.
     pub fn step(&mut self, volume: &Volume) -> bool {
         match &self.findings {
             None => self.look(volume),
@@ -261,13 +261,13 @@ impl Analysis {
         self.search.sort();
     }
 
-    /// How many groups have been looked at, and how many there are.
+    /// Returns (groups scanned, total groups).
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.done, self.groups.len())
     }
 
-    /// The report, after the last step.
+    /// Builds the report. Call it after [`Self::step`] has returned `false`.
     #[must_use]
     pub fn finish(self, volume: &Volume) -> Analyzed {
         let view = self.view.as_deref();
@@ -295,20 +295,21 @@ impl Analysis {
     }
 }
 
-/// A report whose groups are made when they are asked for: a hundred thousand of them take far more room than the volume.
+/// A report that builds each [`GroupReport`] on demand, because together they need far more memory
+/// than the volume.
 pub struct Analyzed {
-    /// All but the groups.
+    /// The report, with `groups` left empty.
     pub report: Report,
-    /// The accepted assignment, prepared under the real rules.
+    /// The accepted assignment under the default rules.
     pub view: Option<Arc<View>>,
-    /// By the bytes of their ids.
+    /// Sorted by group id.
     pub(crate) groups: Vec<Known>,
-    /// What was found about each group, sorted by code.
+    /// Finding kinds per group, sorted by code.
     pub noted: Vec<Vec<&'static FindingKind>>,
 }
 
 impl Analyzed {
-    /// How many groups there are.
+    /// Number of groups.
     #[must_use]
     pub fn len(&self) -> usize {
         self.groups.len()
@@ -320,7 +321,7 @@ impl Analyzed {
         self.groups.is_empty()
     }
 
-    /// The groups with these places in the order of their ids; the volume is the one that was analysed.
+    /// Builds the reports for a range of groups, in id order. `volume` must be the analyzed one.
     pub fn groups<'a>(
         &'a self,
         volume: &'a Volume,
@@ -336,7 +337,7 @@ impl Analyzed {
     }
 }
 
-/// The accepted assignment, prepared under the real rules.
+/// The routing view of the accepted assignment under the default rules.
 #[must_use]
 pub fn view_of(volume: &Volume) -> Option<View> {
     volume
@@ -351,7 +352,7 @@ pub fn group_ids(volume: &Volume) -> Vec<&str> {
     groups.map(|group| group.of(volume).id).collect()
 }
 
-/// Adds a finding to those of its group, which are sorted by code.
+/// Records a finding's kind under its group, keeping the list sorted by code.
 fn note(
     volume: &Volume,
     groups: &[Known],
@@ -466,7 +467,7 @@ fn broker_reports(
     let leaders = view.assignment().partitions.iter();
     let leaders = count(&mut leaders.map(|row| row.broker.as_str()));
     debug_assert_eq!(view.brokers().divisor(), Divisor::FullBrokerSet);
-    // Of several rows of a broker the last one stays.
+    // If a broker is listed more than once, the last record wins.
     let rows = view.assignment().brokers.iter();
     let rows: BTreeMap<&str, _> = rows.map(|row| (row.id.as_str(), row)).collect();
     let mut reports = Vec::new();
@@ -504,5 +505,5 @@ fn totals(groups: Totals, transactions: &[TransactionReport], findings: &[Findin
     }
 }
 
-/// Groups that one call looks at: some milliseconds.
+/// Groups or findings processed per step.
 const STEP: usize = 500;

@@ -1,4 +1,4 @@
-//! Who coordinates how many groups, counted group by group.
+//! Counts groups per coordinator and per ownership tier.
 
 use std::collections::BTreeMap;
 
@@ -11,49 +11,49 @@ use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Tier, View};
 use crate::kaas::routing::Brokers;
 
-/// What is known after some groups.
+/// Running counts over the groups added so far.
 #[derive(Default)]
 pub(crate) struct Tally {
-    /// Counts of these groups; those of transactions and findings are 0.
+    /// Group totals. The transaction and finding counts stay 0.
     pub totals: Totals,
-    /// Groups by coordinator, also those with an entry at a broker without a row.
+    /// Load per coordinator, including brokers that appear only in entries.
     pub loads: BTreeMap<String, Load>,
-    /// Groups with an entry that nobody serves.
+    /// Groups pinned to a dead or unlisted broker.
     pub unserved_entries: u32,
-    /// Groups without an entry.
+    /// Groups placed by hash.
     pub by_hash: Items,
-    /// Groups without an entry that are not at home, by the places of home and coordinator among the rows.
+    /// Groups placed by hash on a fallback broker, keyed by the slots of (home, fallback).
     pub on_fallback: BTreeMap<(u32, u32), Items>,
-    /// For each broker that is down: what it would coordinate after its return.
+    /// The projected load of each dead or draining broker once it is alive again.
     pub returns: Vec<Return>,
 }
 
-/// What one broker has to do.
+/// The number of groups that one broker coordinates.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Load {
-    /// Groups that it coordinates.
+    /// All groups.
     pub groups: u32,
-    /// Those of them with an entry.
+    /// Groups pinned by an entry.
     pub explicit: u32,
 }
 
-/// A broker as if it were back.
+/// The projected load of a dead or draining broker once it is alive again.
 pub(crate) struct Return {
-    /// Its id.
+    /// Broker id.
     pub broker: String,
-    /// Its health now.
+    /// Current health.
     pub health: Health,
-    /// All brokers, this one alive.
+    /// The broker set with this broker alive.
     brokers: Brokers,
-    /// Groups that it would coordinate.
+    /// Groups that the broker would coordinate.
     pub groups: u32,
 }
 
 impl Tally {
-    /// Of no group yet.
+    /// Starts with no groups.
     pub fn new(view: Option<&View>) -> Self {
         let ids = view.map(distinct).unwrap_or_default();
-        // Each of them costs a hash for each group.
+        // Bounded because each projection hashes every group.
         let ids = ids.into_iter().take(usize_of(BROKERS_MAX));
         let back = ids.filter_map(|id| {
             let view = view?;
@@ -123,7 +123,7 @@ impl Tally {
     }
 }
 
-/// The ids of all rows in the order of slots, each once.
+/// Broker ids in slot order, without duplicates.
 pub(crate) fn distinct(view: &View) -> Vec<&str> {
     let mut ids: Vec<&str> = view.brokers().ids().iter().map(String::as_str).collect();
     ids.dedup();

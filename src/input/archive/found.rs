@@ -1,4 +1,7 @@
-//! What an archive has shown so far. Its volume may come late, after other files with the same names.
+//! Collects the volume entries of an archive while it is being read.
+//!
+//! A `__cluster` directory may come after other files with the same names, so candidates are kept
+//! until the end.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -8,7 +11,7 @@ use super::{Entry, Limits, Problem, Refusal};
 use crate::analysis::volume::{FileKind, may_open};
 use crate::base::cast::u64_of;
 
-/// Entries by the folder of their volume, and what they take.
+/// The entries read so far, grouped by the root directory of their volume.
 pub struct Found<'a> {
     limits: &'a Limits,
     volumes: BTreeMap<String, BTreeMap<String, Entry>>,
@@ -28,12 +31,12 @@ impl<'a> Found<'a> {
         }
     }
 
-    /// Where an entry belongs; nothing if nobody wants it.
+    /// Locates an entry by name. Returns `None` if the entry should be skipped.
     pub fn place(&self, name: &[u8]) -> Option<Place> {
         Place::of(name).filter(|place| place.is_cluster || !self.has_cluster)
     }
 
-    /// Takes an entry. An error ends the reading.
+    /// Adds an entry. An error means that a limit was reached and reading must stop.
     pub fn take(
         &mut self,
         place: Place,
@@ -61,7 +64,7 @@ impl<'a> Found<'a> {
             if is_dir || is_refused {
                 return Ok(());
             }
-            // What only claims the name of another does not keep it from being read.
+            // An entry with an unsafe path must not shadow the regular entry of the same name.
             if !matches!(known.problem, Some(Problem::Absolute | Problem::LeadsOut)) {
                 known.text = None;
                 known.problem = Some(Problem::Twice);
@@ -81,7 +84,8 @@ impl<'a> Found<'a> {
         self.list(&place.root, place.path, kind, text)
     }
 
-    /// The entries of the one volume; `ended` says why there may be more.
+    /// Returns the entries of the single volume. `truncation` is the reason reading stopped early,
+    /// if it did.
     pub fn finish(self, ended: Option<Problem>) -> Result<Vec<Entry>, Refusal> {
         if self.volumes.len() > 1 {
             let folders = self.volumes.into_keys();
@@ -110,9 +114,9 @@ impl<'a> Found<'a> {
             return Err(Problem::Total { limit: total_bytes });
         }
         let mut bytes = Vec::new();
-        // What an archive says about a size need not be true.
+        // The declared size is untrusted.
         let read = content.take(size.saturating_add(1)).read_to_end(&mut bytes);
-        // Refused ones count as well: many entries may share their bytes.
+        // Damaged entries are charged too: many zip entries can point at the same bytes.
         self.bytes += u64_of(bytes.len());
         if read.is_err() || u64_of(bytes.len()) != size {
             return Err(Problem::Damaged);
@@ -120,7 +124,7 @@ impl<'a> Found<'a> {
         String::from_utf8(bytes).map_err(|_| Problem::Utf8)
     }
 
-    /// Archives may leave out the folders of their files.
+    /// Adds the parent directories of `path`, which archives may omit.
     fn folders_above(&mut self, root: &str, path: &str) -> Result<(), Problem> {
         let mut rest = path;
         while let Some((folder, _)) = rest.rsplit_once('/') {
@@ -146,7 +150,7 @@ impl<'a> Found<'a> {
         Ok(())
     }
 
-    /// Makes room for one more file or directory.
+    /// Charges one entry and its name to the budget.
     fn count(&mut self, name: &str) -> Result<(), Problem> {
         let Limits {
             files, total_bytes, ..

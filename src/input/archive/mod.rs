@@ -1,8 +1,9 @@
-//! Reads a volume out of an archive: `.tar`, `.tar.gz` or `.zip`, told apart by their bytes.
+//! Reads a volume from a `.tar`, `.tar.gz` or `.zip` archive. The format is detected from the
+//! content.
 //!
-//! The archive is gone through once, entry by entry, and nothing is written anywhere. Only what kaas keeps for
-//! coordination is unpacked, up to [`Limits`]. An entry that is not what it should be (a link, a name that leads out, a
-//! damaged text) has a [`Problem`] in place of its text, and the rest is read.
+//! The archive is read in one pass and never extracted to disk. The [read policy](super::policy)
+//! decides which entries are decompressed. A bad entry (a link, an unsafe path, corrupt data) gets
+//! a [`Problem`] instead of its text, and reading continues.
 
 mod found;
 mod gzip;
@@ -21,7 +22,10 @@ use serde::{Serialize, Serializer};
 
 use crate::analysis::volume::FileKind;
 
-/// Reads the one volume in an archive of `length` bytes.
+/// Reads the volume in an archive of `length` bytes.
+///
+/// # Errors
+/// The bytes are not a supported archive, or it does not contain exactly one volume.
 pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<Entry>, Refusal> {
     let mut found = Found::new(limits);
     let all = || BufReader::with_capacity(PIECE, RangeReader::new(source, 0..length));
@@ -31,7 +35,7 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
         let mut stream = BufReader::with_capacity(PIECE, unpacked);
         let ended = tarball::read(&mut stream, &mut found);
         match ended {
-            // It only looks like the end, also between two files.
+            // To the tar reader, reaching the limit between two entries looks like a normal end.
             _ if stream.get_ref().limit() == 0 => Err(Problem::Unpacked {
                 limit: limits.unpacked_bytes,
             }),
@@ -46,7 +50,7 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
         tarball::read(&mut all(), &mut found)
     } else {
         let archive = zip::open(source, length).ok_or_else(|| {
-            // Its directory stands at the end.
+            // A truncated zip archive has lost its central directory, which is stored last.
             if starts(all(), &ZIP) {
                 let problem = Problem::Broken { at: length };
                 Refusal::Unread { problem }
@@ -72,16 +76,16 @@ pub struct Limits {
     pub unpacked_bytes: u64,
 }
 
-/// One file or directory of the volume. The shape is that of [`crate::analysis::volume::File`].
+/// A file or directory of the volume: a [`File`](super::volume::File) with a typed problem.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
-    /// Path below `__cluster`; `.` for what concerns the whole archive.
+    /// Path relative to `__cluster`; `.` for a problem with the whole archive.
     pub path: String,
-    /// What it is.
+    /// File or directory.
     pub kind: FileKind,
-    /// Its text, if kaas reads such files and there is no problem.
+    /// The content, if the policy allows the file to be opened and it could be read.
     pub text: Option<String>,
-    /// Why there is no text, or not all of it.
+    /// Why the entry was not read, or not completely.
     pub problem: Option<Problem>,
 }
 
@@ -155,22 +159,22 @@ pub enum Problem {
     },
 }
 
-/// Why an archive gives no volume at all.
+/// Why no volume could be read from an archive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "key", rename_all = "kebab-case")]
 pub enum Refusal {
-    /// Not one of the three formats.
+    /// The bytes are not tar, gzip-compressed tar or zip.
     NoArchive,
-    /// Nothing in it belongs to a volume.
+    /// The archive contains no volume.
     NoVolume,
-    /// The same, but it was not read to its end.
+    /// Reading stopped early, before a volume was found.
     Unread {
-        /// Why not.
+        /// Why reading stopped.
         problem: Problem,
     },
-    /// Several volumes, and nobody can say which is meant.
+    /// The archive contains more than one volume.
     Several {
-        /// Their folders, some of them if there are many.
+        /// The root directories of the first ten.
         folders: Vec<String>,
     },
 }

@@ -1,4 +1,4 @@
-//! Where in a volume an entry belongs, by its name alone.
+//! Maps the name of an archive entry to a volume and a path within it.
 
 use std::fmt::Write as _;
 
@@ -6,21 +6,22 @@ use super::Problem;
 use crate::analysis::volume::is_at_top;
 use crate::base::cast::u64_of;
 
-/// Something that belongs to a volume.
+/// The position of an archive entry in a volume.
 pub struct Place {
-    /// The volume's folder in the archive.
+    /// The volume's root directory in the archive.
     pub root: String,
-    /// Whether that folder is called `__cluster`. Another one is taken for a volume only where there is no such folder.
+    /// Whether the root is named `__cluster`. Other roots are used only if the archive has no such
+    /// directory.
     pub is_cluster: bool,
-    /// Path below it; empty for the folder itself.
+    /// Path relative to the root; empty for the root itself.
     pub path: String,
-    /// What is wrong with the name.
+    /// Why the name is unsafe or invalid.
     pub problem: Option<Problem>,
 }
 
 impl Place {
-    /// Nothing for what is outside of every volume, and for what kaas does not keep there for coordination:
-    /// credentials among it.
+    /// Returns `None` for entries outside any volume and for files unrelated to coordination, such
+    /// as credentials.
     pub fn of(name: &[u8]) -> Option<Self> {
         let mut problem = name.starts_with(b"/").then_some(Problem::Absolute);
         let short = name.get(..NAME_BYTES_MAX).unwrap_or(name);
@@ -44,7 +45,7 @@ impl Place {
                 limit: u64_of(NAME_BYTES_MAX),
             });
         }
-        // Finder puts a second tree beside the files, with what other systems have no place for.
+        // The macOS Finder stores extended attributes in this parallel tree.
         if parts.first().is_some_and(|part| part == "__MACOSX") {
             return None;
         }
@@ -70,7 +71,7 @@ impl Place {
     }
 }
 
-/// A name that is not UTF-8, so that no other looks the same.
+/// Renders a name that is not UTF-8. The hex bytes keep distinct names distinct.
 fn with_bytes(name: &[u8]) -> String {
     let mut shown = String::from_utf8_lossy(name).into_owned();
     shown.push_str(" (");

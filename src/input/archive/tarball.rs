@@ -1,7 +1,7 @@
-//! Tar archives of every age: v7, ustar, GNU and PAX.
+//! Walks v7, ustar, GNU and PAX tar archives.
 //!
-//! The headers are read here and not by `tar::Archive`, which takes names of any length into memory and ends at the first
-//! odd entry.
+//! Only header decoding comes from the `tar` crate. `tar::Archive` buffers names of any length and
+//! stops at the first bad entry; this walker bounds them and continues.
 
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Read};
 
@@ -13,22 +13,22 @@ use super::found::Found;
 use crate::analysis::volume::FileKind;
 use crate::base::cast::u64_of;
 
-/// Bytes in order, and past what nobody wants.
+/// A sequential reader that can skip bytes.
 pub trait Stream: Read {
-    /// Goes on behind these bytes; they have to be there.
+    /// Skips `bytes` bytes, failing if the stream ends first.
     fn skip(&mut self, bytes: u64) -> io::Result<()>;
 
-    /// Fails if what was read is not what was packed: that is known at the very end, behind the archive.
+    /// Verifies the gzip checksum, if any, which follows the end of the tar data.
     fn check(&mut self) -> io::Result<()>;
 }
 
-/// Whether this begins as a tar archive does.
+/// Whether the stream starts with a tar header or an end-of-archive block.
 pub fn is_one(mut stream: impl Read) -> bool {
     let mut block = BLOCK;
     stream.read_exact(&mut block).is_ok() && (block == BLOCK || is_header(&block))
 }
 
-/// Reads entries until the archive ends. An error says why it was not read to its end.
+/// Reads all entries. An error is the reason reading stopped early.
 pub fn read(stream: &mut impl Stream, found: &mut Found) -> Result<(), Problem> {
     let mut at = 0;
     loop {
@@ -42,7 +42,7 @@ pub fn read(stream: &mut impl Stream, found: &mut Found) -> Result<(), Problem> 
     }
 }
 
-/// Why the entries end before the archive does.
+/// Why reading stopped before the end of the archive.
 enum Stop {
     Broken,
     Full(Problem),
@@ -54,7 +54,8 @@ impl From<io::Error> for Stop {
     }
 }
 
-/// Reads one entry with the headers before it; the value is the bytes that it takes.
+/// Reads one entry and its extension headers. Returns the bytes consumed, or `None` at the end of
+/// the archive.
 fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Stop> {
     let mut extension = Extension::default();
     let mut bytes = 0;
@@ -115,7 +116,7 @@ fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Sto
     }
 }
 
-/// What headers before an entry say about it.
+/// Overrides from the GNU and PAX headers that precede an entry.
 #[derive(Default)]
 struct Extension {
     name: Option<Vec<u8>>,
@@ -124,7 +125,8 @@ struct Extension {
 }
 
 impl Extension {
-    /// The text of such a header; of one that is too long nothing, and the entry keeps the short name before it.
+    /// Reads the body of an extension header. An oversized body is skipped, and the entry is
+    /// reported under its short name.
     fn text(&mut self, content: &mut io::Take<impl Read>) -> Result<Vec<u8>, Stop> {
         let size = content.limit();
         if size > EXTENSION_BYTES_MAX {
@@ -141,7 +143,7 @@ impl Extension {
         Ok(text)
     }
 
-    /// Takes PAX records, `LENGTH KEY=VALUE` and a line feed each. Values may hold line feeds too.
+    /// Applies PAX records of the form `LENGTH KEY=VALUE\n`. Values may contain line feeds.
     fn take(&mut self, mut records: &[u8]) {
         while !records.is_empty() {
             let Some((key, value, rest)) = record(records) else {
@@ -176,7 +178,7 @@ fn number(digits: &[u8]) -> Option<u64> {
 
 fn kind_of(kind: EntryType, name: &[u8]) -> Result<FileKind, Problem> {
     match kind {
-        // The oldest archives know a directory by its slash alone.
+        // v7 archives mark a directory only by a trailing slash.
         EntryType::Regular if name.ends_with(b"/") => Ok(FileKind::Dir),
         EntryType::Regular | EntryType::Continuous => Ok(FileKind::File),
         EntryType::Directory => Ok(FileKind::Dir),
@@ -186,7 +188,8 @@ fn kind_of(kind: EntryType, name: &[u8]) -> Result<FileKind, Problem> {
     }
 }
 
-/// Links, devices and directories may name a size, but nothing follows them; the label of an archive has none.
+/// Links, devices and directories have no body even if they declare a size. A GNU volume label
+/// (`V`) has no size field.
 fn has_content(kind: EntryType) -> bool {
     kind.as_byte() != b'V'
         && !matches!(
@@ -200,7 +203,7 @@ fn has_content(kind: EntryType) -> bool {
         )
 }
 
-/// Goes past the blocks that go on with the map of a sparse file.
+/// Skips the continuation blocks of a GNU sparse map and returns their size in bytes.
 fn sparse_map(stream: &mut impl Stream) -> Result<u64, Stop> {
     let mut bytes = 0;
     let mut block = BLOCK;
@@ -213,7 +216,7 @@ fn sparse_map(stream: &mut impl Stream) -> Result<u64, Stop> {
     }
 }
 
-/// The sum of all bytes, those of the sum itself taken as blanks.
+/// Verifies the header checksum: the sum of all bytes, with the checksum field read as spaces.
 fn is_header(block: &[u8; 512]) -> bool {
     let sum = |bytes: &[u8]| bytes.iter().copied().map(u32::from).sum::<u32>();
     let written = sum(block.get(148..156).unwrap_or_default());
@@ -223,7 +226,7 @@ fn is_header(block: &[u8; 512]) -> bool {
         .is_ok_and(|found| found == expected)
 }
 
-/// Fills the block; false where the archive ends before it.
+/// Reads one block. Returns `false` if the stream is already at its end.
 fn filled(stream: &mut impl Read, block: &mut [u8; 512]) -> Result<bool, Stop> {
     let mut first = [0];
     if stream.read(&mut first)? == 0 {
@@ -275,5 +278,5 @@ impl<R: Read> Stream for BufReader<io::Take<R>> {
 
 const BLOCK: [u8; 512] = [0; 512];
 const BLOCK_BYTES: u64 = 512;
-/// Attributes of a file may stand beside its name.
+/// Larger than the path limit because PAX headers also carry extended attributes.
 const EXTENSION_BYTES_MAX: u64 = 1 << 20;

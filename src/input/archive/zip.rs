@@ -1,4 +1,5 @@
-//! Zip archives. The directory at their end counts; what lies before, between or behind the entries is passed over.
+//! Reads zip archives through their central directory. Data before, between or after the entries is
+//! ignored.
 
 use std::borrow::Cow;
 use std::io::{self, Read};
@@ -14,7 +15,7 @@ use super::found::Found;
 use super::sum::Checked;
 use crate::analysis::volume::FileKind;
 
-/// The archive, if there is one.
+/// Locates the central directory. Returns `None` if there is none.
 pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
     let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
     ZipLocator::new()
@@ -22,7 +23,7 @@ pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
         .ok()
 }
 
-/// Reads all entries. An error says why it was not all.
+/// Reads all entries. An error is the reason reading stopped early.
 pub fn read<S: ReaderAt>(archive: &ZipArchive<&S>, found: &mut Found) -> Result<(), Problem> {
     let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
     let mut entries = archive.entries(&mut buffer);
@@ -41,7 +42,8 @@ pub fn read<S: ReaderAt>(archive: &ZipArchive<&S>, found: &mut Found) -> Result<
     Ok(())
 }
 
-/// Old programs of Windows put backslashes between folders. Elsewhere a name may hold some.
+/// Converts the backslash separators of old Windows tools. In a name that has slashes, a backslash
+/// is an ordinary character.
 fn slashed(name: &[u8]) -> Cow<'_, [u8]> {
     if name.contains(&b'/') || !name.contains(&b'\\') {
         return name.into();
@@ -59,7 +61,7 @@ fn kind_of(entry: &ZipFileHeaderRecord) -> Result<FileKind, Problem> {
     }
 }
 
-/// What is in an entry, checked against its sum at the end.
+/// Opens an entry. The reader fails at its end if the CRC-32 does not match.
 fn content<'a, S: ReaderAt>(
     archive: &'a ZipArchive<&S>,
     entry: &ZipFileHeaderRecord,
@@ -82,7 +84,7 @@ fn content<'a, S: ReaderAt>(
     }
 }
 
-// Kinds of files, as Unix writes them.
+// File type bits of a Unix mode.
 const TYPE: u32 = 0o170_000;
 const LINK: u32 = 0o120_000;
 const FILE: u32 = 0o100_000;

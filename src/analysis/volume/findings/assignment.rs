@@ -1,4 +1,4 @@
-//! Findings about `assignment.json`: rows A1 to A9, and what an operator asks of a healthy one.
+//! Checks of `assignment.json`, and informational summaries of group placement.
 
 use std::collections::BTreeMap;
 
@@ -52,11 +52,11 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, tally: &Tally) -> V
     found
 }
 
-/// What an editor marks in the text of an `assignment.json`: findings about its rows and entries that
-/// need no other file, sorted by place.
+/// Checks the text of an `assignment.json` on its own, for editor diagnostics. Findings are sorted
+/// by position.
 ///
 /// # Errors
-/// Where brokers refuse the text.
+/// Brokers would reject the text.
 pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
     let file = assignment_of(text)?;
     let view = View::new(file.assignment.clone(), rules);
@@ -67,13 +67,13 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
             found.extend(of_entries(&file, &view, &entry.group_id, entries));
         }
     }
-    // Such an entry says what the hash says now.
+    // Such an entry agrees with the current hash result, so there is nothing to mark.
     found.retain(|finding| !std::ptr::eq(finding.kind, ENTRY_AWAY_FROM_HOME));
     found.sort_by_key(|left| left.at);
     Ok(found)
 }
 
-/// Findings about the rows of brokers and the file as a whole.
+/// Checks the broker list and looks for unknown fields.
 fn rows(file: &AssignmentFile, view: &View) -> Vec<Finding> {
     let mut found = Vec::new();
     let assignment = &file.assignment;
@@ -128,7 +128,7 @@ fn unknown_fields(assignment: &Assignment) -> Vec<String> {
     paths
 }
 
-/// Findings about the entries of a group.
+/// Checks the entries of a group.
 pub(super) fn of_group(
     volume: &Volume,
     file: &AssignmentFile,
@@ -152,7 +152,7 @@ pub(super) fn of_group(
     found
 }
 
-/// Those that need no other file.
+/// The entry checks that need no other file.
 fn of_entries(file: &AssignmentFile, view: &View, group: &str, entries: Entries) -> Vec<Finding> {
     let mut found = Vec::new();
     found.extend(broker(file, view, group, entries.first));
@@ -170,7 +170,7 @@ fn of_entries(file: &AssignmentFile, view: &View, group: &str, entries: Entries)
     found
 }
 
-/// About the broker that the entry names.
+/// Checks the broker that an entry points to.
 fn broker(file: &AssignmentFile, view: &View, group: &str, index: u32) -> Option<Finding> {
     let named = file.assignment.consumer_groups.get(usize_of(index))?;
     let next = view.hash_answer(group).unwrap_or("nobody");
@@ -187,7 +187,7 @@ fn broker(file: &AssignmentFile, view: &View, group: &str, index: u32) -> Option
         .with("broker", &*named.broker)
         .with("next", next)
         .with("home", home);
-    // The next entry counts on from this one.
+    // The epoch that a replacement entry would get.
     Some(finding.with("epoch", (u64::from(named.epoch) + 1).to_string()))
 }
 
@@ -225,7 +225,7 @@ fn entry(
         .group(group)
 }
 
-/// What an operator asks first: how many, where, and what a return would change.
+/// Summarizes group counts, fallback placement, and current and projected broker load.
 fn summaries(view: &View, file: &AssignmentFile, tally: &Tally) -> Vec<Finding> {
     let groups_path = Path::root().member("consumerGroups");
     let brokers_path = Path::root().member("brokers");
@@ -273,7 +273,7 @@ fn summaries(view: &View, file: &AssignmentFile, tally: &Tally) -> Vec<Finding> 
     found
 }
 
-/// What a broker that is down would coordinate after its return.
+/// Reports how many groups a broker would coordinate once it is alive again.
 fn returning(file: &AssignmentFile, back: &Return) -> Finding {
     let mut rows = file.assignment.brokers.iter();
     let row = rows.rposition(|row| row.id == back.broker);
@@ -287,7 +287,8 @@ fn returning(file: &AssignmentFile, back: &Return) -> Finding {
         .with("count", back.groups)
 }
 
-/// `assignment.json.tmp`, with the version that can be read off a torn text.
+/// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be
+/// truncated.
 fn leftover(volume: &Volume) -> Option<Finding> {
     let stray = volume
         .strays

@@ -1,4 +1,5 @@
-//! What a volume's content means: findings with a code, a severity, a place, a sentence and advice.
+//! Findings: problems and facts in a volume, each with a code, severity, location, message and
+//! advice.
 
 mod assignment;
 mod names;
@@ -20,35 +21,35 @@ use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::ownership::View;
 
-/// How bad it is.
+/// The severity of a finding, most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
-    /// Somebody is hurt or will be.
+    /// Clients are or will be affected.
     Error,
-    /// Somebody may be hurt.
+    /// Clients may be affected.
     Warning,
-    /// Good to know.
+    /// No action is required.
     Info,
 }
 
-/// What can be found: the code is the key of its sentence without `finding-`.
+/// A type of finding. Its code is the message key without the `finding-` prefix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kind {
-    /// How bad it is.
+    /// Severity.
     pub severity: Severity,
-    /// Row in the list of findings of the sample volume `messy`, if it has one.
+    /// The matching row of `tests/snapshots/messy.findings.md`; empty if there is none.
     pub row: &'static str,
-    /// Key of the sentence.
+    /// Key of the message.
     pub message: Key,
     /// Key of the advice.
     pub advice: Key,
 }
 
-/// Something found at one place.
+/// One finding at one location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// What it is.
+    /// The type of finding.
     pub kind: &'static Kind,
     /// File, relative to `__cluster`.
     pub file: String,
@@ -56,19 +57,19 @@ pub struct Finding {
     pub path: Option<String>,
     /// Line and column, both from 1.
     pub at: Option<Pos>,
-    /// The sentence, with what it names.
+    /// The message and its arguments.
     pub message: Message,
     /// The group concerned.
     pub group: Option<String>,
 }
 
-/// Everything that can be found, sorted by code.
+/// All finding kinds, sorted by code.
 #[must_use]
 pub fn kinds() -> &'static [&'static Kind] {
     ALL
 }
 
-/// The search for findings: what concerns one group while it is looked at, the rest at the end.
+/// Runs the checks: first group by group, then for the volume as a whole.
 pub(crate) struct Search {
     found: Vec<Finding>,
     sorted: Sorted,
@@ -77,7 +78,7 @@ pub(crate) struct Search {
 }
 
 impl Search {
-    /// Nothing is looked at yet.
+    /// Creates a scanner with capacity for `groups` groups.
     pub fn new(view: Option<&View>, groups: usize) -> Self {
         Self {
             found: Vec::new(),
@@ -87,25 +88,25 @@ impl Search {
         }
     }
 
-    /// Looks at one more group. All groups come, in the order of their ids.
+    /// Checks one group. Must be called for every group, in id order.
     pub fn look(&mut self, volume: &Volume, view: Option<&View>, group: &Group<'_>) {
         let (found, topics) = (&mut self.found, self.topics.as_ref());
         if let (Some(Content::Loaded(file)), Some(view)) = (&volume.assignment, view) {
             found.extend(assignment::of_group(volume, file, view, group));
         }
-        // Nested files are looked at in the end: not all of them are the file of a known group.
+        // `check_volume` handles nested files, because some belong to no listed group.
         if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
             offsets::of_file(found, file, view, topics);
         }
         found.extend(self.names.of_group(volume, group));
     }
 
-    /// Sorts what was found since the last time.
+    /// Sorts the findings added since the last call.
     pub fn sort(&mut self) {
         self.sorted.add(std::mem::take(&mut self.found));
     }
 
-    /// What concerns no single group, after the last one.
+    /// Runs the volume-wide checks, after the last group.
     pub fn look_around(
         &mut self,
         volume: &Volume,
@@ -123,14 +124,15 @@ impl Search {
         found.extend(transactions::findings(volume, view));
     }
 
-    /// All findings, sorted by file, line, column and code. `None`: that takes another call.
+    /// Does one merge step. The last step returns all findings, sorted by file, line, column and
+    /// code.
     pub fn found(&mut self) -> Option<Vec<Finding>> {
         self.sorted.all()
     }
 }
 
-/// Findings in order while more of them come: runs, the earlier the longer. To sort a hundred thousand at once takes a
-/// page longer than it may stand still.
+/// An incremental merge sort: sorted runs of decreasing length. Sorting 100,000 findings in one
+/// call would block the page.
 #[derive(Default)]
 struct Sorted(Vec<Vec<Finding>>);
 
@@ -143,7 +145,7 @@ impl Sorted {
         self.0.push(more);
     }
 
-    /// All of them, once they are one run.
+    /// Merges the last two runs, or returns the result if only one is left.
     fn all(&mut self) -> Option<Vec<Finding>> {
         let last = self.0.pop().unwrap_or_default();
         let Some(before) = self.0.pop() else {
@@ -154,7 +156,7 @@ impl Sorted {
     }
 }
 
-/// Of equal ones the earlier first.
+/// A stable merge.
 fn merged(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
     let mut all = Vec::with_capacity(earlier.len() + later.len());
     let mut earlier = earlier.into_iter().peekable();
@@ -168,7 +170,7 @@ fn merged(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
     all
 }
 
-/// Things that a sentence names, up to [`ITEMS_MAX`], and how many there are.
+/// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
 pub(crate) struct Items {
     count: u32,
@@ -176,12 +178,12 @@ pub(crate) struct Items {
 }
 
 impl Items {
-    /// How many there are.
+    /// Total number of items.
     pub fn count(&self) -> u32 {
         self.count
     }
 
-    /// One more group, in quotes, so that the empty id and blanks can be seen.
+    /// Adds a group id, quoted so that an empty id or whitespace is visible.
     pub fn add_group(&mut self, id: &str) {
         self.add(|| format!("\"{id}\""));
     }
@@ -223,7 +225,7 @@ impl Finding {
         self
     }
 
-    /// At a path of a file whose value is at hand.
+    /// Sets the JSON path and looks up its line and column in `json`.
     pub(crate) fn within(self, json: &Json, path: &Path) -> Self {
         match json.at_path(path) {
             Some(value) if value.at.line > 0 => self.at(path, value.at),
@@ -234,7 +236,7 @@ impl Finding {
         }
     }
 
-    /// Where a text was refused, and why.
+    /// Takes the location and the reason from a parse error.
     pub(crate) fn refused(mut self, error: &JsonError) -> Self {
         self.path = Some(error.path.clone());
         let at = Pos {
@@ -255,12 +257,12 @@ impl Finding {
         self
     }
 
-    /// Why, where no text was refused: the sentence with this key.
+    /// Sets the `reason` argument to the message with this key.
     pub(crate) fn because(self, key: Key) -> Self {
         self.with("reason", vec![Message::new(key)])
     }
 
-    /// Names up to [`ITEMS_MAX`] things, and how many there are.
+    /// Sets the `items` and `count` arguments.
     pub(crate) fn items<T: AsRef<str>>(self, items: &[T]) -> Self {
         let mut named = Items::default();
         for item in items {
@@ -280,7 +282,7 @@ impl Finding {
         self.kind.code()
     }
 
-    /// What to do about it.
+    /// The advice as a translatable message.
     #[must_use]
     pub fn advised(&self) -> Message {
         Message {
@@ -289,18 +291,18 @@ impl Finding {
         }
     }
 
-    /// What to do about it, in English.
+    /// The advice in English.
     #[must_use]
     pub fn advice(&self) -> String {
         self.advised().text()
     }
 
-    /// The text of the file with this put right, where the text alone says how.
+    /// Returns the corrected file content, if the fix follows from `text` alone.
     #[must_use]
     pub fn repair(&self, text: &str) -> Option<String> {
         let repaired = match self.kind {
             kind if kind == OFFSETS_IN_OLD_SHAPE => format!("{{\"offsets\":{text}}}"),
-            // A byte order mark before a text that is right.
+            // The only repairable parse error is a leading byte order mark.
             kind if kind == OFFSETS_FILE_REFUSED => text.strip_prefix('\u{feff}')?.to_owned(),
             _ => return None,
         };
@@ -345,7 +347,7 @@ macro_rules! kinds {
     };
 }
 
-// The table, sorted by code.
+// Sorted by code.
 kinds! {
     ASSIGNMENT_LEFTOVER Info "A8" FINDING_ASSIGNMENT_LEFTOVER FINDING_ASSIGNMENT_LEFTOVER_ADVICE;
     ASSIGNMENT_MISSING Error "" FINDING_ASSIGNMENT_MISSING FINDING_ASSIGNMENT_MISSING_ADVICE;
@@ -427,7 +429,7 @@ kinds! {
     TRANSACTION_WITHOUT_TIMEOUT Warning "T6" FINDING_TRANSACTION_WITHOUT_TIMEOUT FINDING_TRANSACTION_WITHOUT_TIMEOUT_ADVICE;
 }
 
-/// Things that one sentence names at most.
+/// Maximum number of items listed in one message.
 const ITEMS_MAX: usize = 20;
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Findings about the names of groups and files: rows A7, O15 to O24.
+//! Checks of group ids and file names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,11 +10,11 @@ use crate::base::hash::fnv1a_32;
 use crate::base::lookup::Lookup;
 use crate::kaas::files::NAME_MAX;
 
-/// The names of the groups looked at so far.
+/// Detects group ids that collide on case-insensitive or normalizing file systems.
 pub(super) struct Names {
-    /// Hash of each name as file systems fold it.
+    /// Hash of each normalized, case-folded id, in group order.
     forms: Vec<u32>,
-    /// Whether a second name has this hash.
+    /// Whether more than one id has this hash.
     seen: Lookup<u32, bool>,
 }
 
@@ -34,7 +34,7 @@ impl Names {
         of_group(volume, group)
     }
 
-    /// What needs all names, and files that are no group's.
+    /// Reports colliding ids, nested offsets files and stray files.
     pub fn findings(&self, volume: &Volume, groups: &[Known]) -> Vec<Finding> {
         let alike = groups.iter().zip(&self.forms);
         let alike = alike.filter(|(_, form)| self.seen.get(*form) == Some(&true));
@@ -48,7 +48,7 @@ impl Names {
     }
 }
 
-/// A finding where it belongs: at the file of its group, or else at its entry.
+/// Creates a finding located at the group's offsets file, or else at its entry.
 fn about(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
     if let Some(file) = group.file {
         return Finding::new(kind, &file.path).group(group.id);
@@ -92,7 +92,7 @@ fn of_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
     found
 }
 
-/// Names that some file systems take for one.
+/// Reports ids that some file systems map to the same file.
 fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
     let mut by_case: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     let mut by_form: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
@@ -113,7 +113,7 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
         .filter_map(|same| finding(GROUPS_LOOK_ALIKE, same))
         .collect();
     for same in by_case.values().filter(|same| same.len() > 1) {
-        // One of each normal form: what differs in form alone is told above.
+        // Keep one id per normal form: differences in normalization are reported above.
         let mut forms = BTreeSet::new();
         let one_each: BTreeSet<&str> = same
             .iter()
@@ -127,7 +127,7 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
     found
 }
 
-/// The characters beyond ASCII by number: what tells look-alikes apart.
+/// Lists the non-ASCII code points, which distinguish ids that look alike.
 fn code_points(text: &str) -> String {
     let codes: Vec<String> = text
         .chars()

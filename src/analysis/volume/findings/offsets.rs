@@ -1,4 +1,4 @@
-//! Findings about what offsets files hold: rows O1 to O14 and O25.
+//! Checks of group offsets files.
 
 use super::*;
 use crate::analysis::volume::GroupFile;
@@ -29,7 +29,8 @@ pub(super) fn of_file(
     }
 }
 
-/// How far the stamps reach back: what is not stamped is found file by file.
+/// Summarizes the range of fences across all files. Files without a fence are reported
+/// individually.
 pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
     let loaded: Vec<Fence> = volume
         .groups
@@ -47,7 +48,7 @@ pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
     Some(finding)
 }
 
-/// The stamp that the accepted assignment gives.
+/// The fence that a broker on the accepted assignment writes.
 fn present(view: &View) -> Fence {
     let assignment = view.assignment();
     Fence {
@@ -82,7 +83,7 @@ fn of_oddity(file: &GroupFile, oddity: &Oddity) -> Finding {
     finding
 }
 
-/// A stamp newer than the assignment: nobody can write the file.
+/// Reports a fence newer than the assignment, which makes every commit fail.
 fn fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding> {
     let present = present(view);
     if offsets.fence <= present {
@@ -101,7 +102,7 @@ fn fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding
     })
 }
 
-/// The partitions that the assignment knows, as the keys of their offsets.
+/// The assignment's partitions as `topic/partition` keys.
 pub(super) struct Topics(Lookup<String, ()>);
 
 impl Topics {
@@ -114,7 +115,7 @@ impl Topics {
         Self(keys)
     }
 
-    /// Keys that are found, likely, and name no partition there is.
+    /// Reports well-formed keys whose partition is not in the assignment.
     fn unknown(&self, file: &GroupFile, offsets: &OffsetsFile) -> Option<Finding> {
         let is_unknown = |committed: &&Committed| {
             self.0.get(committed.key.as_str()).is_none()

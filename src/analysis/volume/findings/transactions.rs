@@ -1,4 +1,4 @@
-//! Findings about transactions, producer ids, fences and markers: rows T1 to T16.
+//! Checks of transactions, producer id blocks, producer fences and markers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -49,17 +49,17 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
 struct Context<'a> {
     volume: &'a Volume,
     view: Option<&'a View>,
-    /// When the assignment was written: the only clock that a snapshot has.
+    /// When the assignment was written, in Unix ms. A snapshot has no other clock.
     now_ms: Option<i64>,
     /// (transactional id, producer id) -> epoch.
     epochs: BTreeMap<(&'a str, i64), i16>,
-    /// Number at the end of a broker id -> the id.
+    /// Node id -> broker id.
     ordinals: BTreeMap<i64, &'a str>,
     /// Broker id -> its block file.
     blocks: BTreeMap<&'a str, &'a OfBroker<ProducerIds>>,
 }
 
-/// A transaction and the slot file that it stands in.
+/// A transaction and the slot file that stores it.
 #[derive(Clone, Copy)]
 struct Seen<'a> {
     file: &'a SlotFile,
@@ -150,7 +150,7 @@ impl<'a> Context<'a> {
         Some(finding.items(&owed))
     }
 
-    /// Groups whose staged offsets lie at another broker than the one that ends the transaction.
+    /// Reports groups whose pending offsets are on a broker other than the transaction coordinator.
     fn groups_elsewhere(&self, seen: Seen<'_>) -> Vec<Finding> {
         let is_open = seen.state.state == TransactionState::Ongoing || seen.state.is_prepared();
         let Some(view) = self.view.filter(|_| is_open) else {
@@ -169,7 +169,7 @@ impl<'a> Context<'a> {
             .collect()
     }
 
-    /// An id that its broker has not handed out yet, by its own file.
+    /// Reports a producer id that its broker's block file shows as not yet allocated.
     fn beyond_block(&self, seen: Seen<'_>) -> Option<Finding> {
         let (ordinal, number) = slice_of(seen.state.producer_id)?;
         let broker = self.broker_of(ordinal);
@@ -202,7 +202,7 @@ impl<'a> Context<'a> {
         found
     }
 
-    /// Brokers without a block file although an id of their slice is in use: one finding a broker.
+    /// Reports each broker that has no block file although a producer id from its range is in use.
     fn missing_blocks(&self) -> Vec<Finding> {
         let mut missing: BTreeMap<String, &str> = BTreeMap::new();
         for seen in transactions(self.volume) {
@@ -299,7 +299,7 @@ impl<'a> Context<'a> {
         broker.unwrap_or("nobody").to_owned()
     }
 
-    /// The broker with this node id; if none has it, named like the others.
+    /// The broker id for a node id. An unknown broker gets the name prefix of the known ones.
     fn broker_of(&self, ordinal: i64) -> String {
         match self.ordinals.get(&ordinal) {
             Some(id) => (*id).to_owned(),
@@ -314,7 +314,7 @@ impl<'a> Context<'a> {
     }
 }
 
-/// The brokers by their node ids, as they take slices of producer ids: rows first, then block files.
+/// Maps node ids to broker ids, from the assignment first and then from block files.
 fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a str> {
     let rows = view.map(|view| view.brokers().ids()).unwrap_or_default();
     let ids = rows
