@@ -1,3 +1,4 @@
-//! What users bring: archives and volumes.
+//! Reads user input: archives and volume snapshots, under one read policy.
 
 pub mod archive;
+pub mod policy;

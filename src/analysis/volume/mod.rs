@@ -8,7 +8,7 @@ pub mod diff;
 mod entries;
 mod findings;
 mod groups;
-mod layout;
+
 mod next;
 pub mod report;
 mod tally;
@@ -16,8 +16,8 @@ mod tally;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+pub use crate::input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
 pub use findings::{Finding, Kind as FindingKind, Severity, kinds as finding_kinds, lint};
-pub use layout::{LAYOUT, Layout};
 pub use next::next_recompute;
 use serde::Serialize;
 
@@ -200,38 +200,6 @@ impl FileView<'_> {
             problem: self.problem.map(str::to_owned),
         }
     }
-}
-
-/// Whether a file in a folder that somebody chose may be opened, by its path with `/`: only what kaas keeps for
-/// coordination. Whatever else lies there may be a copy of credentials, under any name.
-#[must_use]
-pub fn may_open(path: &str) -> bool {
-    let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
-    let mut folders = folder.split('/');
-    LAYOUT.files.contains(&name)
-        || (layout::is_known(name) && folders.any(|folder| LAYOUT.folders.contains(&folder)))
-}
-
-/// Whether kaas keeps something under this name at the top of a volume. A file stands last in its path.
-#[must_use]
-pub fn is_at_top(name: &str, is_last: bool) -> bool {
-    LAYOUT.folders.contains(&name) || (is_last && LAYOUT.files.contains(&name))
-}
-
-/// Whether the file at this path, with `/`, is one that is never opened, or a copy of one.
-#[must_use]
-pub fn is_secret(path: &str) -> bool {
-    let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
-    let is_copy = |secret: &&str| {
-        let stem = secret.strip_suffix(".json").unwrap_or(secret);
-        let start = name.get(..stem.len()).unwrap_or_default();
-        let next = name.get(stem.len()..).and_then(|rest| rest.chars().next());
-        start.eq_ignore_ascii_case(stem)
-            && next.is_none_or(|sign| !sign.is_alphanumeric() && !matches!(sign, '-' | '_'))
-    };
-    // There a group may have such a name.
-    let of_groups = folder.split('/').any(|name| name == "__consumer_offsets");
-    !of_groups && LAYOUT.secrets.iter().any(is_copy)
 }
 
 /// Builds a [`Volume`] one file at a time, so that a caller need not hold every text in memory and

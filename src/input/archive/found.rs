@@ -8,26 +8,23 @@ use std::io::Read;
 
 use super::place::Place;
 use super::{Entry, Limits, Problem, Refusal};
-use crate::analysis::volume::{FileKind, may_open};
+use crate::analysis::volume::FileKind;
 use crate::base::cast::u64_of;
+use crate::input::policy::{Budget, may_open};
 
 /// The entries read so far, grouped by the root directory of their volume.
-pub struct Found<'a> {
-    limits: &'a Limits,
+pub struct Found {
+    budget: Budget,
     volumes: BTreeMap<String, BTreeMap<String, Entry>>,
     has_cluster: bool,
-    files: u64,
-    bytes: u64,
 }
 
-impl<'a> Found<'a> {
-    pub const fn new(limits: &'a Limits) -> Self {
+impl Found {
+    pub const fn new(limits: Limits) -> Self {
         Self {
-            limits,
+            budget: Budget::new(limits),
             volumes: BTreeMap::new(),
             has_cluster: false,
-            files: 0,
-            bytes: 0,
         }
     }
 
@@ -47,14 +44,14 @@ impl<'a> Found<'a> {
         if place.is_cluster && !self.has_cluster {
             *self = Self {
                 has_cluster: true,
-                ..Self::new(self.limits)
+                ..Self::new(self.budget.limits())
             };
         }
         let is_refused = place.problem.is_some();
         let kind = place.problem.map_or(kind, Err);
         if place.path.is_empty() {
             if kind == Ok(FileKind::Dir) && self.volumes.get(&place.root).is_none() {
-                self.count(&place.root)?;
+                self.budget.admit_name(u64_of(place.root.len()))?;
                 self.volumes.insert(place.root, BTreeMap::new());
             }
             return Ok(());
@@ -102,22 +99,12 @@ impl<'a> Found<'a> {
     }
 
     fn text(&mut self, size: u64, content: &mut dyn Read) -> Result<String, Problem> {
-        let Limits {
-            file_bytes: limit,
-            total_bytes,
-            ..
-        } = *self.limits;
-        if size > limit {
-            return Err(Problem::Size { bytes: size, limit });
-        }
-        if size > total_bytes.saturating_sub(self.bytes) {
-            return Err(Problem::Total { limit: total_bytes });
-        }
+        self.budget.check_file(size)?;
         let mut bytes = Vec::new();
         // The declared size is untrusted.
         let read = content.take(size.saturating_add(1)).read_to_end(&mut bytes);
         // Damaged entries are charged too: many zip entries can point at the same bytes.
-        self.bytes += u64_of(bytes.len());
+        self.budget.charge(u64_of(bytes.len()));
         if read.is_err() || u64_of(bytes.len()) != size {
             return Err(Problem::Damaged);
         }
@@ -144,25 +131,9 @@ impl<'a> Found<'a> {
         kind: FileKind,
         text: Result<Option<String>, Problem>,
     ) -> Result<(), Problem> {
-        self.count(&path)?;
+        self.budget.admit_name(u64_of(path.len()))?;
         let entries = self.volumes.entry(root.to_owned()).or_default();
         entries.insert(path.clone(), entry(path, kind, text));
-        Ok(())
-    }
-
-    /// Charges one entry and its name to the budget.
-    fn count(&mut self, name: &str) -> Result<(), Problem> {
-        let Limits {
-            files, total_bytes, ..
-        } = *self.limits;
-        self.files += 1;
-        self.bytes += u64_of(name.len());
-        if self.files > files {
-            return Err(Problem::Count { limit: files });
-        }
-        if self.bytes > total_bytes {
-            return Err(Problem::Total { limit: total_bytes });
-        }
         Ok(())
     }
 

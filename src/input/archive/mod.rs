@@ -14,12 +14,13 @@ mod zip;
 
 use std::io::{BufReader, Read as _};
 
-use found::Found;
 use rawzip::RangeReader;
 /// Bytes that can be read at any place: a file, a picked file of a browser, or bytes in memory.
 pub use rawzip::ReaderAt;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
+use self::found::Found;
+pub use super::policy::{Limits, Problem};
 use crate::analysis::volume::FileKind;
 
 /// Reads the volume in an archive of `length` bytes.
@@ -27,7 +28,7 @@ use crate::analysis::volume::FileKind;
 /// # Errors
 /// The bytes are not a supported archive, or it does not contain exactly one volume.
 pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<Entry>, Refusal> {
-    let mut found = Found::new(limits);
+    let mut found = Found::new(*limits);
     let all = || BufReader::with_capacity(PIECE, RangeReader::new(source, 0..length));
     let ended = if starts(all(), &GZIP) {
         let unpacked = gzip::Unpacked::new(all()).map_err(|_| Refusal::NoArchive)?;
@@ -63,19 +64,6 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
     found.finish(ended.err())
 }
 
-/// How much is read at most. What is beyond a limit has a [`Problem`] that names it.
-#[derive(Clone, Copy, Debug)]
-pub struct Limits {
-    /// Bytes of one file.
-    pub file_bytes: u64,
-    /// Bytes of all names and texts together.
-    pub total_bytes: u64,
-    /// Files and directories.
-    pub files: u64,
-    /// Bytes that a compressed tar archive may unpack to, whatever is in it.
-    pub unpacked_bytes: u64,
-}
-
 /// A file or directory of the volume: a [`File`](super::volume::File) with a typed problem.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
@@ -87,76 +75,6 @@ pub struct Entry {
     pub text: Option<String>,
     /// Why the entry was not read, or not completely.
     pub problem: Option<Problem>,
-}
-
-/// Why something was not read. Whoever shows it has the sentence.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(tag = "key", rename_all = "kebab-case")]
-pub enum Problem {
-    /// A symbolic or a hard link.
-    Link,
-    /// Neither a file nor a directory.
-    Special,
-    /// A file with holes; their sizes cost an archive nothing.
-    Sparse,
-    /// Encrypted.
-    Encrypted,
-    /// Compressed in another way than by deflate; the number is that of the zip format.
-    Method {
-        /// The number.
-        method: u16,
-    },
-    /// The name begins with a slash.
-    Absolute,
-    /// The name has `..` in it.
-    LeadsOut,
-    /// The name is not UTF-8.
-    Name,
-    /// The name is too long.
-    LongName {
-        /// Bytes at most.
-        #[serde(serialize_with = "in_digits")]
-        limit: u64,
-    },
-    /// More than one entry has this name.
-    Twice,
-    /// Too big.
-    Size {
-        /// Bytes it has.
-        #[serde(serialize_with = "in_digits")]
-        bytes: u64,
-        /// Bytes at most.
-        #[serde(serialize_with = "in_digits")]
-        limit: u64,
-    },
-    /// What was read before it is enough.
-    Total {
-        /// Bytes at most.
-        #[serde(serialize_with = "in_digits")]
-        limit: u64,
-    },
-    /// The text is not UTF-8.
-    Utf8,
-    /// It cannot be unpacked, or only in part.
-    Damaged,
-    /// There are more files and directories.
-    Count {
-        /// How many at most.
-        #[serde(serialize_with = "in_digits")]
-        limit: u64,
-    },
-    /// The archive unpacks to more.
-    Unpacked {
-        /// Bytes at most.
-        #[serde(serialize_with = "in_digits")]
-        limit: u64,
-    },
-    /// The archive is cut off or damaged, and what follows is unknown.
-    Broken {
-        /// Bytes before that place; of a compressed tar archive, unpacked ones.
-        #[serde(serialize_with = "in_digits")]
-        at: u64,
-    },
 }
 
 /// Why no volume could be read from an archive.
@@ -182,11 +100,6 @@ pub enum Refusal {
 fn starts(mut stream: impl std::io::Read, magic: &[u8; 2]) -> bool {
     let mut first = [0; 2];
     stream.read_exact(&mut first).is_ok() && first == *magic
-}
-
-/// JavaScript's numbers are not exact beyond 2^53, and an archive may claim any size.
-fn in_digits<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_str(number)
 }
 
 const GZIP: [u8; 2] = [0x1f, 0x8b];

@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use super::Problem;
-use crate::analysis::volume::is_at_top;
 use crate::base::cast::u64_of;
+use crate::input::policy::{PATH_BYTES_MAX, ROOT_DIR, is_at_top};
 
 /// The position of an archive entry in a volume.
 pub struct Place {
@@ -24,7 +24,7 @@ impl Place {
     /// as credentials.
     pub fn of(name: &[u8]) -> Option<Self> {
         let mut problem = name.starts_with(b"/").then_some(Problem::Absolute);
-        let short = name.get(..NAME_BYTES_MAX).unwrap_or(name);
+        let short = name.get(..PATH_BYTES_MAX).unwrap_or(name);
         let mut parts = Vec::new();
         for part in short.split(|byte| *byte == b'/') {
             match str::from_utf8(part) {
@@ -40,9 +40,9 @@ impl Place {
                 }
             }
         }
-        if name.len() > NAME_BYTES_MAX {
+        if name.len() > PATH_BYTES_MAX {
             problem = Some(Problem::LongName {
-                limit: u64_of(NAME_BYTES_MAX),
+                limit: u64_of(PATH_BYTES_MAX),
             });
         }
         // The macOS Finder stores extended attributes in this parallel tree.
@@ -50,7 +50,7 @@ impl Place {
             return None;
         }
         let (depth, is_cluster) = parts.iter().enumerate().find_map(|(at, part)| {
-            if part == "__cluster" {
+            if part == ROOT_DIR {
                 return Some((at + 1, true));
             }
             is_at_top(part, at + 1 == parts.len()).then_some((at, false))
@@ -82,9 +82,6 @@ fn with_bytes(name: &[u8]) -> String {
     shown.push(')');
     shown
 }
-
-/// The longest path that Linux takes.
-const NAME_BYTES_MAX: usize = 4096;
 
 #[cfg(test)]
 mod tests {
@@ -139,9 +136,9 @@ mod tests {
     fn a_name_that_leads_elsewhere_is_refused() {
         let long = format!(
             "__cluster/__consumer_offsets/{}.json",
-            "x".repeat(NAME_BYTES_MAX)
+            "x".repeat(PATH_BYTES_MAX)
         );
-        let limit = u64_of(NAME_BYTES_MAX);
+        let limit = u64_of(PATH_BYTES_MAX);
         let names: [(&[u8], Problem); 5] = [
             (b"/data/__cluster/assignment.json", Problem::Absolute),
             (
