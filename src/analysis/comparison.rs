@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::volume::Volume;
 use crate::analysis::volume::report::{group_ids, view_of};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::messages::{Arg, Key, Message, keys};
+use crate::input::volume::Volume;
 use crate::kaas::assignment::Health;
 use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::{Tier, View};

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::analysis::volume::Volume;
 use crate::analysis::volume::report::{group_ids, view_of};
 use crate::base::cast::u32_of;
+use crate::input::volume::Volume;
 use crate::kaas::movement::{Move, moves};
 
 /// The differences between two volumes.

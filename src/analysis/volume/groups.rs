@@ -1,7 +1,7 @@
 //! Joins the offsets files and the assignment entries of a volume by group id.
 
-use crate::analysis::volume::{GroupFile, Volume};
 use crate::base::cast::{u32_of, usize_of};
+use crate::input::volume::{GroupFile, Volume};
 use crate::kaas::assignment::GroupEntry;
 
 /// A group that has an offsets file, an entry or both.

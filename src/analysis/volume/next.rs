@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::analysis::volume::Volume;
 use crate::analysis::volume::groups::Group;
 use crate::analysis::volume::report::Analyzed;
 use crate::base::cast::usize_of;
+use crate::input::volume::Volume;
 use crate::kaas::assignment::{Assignment, Health};
 use crate::kaas::controller::{Inputs, recompute, rows};
 use crate::kaas::movement::{Move, moves};
@@ -73,7 +73,7 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
 mod tests {
     use super::*;
     use crate::analysis::volume::report::Analysis;
-    use crate::analysis::volume::{File, FileKind};
+    use crate::input::volume::{File, FileKind};
 
     /// The moves of all groups, computed `batch` groups at a time.
     fn all(volume: &Volume, piece: usize) -> Vec<Move> {

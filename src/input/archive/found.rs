@@ -8,9 +8,9 @@ use std::io::Read;
 
 use super::place::Place;
 use super::{Entry, Limits, Problem, Refusal};
-use crate::analysis::volume::FileKind;
 use crate::base::cast::u64_of;
 use crate::input::policy::{Budget, may_open};
+use crate::input::volume::FileKind;
 
 /// The entries read so far, grouped by the root directory of their volume.
 pub struct Found {

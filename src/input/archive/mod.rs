@@ -21,7 +21,7 @@ use serde::Serialize;
 
 use self::found::Found;
 pub use super::policy::{Limits, Problem};
-use crate::analysis::volume::FileKind;
+use crate::input::volume::FileKind;
 
 /// Reads the volume in an archive of `length` bytes.
 ///

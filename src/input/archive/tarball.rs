@@ -10,8 +10,8 @@ use tar::{EntryType, Header};
 
 use super::Problem;
 use super::found::Found;
-use crate::analysis::volume::FileKind;
 use crate::base::cast::u64_of;
+use crate::input::volume::FileKind;
 
 /// A sequential reader that can skip bytes.
 pub trait Stream: Read {

@@ -13,7 +13,7 @@ use rawzip::{
 use super::Problem;
 use super::found::Found;
 use super::sum::Checked;
-use crate::analysis::volume::FileKind;
+use crate::input::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
 pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::*;
 use crate::analysis::volume::groups::{Entries, entries_by_group};
 use crate::analysis::volume::tally::{Return, distinct};
-use crate::analysis::volume::{AssignmentFile, StrayKind, assignment_of};
 use crate::base::cast::{u32_of, usize_of};
+use crate::input::volume::{AssignmentFile, StrayKind};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::rules::Rules;
 
@@ -58,7 +58,7 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, tally: &Tally) -> V
 /// # Errors
 /// Brokers would reject the text.
 pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
-    let file = assignment_of(text)?;
+    let file = AssignmentFile::parse(text)?;
     let view = View::new(file.assignment.clone(), rules);
     let mut found = rows(&file, &view);
     let groups = &file.assignment.consumer_groups;

@@ -14,9 +14,9 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 use crate::analysis::volume::groups::{Group, Known};
 use crate::analysis::volume::tally::Tally;
-use crate::analysis::volume::{Content, Volume};
 use crate::base::json::{Json, JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message, keys};
+use crate::input::volume::{Content, Volume};
 use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::ownership::View;
@@ -436,7 +436,7 @@ const ITEMS_MAX: usize = 20;
 mod tests {
     use super::*;
     use crate::analysis::volume::report::analyze;
-    use crate::analysis::volume::{File, FileKind};
+    use crate::input::volume::{File, FileKind};
 
     #[test]
     fn a_repair_is_offered_where_the_text_alone_says_how() {

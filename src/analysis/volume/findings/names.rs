@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::unicode::{decomposed, folded};
 use super::*;
-use crate::analysis::volume::{Stray, StrayKind};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::fnv1a_32;
 use crate::base::lookup::Lookup;
+use crate::input::volume::{Stray, StrayKind};
 use crate::kaas::files::NAME_MAX;
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.

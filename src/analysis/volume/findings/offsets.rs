@@ -1,8 +1,8 @@
 //! Checks of group offsets files.
 
 use super::*;
-use crate::analysis::volume::GroupFile;
 use crate::base::lookup::Lookup;
+use crate::input::volume::GroupFile;
 use crate::kaas::offsets::{Committed, Fence, Oddity, OddityKind, OffsetsFile, is_likely};
 
 pub(super) fn of_file(

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
-use crate::analysis::volume::{Content, OfBroker, SlotFile};
 use crate::base::time::WallTime;
+use crate::input::volume::{Content, OfBroker, SlotFile};
 use crate::kaas::assignment::Health;
 use crate::kaas::command::Config;
 use crate::kaas::routing::{TXN_SLOTS, txn_slot};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::analysis::volume::AssignmentFile;
 use crate::base::json::{Json, Kind, Members, Path};
+use crate::input::volume::AssignmentFile;
 use crate::kaas::assignment::{Assignment, GroupEntry};
 
 /// A partly decoded `assignment.json`.

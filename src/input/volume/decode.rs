@@ -1,0 +1,153 @@
+//! Classifies the files of a volume by path and decodes them.
+
+use super::paths::components;
+use super::{
+    AssignmentFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, OfBroker, SlotFile,
+    Stray, StrayKind, Volume,
+};
+use crate::base::json::JsonError;
+use crate::base::messages::{Message, keys};
+use crate::input::policy::LAYOUT;
+use crate::kaas::files::ASSIGNMENT;
+use crate::kaas::offsets::OffsetsFile;
+use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+
+impl Volume {
+    /// Decodes a file other than a top-level offsets file. `path` is relative to the root.
+    pub(super) fn add_file(&mut self, path: String, file: File) {
+        let whole = path.clone();
+        let names = components(&whole);
+        let strays = &mut self.strays;
+        match names.as_slice() {
+            [ASSIGNMENT] => self.assignment = Some(content(file.view(), AssignmentFile::parse)),
+            ["assignment.json.tmp"] => strays.push(stray(path, file)),
+            [folder] if LAYOUT.folders.contains(folder) => {
+                let is_unread = file.kind == FileKind::File || file.problem.is_some();
+                self.unread
+                    .extend(is_unread.then_some((path, file.problem)));
+            }
+            ["__consumer_offsets", _] if file.kind == FileKind::Dir => {}
+            ["__consumer_offsets", _] => strays.push(stray(path, file)),
+            ["__consumer_offsets", nested @ ..] if file.kind == FileKind::File => {
+                if let Some(group_id) = nested.join("/").strip_suffix(".json") {
+                    self.nested_groups.push(group_file(group_id, file.view()));
+                }
+            }
+            ["txn_state", name] => self.take_slot(name, path, file),
+            ["producer_ids", name] => {
+                let broker = name.strip_suffix(".json");
+                let files = &mut self.producer_ids;
+                take_of_broker(files, strays, broker, path, file, ProducerIds::parse);
+            }
+            ["producer_fences", name] => {
+                let broker = between("from-", name, ".json");
+                take_of_broker(&mut self.fences, strays, broker, path, file, Fences::parse);
+            }
+            ["marker_queue", inbox, name] => {
+                let broker = inbox
+                    .strip_prefix("to-")
+                    .filter(|_| name.ends_with(".json"));
+                take_of_broker(&mut self.markers, strays, broker, path, file, Marker::parse);
+            }
+            // Intermediate directories and other top-level files, including credentials and ACLs.
+            _ => {}
+        }
+    }
+
+    fn take_slot(&mut self, name: &str, path: String, file: File) {
+        let number = between("slot-", name, ".json");
+        let slot = number.and_then(|text| {
+            text.parse::<u32>()
+                .ok()
+                .filter(|slot| slot.to_string() == text)
+        });
+        match slot {
+            Some(slot) if slot < crate::kaas::routing::TXN_SLOTS.get() => {
+                let content = content(file.view(), Slot::parse);
+                self.slots.push(SlotFile {
+                    slot,
+                    path,
+                    content,
+                });
+            }
+            _ if number.is_some() => {
+                self.strays.push(Stray {
+                    path,
+                    kind: StrayKind::NoSlot,
+                    text: file.text,
+                    problem: file.problem,
+                });
+            }
+            _ => self.strays.push(stray(path, file)),
+        }
+    }
+}
+
+pub(super) fn group_file(group_id: &str, file: FileView<'_>) -> GroupFile {
+    GroupFile {
+        group_id: group_id.to_owned(),
+        path: format!("__consumer_offsets/{group_id}.json"),
+        content: content(file, OffsetsFile::parse),
+    }
+}
+
+fn take_of_broker<T>(
+    list: &mut Vec<OfBroker<T>>,
+    strays: &mut Vec<Stray>,
+    broker: Option<&str>,
+    path: String,
+    file: File,
+    parse: impl Fn(&str) -> Result<T, JsonError>,
+) {
+    match broker {
+        Some(broker) => list.push(OfBroker {
+            broker: broker.to_owned(),
+            content: content(file.view(), parse),
+            path,
+        }),
+        None if file.kind == FileKind::Dir => {}
+        None => strays.push(stray(path, file)),
+    }
+}
+
+fn content<T>(file: FileView<'_>, parse: impl Fn(&str) -> Result<T, JsonError>) -> Content<T> {
+    match (file.kind, file.text) {
+        (FileKind::Dir, _) => Content::Directory,
+        (FileKind::File, Some("")) => Content::Empty,
+        (FileKind::File, Some(text)) => match parse(text) {
+            Ok(value) => Content::Loaded(value),
+            Err(error) => Content::Refused(error),
+        },
+        (FileKind::File, None) if file.problem == Some(NOT_UTF8) => Content::Refused(JsonError {
+            message: Message::new(keys::FILE_NOT_UTF8),
+            path: "$".to_owned(),
+            line: 0,
+            column: 0,
+        }),
+        (FileKind::File, None) => {
+            let without = || Message::new(keys::FILE_WITHOUT_TEXT).text();
+            Content::Unreadable(file.problem.map_or_else(without, str::to_owned))
+        }
+    }
+}
+
+fn stray(path: String, file: File) -> Stray {
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let kind = if name.starts_with(".nfs") {
+        StrayKind::NfsTombstone
+    } else if name.ends_with(".tmp") {
+        StrayKind::Leftover
+    } else {
+        StrayKind::Other
+    };
+    Stray {
+        path,
+        kind,
+        text: file.text,
+        problem: file.problem,
+    }
+}
+
+fn between<'a>(start: &str, name: &'a str, end: &str) -> Option<&'a str> {
+    name.strip_prefix(start)?.strip_suffix(end)
+}

@@ -1,0 +1,341 @@
+//! Decodes a snapshot of the `__cluster` directory as kaas would.
+//!
+//! Decoding never fails: a file that kaas rejects is kept with the error and its position.
+//! `credentials.json` and `acls.json` are discarded unparsed. The layout is that of
+//! kaas-rs/kaas 44f5471.
+
+mod decode;
+mod file;
+mod incremental;
+mod paths;
+mod reader;
+
+use std::sync::Arc;
+
+pub use self::file::{File, FileKind, FileView, NOT_UTF8};
+pub use self::reader::Reader;
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::json::{self, Json, JsonError};
+use crate::kaas::assignment::Assignment;
+use crate::kaas::offsets::OffsetsFile;
+use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+
+/// A decoded volume. Paths are relative to `__cluster`.
+#[derive(Clone, Debug, Default)]
+pub struct Volume {
+    /// The prefix removed from the input paths, such as `""`, `__cluster` or `backup/__cluster`.
+    pub root: String,
+    /// `assignment.json`; `None` if it is missing.
+    pub assignment: Option<Content<AssignmentFile>>,
+    /// Files and directories named `*.json` in `__consumer_offsets`, sorted by group id.
+    pub groups: Vec<GroupFile>,
+    /// Files named `*.json` below sub-directories of `__consumer_offsets`, sorted by group id.
+    pub nested_groups: Vec<GroupFile>,
+    /// Transaction slots that kaas reads, sorted by number.
+    pub slots: Vec<SlotFile>,
+    /// Producer id blocks, sorted by path.
+    pub producer_ids: Vec<OfBroker<ProducerIds>>,
+    /// Producer fences, sorted by path; the broker is the writer.
+    pub fences: Vec<OfBroker<Fences>>,
+    /// Markers, sorted by path; the broker is the one that should apply them.
+    pub markers: Vec<OfBroker<Marker>>,
+    /// Everything else inside the known directories, sorted by path.
+    pub strays: Vec<Stray>,
+    /// Coordination directories that could not be listed completely, each with the reason (`None`:
+    /// the path is a file). `__cluster` means the whole volume.
+    pub unread: Vec<(String, Option<String>)>,
+    /// Input paths outside the volume's root.
+    pub outside: Vec<String>,
+}
+
+/// The result of loading a file as kaas would.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Content<T> {
+    /// The decoded value.
+    Loaded(T),
+    /// The file has zero length.
+    Empty,
+    /// kaas rejects the content.
+    Refused(JsonError),
+    /// This tool could not read the file, for the given reason.
+    Unreadable(String),
+    /// The path is a directory.
+    Directory,
+}
+
+/// A decoded `assignment.json`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct AssignmentFile {
+    /// The assignment.
+    pub assignment: Arc<Assignment>,
+    /// The parsed JSON, which gives findings their line and column.
+    pub json: Arc<Json>,
+}
+
+/// The offsets file of a consumer group.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GroupFile {
+    /// Group id: the name without `.json`.
+    pub group_id: String,
+    /// Relative path.
+    pub path: String,
+    /// The load result.
+    pub content: Content<OffsetsFile>,
+}
+
+/// A transaction state file, `txn_state/slot-N.json`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SlotFile {
+    /// Slot number, 0 to 49.
+    pub slot: u32,
+    /// Relative path.
+    pub path: String,
+    /// The load result.
+    pub content: Content<Slot>,
+}
+
+/// A file that belongs to one broker.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OfBroker<T> {
+    /// The broker id in the path.
+    pub broker: String,
+    /// Relative path.
+    pub path: String,
+    /// The load result.
+    pub content: Content<T>,
+}
+
+/// A file in a coordination directory that kaas never loads.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stray {
+    /// Relative path.
+    pub path: String,
+    /// Classification by name.
+    pub kind: StrayKind,
+    /// The content, if it was read.
+    pub text: Option<String>,
+    /// Why the file could not be read. If the name is not UTF-8, `path` only approximates it.
+    pub problem: Option<String>,
+}
+
+/// Why a stray file exists, judged by its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StrayKind {
+    /// `NAME.tmp`, left by an interrupted atomic write.
+    Leftover,
+    /// `.nfs…`, left when an open file is deleted on NFS.
+    NfsTombstone,
+    /// `txn_state/slot-X.json` where X is not a valid slot number.
+    NoSlot,
+    /// Any other name.
+    Other,
+}
+
+impl Volume {
+    /// Decodes a snapshot from files in any order. If a path occurs twice, the last file wins.
+    #[must_use]
+    pub fn read(files: Vec<File>) -> Self {
+        let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
+        for file in &files {
+            reader.take(file.view());
+        }
+        reader.finish()
+    }
+
+    /// The assignment, if kaas accepts the file.
+    #[must_use]
+    pub fn accepted(&self) -> Option<&Arc<Assignment>> {
+        match &self.assignment {
+            Some(Content::Loaded(file)) => Some(&file.assignment),
+            _ => None,
+        }
+    }
+
+    /// Whether the group has an entry in the accepted assignment or a top-level offsets file, and
+    /// therefore appears in reports.
+    #[must_use]
+    pub fn knows_group(&self, group_id: &str) -> bool {
+        let has_entry = self
+            .accepted()
+            .is_some_and(|assignment| assignment.entries_of(group_id).next().is_some());
+        has_entry || (!group_id.contains('/') && self.file_of(group_id).is_some())
+    }
+
+    /// Whether `__consumer_offsets` was listed completely.
+    pub(crate) fn has_all_groups(&self) -> bool {
+        let mut unread = self.unread.iter();
+        !unread.any(|(folder, _)| ["__cluster", "__consumer_offsets"].contains(&folder.as_str()))
+    }
+
+    /// The offsets file that a coordinator opens for this group. The id may contain slashes.
+    #[must_use]
+    pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {
+        let at = self.place_of_file(group_id)?;
+        self.files_like(group_id).get(usize_of(at))
+    }
+
+    /// The index of the group's file in [`Self::files_for`].
+    pub(crate) fn place_of_file(&self, group_id: &str) -> Option<u32> {
+        let files = self.files_like(group_id);
+        let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
+        at.ok().map(u32_of)
+    }
+
+    /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
+    /// otherwise `groups`.
+    pub(crate) fn files_like(&self, group_id: &str) -> &[GroupFile] {
+        if group_id.contains('/') {
+            &self.nested_groups
+        } else {
+            &self.groups
+        }
+    }
+}
+
+impl AssignmentFile {
+    pub(crate) fn parse(text: &str) -> Result<Self, JsonError> {
+        let json = json::parse_skipping(text)?;
+        let assignment = Arc::new(Assignment::of(&json)?);
+        Ok(Self {
+            assignment,
+            json: Arc::new(json),
+        })
+    }
+}
+
+impl<T> Content<T> {
+    /// The decoded value, if the file loaded.
+    #[must_use]
+    pub const fn loaded(&self) -> Option<&T> {
+        match self {
+            Self::Loaded(value) => Some(value),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn file(path: &str) -> File {
+        File {
+            path: path.to_owned(),
+            kind: FileKind::File,
+            text: Some("{}".to_owned()),
+            problem: None,
+        }
+    }
+
+    #[test]
+    fn the_root_is_found_at_any_depth() {
+        let cases: [(&[&str], &str, &[&str]); 8] = [
+            (&["assignment.json", "__consumer_offsets/g.json"], "", &[]),
+            (
+                &[
+                    "__cluster/assignment.json",
+                    "__cluster/__consumer_offsets/g.json",
+                ],
+                "__cluster",
+                &[],
+            ),
+            (
+                &[
+                    "./backup/__cluster/__consumer_offsets/g.json",
+                    "backup/read.me",
+                ],
+                "backup/__cluster",
+                &["backup/read.me"],
+            ),
+            (&["data/assignment.json"], "data", &[]),
+            (&["backup/txn_state/slot-0.json"], "backup", &[]),
+            (
+                &[
+                    "old/assignment.json",
+                    "live/data/__cluster/txn_state/slot-0.json",
+                ],
+                "live/data/__cluster",
+                &["old/assignment.json"],
+            ),
+            (&["__consumer_offsets/a/__consumer_offsets/g.json"], "", &[]),
+            (&["notes.txt"], "", &[]),
+        ];
+        for (paths, root, outside) in cases {
+            let volume = Volume::read(paths.iter().map(|path| file(path)).collect());
+            assert_eq!(
+                (volume.root.as_str(), volume.outside),
+                (
+                    root,
+                    outside.iter().map(|path| (*path).to_owned()).collect()
+                ),
+                "{paths:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn files_are_told_apart_by_their_names() {
+        let paths = [
+            "assignment.json",
+            "assignment.json.tmp",
+            "credentials.json",
+            "acls.json",
+            "x.txt",
+            "__consumer_offsets/g.json",
+            "__consumer_offsets/.json",
+            "__consumer_offsets/g.json.tmp",
+            "__consumer_offsets/.nfs01",
+            "__consumer_offsets/a/b.json",
+            "__consumer_offsets/a/b.txt",
+            "txn_state/slot-49.json",
+            "txn_state/slot-7.json",
+            "txn_state/slot-50.json",
+            "txn_state/slot-07.json",
+            "producer_ids/kaas-0.json",
+            "producer_ids/read.me",
+            "producer_fences/from-kaas-1.json",
+            "producer_fences/kaas-1.json",
+            "marker_queue/to-kaas-2/1-0.json",
+            "marker_queue/to-kaas-2/1-0.json.tmp",
+        ];
+        let volume = Volume::read(paths.iter().rev().map(|path| file(path)).collect());
+        assert_eq!(ids(&volume.groups), ["", "g"]);
+        assert_eq!(ids(&volume.nested_groups), ["a/b"]);
+        let slots: Vec<_> = volume.slots.iter().map(|slot| slot.slot).collect();
+        assert_eq!(slots, [7, 49]);
+        assert_eq!(brokers(&volume.producer_ids), ["kaas-0"]);
+        assert_eq!(brokers(&volume.fences), ["kaas-1"]);
+        assert_eq!(brokers(&volume.markers), ["kaas-2"]);
+        let strays: Vec<_> = volume
+            .strays
+            .iter()
+            .map(|stray| (stray.path.as_str(), stray.kind))
+            .collect();
+        assert_eq!(
+            strays,
+            [
+                ("__consumer_offsets/.nfs01", StrayKind::NfsTombstone),
+                ("__consumer_offsets/g.json.tmp", StrayKind::Leftover),
+                ("assignment.json.tmp", StrayKind::Leftover),
+                ("marker_queue/to-kaas-2/1-0.json.tmp", StrayKind::Leftover),
+                ("producer_fences/kaas-1.json", StrayKind::Other),
+                ("producer_ids/read.me", StrayKind::Other),
+                ("txn_state/slot-07.json", StrayKind::NoSlot),
+                ("txn_state/slot-50.json", StrayKind::NoSlot),
+            ]
+        );
+        assert!(volume.outside.is_empty());
+        assert_eq!(
+            ["g", "a/b", "x"].map(|id| volume.knows_group(id)),
+            [true, false, false]
+        );
+    }
+
+    fn ids(files: &[GroupFile]) -> Vec<&str> {
+        files.iter().map(|file| file.group_id.as_str()).collect()
+    }
+
+    fn brokers<T>(files: &[OfBroker<T>]) -> Vec<&str> {
+        files.iter().map(|file| file.broker.as_str()).collect()
+    }
+}
