@@ -312,6 +312,16 @@ fn a_packed_archive_with_another_sum_is_called_damaged() {
 }
 
 #[test]
+fn reads_concatenated_gzip_members() {
+    let mut tar = Tar::new();
+    tar.file("__cluster/assignment.json", "{}");
+    let (first, second) = tar.0.split_at(513);
+    let members = [packed(first), packed(second)].concat();
+    assert_eq!(shown(&members), ["assignment.json = {}"]);
+    assert_eq!(read_all(&members[..5]), Err(Refusal::NoArchive));
+}
+
+#[test]
 fn an_archive_without_its_one_volume_is_refused() {
     let tar = |names: &[&str]| {
         let mut tar = Tar::new();

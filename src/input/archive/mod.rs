@@ -6,14 +6,13 @@
 //! a [`Problem`] instead of its text, and reading continues.
 
 mod found;
-mod gzip;
 mod place;
-mod sum;
 mod tarball;
 mod zip;
 
 use std::io::{BufReader, Read as _};
 
+use flate2::bufread::MultiGzDecoder;
 use rawzip::RangeReader;
 /// Bytes that can be read at any place: a file, a picked file of a browser, or bytes in memory.
 pub use rawzip::ReaderAt;
@@ -31,8 +30,7 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
     let mut found = Found::new(*limits);
     let all = || BufReader::with_capacity(PIECE, RangeReader::new(source, 0..length));
     let ended = if starts(all(), &GZIP) {
-        let unpacked = gzip::Unpacked::new(all()).map_err(|_| Refusal::NoArchive)?;
-        let unpacked = unpacked.take(limits.unpacked_bytes.saturating_add(1));
+        let unpacked = MultiGzDecoder::new(all()).take(limits.unpacked_bytes.saturating_add(1));
         let mut stream = BufReader::with_capacity(PIECE, unpacked);
         let ended = tarball::read(&mut stream, &mut found);
         match ended {
@@ -40,9 +38,7 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
             _ if stream.get_ref().limit() == 0 => Err(Problem::Unpacked {
                 limit: limits.unpacked_bytes,
             }),
-            Err(Problem::Broken { at: 0 })
-                if !gzip::Unpacked::new(all()).is_ok_and(tarball::is_one) =>
-            {
+            Err(Problem::Broken { at: 0 }) if !tarball::is_one(MultiGzDecoder::new(all())) => {
                 return Err(Refusal::NoArchive);
             }
             ended => ended,

@@ -12,7 +12,6 @@ use rawzip::{
 
 use super::Problem;
 use super::found::Found;
-use super::sum::Checked;
 use crate::input::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
@@ -69,14 +68,14 @@ fn content<'a, S: ReaderAt>(
     if entry.flags().is_encrypted() {
         return Err(Problem::Encrypted);
     }
-    let found = archive.get_entry(entry.wayfinder());
-    let found = found.map_err(|_| Problem::Damaged)?;
-    let sum = entry.crc32();
+    let data = archive
+        .get_entry(entry.wayfinder())
+        .map_err(|_| Problem::Damaged)?;
     match entry.compression_method() {
-        CompressionMethod::STORE => Ok(Box::new(Checked::new(found.reader(), sum))),
+        CompressionMethod::STORE => Ok(Box::new(data.verifying_reader(data.reader()))),
         CompressionMethod::DEFLATE => {
-            let unpacked = DeflateDecoder::new(found.reader());
-            Ok(Box::new(Checked::new(unpacked, sum)))
+            let unpacked = DeflateDecoder::new(data.reader());
+            Ok(Box::new(data.verifying_reader(unpacked)))
         }
         other => Err(Problem::Method {
             method: other.as_u16(),
