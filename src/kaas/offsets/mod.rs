@@ -6,9 +6,11 @@
 //! fields are dropped; of a key that stands twice the last value wins. Keys are not checked:
 //! OffsetFetch asks for `topic/partition`, so a key of another form is stored and never found.
 
-mod ordinary;
+mod compact;
 
 use std::collections::BTreeMap;
+
+use serde::Deserialize;
 
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path, Pos};
 
@@ -41,7 +43,8 @@ pub struct Committed {
 }
 
 /// A fencing token that identifies an assignment. Ordered by epoch, then version; 0/0 means unset.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Fence {
     /// Controller epoch of the assignment.
     pub controller_epoch: i64,
@@ -100,7 +103,7 @@ impl OffsetsFile {
     /// Where kaas fails to load the file. kaas swallows that error: the group starts without
     /// offsets and its next commit replaces the file.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
-        ordinary::parse(text).map_or_else(|| Self::parse_any(text), Ok)
+        compact::parse(text).map_or_else(|| Self::parse_any(text), Ok)
     }
 
     fn parse_any(text: &str) -> Result<Self, JsonError> {
