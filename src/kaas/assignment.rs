@@ -11,8 +11,11 @@ use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
 use crate::base::messages::{Message, keys};
 
 /// The health of a broker. Hash routing selects only `Alive` brokers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, strum::VariantNames,
+)]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
 pub enum Health {
     /// Connected, healthy, not draining.
     Alive,

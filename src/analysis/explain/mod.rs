@@ -136,8 +136,9 @@ pub struct Counterfactual {
 ///
 /// A health change takes effect through a recompute. The group counts as reported if it is pinned
 /// to a running broker.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Change {
     /// Sets a broker's health.
     Health {
