@@ -309,7 +309,7 @@ fn causes(moves: &[Move]) -> Vec<Message> {
             (*count, message)
         })
         .collect();
-    causes.sort_by(|left, right| right.0.cmp(&left.0));
+    causes.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
     causes.into_iter().map(|(_, message)| message).collect()
 }
 

@@ -50,7 +50,7 @@ impl Found {
         let is_refused = place.problem.is_some();
         let kind = place.problem.map_or(kind, Err);
         if place.path.is_empty() {
-            if kind == Ok(FileKind::Dir) && self.volumes.get(&place.root).is_none() {
+            if kind == Ok(FileKind::Dir) && !self.volumes.contains_key(&place.root) {
                 self.budget.admit_name(u64_of(place.root.len()))?;
                 self.volumes.insert(place.root, BTreeMap::new());
             }

@@ -14,7 +14,7 @@ use std::io::{BufReader, Read as _};
 
 use flate2::bufread::MultiGzDecoder;
 use rawzip::RangeReader;
-/// Bytes that can be read at any place: a file, a picked file of a browser, or bytes in memory.
+/// A random-access byte source, such as a file or a slice.
 pub use rawzip::ReaderAt;
 use serde::Serialize;
 
