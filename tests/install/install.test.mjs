@@ -1,0 +1,93 @@
+// Installs the package in each documented way, into a project outside the checkout, and uses it there.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { cli, folder, json, tests } from "../node/support/project.mjs";
+
+const root = resolve(tests, "..");
+const gitUrl = commitWorkingTree();
+
+test("from the tarball", () => {
+  const packed = folder();
+  const name = run(join(root, "npm"), "npm", "pack", "--silent", "--pack-destination", packed);
+  assertUsable(install(join(packed, name)));
+});
+
+test("from the npm directory of a built checkout", () => {
+  assertUsable(install(join(root, "npm")));
+});
+
+test("from the git URL", () => {
+  // This stand-in for cargo spares a second cold compilation: it bundles the clone with this checkout's Wasm.
+  const bin = folder();
+  const script = `#!/bin/sh
+    [ "$*" = "xtask build" ] || exec "$REAL_CARGO" "$@"
+    mkdir target && cp -R "$CHECKOUT/target/bindgen" target && exec node xtask/js/bundle.js`;
+  writeFileSync(join(bin, "cargo"), script, { mode: 0o755 });
+  const PATH = bin + delimiter + process.env.PATH;
+  assertUsable(install(gitUrl, { PATH, REAL_CARGO: which("cargo"), CHECKOUT: root }));
+});
+
+test("from the git URL without Rust, the install fails and says why", () => {
+  const bin = folder();
+  symlinkSync(process.execPath, join(bin, "node"));
+  for (const name of ["npm", "git", "sh"]) symlinkSync(which(name), join(bin, name));
+  const others = process.env.PATH.split(delimiter).filter((directory) => !existsSync(join(directory, "cargo")));
+  const { project, status, stderr } = install(gitUrl, { PATH: [bin, ...others].join(delimiter) });
+  assert.equal(status, 1);
+  assert.match(stderr, /Rust is needed to install kaas-orrery from source/);
+  assert.equal(existsSync(join(project, "node_modules/kaas-orrery")), false);
+});
+
+function assertUsable({ project, status, stderr }) {
+  assert.equal(status, 0, stderr);
+  const modules = join(project, "node_modules");
+  assert.deepEqual(readdirSync(modules).sort(), [".bin", ".package-lock.json", "kaas-orrery"]);
+  assert.deepEqual(readdirSync(join(modules, ".bin")), ["kaas-orrery"]);
+  assert.equal(run(project, "npm", "run", "--silent", "which-node"), realpathSync(process.execPath));
+
+  for (const entry of ["kaas-orrery", "kaas-orrery/inline"]) {
+    assert.equal(run(project, "node", "-p", `require("${entry}").fnv1a32("a").toString(16)`), "e40c292c");
+  }
+  for (const subpath of Object.keys(json("../npm/package.json").exports)) {
+    run(project, "node", "-e", `require.resolve("kaas-orrery${subpath.slice(1)}")`);
+  }
+  const volume = join(tests, "snapshots/messy.tar");
+  for (const args of [["--version"], ["analyze", volume], ["export", "--html"]]) {
+    const { stdout, stderr } = spawnSync(join(modules, ".bin/kaas-orrery"), args, { maxBuffer: Infinity });
+    assert.ok(stdout.length > 0 && String(stdout) === cli(args).stdout, `${args[0]} differs: ${stderr}`);
+  }
+  for (const path of ["LICENSE", "dist/site/index.html", "dist/site/THIRD_PARTY_NOTICES.txt"]) {
+    assert.ok(existsSync(join(modules, "kaas-orrery", path)), path);
+  }
+}
+
+function install(source, variables = {}) {
+  const project = folder();
+  const scripts = { "which-node": "node -p process.execPath" };
+  writeFileSync(join(project, "package.json"), JSON.stringify({ scripts }));
+  const env = { ...process.env, npm_config_prefer_offline: "true", ...variables };
+  return { project, ...spawnSync("npm", ["install", "--no-audit", source], { cwd: project, env, encoding: "utf8" }) };
+}
+
+/** Commits the working tree to a temporary repository, so that uncommitted changes are tested too. */
+function commitWorkingTree() {
+  const repository = folder();
+  run(repository, "git", "init", "--quiet");
+  const git = (...args) => run(root, "git", `--git-dir=${repository}/.git`, "--work-tree=.", ...args);
+  git("add", "--all");
+  git("-c", "user.name=test", "-c", "user.email=test@example.invalid", "commit", "--no-gpg-sign", "-qm", "Test");
+  return `git+${pathToFileURL(repository)}`;
+}
+
+function which(program) {
+  return run(root, "sh", "-c", `command -v ${program}`);
+}
+
+function run(cwd, program, ...args) {
+  return execFileSync(program, args, { cwd, encoding: "utf8" }).trim();
+}

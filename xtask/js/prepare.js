@@ -1,0 +1,21 @@
+// @ts-check
+// npm runs this script when it installs the package from a git URL, where nothing is built yet.
+import { spawnSync } from "node:child_process";
+import { cpSync } from "node:fs";
+
+if (spawnSync("cargo", ["--version"], { stdio: "inherit" }).status !== 0) {
+  console.error(
+    "Rust is needed to install kaas-orrery from source, but `cargo` could not be run.\n" +
+      "Install Rust from https://rustup.rs and try again, or install a packed tarball of kaas-orrery.",
+  );
+  process.exit(1);
+}
+
+const { status } = spawnSync("cargo", ["xtask", "build"], { stdio: "inherit" });
+if (status !== 0) {
+  console.error("`cargo xtask build` failed. It needs the Rust version and target named in rust-toolchain.toml.");
+  process.exit(status ?? 1);
+}
+
+// Users copy the site from node_modules/kaas-orrery/dist/site, whichever way they installed the package.
+cpSync("npm/dist/site", "dist/site", { recursive: true });
