@@ -1,40 +1,32 @@
-//! The one tool of this workspace: `cargo xtask serve | build | test | fix | bless | bench`.
+//! The workspace's task runner: `cargo xtask serve | build | test | fix | bless | bench`.
+//!
+//! This crate runs the compilers and the checks. The scripts in `xtask/js` bundle its Wasm output.
 
-mod budget;
-mod csp;
-mod notices;
-mod order;
-mod pack;
-mod package;
-mod parts;
-mod scripts;
-mod serve;
+mod build;
+mod command;
 mod setup;
-mod shell;
-mod site;
-mod sorted;
 mod test;
-mod tree;
-mod volume;
-mod wasm;
-mod words;
+mod workspace;
 
-use std::process::ExitCode;
+use std::{
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use clap::{Parser, Subcommand};
 
-use crate::{shell::Shell, wasm::Profile};
+use crate::{
+    build::{Part, Profile},
+    command::{Run as _, cargo, command, node_tool},
+    workspace::{NATIVE, XTASK},
+};
 
 fn main() -> ExitCode {
-    match run(Cli::parse().verb) {
-        Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => ExitCode::FAILURE,
-        Err(error) => {
-            eprintln!("xtask: {error:#}");
-            ExitCode::from(2)
-        }
-    }
+    run(Cli::parse().verb).unwrap_or_else(|error| {
+        eprintln!("xtask: {error:#}");
+        ExitCode::from(2)
+    })
 }
 
 /// Builds, serves, tests and measures kaas-orrery.
@@ -47,87 +39,117 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Verb {
-    /// Build the page and serve it on this machine only.
-    Serve(serve::Options),
-    /// Build the package, the site and the single file, and hold their sizes against the budgets.
+    /// Make a development build and serve the page on 127.0.0.1.
+    Serve {
+        /// A volume to load: a directory or an archive. Default: a demo cluster.
+        path: Option<PathBuf>,
+        /// Port to listen on. Default: the first free port from 8080.
+        #[arg(long)]
+        port: Option<u16>,
+        /// Open the page in the browser.
+        #[arg(long)]
+        open: bool,
+    },
+    /// Build npm/dist, dist/web and dist/orrery.html, and print their sizes.
     Build {
-        /// Only the page, quickly and unmeasured, as `serve` builds it.
+        /// Make a development build, as `serve` does.
         #[arg(long)]
         dev: bool,
+        /// Rebuild one part and take the rest from the previous build.
+        #[arg(long, value_name = "PART")]
+        only: Option<Part>,
     },
-    /// Run every check, or only the named stages.
+    /// Run all checks, or the named stages.
+    #[command(
+        override_usage = "cargo xtask test [STAGE]... [FILTER]",
+        after_help = test::Stage::help()
+    )]
     Test {
-        /// Stages to run: fmt, clippy, native, build, package, node, browser. All without a name.
-        stages: Vec<test::Stage>,
+        /// Stages, then optionally part of a test's name or of a JavaScript test file's name.
+        #[arg(value_name = "STAGE")]
+        words: Vec<String>,
     },
-    /// Format, and apply what clippy can repair by itself.
+    /// Format the code and apply the automatic fixes of Clippy and Biome.
     Fix,
-    /// Rewrite the golden traces. Read the difference before you commit it.
+    /// Rewrite the golden files of the Rust tests. Review the diff before committing it.
     Bless,
-    /// Measure ratios natively, in Node and in a browser.
+    /// Run the benchmarks natively, in Node and in a browser.
     Bench {
-        /// One JSON object per part instead of tables.
+        /// Print JSON instead of tables.
         #[arg(long)]
         json: bool,
     },
 }
 
-/// True: all is well. False: something was found and has been printed.
-fn run(verb: Verb) -> Result<bool> {
+fn run(verb: Verb) -> Result<ExitCode> {
     match verb {
-        Verb::Serve(options) => serve::run(options).map(|()| true),
-        Verb::Build { dev: true } => {
-            setup::wasm_target()?;
-            wasm::page(Profile::Dev).map(|_| true)
+        Verb::Serve { path, port, open } => serve(path.as_deref(), port, open)?,
+        Verb::Build { dev, only } => {
+            let profile = if dev { Profile::Dev } else { Profile::Release };
+            print!("{}", build::run(profile, only)?);
         }
-        Verb::Build { dev: false } => {
-            setup::wasm_target()?;
-            let sizes = wasm::everything(Profile::Release)?;
-            print!("{sizes}");
-            Ok(sizes.within_budget())
-        }
-        Verb::Test { stages } => test::run(&stages),
-        Verb::Fix => fix(),
-        Verb::Bless => bless(),
-        Verb::Bench { json } => bench(json),
+        Verb::Test { words } => return test::run(&words),
+        Verb::Fix => fix()?,
+        Verb::Bless => bless()?,
+        Verb::Bench { json } => bench(json)?,
     }
+    Ok(ExitCode::SUCCESS)
 }
 
-fn fix() -> Result<bool> {
-    let shell = Shell::at(tree::root());
-    shell.run("cargo", ["fmt", "--all"])?;
-    shell.run(
-        "cargo",
-        [
-            "clippy",
-            "--workspace",
-            "--all-targets",
-            "--fix",
-            "--allow-dirty",
-            "--allow-staged",
-        ],
-    )?;
-    shell.run("cargo", ["fmt", "--all"])?;
-    Ok(true)
+/// Builds, then hands over to `kaas-orrery open`.
+fn serve(path: Option<&Path>, port: Option<u16>, open: bool) -> Result<()> {
+    let ports = port.map_or("8080-8179".to_owned(), |port| port.to_string());
+    let mut server = command("node");
+    server.args(["npm/dist/cli.js", "open", "--port", &ports]);
+    server.args(open.then_some("--open"));
+    if let Some(path) = path {
+        // Report a mistyped path before the build, which can take minutes.
+        path.metadata()
+            .with_context(|| format!("cannot read {}", path.display()))?;
+        server.arg(std::path::absolute(path)?);
+    }
+    build::run(Profile::Dev, None)?;
+
+    // Replacing this process ensures that a signal sent to it stops the server.
+    #[cfg(unix)]
+    return Err(std::os::unix::process::CommandExt::exec(&mut server)).context("cannot start node");
+    #[cfg(not(unix))]
+    server.run()
 }
 
-fn bless() -> Result<bool> {
-    Shell::at(tree::root())
-        .env("ORRERY_BLESS", "1")
-        .run("cargo", ["test", "--package", "kaas-orrery", "--tests"])?;
-    println!("Golden traces rewritten. `git diff tests` shows what changed; the commit says why.");
-    Ok(true)
-}
-
-fn bench(json: bool) -> Result<bool> {
-    let shell = Shell::at(tree::root());
-    let extra: &[&str] = if json { &["--json"] } else { &[] };
-    let native = ["bench", "--package", "kaas-orrery", "--benches", "--"];
-    shell.run("cargo", native.iter().chain(extra))?;
-    setup::wasm_target()?;
+fn fix() -> Result<()> {
+    for crates in [NATIVE, XTASK] {
+        cargo("clippy")
+            .args(crates)
+            .args(["--all-targets", "--fix", "--allow-dirty", "--allow-staged"])
+            .run()?;
+    }
+    command("cargo").args(["fmt", "--all"]).run()?;
     setup::node_modules()?;
-    eprint!("{}", wasm::everything(Profile::Release)?);
-    shell.run("node", ["benches/node.mjs"].iter().chain(extra))?;
-    shell.run("node", ["benches/page.mjs"].iter().chain(extra))?;
-    Ok(true)
+    node_tool("biome").args(["check", "--write"]).run()
+}
+
+fn bless() -> Result<()> {
+    cargo("test")
+        .args(NATIVE)
+        .arg("--tests")
+        .env("ORRERY_BLESS", "1")
+        .run()?;
+    println!("Golden files rewritten. Review them with `git diff`.");
+    Ok(())
+}
+
+fn bench(json: bool) -> Result<()> {
+    let format = json.then_some("--json");
+    cargo("bench")
+        .args(["--package", "kaas-orrery", "--benches", "--"])
+        .args(format)
+        .run()?;
+    eprint!("{}", build::run(Profile::Release, None)?);
+    command("node").arg("benches/node.mjs").args(format).run()?;
+    command("node")
+        .arg("benches/page.mjs")
+        .args(format)
+        .env("CHROME", setup::browser()?)
+        .run()
 }

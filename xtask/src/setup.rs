@@ -1,92 +1,87 @@
-//! Brings a fresh checkout to where it can build: the Wasm target, the npm tools, a browser.
+//! Installs what a fresh checkout lacks: the Wasm target, the npm tools and a browser.
 
-use std::{fs, path::Path};
-
-use anyhow::{Context as _, Result, bail};
-use base64::{Engine as _, prelude::BASE64_STANDARD};
-use sha2::{Digest as _, Sha256};
-
-use crate::{
-    shell::{self, Shell},
-    tree,
-    wasm::TARGET,
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
 };
 
-/// Adds the Wasm target of the pinned toolchain where it is missing.
+use anyhow::{Context as _, Result};
+
+use crate::{
+    command::{Run as _, command, npm},
+    workspace::{WASM_TARGET, root},
+};
+
+/// Adds the Wasm target to the pinned toolchain. A toolchain without rustup must already have it.
 pub fn wasm_target() -> Result<()> {
-    let rustup = Shell::at(tree::root());
-    if !shell::available("rustup") {
-        // A toolchain from a distribution has no rustup and may well have the target.
+    if on_path("rustup").is_none() {
         return Ok(());
     }
-    if rustup
-        .read("rustup", ["target", "list", "--installed"])?
-        .lines()
-        .any(|line| line.trim() == TARGET)
-    {
+    let installed = command("rustup")
+        .args(["target", "list", "--installed"])
+        .read()?;
+    if installed.lines().any(|target| target == WASM_TARGET) {
         return Ok(());
     }
-    rustup.run("rustup", ["target", "add", TARGET])
+    command("rustup").args(["target", "add", WASM_TARGET]).run()
 }
 
-/// Installs the npm tools where they are missing or older than the lock file.
+/// Installs the npm development dependencies.
 pub fn node_modules() -> Result<()> {
-    let lock = tree::root().join("package-lock.json");
-    let wanted = BASE64_STANDARD.encode(Sha256::digest(tree::text(&lock)?));
-    let stamp = tree::root().join("node_modules/.orrery-lock");
-    if fs::read_to_string(&stamp).is_ok_and(|installed| installed == wanted) {
+    npm_ci(&root())
+}
+
+/// Installs the locked packages of a directory, unless the lock file is unchanged since the last time.
+pub fn npm_ci(directory: &Path) -> Result<()> {
+    let path = directory.join("package-lock.json");
+    let lock = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
+    let stamp = directory.join("node_modules/.orrery-lock");
+    if fs::read(&stamp).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    Shell::at(tree::root()).run("npm", ["ci", "--no-audit", "--no-fund"])?;
-    tree::write(stamp, wanted)
+    // An install from the git URL passes the user's npm settings down. These flags override them.
+    npm("ci")
+        .args(["--ignore-scripts", "--include=dev", "--include=optional"])
+        .args(["--global=false", "--prefer-offline", "--prefix"])
+        .arg(directory)
+        .stdout(io::stderr())
+        .run()?;
+    fs::write(&stamp, lock).with_context(|| format!("cannot write {}", stamp.display()))
 }
 
-/// The browser for the tests: `$CHROME`, or one that is installed, or on Debian as root one that gets installed.
-pub fn browser() -> Result<String> {
-    if let Some(chosen) = std::env::var("CHROME").ok().filter(|path| !path.is_empty()) {
-        return Ok(chosen);
+/// Finds Chromium by `CHROME` or `PATH`. For root on Debian, installs it if it is missing.
+pub fn browser() -> Result<PathBuf> {
+    if let Some(chosen) = env::var("CHROME").ok().filter(|name| !name.is_empty()) {
+        return on_path(&chosen).with_context(|| format!("CHROME={chosen}: no such program"));
     }
-    if let Some(found) = installed_browser() {
-        return Ok(found);
+    let find = || BROWSERS.into_iter().find_map(on_path);
+    if find().is_none() && on_path("apt-get").is_some() && is_root() {
+        command("apt-get").args(["update", "-qq"]).run()?;
+        command("apt-get")
+            .args(["install", "-yqq", "--no-install-recommends", "chromium"])
+            .env("DEBIAN_FRONTEND", "noninteractive")
+            .run()?;
     }
-    if Path::new("/usr/bin/apt-get").exists() && is_root() {
-        let apt = Shell::at(tree::root()).env("DEBIAN_FRONTEND", "noninteractive");
-        apt.run("apt-get", ["update", "-qq"])?;
-        apt.run(
-            "apt-get",
-            [
-                "install",
-                "-y",
-                "-qq",
-                "--no-install-recommends",
-                "chromium",
-            ],
-        )?;
-        return installed_browser().context("chromium was installed and is still not found");
-    }
-    bail!(
-        "no Chromium found ({}): install one or set CHROME to its path",
-        BROWSERS.join(", ")
-    )
+    find().context("Chromium is not on PATH: install it, or set CHROME to its absolute path")
 }
 
-fn installed_browser() -> Option<String> {
-    BROWSERS
-        .iter()
-        .find(|path| Path::new(path).exists())
-        .map(|path| (*path).to_owned())
+/// Resolves a program name. An absolute path resolves to itself if it exists.
+fn on_path(program: &str) -> Option<PathBuf> {
+    let names = [program, &format!("{program}{}", env::consts::EXE_SUFFIX)];
+    env::split_paths(&env::var_os("PATH")?)
+        .flat_map(|directory| names.map(|name| directory.join(name)))
+        .find(|path| path.is_file())
 }
 
 fn is_root() -> bool {
-    Shell::at(tree::root())
-        .read("id", ["-u"])
-        .is_ok_and(|id| id.trim() == "0")
+    let user = command("id").arg("-u").read();
+    user.is_ok_and(|id| id.trim() == "0")
 }
 
 const BROWSERS: [&str; 5] = [
-    "/usr/bin/chromium",
-    "/usr/bin/chromium-browser",
-    "/usr/bin/google-chrome",
-    "/usr/bin/google-chrome-stable",
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { runInNewContext } from "node:vm";
+
+import { inlinedPage, linkedPage, styleSheets } from "../../xtask/js/html.js";
+
+const template = readFileSync("index.html", "utf8");
+const empty = { script: "", wasm: "", styles: {}, licences: "" };
+const source = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+const directive = (page, name) => page.match(new RegExp(`${name} (.*?);`))[1];
+
+test("the site allows only its own script, by hash", () => {
+  const hash = "sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=";
+  const page = linkedPage(template, "");
+  assert.equal(directive(page, "script-src"), `'${hash}' 'wasm-unsafe-eval'`);
+  assert.equal(page.match(/src="app.js" integrity="(.*?)"/)[1], hash);
+});
+
+test("the single file escapes its script and allows the escaped text", () => {
+  const text = "</script> </SCRIPT> <!-- $&";
+  const page = inlinedPage(template, { ...empty, script: JSON.stringify(text) });
+  const [, script] = page.match(/<script type="module">(.*?)<\/script/i);
+  assert.equal(runInNewContext(script), text);
+  assert.equal(directive(page, "script-src"), `${source(script)} 'wasm-unsafe-eval'`);
+});
+
+test("the single file contains every style sheet and allows it by hash", () => {
+  const styles = Object.fromEntries(styleSheets(template).map((path, index) => [path, `.s${index}{}`]));
+  const page = inlinedPage(template, { ...empty, styles });
+  assert.deepEqual(page.match(/(?<=<style>).*?(?=<\/style>)/g), Object.values(styles));
+  assert.equal(directive(page, "style-src"), Object.values(styles).map(source).join(" "));
+  assert.doesNotMatch(page, /stylesheet/);
+});
+
+test("a style sheet that cannot be inlined fails the build", () => {
+  for (const css of ["a{background:url(a.png)}", 'a{content:"</style>"}']) {
+    assert.throws(() => inlinedPage(template, { ...empty, styles: { "a.css": css } }), /a\.css cannot be inlined/);
+  }
+});
+
+test("a template without a script policy fails the build", () => {
+  assert.throws(() => linkedPage("<html>", ""), /"script-src " 0 times, expected once/);
+});

@@ -1,0 +1,32 @@
+// @ts-check
+// The second half of `cargo xtask build`: turns target/bindgen and the JavaScript sources into dist/ and npm/dist.
+// All scripts in this directory run in the root of the checkout.
+import { existsSync, readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+
+import { buildPackage } from "./package.js";
+import { buildSite } from "./site.js";
+
+for (const module of ["target/bindgen/app_bg.wasm", "target/bindgen/core_bg.wasm"]) {
+  if (!existsSync(module)) {
+    console.error(`${module} is missing: run \`cargo xtask build\` without --only first.`);
+    process.exit(1);
+  }
+}
+
+const siteInputs = await buildSite();
+await buildPackage(siteInputs);
+
+printRow("size in bytes", "raw", "gzip");
+for (const path of ["dist/web/app.js", "dist/orrery.html", "npm/dist/core.wasm", "npm/dist/cli.js"]) {
+  const bytes = readFileSync(path);
+  printRow(path, bytes.length, gzipSync(bytes).length);
+}
+
+/**
+ * @param {string} name
+ * @param {(string | number)[]} cells
+ */
+function printRow(name, ...cells) {
+  console.log(name.padEnd(20), ...cells.map((cell) => String(cell).padStart(10)));
+}

@@ -1,0 +1,62 @@
+// @ts-check
+// Fills in the template index.html. Its content security policy allows the built script by hash, and no other.
+import { createHash } from "node:crypto";
+
+const SCRIPT = '<script type="module" src="app.js"></script>';
+
+/**
+ * The paths of the style sheets that the template links.
+ * @param {string} template
+ */
+export function styleSheets(template) {
+  return Array.from(template.matchAll(/<link rel="stylesheet" href="(.+?)">/g), ([, path]) => path);
+}
+
+/**
+ * The page that loads its script and styles from separate files.
+ * @param {string} template
+ * @param {string} script
+ */
+export function linkedPage(template, script) {
+  const page = replaceOnce(template, "script-src ", `script-src '${hash(script)}' `);
+  return replaceOnce(page, SCRIPT, `<script type="module" src="app.js" integrity="${hash(script)}"></script>`);
+}
+
+/**
+ * The page that contains its script, Wasm module (gzip and base64), styles (by path) and licence notices.
+ * @param {string} template
+ * @param {{ script: string, wasm: string, styles: Record<string, string>, licences: string }} contents
+ */
+export function inlinedPage(template, { script, wasm, styles, licences }) {
+  // The HTML parser acts on these sequences even inside a JavaScript string.
+  const escaped = script.replace(/<(?=\/script|!--)/gi, "\\x3c");
+  const styleHashes = Object.values(styles).map((css) => `'${hash(css)}'`);
+  let page = replaceOnce(template, "script-src ", `script-src '${hash(escaped)}' `);
+  page = replaceOnce(page, "style-src 'self'", `style-src ${styleHashes.join(" ")}`);
+  for (const [path, css] of Object.entries(styles)) {
+    const found = css.match(/<\/style|url\(/i);
+    if (found) throw new Error(`${path} cannot be inlined: it contains "${found[0]}"`);
+    page = replaceOnce(page, `<link rel="stylesheet" href="${path}">`, `<style>${css}</style>`);
+  }
+  const comment = `<!--\n${licences.replaceAll("-->", "-- >")}\n-->`;
+  // The module stays outside the hashed script, which therefore still runs and can report a damaged file.
+  page = replaceOnce(page, "  </body>", `<script type="text/plain" id="wasm">${wasm}</script>\n${comment}\n  </body>`);
+  return replaceOnce(page, SCRIPT, `<script type="module">${escaped}</script>`);
+}
+
+/** @param {string} text */
+function hash(text) {
+  return `sha256-${createHash("sha256").update(text).digest("base64")}`;
+}
+
+/**
+ * Fails the build if the template has changed, so that no page ships with an incomplete policy.
+ * @param {string} page
+ * @param {string} from
+ * @param {string} to
+ */
+function replaceOnce(page, from, to) {
+  const parts = page.split(from);
+  if (parts.length !== 2) throw new Error(`index.html contains "${from}" ${parts.length - 1} times, expected once`);
+  return parts.join(to);
+}

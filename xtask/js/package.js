@@ -1,0 +1,63 @@
+// @ts-check
+// Builds npm/dist: the library, its Wasm module, the command and a copy of the page.
+import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
+
+import { build } from "esbuild";
+
+import { notices } from "./notices.js";
+
+const COPIES = {
+  "npm/lib": "npm/dist",
+  "target/bindgen/core_bg.wasm": "npm/dist/core.wasm",
+  "target/bindgen/core.d.ts": "npm/dist/core-glue.d.ts",
+  "docs/FINDINGS.md": "npm/dist/FINDINGS.md",
+  "docs/FINDINGS.zh.md": "npm/dist/FINDINGS.zh.md",
+  "dist/web": "npm/dist/site",
+  "dist/orrery.html": "npm/dist/orrery.html",
+  LICENSE: "npm/LICENSE",
+};
+
+/**
+ * Makes the command import the library's files instead of bundling a second copy.
+ * @type {import("esbuild").Plugin}
+ */
+const externalLibrary = {
+  name: "external-library",
+  setup({ onResolve }) {
+    onResolve({ filter: /\/lib\// }, ({ path, resolveDir }) => {
+      const isLibrary = dirname(resolve(resolveDir, path)) === resolve("npm/lib");
+      return isLibrary ? { path: `./${basename(path)}`, external: true } : undefined;
+    });
+  },
+};
+
+/** @param {string[]} siteInputs The source files bundled into the page, for the licence notices. */
+export async function buildPackage(siteInputs) {
+  rmSync("npm/dist", { recursive: true, force: true });
+  for (const [from, to] of Object.entries(COPIES)) cpSync(from, to, { recursive: true });
+  for (const name of readdirSync("npm")) {
+    if (name.endsWith(".d.ts")) cpSync(`npm/${name}`, `npm/dist/${name}`);
+  }
+  const glue = readFileSync("target/bindgen/core.js", "utf8");
+  writeFileSync("npm/dist/core-glue.js", glue.replace("./core.d.ts", "./core-glue.d.ts"));
+  // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
+  writeFileSync("npm/dist/core-base64.js", `export default "${readFileSync("npm/dist/core.wasm", "base64")}";\n`);
+
+  const { metafile } = await build({
+    entryPoints: ["npm/cli/main.ts"],
+    outfile: "npm/dist/cli.js",
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    target: "node20.19",
+    // Bundled CommonJS packages load Node's built-in modules with require().
+    banner: { js: 'const require = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);' },
+    plugins: [externalLibrary],
+    metafile: true,
+  });
+  chmodSync("npm/dist/cli.js", 0o755);
+
+  const inputs = [...siteInputs, ...Object.keys(metafile.inputs)];
+  writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-web"], inputs));
+}

@@ -1,0 +1,54 @@
+// @ts-check
+// Builds the page in two forms: dist/web for a web server, and dist/orrery.html, which opens from disk.
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { gzipSync } from "node:zlib";
+
+import { build, transform } from "esbuild";
+
+import { inlinedPage, linkedPage, styleSheets } from "./html.js";
+import { notices } from "./notices.js";
+
+/** Writes both forms and returns the paths of the bundled source files. */
+export async function buildSite() {
+  const wasm = gzipSync(readFileSync("target/bindgen/app_bg.wasm")).toString("base64");
+  const { outputFiles, metafile } = await build({
+    entryPoints: ["web/start.js"],
+    alias: { "orrery-web": "./target/bindgen/app.js" },
+    bundle: true,
+    format: "esm",
+    target: "es2022",
+    minify: true,
+    metafile: true,
+    write: false,
+  });
+  const script = outputFiles[0].text;
+  const inputs = Object.keys(metafile.inputs);
+  const licences = notices(["orrery-web"], inputs);
+
+  const template = readFileSync("index.html", "utf8");
+  /** @type {Record<string, string>} */
+  const styles = {};
+  for (const path of styleSheets(template)) {
+    // Values must stay as written: the page parses durations and colours from them.
+    const source = readFileSync(join("web", path));
+    styles[path] = (await transform(source, { loader: "css", minifyWhitespace: true, logLevel: "warning" })).code;
+  }
+
+  const app = `const WASM_GZIP_BASE64 = "${wasm}";\n${script}`;
+  const files = {
+    "index.html": linkedPage(template, app),
+    "app.js": app,
+    "THIRD_PARTY_NOTICES.txt": licences,
+    ...styles,
+  };
+  rmSync("dist/web", { recursive: true, force: true });
+  for (const [name, text] of Object.entries(files)) {
+    const path = join("dist/web", name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
+  cpSync("LICENSE", "dist/web/LICENSE.txt");
+  writeFileSync("dist/orrery.html", inlinedPage(template, { script, wasm, styles, licences }));
+  return inputs;
+}
