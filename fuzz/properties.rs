@@ -1,4 +1,4 @@
-//! What holds for any bytes. The fuzz targets look for bytes that break it, and a test replays the corpus.
+//! Properties that hold for any input. The fuzz targets search for violations; a test replays the corpus.
 
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
@@ -31,7 +31,7 @@ pub fn slot(bytes: &[u8]) {
     }
 }
 
-/// What is read stays within the limits, whatever the archive claims.
+/// The reader keeps its limits, whatever sizes the archive declares.
 pub fn archive(bytes: &[u8]) {
     let length = u64::try_from(bytes.len()).expect("64 bits are enough");
     if let Ok(entries) = read(&bytes.to_vec(), length, &LIMITS) {
@@ -41,7 +41,7 @@ pub fn archive(bytes: &[u8]) {
     }
 }
 
-/// What is accepted is written in a form that is accepted, and is played to its end.
+/// A valid scenario survives a round trip through its text form and runs to completion.
 pub fn scenario(bytes: &[u8]) {
     let Ok(text) = str::from_utf8(bytes) else {
         return;
@@ -54,7 +54,7 @@ pub fn scenario(bytes: &[u8]) {
     if let Ok(parsed) = scenario::parse(text) {
         let again = scenario::parse(&parsed.to_text()).expect("what is written is read");
         assert_eq!(again.to_text(), parsed.to_text());
-        // Years of heartbeats take their time.
+        // Simulating years of heartbeats would exceed the fuzzer's timeout.
         if parsed.steps.iter().all(|step| step.at <= PLAYED_MS) {
             let report = scenario::run(&parsed, None);
             assert!(report.to_text("story").is_empty() == (report.outcome() == Outcome::Passed));
