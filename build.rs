@@ -11,8 +11,6 @@ use std::{env, fs};
 
 #[path = "src/base/messages/codegen.rs"]
 mod codegen;
-#[path = "build/decompositions.rs"]
-mod decompositions;
 #[path = "build/schema.rs"]
 mod schema;
 
@@ -39,7 +37,6 @@ fn main() -> Result<(), Box<dyn Error>> {
     let ids = codegen::read_ids(&root.join("src/base/messages/en/core.ftl"))?;
     fs::write(out.join("keys.rs"), codegen::constants("Core", &ids))?;
 
-    fs::write(out.join("decompositions.rs"), decompositions::tables("")?)?;
     let schema = "src/scenario/scenario.schema.json";
     println!("cargo::rerun-if-changed={schema}");
     let schema = schema::terse(&fs::read_to_string(schema)?);
