@@ -1,0 +1,79 @@
+// What counts as compatible: a result may gain fields and its prose may change. Everything else must stay.
+
+const PROSE = "<prose>";
+const PROSE_FIELDS = new Set(
+  `about action advice args assumption consumers inputs message note problem reason
+   says sentence stopped text title why`.split(/\s+/),
+);
+
+/** The result of a call as JSON data, or the error that it threw. */
+export async function outcome(call) {
+  try {
+    return JSON.parse(JSON.stringify((await call()) ?? null, plain));
+  } catch (error) {
+    if (error.name !== "OrreryError") throw error;
+    return { throws: { ...error, message: error.message } };
+  }
+}
+
+function plain(_, value) {
+  return ArrayBuffer.isView(value) ? { [value.constructor.name]: [...value] } : value;
+}
+
+/** Replaces sentences by a placeholder. Single words, trace lines and JSON text are data, even in a prose field. */
+export function maskProse(value, inProse = false) {
+  if (typeof value === "string") {
+    return inProse && /\s|\p{Script=Han}/u.test(value) && !/^(t=\d|\{.*\}\s*$)/s.test(value) ? PROSE : value;
+  }
+  if (Array.isArray(value)) return value.map((item) => maskProse(item, inProse));
+  if (!isObject(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [key, maskProse(field, inProse || PROSE_FIELDS.has(key))]),
+  );
+}
+
+/** One line for each place where `actual` is not compatible with the recorded value. */
+export function differences(recorded, actual, path = "$") {
+  if (recorded === PROSE && typeof actual === "string" && actual !== "") return [];
+  if (Array.isArray(recorded) && Array.isArray(actual) && recorded.length === actual.length) {
+    return recorded.flatMap((item, index) => differences(item, actual[index], `${path}[${index}]`));
+  }
+  if (isObject(recorded) && isObject(actual) && "throws" in recorded === "throws" in actual) {
+    return Object.entries(recorded).flatMap(([key, field]) => differences(field, actual[key], `${path}.${key}`));
+  }
+  return recorded === actual ? [] : [`${path}: was ${brief(recorded)}, is ${brief(actual)}`];
+}
+
+/** Turns a list that may grow into an object, so that a new element counts as an addition. */
+export function keyed(list, key, value = (item) => item) {
+  return Object.fromEntries(list.map((item) => [item[key], value(item)]));
+}
+
+/** An `explore` result with its verdicts by invariant and its scenarios parsed. */
+export function explored(result) {
+  const verdicts = keyed(result.verdicts, "invariant", ({ sentence, steps, scenario }) => ({
+    sentence,
+    steps: { text: steps },
+    scenario: JSON.parse(scenario),
+  }));
+  return { ...result, verdicts };
+}
+
+/** A claim with its scenarios reduced to their names. */
+export function claimed(claim) {
+  const named = (item) => (item.scenario ? { ...item, scenario: JSON.parse(item.scenario).name } : item);
+  return { ...claim, evidence: claim.evidence.map(named) };
+}
+
+/** A `twins` result with its scenario parsed. */
+export function twinned(result) {
+  return { ...result, scenario: JSON.parse(result.scenario) };
+}
+
+function isObject(value) {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function brief(value) {
+  return JSON.stringify(value)?.slice(0, 300) ?? "missing";
+}
