@@ -1,0 +1,260 @@
+### Messages of the command line (npm/cli). All arguments are strings.
+
+## Help. commander wraps long lines to the terminal.
+
+help-program = Shows which broker coordinates a consumer group in kaas and Apache Kafka, and why.
+help-program-details =
+    Volumes are only read, and their credentials are never opened.
+    Results go to stdout, diagnostics to stderr.
+
+    Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
+help-volume = a __cluster directory, its parent, an archive (.tar, .tar.gz, .zip) or an assignment.json; - reads stdin
+help-format = text (default), json or md
+help-all = do not shorten lists and names in text and md
+help-redact = replace names with group-1, topic-3, broker-2 and so on
+help-lang = en (default) or zh
+
+help-analyze = list a volume's groups and findings
+help-analyze-details =
+    Lists the brokers, groups and transactions of a volume with their coordinators, and reports findings.
+
+    Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input.
+help-analyze-fail-on = lowest severity that exits with 1: error (default), warning, info or none
+help-analyze-explain = describe a finding code and its remedy; takes no path
+help-analyze-lang = language of --explain: en (default) or zh
+
+help-explain = explain a group's coordinator
+help-explain-details =
+    Shows which broker coordinates a group, each step of the calculation, and the smallest changes that would move it. Requires --volume or --brokers.
+
+    Exit codes: 0 success, 2 bad input.
+help-explain-group = group id; put -- before an id that starts with a dash, and write "" for the empty id
+help-explain-brokers = comma-separated brokers to use instead of a volume; the group is placed by hash
+help-explain-dead = which of --brokers are dead
+help-explain-draining = which of --brokers are draining
+
+help-diff = compare the coordinators of two volumes
+help-diff-details =
+    Lists the groups whose coordinator differs between two volumes, with the reason.
+
+    Exit codes: 0 whether or not groups moved, 2 bad input.
+help-diff-after = the volume to compare it with
+
+help-plan = predict the impact of broker changes
+help-plan-details =
+    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and incorrect rule variants.
+
+    Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input.
+help-plan-steps = Steps (repeatable, applied in the order given; ids are comma-separated):
+help-plan-restart = rolling restart of these brokers, or of "all" running brokers
+help-plan-down = crash brokers and leave them down
+help-plan-drain = mark brokers as draining and leave them up
+help-plan-add = add brokers
+help-plan-remove = remove brokers permanently
+help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
+help-plan-rule = switch to a rule variant, such as divisor=alive-count
+help-plan-how = how restarted brokers stop: crash (default; their groups fall back to the hash) or drain (their groups are pinned to other brokers first)
+help-plan-batch = brokers to restart at a time (default: 1)
+help-plan-active = groups assumed to have members: entries (default; those pinned in assignment.json), all, or a file with one id per line or a JSON array of ids
+help-plan-fail-on =
+    exit with 1 above a limit; repeatable, needs quotes:
+    "moved>N"     moves over all steps
+    "touched>N"   groups that move at least once
+    "unserved>N"  unserved groups after any step
+    "unowned>N"   partition-seconds unconsumed
+
+help-assign = run a partition assignor on a group
+help-assign-details =
+    Shows which partitions a Kafka assignor gives each member, and why.
+
+    Exit codes: 0 success, 2 bad input.
+help-assign-file = JSON file with the group's topics and members
+help-assign-assignor = range (default), roundrobin, sticky, cooperative-sticky, uniform or server-range; give two to compare them
+help-assign-example = Example file:
+
+help-run = run scenarios and check expectations
+help-run-details =
+    Runs scenarios and reports each failed expectation with the actual value. Unsupported steps are reported and do not fail the run.
+
+    Exit codes: 0 all passed, 1 failed expectation, 2 bad input, 3 limit reached.
+help-run-paths = scenario files, or directories to search for *.json
+help-run-trace = print every event
+help-run-seed = seed for generated member ids, 0 to 2^53-1
+help-run-format = text (default), or json with one line per scenario
+help-run-record = rewrite the files, replacing "?" placeholders with actual values
+help-run-all = with --record: replace all expectations
+
+help-twin = run a scenario in kaas and in Apache Kafka
+help-twin-details =
+    Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
+
+    Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
+help-twin-file = scenario file of either flavor
+
+help-open = serve the page on 127.0.0.1
+help-open-details =
+    Serves the page on 127.0.0.1 and prints its URL. A volume is served behind a random token and read again on each reload.
+
+    Exit code: 2 if the volume cannot be read or the port is in use.
+help-open-port = a port, or a range such as 8080-8179 to use its first free port (default: any free port)
+help-open-open = open the URL in the default browser
+
+help-export = write the page as one HTML file
+help-export-details =
+    Writes the page to stdout as one HTML file that works offline. An embedded volume includes group names and offsets, but no credentials.
+
+    Exit codes: 0 success, 2 bad input.
+help-export-path = a volume or scenario to embed
+help-export-html = write HTML (required)
+
+help-explore = check invariants in every order of events
+help-explore-details =
+    Searches every order of events in a kaas cluster of 3 brokers and 2 groups. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
+
+    Exit codes: 0 whether or not an invariant breaks, 2 bad input.
+help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
+help-explore-depth = maximum number of events, 1 to 9 (default: 6)
+
+help-learn = work through on-call lessons
+help-learn-details =
+    Shows a symptom and asks what happens next. With --answer, simulates the incident and shows its cause, the remedy and what to check.
+
+    Exit codes: 0 success, 1 wrong answer, 2 bad input.
+help-learn-lesson = number or name; omit it to list the lessons
+help-learn-answer = the number of your answer
+
+help-claims = check documentation claims against the model
+help-claims-details =
+    Lists claims from kaas' chapter on consumer groups and from an overview of Kafka's GroupCoordinator, each with a verdict. Reruns their evidence.
+
+    Exit codes: 0 success, 1 evidence no longer reproduces, 2 bad input.
+help-claims-claim = id of one claim to show in full
+help-claims-verdict = list only holds, conditional, false or not-modelled
+help-claims-scenario = print one of the claim's scenarios, for kaas-orrery run
+
+## Usage errors
+
+usage-error = error: { $message }
+usage-help = See kaas-orrery { $name } --help
+usage-help-program = See kaas-orrery --help
+usage-missing = missing required argument '{ $name }'
+usage-ambiguous = { $name } needs a value; to pass one that starts with a dash, write { $name }={ $value }
+usage-value = invalid value "{ $value }" for { $name }; expected { $known }
+usage-requires = { $name } requires { $other }
+usage-empty = { $name } contains an empty name
+usage-source = either --volume or --brokers is required
+usage-broker = broker "{ $name }" is not in --brokers ({ $known })
+usage-twice = broker "{ $name }" is in --brokers twice
+usage-both = broker "{ $name }" is in both --dead and --draining
+usage-finding = unknown finding "{ $id }". Did you mean { $closest }? Known codes:{ $known }
+usage-claim = unknown claim "{ $id }". Did you mean { $closest }? kaas-orrery claims lists all claims.
+usage-explain = --explain cannot be used with a path ({ $path })
+usage-stdin = only one of the two volumes can be read from stdin
+usage-steps = a plan needs at least one step: { $known }
+usage-gate = invalid value "{ $value }" for --fail-on; expected { $known } (quote it for the shell)
+usage-assignors = --assignor takes one assignor, or two to compare
+usage-no-scenarios = { $path }: no .json files found
+usage-active = { $path }: expected a JSON array of strings
+usage-write = { $path }: cannot be written ({ $reason })
+usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
+
+## Diagnostics
+
+no-browser = Could not start a browser. Open the URL manually.
+plan-step = step { $step }: { $message }
+plan-strangers = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
+gate = { $what }; --fail-on allows { $limit }
+gate-moved = moves: { $value }
+gate-touched = groups that move: { $value }
+gate-unserved = groups that nobody serves after a step: { $value }
+gate-unowned = seconds without a reader, of all partitions together: { $value }
+refuted = { $id }: the model no longer shows this: { $evidence }
+recorded = { $file }: recorded
+playing = { $file }: a long story; playing it can take minutes
+serving = Serving on this machine only; Ctrl+C ends it. A reload of the page reads the volume anew.
+twin-snapshot = the volume that the scenario names is left out: the other system has none
+unwritten = the output cannot be written ({ $reason })
+
+## Reports
+
+show-assignment = assignment version { $version }, written by { $controller } at { $at }
+show-no-assignment = no assignment.json that brokers accept: nobody coordinates anything
+show-unread-assignment = assignment.json could not be read here: who coordinates the groups is unknown
+show-unknown = unknown
+show-totals = { $brokers }; { $groups }: { $explicit } by an entry, { $hash } by the hash, { $unserved } served by nobody; { $offsets }; { $transactions }
+show-twin = What its clients are answered in { $one }, and in { $other }, up to a minute after the last step
+show-left-out = steps for which the other system has no word: { $steps }
+show-same = same
+show-by-design = differs by design
+show-defect = differs by defect
+show-real-rules = The real rules
+show-explored = { $states } within { $events } of { $brokers } and { $groups }
+show-holds = Not broken in any of them
+show-breaks = Breaks: { $sentence }
+show-brokers = Brokers
+show-groups = Groups
+show-transactions = Transactions
+show-findings = Findings
+show-unserved = (does not serve)
+show-entries = { $count } entries
+show-no-file = no file
+show-refused = refused
+show-round = Round { $round }, by { $assignor }
+show-shares = { $partitions }: { $kept } stay, { $moved } move ({ $withheld } of them in the next round); shares from { $least } to { $most }
+show-placed = Partitions that did not simply stay
+show-exception = Kafka's own code fails here with { $exception }, and nobody gets anything
+show-differ = { $count } of them go to different members
+show-more = … and { $count } more; --all shows them, --format json has everything
+show-no-row = has no row
+show-health = is { $health }
+show-stranger = The volume has neither an entry nor offsets of this group; a broker would coordinate it all the same.
+show-nobody = nobody coordinates it
+show-by-explicit = { $broker } coordinates it, by its entry; { $broker } { $health }
+show-by-hash = { $broker } coordinates it, by the hash; { $broker } { $health }
+show-by-nobody = nobody serves it; its entry names { $broker }, which { $health }
+show-counterfactual = What would change it
+show-counterfactual-none = No change of one or two things would.
+show-counterfactual-not-searched = Not searched: there are too many brokers.
+show-diff = { $groups }: { $moved } with another coordinator, { $stayed } with the same
+show-only-before = Only before: { $count }
+show-only-after = Only after: { $count }
+show-load = Now: { $load }
+show-step = version { $version }: { $moved }, { $unserved } served by nobody; then { $load }
+show-bill = { $rebalances }; refused: { $refusals }; { $seconds } without a reader, of all partitions together
+show-wrong = Under wrong rules
+show-wrong-same = As many moves with { $variants }.
+show-in-all = In all
+show-plan = { $moves } of { $touched } (of { $groups }); at the end { $moved } with another coordinator than at the start
+
+## learn
+
+learn-begin = Begin with: kaas-orrery learn 1
+learn-answer = Answer with: kaas-orrery learn { $number } --answer N
+learn-correct = Right, says the simulation.
+learn-incorrect = The simulation says: { $answer }
+learn-remedy = Now: { $remedy }
+learn-checks = To be sure, look at:
+
+## claims
+
+claims-title = { $count } claims
+claims-column-verdict = verdict
+claims-column-id = claim
+claims-column-statement = what it says
+claims-verdict = { $verdict ->
+    [holds] holds
+    [conditional] holds with conditions
+    [false] false
+   *[not-modelled] not modelled
+    }
+claims-separator = { ", " }
+claims-labelled = { $label }: { $text }
+claims-more = Why, and what shows it: kaas-orrery claims CLAIM
+claims-source = Said in { $document }, paragraph { $places }
+claims-for = For it
+claims-against = Against it
+claims-reproduce = To see it happen
+claims-invariant-holds = No { $events } events break { $invariant }
+claims-invariant-breaks = { $events } events break { $invariant }
+claims-brokers = { $all } brokers, { $alive } of them alive
+claims-moves = { $from }, then { $to }: { $moved } of { $groups } groups move
