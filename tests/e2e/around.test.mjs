@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-import { open, ready, serious, serve, singleFile, unpacked } from "./support.mjs";
+import { open, ready, rendered, serious, singleFile, unpacked } from "./support.mjs";
 
 const WIDE = { viewport: { width: 1600, height: 1000 }, permissions: ["clipboard-read", "clipboard-write"] };
 const DEMO = "Rolling restart: one dead, one draining";
@@ -153,13 +153,11 @@ test("a page that did not come whole says so at once", async (t) => {
   const file = join(mkdtempSync(join(tmpdir(), "orrery-")), "damaged.html");
   t.after(() => rmSync(dirname(file), { recursive: true }));
   const whole = readFileSync(new URL(singleFile), "utf8");
-  const at = whole.indexOf('id="split_more">') + 300_000;
+  // The Wasm module is embedded as gzip, whose header is H4sI in base64.
+  const at = whole.indexOf("H4sI") + 300_000;
   writeFileSync(file, `${whole.slice(0, at)}${whole[at] === "A" ? "B" : "A"}${whole.slice(at + 1)}`);
   const page = await open(t, { url: pathToFileURL(file).href, context: WIDE });
-  await ready(page);
-  await page.getByRole("button", { name: "Prove" }).click();
-  await page.getByText("A part of the page could not be loaded").waitFor();
-  assert.deepEqual(page.problems.map((problem) => problem.split("\n", 1)[0]), ["error: Error: a part of the page is damaged"]);
+  await page.locator("#start-problem").waitFor();
 });
 
 test("the session of a volume and one of thousands of groups come back; without room the page says so once", async (t) => {
@@ -201,43 +199,26 @@ test("the session of a volume and one of thousands of groups come back; without 
   await told.waitFor();
   await page.keyboard.press("Escape");
   await card(page, "kaas-1").getByRole("radio", { name: "dead" }).click();
-  await page.waitForTimeout(1500);
+  // Leaving the page tries to write the session at once.
+  await page.evaluate(() => dispatchEvent(new Event("pagehide")));
+  await rendered(page);
   assert.equal(await told.isVisible(), false);
   quiet(page);
 });
 
-test("parts that do not load are told of once, come together, and what is typed for one of them waits", async (t) => {
-  const page = await open(t, { url: "about:blank", context: WIDE });
-  let answer = (route) => route.abort();
-  await page.route(/more\.js/, (route) => answer(route));
-  await page.goto(await serve(t));
-  await ready(page);
-  await page.locator(".chip").first().click();
-  await page.getByRole("tab", { name: "Requests" }).click();
-  await page.getByRole("tab", { name: "Lists" }).click();
-  const alert = page.getByRole("alert").filter({ hasText: "could not be loaded" });
-  await alert.waitFor();
-  await page.keyboard.press("?");
-  await page.waitForTimeout(300);
-  assert.equal(await alert.count(), 1);
-  await page.keyboard.press("Escape");
-
-  let free;
-  const held = new Promise((resolve) => (free = resolve));
-  answer = (route) => held.then(() => route.continue());
-  await page.keyboard.press("Control+k");
+test("keys that are typed right after Ctrl+K go to the command palette", async (t) => {
+  const page = await start(t);
+  await page.evaluate(() => {
+    // Unlike keyboard.press, this does not wait for the render.
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));
+  });
   await page.keyboard.type("drain 2");
-  free();
   const field = page.getByRole("combobox", { name: "All commands" });
   await field.waitFor();
   assert.equal(await field.inputValue(), "drain 2");
   await page.keyboard.type(" ");
   await page.keyboard.press("Enter");
   await page.locator(".card.draining", { hasText: "kaas-2" }).waitFor();
-  // What was missing has come with it.
-  await alert.waitFor({ state: "detached" });
-  await page.locator("#insp h2").waitFor();
-  await page.getByRole("group", { name: "Lists" }).waitFor();
 });
 
 test("text that was not applied outlives another scenario and another view", async (t) => {

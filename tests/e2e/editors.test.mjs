@@ -9,7 +9,7 @@ for (const [name, url] of [
   ["the site", undefined],
   ["the single file", singleFile],
 ]) {
-  test(`${name} loads the editor when somebody goes into the text, and loses no key meanwhile`, async (t) => {
+  test(`${name} opens the editor when somebody goes into the text, and loses no key meanwhile`, async (t) => {
     const page = await start(t, WIDE, { url });
     const asked = [];
     page.on("request", (request) => asked.push(new URL(request.url()).pathname));
@@ -20,7 +20,7 @@ for (const [name, url] of [
     await page.locator(".cm.ready").waitFor();
     await page.keyboard.type("and later");
     await page.locator(".cm-line").first().getByText("typed at once and later{", { exact: true }).waitFor();
-    assert.equal(asked.includes("/editor.js"), url === undefined);
+    assert.deepEqual(asked, []);
     assert.equal(await page.getByRole("textbox", { name: "assignment.json" }).count(), 1);
     // Its colours are the tokens, so the style sheets got past the policy.
     assert.equal(

@@ -188,17 +188,15 @@ for (const [name, url] of [
   ["the site", undefined],
   ["the single file", singleFile],
 ]) {
-  test(`${name} loads what it rarely needs when that is first used, and asks nobody else`, async (t) => {
+  test(`${name} requests nothing after it has started`, async (t) => {
     const page = await start(t, WIDE, { url });
     const asked = new Set();
     page.on("request", (request) => asked.add(new URL(request.url()).pathname));
-    const isLoaded = (file) => asked.has(`/${file}.js`);
     const isSite = url === undefined;
     const atStart = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => new URL(name).pathname));
     assert.deepEqual(atStart.toSorted(), isSite ? ["/app.js", "/assets/app.css", "/assets/tokens.css"] : []);
     await page.locator(".chip").first().click();
     await page.locator("#insp h2").waitFor();
-    assert.equal(isLoaded("split_more"), isSite);
 
     await page.locator("#volume").setInputFiles(unpacked(t, "healthy"));
     await page.getByRole("button", { name: "Load into stage" }).click();
@@ -206,35 +204,10 @@ for (const [name, url] of [
     // Also when the page keeps the session for the time after this tab.
     await page.getByRole("button", { name: "Copy link" }).click();
     await page.getByText(/Link copied|stands in the address/).waitFor();
-    const others = [...asked].filter((path) => !/^\/(chunk_\d+|split_more)\.js$/.test(path));
-    assert.deepEqual(others, []);
+    assert.deepEqual([...asked], []);
     quiet(page);
   });
 }
-
-test("a part that does not load is announced, loses nothing, and is asked for again", async (t) => {
-  const page = await start(t);
-  // The page asks for it by itself, too, to keep the session.
-  const asked = new Promise((ask) => {
-    page.route("**/split_more.js", async (route) => {
-      await new Promise(ask);
-      await route.abort();
-    });
-  });
-  await card(page, "kaas-4").getByRole("radio", { name: "dead" }).click();
-  await page.locator(".card.dead").filter({ hasText: "kaas-4" }).waitFor();
-  const trace = await log(page);
-  await page.getByRole("button", { name: "Copy link" }).click();
-  await page.getByRole("status").getByText("Loading").waitFor();
-  (await asked)();
-  await page.getByRole("alert").getByText("could not be loaded").waitFor();
-  assert.equal(await page.getByRole("status").getByText("Loading").count(), 0);
-  assert.deepEqual(await log(page), trace);
-
-  await page.unroute("**/split_more.js");
-  await page.getByRole("button", { name: "Copy link" }).click();
-  await page.getByText(/Link copied|stands in the address/).waitFor();
-});
 
 for (const width of [390, 640, 1280]) {
   test(`fits a window ${width} pixels wide`, async (t) => {

@@ -11,10 +11,10 @@ use web_sys::{
 };
 use yew::UseReducerDispatcher;
 
-use crate::later::{self, Refused, patiently};
 use crate::look::Look;
-use crate::messages::{self, Key, keys, t};
-use crate::share::{Form, Source};
+use crate::messages::{self, Key, Language, keys, t};
+use crate::paint;
+use crate::share::{self, Form, Source};
 use crate::state::{Action, Notice, State, Theme, Tongue};
 
 /// The colours that somebody chose; `None`: those of the system.
@@ -83,25 +83,15 @@ pub fn tongue() -> Tongue {
     }
 }
 
-/// Loads a language and speaks it. Returns what to tell the page.
-pub async fn speak(tongue: Tongue) -> Action {
-    let language = match tongue {
-        Tongue::English => None,
-        Tongue::Chinese => match later::chinese().await {
-            Ok(language) => Some(language),
-            Err(refused) => return refused.into(),
-        },
-    };
-    messages::speak(language);
+/// Selects the language of all messages. Returns the action that renders the page in it.
+pub fn speak(tongue: Tongue) -> Action {
+    messages::speak((tongue == Tongue::Chinese).then_some(Language::CHINESE));
     Action::Tongue(tongue)
 }
 
 /// Speaks the other language.
 pub fn switch_tongue(tongue: Tongue, dispatch: &UseReducerDispatcher<State>) {
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        dispatch.dispatch(patiently(&dispatch, speak(tongue.other())).await);
-    });
+    dispatch.dispatch(speak(tongue.other()));
 }
 
 /// Tells the browser the language, for screen readers and fonts, and remembers it.
@@ -194,9 +184,8 @@ pub fn copy_link(state: &State, dispatch: &UseReducerDispatcher<State>) {
 pub fn copy_as(state: &State, form: Form, dispatch: &UseReducerDispatcher<State>) {
     let (source, dispatch) = (source(state), dispatch.clone());
     spawn_local(async move {
-        let page = source.page.clone();
-        let text = patiently(&dispatch, later::share(source, form)).await;
-        dispatch.dispatch(match text {
+        let page = &source.page;
+        dispatch.dispatch(match share::text(&source, form) {
             Ok(text) if form == Form::Link => {
                 set_hash(&format!("#{text}"));
                 let done = copy(&format!("{page}#{text}")).await;
@@ -209,47 +198,35 @@ pub fn copy_as(state: &State, form: Form, dispatch: &UseReducerDispatcher<State>
                 })
             }
             Ok(text) if copy(&text).await => told(keys::COPIED),
-            Ok(_) => Refused(t(keys::NO_CLIPBOARD)).into(),
-            Err(refused) => refused.into(),
+            Ok(_) => Action::failed(t(keys::NO_CLIPBOARD)),
+            Err(error) => Action::failed(error),
         });
     });
 }
 
 /// Hands the session in this form to the person, as a download.
 pub fn save_as(state: &State, form: Form, dispatch: &UseReducerDispatcher<State>) {
-    let (source, dispatch) = (source(state), dispatch.clone());
     let name = state.model.file_name();
-    spawn_local(async move {
-        match patiently(&dispatch, later::share(source, form)).await {
-            Ok(text) => {
-                let (name, kind) = match form {
-                    Form::Assignment => ("assignment.json".to_owned(), "application/json"),
-                    Form::Moves => (format!("{name}-moves.csv"), "text/csv"),
-                    Form::Events => (format!("{name}-events.csv"), "text/csv"),
-                    Form::Picture => (format!("{name}.svg"), "image/svg+xml"),
-                    _ => (format!("{name}.json"), "application/json"),
-                };
-                save(&name, kind, &text);
-            }
-            Err(refused) => dispatch.dispatch(refused.into()),
-        }
-    });
+    let (name, kind) = match form {
+        Form::Assignment => ("assignment.json".to_owned(), "application/json"),
+        Form::Moves => (format!("{name}-moves.csv"), "text/csv"),
+        Form::Events => (format!("{name}-events.csv"), "text/csv"),
+        Form::Picture => (format!("{name}.svg"), "image/svg+xml"),
+        _ => (format!("{name}.json"), "application/json"),
+    };
+    match share::text(&source(state), form) {
+        Ok(text) => save(&name, kind, &text),
+        Err(error) => dispatch.dispatch(Action::failed(error)),
+    }
 }
 
-/// Hands a picture of the stage to the person, as pixels.
+/// Downloads a picture of the stage as PNG.
 pub fn save_png(state: &State, dispatch: &UseReducerDispatcher<State>) {
-    let (source, dispatch) = (source(state), dispatch.clone());
     let name = format!("{}.png", state.model.file_name());
-    spawn_local(async move {
-        let drawn = patiently(&dispatch, later::share(source, Form::Picture)).await;
-        let painted = match drawn {
-            Ok(svg) => later::paint(svg, name).await,
-            Err(refused) => Err(refused),
-        };
-        if let Err(refused) = painted {
-            dispatch.dispatch(refused.into());
-        }
-    });
+    let svg = share::text(&source(state), Form::Picture);
+    if let Err(error) = svg.and_then(|svg| paint::save(&svg, name)) {
+        dispatch.dispatch(Action::failed(error));
+    }
 }
 
 fn source(state: &State) -> Source {

@@ -1,6 +1,4 @@
 //! The cluster that a page without a link shows: a rolling restart, one broker dead, one draining.
-//!
-//! As edits, not as a scenario: the page starts without the part that reads those.
 
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Apply, ApplyWord, Command, Setup};

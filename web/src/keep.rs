@@ -10,12 +10,10 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use orrery::base::json::{self, Json, quoted};
 use orrery::cluster::Cluster;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::EventTarget;
 use yew::UseReducerDispatcher;
 
 use crate::browser;
-use crate::later::{self, Refused};
 use crate::link;
 use crate::look::Look;
 use crate::messages::{keys, t};
@@ -68,7 +66,7 @@ thread_local! {
 }
 
 /// What this tab showed before it was left or loaded again; else what the last closed tab showed.
-pub async fn last() -> Vec<Action> {
+pub fn last() -> Vec<Action> {
     let has_last = || {
         let storage = browser::storage();
         storage.is_some_and(|storage| matches!(storage.get_item(LAST), Ok(Some(_))))
@@ -76,10 +74,7 @@ pub async fn last() -> Vec<Action> {
     let mut actions = Vec::new();
     // A tab that was loaded again untouched has nothing to come back to, and what another one shows is not its own.
     if in_tab(TAB).map_or_else(has_last, |slot| !slot.is_empty()) {
-        match later::kept().await {
-            Ok(kept) => actions.extend(kept),
-            Err(refused) => actions.push(refused.into()),
-        }
+        actions = kept();
     }
     actions.extend(in_tab(DRAFT).map(Action::Draft));
     actions
@@ -133,23 +128,21 @@ pub fn begin(state: &Rc<State>, is_example: bool) {
 
 /// The page shows this state now. It is written when nothing has changed for a moment.
 pub fn changed(state: &Rc<State>, dispatch: &UseReducerDispatcher<State>) {
-    KEEPER.with_borrow_mut(|keeper| {
+    let (before, is_unsaved) = KEEPER.with_borrow_mut(|keeper| {
         keeper.dispatch.get_or_insert_with(|| dispatch.clone());
-        let before = keeper.state.replace(state.clone());
-        let Some(before) = before.filter(|before| differs(before, state)) else {
-            return;
-        };
-        if before.opened != state.opened {
-            // What was on the stage before stays where it is, with what was not written yet.
-            if keeper.waits {
-                spawn_local(async move {
-                    let _ = later::keep(before).await;
-                    KEEPER.with_borrow_mut(|keeper| keeper.slot = None);
-                });
-            } else {
-                keeper.slot = None;
-            }
+        (keeper.state.replace(state.clone()), keeper.waits)
+    });
+    let Some(before) = before.filter(|before| differs(before, state)) else {
+        return;
+    };
+    if before.opened != state.opened {
+        // The previous session keeps its slot, including the changes that were not written yet.
+        if is_unsaved {
+            let _ = keep(&before);
         }
+        KEEPER.with_borrow_mut(|keeper| keeper.slot = None);
+    }
+    KEEPER.with_borrow_mut(|keeper| {
         keeper.waits = true;
         let quiet = if state.is_large() {
             LONG_QUIET_MS
@@ -180,13 +173,10 @@ fn write() {
         keeper.timer = None;
         keeper.state.clone()
     });
-    if let Some(state) = state {
-        // If the part does not load, the next change tries again.
-        spawn_local(async move {
-            if let Ok(Some(reason)) = later::keep(state.clone()).await {
-                not_kept(&state, reason);
-            }
-        });
+    if let Some(state) = state
+        && let Err(reason) = keep(&state)
+    {
+        not_kept(&state, reason);
     }
 }
 
@@ -210,10 +200,8 @@ fn not_kept(state: &State, reason: String) {
     });
 }
 
-// From here on everything loads late.
-
 /// What [`last`] brings back.
-pub fn kept() -> Vec<Action> {
+fn kept() -> Vec<Action> {
     let own = in_tab(TAB).and_then(|slot| read(&slot));
     let is_own = own.is_some();
     let Some(mut kept) = own.or_else(|| all().into_iter().next()) else {
@@ -260,7 +248,7 @@ fn open(kept: Kept) -> Vec<Action> {
     if let Some(session) = kept.session {
         match link::reopen(&session) {
             Ok(linked) => actions.push(Action::Linked(Rc::new(linked))),
-            Err(refused) => return vec![Refused(refused).into()],
+            Err(error) => return vec![Action::failed(error)],
         }
     }
     actions.push(Action::Look(kept.look));
@@ -269,7 +257,7 @@ fn open(kept: Kept) -> Vec<Action> {
 }
 
 /// Writes what the page shows, or says why it will not come back.
-pub fn keep(state: &State) -> Result<(), String> {
+fn keep(state: &State) -> Result<(), String> {
     let no_room = || t(keys::NOT_KEPT);
     let known = KEEPER.with_borrow(|keeper| keeper.session.clone());
     let known = known.filter(|(scene, _)| *scene == state.scene);

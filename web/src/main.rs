@@ -16,7 +16,6 @@ mod events;
 mod examples;
 mod inspect;
 mod keep;
-mod later;
 mod lessons;
 mod link;
 mod look;
@@ -74,15 +73,11 @@ async fn start() -> Rc<State> {
     let mut actions = vec![
         Action::SystemTheme(browser::system_theme()),
         Action::Theme(browser::chosen_theme()),
-        browser::speak(browser::tongue()).await,
+        browser::speak(browser::tongue()),
     ];
-    let asked = match open::asked().await {
-        None => open::given().await,
-        asked => asked,
-    };
-    match asked {
+    match open::asked().await.or_else(open::given) {
         Some(asked) => {
-            let asked = asked.unwrap_or_else(Action::from);
+            let asked = asked.unwrap_or_else(Action::failed);
             let is_volume = matches!(asked, Action::Opened(_));
             actions.push(asked);
             if is_volume {
@@ -94,7 +89,7 @@ async fn start() -> Rc<State> {
                 ]);
             }
         }
-        None => actions.extend(keep::last().await),
+        None => actions.extend(keep::last()),
     }
     if browser::asked("lesson").is_some() {
         actions.push(Action::Show(View::Lessons));

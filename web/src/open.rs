@@ -1,4 +1,4 @@
-//! Opening a volume: what the browser hands over, and what comes of it. Reading loads late (`reading.rs`).
+//! Opening a volume: what the browser hands over, and what comes of it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
@@ -15,15 +15,15 @@ use orrery::volume::{
     Content, File, GroupFile, Reader, Severity, Volume, may_open, next_recompute,
 };
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{ClipboardEvent, DataTransferItemList, FileSystemEntry, HtmlInputElement, Response};
 use yew::UseReducerDispatcher;
 
-use crate::browser;
-use crate::later::{self, Refused, patiently};
-use crate::messages::{keys, t};
-use crate::reading::Progress;
+use crate::messages::{keys, say, t};
+use crate::model::Model;
+use crate::reading::{self, Progress};
 use crate::state::{Action, State};
+use crate::{browser, link};
 
 /// A volume with what is wrong in it.
 #[derive(Clone, Debug)]
@@ -231,14 +231,14 @@ pub fn picked(input: &HtmlInputElement, dispatch: &Dispatch) {
     let items = files.map(Item::File).collect();
     // The same folder can be picked again after it has changed.
     input.set_value("");
-    open(Source::Items(items), dispatch);
+    reading::start(Source::Items(items), dispatch.clone());
 }
 
 /// Reads what was dropped: a folder, or single files.
 pub fn dropped(items: &DataTransferItemList, dispatch: &Dispatch) {
     let items = items_of(items);
     if !items.is_empty() {
-        open(Source::Items(items), dispatch);
+        reading::start(Source::Items(items), dispatch.clone());
     }
 }
 
@@ -250,9 +250,9 @@ pub fn pasted(event: &ClipboardEvent, dispatch: &Dispatch) {
     let items = items_of(&data.items());
     let text = data.get_data("text/plain").unwrap_or_default();
     if !items.is_empty() {
-        open(Source::Items(items), dispatch);
+        reading::start(Source::Items(items), dispatch.clone());
     } else if !text.trim().is_empty() {
-        open(Source::Text(text), dispatch);
+        reading::start(Source::Text(text), dispatch.clone());
     }
 }
 
@@ -279,35 +279,46 @@ pub fn call(object: &JsValue, method: &str) -> Result<JsValue, JsValue> {
     method.call0(object)
 }
 
-fn open(source: Source, dispatch: &Dispatch) {
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        if let Err(refused) = patiently(&dispatch, later::read(source, dispatch.clone())).await {
-            dispatch.dispatch(refused.into());
+/// Plays a scenario to its end: on the stage, or with its consumers in the Run view.
+pub fn scenario(text: &str) -> Result<Action, String> {
+    let scenario = orrery::scenario::parse(text).map_err(|error| error.to_string())?;
+    let action = match Model::is_story(&scenario) {
+        true => Action::Story(Rc::from(text), None),
+        false => Action::Played(Rc::new(Model::of_story(&scenario)?)),
+    };
+    Ok(match &scenario.head.snapshot {
+        Some(folder) => {
+            let notice = say(keys::SNAPSHOT_LEFT_OUT).name("folder", folder);
+            Action::Noted(Rc::new(action), notice.text())
         }
-    });
+        None => action,
+    })
 }
 
 /// What the address of the page asks for, if it asks for anything.
-pub async fn asked() -> Option<Result<Action, Refused>> {
+pub async fn asked() -> Option<Result<Action, String>> {
     if let Some(token) = browser::volume_token() {
         return Some(served(&token).await.map(Action::Opened));
     }
-    Some(later::follow(browser::link()?).await.map(Action::Linked))
+    Some(
+        link::read(&browser::link()?)
+            .map(Rc::new)
+            .map(Action::Linked),
+    )
 }
 
 /// What the page itself has in it.
-pub async fn given() -> Option<Result<Action, Refused>> {
+pub fn given() -> Option<Result<Action, String>> {
     let given = browser::given()?;
     Some(match given.starts_with('[') {
-        true => handed_over(given).await.map(Action::Opened),
-        false => later::play(given).await,
+        true => handed_over(&given).map(Action::Opened),
+        false => scenario(&given),
     })
 }
 
 /// Reads the volume that `kaas-orrery open` and `cargo xtask serve` hand over behind a random token.
-async fn served(token: &str) -> Result<Rc<Opened>, Refused> {
-    let gone = || Refused(t(keys::SERVED_GONE));
+async fn served(token: &str) -> Result<Rc<Opened>, String> {
+    let gone = || t(keys::SERVED_GONE);
     let url = format!("./volume/{token}");
     let response = JsFuture::from(gloo::utils::window().fetch_with_str(&url)).await;
     let response = response
@@ -317,15 +328,20 @@ async fn served(token: &str) -> Result<Rc<Opened>, Refused> {
         .ok_or_else(gone)?;
     let text = JsFuture::from(response.text().map_err(|_| gone())?).await;
     let text = text.ok().and_then(|text| text.as_string());
-    handed_over(text.ok_or_else(gone)?).await
+    handed_over(&text.ok_or_else(gone)?)
 }
 
-/// Opens the files of a volume that are told as JSON.
-async fn handed_over(text: String) -> Result<Rc<Opened>, Refused> {
-    let files = later::served(text).await?;
-    let files = files
-        .into_iter()
-        .filter(|file| file.text.is_none() || may_open(&file.path))
-        .collect();
-    later::analyse(t(keys::SERVED_NAME), files).await
+/// Opens a volume given as a JSON array of files.
+fn handed_over(json: &str) -> Result<Rc<Opened>, String> {
+    let mut files: Vec<File> = serde_json::from_str(json).map_err(|error| {
+        say(keys::SERVED_BROKEN)
+            .name("reason", &error.to_string())
+            .text()
+    })?;
+    files.retain(|file| file.text.is_none() || may_open(&file.path));
+    Ok(Rc::new(Opened::new(
+        t(keys::SERVED_NAME),
+        files,
+        Vec::new(),
+    )))
 }

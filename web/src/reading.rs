@@ -16,11 +16,10 @@ use web_sys::{
 };
 
 use crate::archive;
-use crate::later;
 use crate::messages::{keys, say, t};
-use crate::open::{Dispatch, Folder, Item, Opened, Source, analysed, call};
+use crate::open::{self, Dispatch, Folder, Item, Opened, Source, analysed, call};
 use crate::sentences;
-use crate::state::{Action, Notice, Reading};
+use crate::state::{Action, Reading};
 
 /// Reads and opens this. Whatever was being read before is given up.
 pub fn start(source: Source, dispatch: Dispatch) {
@@ -50,7 +49,7 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
         found.into_iter().partition(|found| !is_secret(&found.path));
     let name = match found.first() {
         Some(first) => first.path.split('/').next().unwrap_or_default().to_owned(),
-        None => return Some(refusal(t(keys::NOTHING_READ))),
+        None => return Some(Action::failed(t(keys::NOTHING_READ))),
     };
     if let [
         Found {
@@ -71,19 +70,19 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
     {
         let text = file.text.as_deref().unwrap_or_default();
         match Kind::of(text) {
-            Kind::Scenario => return Some(played(text.to_owned()).await),
+            Kind::Scenario => return Some(played(text)),
             Kind::Unknown if file.path != ASSIGNMENT => {
                 let unknown = || say(keys::FILE_UNKNOWN).name("file", &name).text();
                 let problem = file.problem.as_ref();
                 let told = problem.map_or_else(unknown, |problem| format!("{name}: {problem}"));
-                return Some(refusal(told));
+                return Some(Action::failed(told));
             }
             _ => {}
         }
     }
     let files: Vec<File> = files.into_iter().map(placed).collect();
     if !files.iter().any(belongs) {
-        return Some(refusal(archive::none_in(&name)));
+        return Some(Action::failed(archive::none_in(&name)));
     }
     let skipped = skipped.into_iter().map(|found| found.path).collect();
     opened(name, files, skipped, progress).await
@@ -114,27 +113,23 @@ async fn archived(file: &web_sys::File, progress: &Progress) -> Option<Action> {
     };
     match files {
         Ok(files) => opened(name, files, Vec::new(), progress).await,
-        Err(text) => Some(refusal(text)),
+        Err(text) => Some(Action::failed(text)),
     }
 }
 
 async fn of_text(text: String, progress: &Progress) -> Option<Action> {
     let path = match Kind::of(&text) {
-        Kind::Scenario => return Some(played(text).await),
+        Kind::Scenario => return Some(played(&text)),
         Kind::Assignment => ASSIGNMENT,
         Kind::Offsets => "__consumer_offsets/pasted.json",
-        Kind::Unknown => return Some(refusal(t(keys::PASTED_UNKNOWN))),
+        Kind::Unknown => return Some(Action::failed(t(keys::PASTED_UNKNOWN))),
     };
     let file = file(path.to_owned(), Ok(text));
     opened(t(keys::PASTED), vec![file], Vec::new(), progress).await
 }
 
-async fn played(text: String) -> Action {
-    later::play(text).await.unwrap_or_else(Action::from)
-}
-
-fn refusal(text: String) -> Action {
-    Action::Notice(Some(Notice { error: true, text }))
+fn played(text: &str) -> Action {
+    open::scenario(text).unwrap_or_else(Action::failed)
 }
 
 /// What a text on its own is.

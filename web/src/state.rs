@@ -101,12 +101,6 @@ pub struct State {
     pub reading: Option<Reading>,
     /// What of the volume is looked at.
     pub survey: Survey,
-    /// Whether a part of the page is being loaded, and has been for a while.
-    pub loading: bool,
-    /// Whether a part of the page could not be loaded.
-    pub missing: bool,
-    /// How often parts that were missing have been asked for again.
-    pub tries: u32,
     /// First chip shown of each long list.
     pub pages: BTreeMap<Arc<str>, usize>,
 }
@@ -433,10 +427,6 @@ pub enum Action {
     Reading(Option<Reading>),
     /// Something else of the volume is looked at.
     Survey(Survey),
-    /// A part of the page takes long to load, or no longer.
-    Loading(bool),
-    /// A part of the page could not be loaded, or all are asked for again.
-    Missing(bool),
     /// A volume has been read.
     Opened(Rc<Opened>),
     /// The Run view shows this scenario, from this virtual ms on.
@@ -449,7 +439,7 @@ pub enum Action {
     Only(Only),
     /// The volume's cluster takes the stage.
     Load,
-    /// Code that loads late has done something, and this came of it.
+    /// An edit, and the notice to show if it succeeds.
     Done(Edit, String),
     /// A scenario takes the stage, played to its end.
     Played(Rc<Model>),
@@ -509,9 +499,6 @@ impl State {
             before: None,
             reading: None,
             survey: Survey::default(),
-            loading: false,
-            missing: false,
-            tries: 0,
             pages: BTreeMap::new(),
         }
     }
@@ -736,9 +723,6 @@ impl Reducible for State {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        if matches!(action, Action::Missing(false)) && !self.missing {
-            return self;
-        }
         let mut next = (*self).clone();
         // What is said about a change comes after it.
         let follows = !self.waiting.is_empty() && matches!(action, Action::Notice(Some(_)));
@@ -826,11 +810,6 @@ impl Reducible for State {
             }
             Action::Reading(reading) => next.reading = reading,
             Action::Survey(survey) => next.survey = survey,
-            Action::Loading(long) => next.loading = long,
-            Action::Missing(missing) => {
-                next.missing = missing;
-                next.tries += u32::from(!missing);
-            }
             Action::Opened(volume) => {
                 next.reading = None;
                 next.survey = Survey::default();
@@ -900,6 +879,11 @@ impl Action {
             self,
             Self::Do(_) | Self::Rule(..) | Self::Draft(_) | Self::Apply | Self::Rename(_)
         )
+    }
+
+    /// Shows an error in the notice bar.
+    pub fn failed(text: String) -> Self {
+        Self::Notice(Some(Notice { error: true, text }))
     }
 
     /// Something to say that is no failure.

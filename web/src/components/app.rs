@@ -4,8 +4,13 @@ use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::late::{self, Late, Part};
-use super::{Handle, Shared, editors, header, keyboard, selection, stage, timeline};
+use super::compare::Compare;
+use super::help::Help;
+use super::lessons::Lessons;
+use super::palette::Palette;
+use super::prove::Prove;
+use super::story::Running;
+use super::{Handle, Shared, editors, header, keyboard, selection, snapshot, stage, timeline};
 use crate::messages::{keys, say, t};
 use crate::same::Same;
 use crate::state::{Action, Menu, Notice, State, View};
@@ -83,11 +88,11 @@ pub fn App(start: &Start) -> Html {
                 {
                     match shared.state.view {
                         // What they have drawn and kept is in one language.
-                        View::Snapshot => html! { <Late key={shared.state.tongue.tag()} part={Part::Snapshot} shared={shared.clone()} /> },
-                        View::Run => html! { <Late key={shared.state.tongue.tag()} part={Part::Run} shared={shared.clone()} /> },
-                        View::Lessons => html! { <Late key={shared.state.tongue.tag()} part={Part::Lessons} shared={shared.clone()} /> },
-                        View::Compare => html! { <Late key={shared.state.tongue.tag()} part={Part::Compare} shared={shared.clone()} /> },
-                        View::Prove => html! { <Late key={shared.state.tongue.tag()} part={Part::Prove} shared={shared.clone()} /> },
+                        View::Snapshot => html! { <key={shared.state.tongue.tag()}>{ snapshot::snapshot(&shared) }</> },
+                        View::Run => html! { <Running key={shared.state.tongue.tag()} ..shared.clone() /> },
+                        View::Lessons => html! { <Lessons key={shared.state.tongue.tag()} ..shared.clone() /> },
+                        View::Compare => html! { <Compare key={shared.state.tongue.tag()} ..shared.clone() /> },
+                        View::Prove => html! { <Prove key={shared.state.tongue.tag()} ..shared.clone() /> },
                         View::Stage => html! {
                             <>
                                 { stage::stage(&shared) }
@@ -103,22 +108,16 @@ pub fn App(start: &Start) -> Html {
                 <div class="drop">{ t(keys::DROP_HERE) }<small>{ t(keys::NOTHING_SENT) }</small></div>
             }
             if shared.state.reading.is_some() {
-                <Late part={Part::Reading} shared={shared.clone()} />
+                { snapshot::progress(&shared) }
             }
             if !shared.state.waiting.is_empty() {
                 <div class="prog" role="status">{ say(keys::WORKING).count("count", shared.state.scene.0.chips.len() as u64).text() }</div>
             }
-            if shared.state.loading {
-                <div class="prog" role="status">{ t(keys::LOADING) }</div>
-            }
-            if shared.state.missing {
-                { late::missing(&shared) }
-            }
             if shared.state.help {
-                <Late part={Part::Help} shared={shared.clone()} />
+                <Help ..shared.clone() />
             }
             if shared.state.menu == Some(Menu::Palette) {
-                <Late part={Part::Palette} shared={shared.clone()} />
+                <Palette ..shared.clone() />
             }
         </>
     }
@@ -158,7 +157,7 @@ fn address_listener(dispatch: UseReducerDispatcher<State>) {
         let dispatch = dispatch.clone();
         wasm_bindgen_futures::spawn_local(async move {
             if let Some(asked) = open::asked().await {
-                dispatch.dispatch(asked.unwrap_or_else(Action::from));
+                dispatch.dispatch(asked.unwrap_or_else(Action::failed));
             }
         });
     })

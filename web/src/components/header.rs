@@ -3,8 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::Shared;
-use super::late::{Late, Part};
+use super::scenarios::Scenarios;
+use super::{Shared, more, share};
 use crate::messages::{keys, say, t};
 use crate::model::Model;
 use crate::state::{Action, Menu, Theme, Tongue, View};
@@ -113,17 +113,18 @@ fn opens(
     content: Html,
 ) -> Html {
     let open = shared.state.menu == Some(menu);
-    let part = match menu {
-        Menu::Scenarios => Part::Scenarios,
-        Menu::Share => Part::Ways,
-        Menu::More => Part::More,
-        Menu::Palette => Part::Palette,
-    };
+    let popup = open.then(|| match menu {
+        Menu::Scenarios => html! { <Scenarios ..shared.clone() /> },
+        Menu::Share => share::share(shared),
+        Menu::More => more::more(shared),
+        // A dialog over the whole page, rendered by `App`.
+        Menu::Palette => Html::default(),
+    });
     let onclick = shared.on(Action::Menu((!open).then_some(menu)));
     html! {
         <>
             <button type="button" {class} title={label.clone()} aria-label={label} aria-haspopup="menu" aria-expanded={open.to_string()} {onclick}>{ content }</button>
-            if open { <Late {part} shared={shared.clone()} /> }
+            { for popup }
         </>
     }
 }

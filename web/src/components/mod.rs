@@ -6,33 +6,32 @@ mod chart;
 mod chip;
 mod choice;
 mod claims;
-pub mod compare;
-pub mod dense;
-pub mod editors;
+mod compare;
+mod dense;
+mod editors;
 mod flights;
 mod header;
 mod health;
-pub mod help;
-pub mod inspector;
+mod help;
+mod inspector;
 mod keyboard;
-pub mod late;
-pub mod lessons;
+mod lessons;
 mod menu;
-pub mod more;
-pub mod palette;
-pub mod prove;
-pub mod requests;
-pub mod rows;
-pub mod scenarios;
+mod more;
+mod palette;
+mod prove;
+mod requests;
+mod rows;
+mod scenarios;
 mod selection;
 mod send;
-pub mod several;
-pub mod share;
-pub mod snapshot;
+mod several;
+mod share;
+mod snapshot;
 mod stage;
-pub mod story;
-pub mod table;
-pub mod timeline;
+mod story;
+mod table;
+mod timeline;
 mod trails;
 
 use yew::prelude::*;
@@ -51,9 +50,6 @@ pub struct Shared {
 
 /// The state, compared by pointer.
 pub type Handle = Same<State>;
-
-/// Draws something out of the state: how code that loads late is handed over.
-pub type View = fn(&Shared) -> Html;
 
 impl Shared {
     /// A callback that dispatches one action, whatever the event says.

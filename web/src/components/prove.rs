@@ -15,10 +15,9 @@ use yew::prelude::*;
 
 use super::choice::Choice;
 use super::{Shared, app, claims};
-use crate::later;
 use crate::messages::{Key, keys, say, t, tell};
 use crate::state::Action;
-use crate::ui;
+use crate::{open, ui};
 
 /// The view.
 #[component]
@@ -311,14 +310,10 @@ pub fn open_on_click(
 ) -> Callback<MouseEvent> {
     let dispatch = shared.dispatch.clone();
     Callback::from(move |_: MouseEvent| {
-        let (scenario, dispatch) = (scenario(), dispatch.clone());
         SCROLLED.set(main().map_or(0, |main| main.scroll_top()));
-        wasm_bindgen_futures::spawn_local(async move {
-            let played = later::play(scenario).await;
-            dispatch.dispatch(played.unwrap_or_else(Action::from));
-            // The button is gone.
-            Timeout::new(0, || ui::focus("#main")).forget();
-        });
+        dispatch.dispatch(open::scenario(&scenario()).unwrap_or_else(Action::failed));
+        // The button is gone.
+        Timeout::new(0, || ui::focus("#main")).forget();
     })
 }
 

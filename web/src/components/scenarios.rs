@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -10,7 +9,6 @@ use super::Shared;
 use super::menu::{Popup, item, words};
 use crate::examples::{self, EXAMPLES, Example};
 use crate::keep::{self, Kept};
-use crate::later::{self, Refused, patiently};
 use crate::messages::{keys, say, t};
 use crate::model::Model;
 use crate::state::Action;
@@ -97,13 +95,9 @@ fn earlier(shared: &Shared, kept: Kept) -> Html {
         let dispatch = shared.dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             dispatch.dispatch(Action::Menu(None));
-            let (kept, dispatch) = (kept.clone(), dispatch.clone());
-            spawn_local(async move {
-                let actions = patiently(&dispatch, later::reopen(kept)).await;
-                for action in actions.unwrap_or_else(|refused| vec![refused.into()]) {
-                    dispatch.dispatch(action);
-                }
-            });
+            for action in keep::reopen(kept.clone()) {
+                dispatch.dispatch(action);
+            }
         })
     };
     html! {
@@ -115,7 +109,7 @@ fn new(shared: &Shared) {
     let empty = Model::empty(&t(keys::NEW_SCENARIO));
     shared.dispatch.dispatch(match empty {
         Ok(model) => Action::Played(Rc::new(model)),
-        Err(refused) => Refused(refused).into(),
+        Err(error) => Action::failed(error),
     });
 }
 

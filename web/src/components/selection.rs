@@ -6,8 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::late::{Late, Part};
-use super::{Shared, chip};
+use super::{Shared, chip, inspector, several};
 use crate::messages::{Say, keys, say, t};
 use crate::scene::{Chip, Scene};
 use crate::state::{Action, Selected};
@@ -25,13 +24,14 @@ pub fn Selection(shared: &Shared) -> Html {
             ui::focus("#insp");
         }
     });
-    let part = match &state.selected {
-        Some(Selected::Several(_)) => Part::Several,
-        _ => Part::Inspector,
+    let body = match &state.selected {
+        Some(Selected::Several(_)) => several::several(shared),
+        Some(_) => inspector::inspector(shared),
+        None => nothing(),
     };
     html! {
         <aside id="insp" class={classes!("insp", is_sheet.then_some("sheet"))} aria-label={t(keys::INSPECTOR)} tabindex="-1">
-            if selected { <Late {part} shared={shared.clone()} /> } else { { nothing() } }
+            { body }
         </aside>
     }
 }

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 use super::card::BrokerCard;
 use super::chip::{GroupChip, Kind, mark_of};
-use super::late::{Late, Part};
+use super::dense::Dense;
+use super::table::Table;
 use super::{Shared, app, keyboard, trails};
 use crate::density::Density;
 use crate::messages::{Key, keys, say, t};
@@ -30,9 +31,9 @@ pub fn stage(shared: &Shared) -> Html {
             { app::notice(shared) }
             { nothing_found(shared, scene) }
             if shared.state.table {
-                <Late part={Part::Table} shared={shared.clone()} />
+                <Table ..shared.clone() />
             } else if density != Density::Chips {
-                <Late part={Part::Dense} shared={shared.clone()} />
+                <Dense ..shared.clone() />
             } else {
                 <div class="scroll" tabindex="-1" onkeydown={Callback::from(|event: KeyboardEvent| keyboard::walk(&event))}>
                     <div class="lane">

@@ -4,16 +4,17 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery::volume::Severity;
+use orrery::base::messages::Message;
+use orrery::protocol::rules::Rules;
+use orrery::volume::{self, Severity};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::components::Shared;
-use crate::later::{self, Refused, patiently};
-use crate::messages::{keys, t};
-use crate::state::{Action, Note, Notice, State};
+use crate::messages::{keys, t, tell};
+use crate::state::{Action, Note, State};
 
 #[wasm_bindgen]
 extern "C" {
@@ -22,9 +23,9 @@ extern "C" {
     /// A running editor.
     type Editor;
 
-    /// Loads the script; stands in `web/start.js`.
-    #[wasm_bindgen(catch, js_name = codeEditor)]
-    async fn load() -> Result<JsValue, JsValue>;
+    /// The default export of `web/editor.js`; defined in `web/start.js`.
+    #[wasm_bindgen(js_name = codeEditor)]
+    async fn script() -> JsValue;
 
     #[wasm_bindgen(method)]
     fn open(
@@ -61,17 +62,11 @@ pub fn Code(shared: &Shared) -> Html {
         move |()| {
             let ended = running.clone();
             spawn_local(async move {
-                match patiently(&dispatch, load()).await {
-                    Ok(script) => {
-                        // The section may be gone by now.
-                        if let Some(host) =
-                            host.cast::<Element>().filter(|host| host.is_connected())
-                        {
-                            take_over(&script.unchecked_into(), &host, &running, dispatch);
-                            ready.set(true);
-                        }
-                    }
-                    Err(_) => dispatch.dispatch(Refused(t(keys::PART_NOT_LOADED)).into()),
+                let script = script().await;
+                // The section may be gone by now.
+                if let Some(host) = host.cast::<Element>().filter(|host| host.is_connected()) {
+                    take_over(&script.unchecked_into(), &host, &running, dispatch);
+                    ready.set(true);
                 }
             });
             move || {
@@ -91,10 +86,12 @@ pub fn Code(shared: &Shared) -> Html {
         }
     });
     use_effect_with((shown, state.model.rules(), *ready), {
-        let (shared, running) = (shared.clone(), running.clone());
-        move |(shown, _, ready)| {
-            if *ready {
-                check(&shared, shown.clone(), running);
+        let (dispatch, running) = (shared.dispatch.clone(), running.clone());
+        move |(shown, rules, _)| {
+            // Positions are only valid for the text that the editor holds.
+            let is_current = |running: &Running| running.known == *shown && running.pause.is_none();
+            if running.borrow().as_ref().is_some_and(is_current) {
+                dispatch.dispatch(Action::Notes(lint(shown, rules)));
             }
         }
     });
@@ -236,30 +233,37 @@ impl Running {
     }
 }
 
-/// Has the core look at the text, and hands on what it found if nobody has typed since.
-fn check(shared: &Shared, text: Rc<str>, running: Rc<RefCell<Option<Running>>>) {
-    let (dispatch, rules) = (shared.dispatch.clone(), shared.state.model.rules());
+/// The findings in the text of an `assignment.json`, or its syntax error.
+fn lint(text: &str, rules: &Rules) -> Rc<[Note]> {
     if text.is_empty() {
-        return dispatch.dispatch(Action::Notes(Rc::from([])));
+        return Rc::default();
     }
-    if text.len() > LONG as usize {
-        dispatch.dispatch(Action::Checking);
+    let note = |severity, message: &Message, line, column| Note {
+        severity,
+        text: tell(message),
+        line,
+        column,
+    };
+    match volume::lint(text, rules) {
+        Ok(findings) => findings
+            .iter()
+            .filter_map(|finding| {
+                let at = finding.at?;
+                Some(note(
+                    finding.kind.severity,
+                    &finding.message,
+                    at.line,
+                    at.column,
+                ))
+            })
+            .collect(),
+        Err(error) => Rc::from([note(
+            Severity::Error,
+            &error.message,
+            error.line,
+            error.column,
+        )]),
     }
-    spawn_local(async move {
-        let notes = later::lint(text.clone(), rules).await;
-        let is_present = running
-            .borrow()
-            .as_ref()
-            .is_some_and(|running| running.known == text && running.pause.is_none());
-        match notes {
-            Ok(notes) if is_present => dispatch.dispatch(Action::Notes(notes)),
-            Ok(_) => {}
-            Err(Refused(text)) => {
-                dispatch.dispatch(Action::Notes(Rc::from([])));
-                dispatch.dispatch(Action::Notice(Some(Notice { error: true, text })));
-            }
-        }
-    });
 }
 
 /// Characters of a text that is read at every key.

@@ -1,4 +1,4 @@
-//! `assignment.json`: a plain field until somebody goes into it, then the editor, which loads with `code`.
+//! `assignment.json`: a plain text area that is replaced by the editor when it first gets the focus.
 
 use std::rc::Rc;
 
@@ -6,9 +6,10 @@ use orrery::volume::Severity;
 use web_sys::{HtmlElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::code::Code;
+use super::diff::Diff;
 use super::{Open, summary};
 use crate::components::Shared;
-use crate::components::late::{Late, Part};
 use crate::messages::{keys, say, t};
 use crate::state::{Action, Problem};
 use crate::{text, ui};
@@ -41,11 +42,11 @@ pub fn File(props: &Open) -> Html {
                     { status(shared) }
                 </div>
                 if comparing {
-                    <Late part={Part::Diff} shared={shared.clone()} />
+                    <Diff ..shared.clone() />
                 }
                 <div class={code} hidden={comparing}>
                     if *wanted {
-                        <Late part={Part::Code} shared={shared.clone()} />
+                        <Code ..shared.clone() />
                     }
                     <Plain shared={shared.clone()} {want} />
                 </div>

@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use wasm_bindgen_futures::spawn_local;
+use orrery::protocol::api::ErrorCode;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::components::Shared;
 use crate::keep;
-use crate::later::{self, patiently};
 use crate::messages::{Say, keys, say, t, tell};
 use crate::model::{Deed, Sorted};
 use crate::scene::Chip;
@@ -150,16 +149,28 @@ fn removal(shared: &Shared, chip: &Chip) -> Callback<MouseEvent> {
         let Some(broker) = broker.clone() else {
             return remove_file(&shared, &id);
         };
-        let (shared, id) = (shared.clone(), id.clone());
-        spawn_local(async move {
-            let model = shared.state.model.clone();
-            let deleted = patiently(&shared.dispatch, later::delete(model, broker, id)).await;
-            shared.dispatch.dispatch(match deleted {
-                Ok((edit, text)) => Action::Done(edit, text),
-                Err(refused) => refused.into(),
-            });
-        });
+        let deleted = delete(&shared, &broker, &id);
+        shared
+            .dispatch
+            .dispatch(deleted.unwrap_or_else(Action::failed));
     })
+}
+
+/// Sends DeleteGroups to the coordinator and reports the response.
+fn delete(shared: &Shared, broker: &str, group: &str) -> Result<Action, String> {
+    let mut model = shared.state.model.clone();
+    let (edit, error) = model.delete(broker, group)?;
+    let view = model.cluster().reference();
+    let key = match (error, view.is_some_and(|view| view.entry(group).is_some())) {
+        (ErrorCode::None, false) => keys::DELETED,
+        (ErrorCode::None, true) => keys::DELETED_BUT_ENTRY,
+        _ => keys::NOT_DELETED,
+    };
+    let notice = say(key)
+        .name("broker", broker)
+        .name("group", group)
+        .name("error", error.as_str());
+    Ok(Action::Done(edit, notice.text()))
 }
 
 fn remove_file(shared: &Shared, id: &Arc<str>) {

@@ -1,18 +1,17 @@
 //! The left column: brokers, groups, topics, rules, `assignment.json`.
 
 mod brokers;
-pub mod code;
-pub mod diff;
+mod code;
+mod diff;
 pub mod file;
-pub mod groups;
+mod groups;
 pub mod rules;
-pub mod topics;
+mod topics;
 
 use orrery::base::messages::grouped;
 use yew::prelude::*;
 
 use super::Shared;
-use super::late::{Late, Part};
 use crate::messages::{keys, say, t};
 use crate::state::{Action, Section, View};
 use crate::ui;
@@ -68,8 +67,8 @@ pub fn editors(shared: &Shared) -> Html {
     html! {
         <aside id="edit" class={classes!("left", drawer.map(|_| "open"))} aria-label={t(keys::EDITORS)} tabindex="-1" hidden={shared.state.view != View::Stage}>
             <brokers::Brokers open={open(Section::Brokers, false)} shared={shared.clone()} />
-            <Later open={open(Section::Groups, false)} shared={shared.clone()} part={Part::Groups} title={t(keys::GROUPS)} meta={groups} />
-            <Later open={open(Section::Topics, false)} shared={shared.clone()} part={Part::Topics} title={t(keys::TOPICS)} meta={topics} />
+            <Collapsible open={open(Section::Groups, false)} title={t(keys::GROUPS)} meta={groups}><groups::Groups ..shared.clone() /></Collapsible>
+            <Collapsible open={open(Section::Topics, false)} title={t(keys::TOPICS)} meta={topics}><topics::Topics ..shared.clone() /></Collapsible>
             <rules::Rules open={open(Section::Rules, true)} shared={shared.clone()} />
             <file::File open={open(Section::File, true)} shared={shared.clone()} />
         </aside>
@@ -86,17 +85,16 @@ pub struct Open {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct LaterProps {
+struct CollapsibleProps {
     open: bool,
-    shared: Shared,
-    part: Part,
     title: String,
     meta: String,
+    children: Html,
 }
 
-/// A section whose body loads when it is first opened.
+/// A section whose body is rendered when it is first opened.
 #[component]
-fn Later(props: &LaterProps) -> Html {
+fn Collapsible(props: &CollapsibleProps) -> Html {
     let opened = use_state_eq(|| false);
     let ontoggle = {
         let opened = opened.setter();
@@ -105,7 +103,7 @@ fn Later(props: &LaterProps) -> Html {
     // The browser also tells of a section that is closed again: its body stays, and what was typed there.
     let body = html! {
         if *opened || props.open {
-            <Late part={props.part} shared={props.shared.clone()} />
+            { props.children.clone() }
         }
     };
     html! {

@@ -1,6 +1,4 @@
 //! Members with their sessions, the vote on the protocol, and who reads which partition.
-//!
-//! Only requests bring members, so this travels with the code that sends those.
 
 use std::sync::Arc;
 

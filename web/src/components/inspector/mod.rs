@@ -3,7 +3,7 @@
 mod broker;
 mod due;
 mod history;
-pub mod members;
+mod members;
 mod nav;
 mod offsets;
 mod state;

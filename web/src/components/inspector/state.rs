@@ -3,9 +3,9 @@
 use orrery::protocol::event::Cause;
 use yew::prelude::*;
 
+use super::members::members;
 use super::nav::Part;
 use super::{Subject, due, section};
-use crate::components::late::{self, Late};
 use crate::inspect::{self, Copied, Life, Passage};
 use crate::messages::{Key, keys, say, t};
 use crate::ui;
@@ -35,7 +35,7 @@ pub fn State(subject: &Subject) -> Html {
                 <p class="hint">{ say(keys::ABSENT_WHY).name("broker", broker).html() }</p>
             }
             if group.is_some_and(|group| !group.roll().is_empty()) {
-                <Late part={late::Part::Members} shared={shared.clone()} />
+                { members(shared) }
             }
             { for copies.iter().map(copy) }
             <h4>{ t(keys::NEXT_IF_SILENT) }</h4>

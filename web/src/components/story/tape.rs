@@ -64,7 +64,6 @@ pub fn Tape(props: &TapeProps) -> Html {
         })
     };
     let oninput = Callback::from(move |event: InputEvent| {
-        // A slider goes in whole steps; to read fractions takes 16 kB.
         if let Ok(step) = ui::typed(&event).parse::<u32>() {
             go(f64::from(step) / f64::from(SLIDER));
         }

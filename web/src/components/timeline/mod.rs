@@ -2,7 +2,7 @@
 
 mod due;
 mod lanes;
-pub mod lists;
+mod lists;
 mod log;
 pub mod rows;
 mod steps;
@@ -15,7 +15,7 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::Shared;
-use super::late::{Late, Part};
+use super::requests::Requests;
 use crate::due::Due;
 use crate::events::Index;
 use crate::messages::{Key, keys, t};
@@ -144,8 +144,8 @@ fn panels(props: &Props, search: &log::Search) -> Html {
             </div>
             { match present {
                 Panel::Events => log::log(props, search),
-                Panel::Requests => html! { <Late key="requests" part={Part::Requests} shared={shared.clone()} /> },
-                Panel::Lists => html! { <Late key="lists" part={Part::Lists} shared={shared.clone()} /> },
+                Panel::Requests => html! { <Requests key="requests" ..shared.clone() /> },
+                Panel::Lists => html! { <lists::Lists key="lists" ..shared.clone() /> },
                 Panel::Steps => steps::steps(shared),
             } }
         </div>
