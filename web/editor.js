@@ -1,10 +1,12 @@
 // The editor of assignment.json. It shows what it is given and tells what a person does; the core judges the text.
-// `cargo xtask build` bundles it into a script of its own, which loads when somebody first goes into the text.
 import * as commands from "@codemirror/commands";
+import { json } from "@codemirror/lang-json";
+import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { forEachDiagnostic, lintGutter, nextDiagnostic, previousDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { SearchQuery, closeSearchPanel, findNext, findPrevious, openSearchPanel, search, setSearchQuery } from "@codemirror/search";
 import { Annotation, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, keymap, lineNumbers } from "@codemirror/view";
+import { tags } from "@lezer/highlight";
 
 /** On changes that came from the page, not from a person. */
 const handedIn = Annotation.define();
@@ -43,11 +45,13 @@ function open(host, text, [label, find], told) {
     state: EditorState.create({
       doc: text,
       extensions: [
+        json(),
+        syntaxHighlighting(highlighting),
         lineNumbers(),
         lintGutter(),
         commands.history(),
         search({ top: true, createPanel: (view) => findPanel(view, find) }),
-        keymap.of([...keys, ...commands.historyKeymap, ...plainKeymap]),
+        keymap.of([...keys, ...commands.historyKeymap, ...commands.defaultKeymap]),
         EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
         listener,
         theme,
@@ -84,35 +88,6 @@ function open(host, text, [label, find], told) {
     },
   };
 }
-
-/** CodeMirror's default keymap without what asks for syntax: a parser would come along, a tenth of this script. */
-const plainKeymap = [
-  { key: "ArrowLeft", run: commands.cursorCharLeft, shift: commands.selectCharLeft, preventDefault: true },
-  { key: "ArrowRight", run: commands.cursorCharRight, shift: commands.selectCharRight, preventDefault: true },
-  { key: "ArrowUp", run: commands.cursorLineUp, shift: commands.selectLineUp, preventDefault: true },
-  { key: "ArrowDown", run: commands.cursorLineDown, shift: commands.selectLineDown, preventDefault: true },
-  { key: "Mod-ArrowLeft", mac: "Alt-ArrowLeft", run: commands.cursorGroupLeft, shift: commands.selectGroupLeft, preventDefault: true },
-  { key: "Mod-ArrowRight", mac: "Alt-ArrowRight", run: commands.cursorGroupRight, shift: commands.selectGroupRight, preventDefault: true },
-  { key: "Home", mac: "Cmd-ArrowLeft", run: commands.cursorLineBoundaryBackward, shift: commands.selectLineBoundaryBackward, preventDefault: true },
-  { key: "End", mac: "Cmd-ArrowRight", run: commands.cursorLineBoundaryForward, shift: commands.selectLineBoundaryForward, preventDefault: true },
-  { key: "Mod-Home", mac: "Cmd-ArrowUp", run: commands.cursorDocStart, shift: commands.selectDocStart },
-  { key: "Mod-End", mac: "Cmd-ArrowDown", run: commands.cursorDocEnd, shift: commands.selectDocEnd },
-  { key: "PageUp", run: commands.cursorPageUp, shift: commands.selectPageUp },
-  { key: "PageDown", run: commands.cursorPageDown, shift: commands.selectPageDown },
-  { key: "Mod-a", run: commands.selectAll },
-  { key: "Enter", run: commands.insertNewlineKeepIndent, shift: commands.insertNewlineKeepIndent },
-  { key: "Backspace", run: commands.deleteCharBackward, shift: commands.deleteCharBackward, preventDefault: true },
-  { key: "Delete", run: commands.deleteCharForward, preventDefault: true },
-  { key: "Mod-Backspace", mac: "Alt-Backspace", run: commands.deleteGroupBackward, preventDefault: true },
-  { key: "Mod-Delete", mac: "Alt-Delete", run: commands.deleteGroupForward, preventDefault: true },
-  { key: "Alt-ArrowUp", run: commands.moveLineUp },
-  { key: "Alt-ArrowDown", run: commands.moveLineDown },
-  { key: "Shift-Alt-ArrowUp", run: commands.copyLineUp },
-  { key: "Shift-Alt-ArrowDown", run: commands.copyLineDown },
-  { key: "Shift-Mod-k", run: commands.deleteLine },
-  { key: "Escape", run: commands.simplifySelection },
-  { key: "Ctrl-m", mac: "Shift-Alt-m", run: commands.toggleTabFocusMode },
-];
 
 /** Number of the mark where the cursor is, else of the first one on its line; -1 without any. */
 function markAt(state) {
@@ -166,6 +141,11 @@ function findPanel(view, label) {
   return { dom, top: true, mount: () => field.select() };
 }
 
+const highlighting = HighlightStyle.define([
+  { tag: tags.propertyName, color: "var(--ink-2)" },
+  { tag: [tags.number, tags.bool, tags.null], color: "var(--accent)" },
+]);
+
 const theme = EditorView.theme({
   "&": { height: "100%", color: "var(--ink)", fontSize: "inherit" },
   "&.cm-focused": { outline: "none" },
@@ -193,7 +173,7 @@ const theme = EditorView.theme({
   ".cm-panels-top": { borderBottom: "1px solid var(--line)" },
   ".cm-panel input": { width: "100%", height: "28px", padding: "0 8px", border: "0", color: "var(--ink)", background: "none", font: "var(--t-12) var(--font-ui)" },
   ".cm-searchMatch": { backgroundColor: "var(--accent-soft)", outline: "1px solid var(--accent)" },
-  ".cm-searchMatch-selected": { backgroundColor: "var(--accent)", color: "var(--on-accent)" },
+  ".cm-searchMatch-selected, .cm-searchMatch-selected span": { backgroundColor: "var(--accent)", color: "var(--on-accent)" },
 });
 
-document.currentScript.editor = { open };
+export default { open };
