@@ -283,7 +283,7 @@ pub async fn copy(text: &str) -> bool {
 pub fn after_paint(run: impl FnOnce() + 'static) {
     // Before the next picture, and then after it.
     let painted = Closure::once_into_js(move || {
-        gloo::timers::callback::Timeout::new(0, run).forget();
+        gloo::timers::callback::Timeout::new(YIELD_MS, run).forget();
     });
     let _ = gloo::utils::window().request_animation_frame(painted.unchecked_ref());
 }
@@ -337,6 +337,10 @@ fn fragment(name: &str) -> Option<String> {
         .find(|(key, _)| *key == name)
         .map(|(_, value)| value.to_owned())
 }
+
+/// Delay with which long work yields to the event loop. Not 0: Yew continues an unfinished render with
+/// a zero-delay timer, and the browser tests wait for those.
+pub const YIELD_MS: u32 = 1;
 
 /// In the tab: the hash of what was given to its page.
 const GIVEN: &str = "orrery.given";

@@ -15,11 +15,11 @@ use web_sys::{
     FileReader, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry, ProgressEvent,
 };
 
-use crate::archive;
 use crate::messages::{keys, say, t};
 use crate::open::{self, Dispatch, Folder, Item, Opened, Source, analysed, call};
 use crate::sentences;
 use crate::state::{Action, Reading};
+use crate::{archive, browser};
 
 /// Reads and opens this. Whatever was being read before is given up.
 pub fn start(source: Source, dispatch: Dispatch) {
@@ -581,7 +581,7 @@ impl Progress {
                 let call = move || {
                     let _ = rested.call0(&JsValue::NULL);
                 };
-                Timeout::new(0, call).forget();
+                Timeout::new(browser::YIELD_MS, call).forget();
             });
             let _ = JsFuture::from(rested).await;
             self.rested.set(Date::now());

@@ -101,6 +101,8 @@ pub struct State {
     pub reading: Option<Reading>,
     /// What of the volume is looked at.
     pub survey: Survey,
+    /// Selector of the element that gets the focus once this state is rendered.
+    pub focus: Option<Same<&'static str>>,
     /// First chip shown of each long list.
     pub pages: BTreeMap<Arc<str>, usize>,
 }
@@ -427,6 +429,8 @@ pub enum Action {
     Reading(Option<Reading>),
     /// Something else of the volume is looked at.
     Survey(Survey),
+    /// Moves the focus to the element with this selector, after the render.
+    Focus(&'static str),
     /// A volume has been read.
     Opened(Rc<Opened>),
     /// The Run view shows this scenario, from this virtual ms on.
@@ -499,6 +503,7 @@ impl State {
             before: None,
             reading: None,
             survey: Survey::default(),
+            focus: None,
             pages: BTreeMap::new(),
         }
     }
@@ -810,6 +815,7 @@ impl Reducible for State {
             }
             Action::Reading(reading) => next.reading = reading,
             Action::Survey(survey) => next.survey = survey,
+            Action::Focus(selector) => next.focus = Some(Same(Rc::new(selector))),
             Action::Opened(volume) => {
                 next.reading = None;
                 next.survey = Survey::default();

@@ -124,14 +124,13 @@ pub fn focus(selector: &str) {
 
 /// Gives the focus back to where it was before something opened, unless it has gone elsewhere by itself.
 pub fn focus_again(before: Option<Element>) {
-    // What closes is still there when it says so.
-    let back = move || {
+    // Yew removes the closing element right after this call. A microtask runs after that, and before the next key.
+    wasm_bindgen_futures::spawn_local(async move {
         let active = gloo::utils::document().active_element();
         if active.is_none_or(|active| active.tag_name() == "BODY") {
             before.iter().for_each(focus_element);
         }
-    };
-    gloo::timers::callback::Timeout::new(0, back).forget();
+    });
 }
 
 /// Moves the focus to an element.

@@ -52,10 +52,6 @@ pub fn App(start: &Start) -> Html {
             browser::forget_link();
         }
     });
-    use_effect_with(shared.state.clone(), {
-        let dispatch = reducer.dispatcher();
-        move |state| keep::changed(&state.0, &dispatch)
-    });
     use_effect_with(shared.state.model.title.clone(), |title| {
         browser::set_title(title)
     });
@@ -67,7 +63,16 @@ pub fn App(start: &Start) -> Html {
             }
         }
     });
+    // Yew may spread a render over several tasks, so a timer can fire before the element exists.
+    // An effect of the root runs after all components below it have rendered.
+    use_effect_with(reducer.focus.clone(), |selector| {
+        if let Some(selector) = selector {
+            ui::focus(selector);
+        }
+    });
+    // Not in effects: a key press or a reload can come between the render and its effects.
     keyboard::remember(&shared.state);
+    keep::changed(&shared.state.0, &shared.dispatch);
     let drops = drops(&shared, &over);
     let view = match shared.state.view {
         View::Stage => "view-stage",

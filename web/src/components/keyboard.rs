@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use gloo::timers::callback::Timeout;
 use orrery::assignment::Health;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -319,8 +318,7 @@ impl Press<'_> {
             Some(section) => drop(section.set_attribute("open", "")),
             None => self.dispatch.dispatch(Action::Drawer(Some(Section::File))),
         }
-        Timeout::new(0, || ui::focus(file::TEXT)).forget();
-        None
+        Some(Action::Focus(file::TEXT))
     }
 
     fn leave_field(&self) {

@@ -17,7 +17,7 @@ use super::choice::Choice;
 use super::{Shared, app, claims};
 use crate::messages::{Key, keys, say, t, tell};
 use crate::state::Action;
-use crate::{open, ui};
+use crate::{browser, open, ui};
 
 /// The view.
 #[component]
@@ -194,7 +194,7 @@ fn go_on(search: Rc<RefCell<Search>>, turn: u32, draw: UseForceUpdateHandle) {
             go_on(search, turn, draw);
         }
     };
-    Timeout::new(0, piece).forget();
+    Timeout::new(browser::YIELD_MS, piece).forget();
 }
 
 fn summary(found: &Search) -> String {
@@ -313,7 +313,7 @@ pub fn open_on_click(
         SCROLLED.set(main().map_or(0, |main| main.scroll_top()));
         dispatch.dispatch(open::scenario(&scenario()).unwrap_or_else(Action::failed));
         // The button is gone.
-        Timeout::new(0, || ui::focus("#main")).forget();
+        dispatch.dispatch(Action::Focus("#main"));
     })
 }
 

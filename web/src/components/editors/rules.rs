@@ -155,7 +155,11 @@ fn use_prices(model: &Model, seen: bool) -> Rc<[Price]> {
         move |_| {
             let next = variants().nth(done).filter(|_| seen && !ready);
             // The stage comes first, and somebody who drags through the steps passes many.
-            let wait = if done == 0 { PAUSE_MS } else { 0 };
+            let wait = if done == 0 {
+                PAUSE_MS
+            } else {
+                crate::browser::YIELD_MS
+            };
             let timer = next.map(|(asked, variant)| {
                 Timeout::new(wait, move || {
                     let price = Price {
