@@ -68,10 +68,8 @@ test("a link brings back steps, place and view, whatever a chat program does to 
   assert.equal(page.url(), link);
 
   // Another person, in a browser of their own.
-  const other = await page.context().browser().newContext(WIDE);
-  const guest = await other.newPage();
   const [address, text] = link.split("#1=");
-  await guest.goto(`${address}#1%3D${text.slice(0, 50)}%0A${text.slice(50)}%3E.`);
+  const guest = await open(t, { url: `${address}#1%3D${text.slice(0, 50)}%0A${text.slice(50)}%3E.`, context: WIDE });
   await ready(guest);
   await guest.locator("#insp h2").waitFor();
   assert.deepEqual(await everything(guest), shown);

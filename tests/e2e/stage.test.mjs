@@ -156,8 +156,6 @@ test("2,000 groups: a press shows at once, the step follows, and axe finds nothi
 async function start(t, context = WIDE) {
   const page = await open(t, { context });
   await ready(page);
-  // The page names itself after it has begun to listen to keys.
-  await page.waitForFunction(() => document.title.includes(" · "));
   return page;
 }
 

@@ -3,12 +3,16 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import axe from "axe-core";
 import { chromium } from "playwright-core";
 import sirv from "sirv";
+
+import { trackRenders, waitForRendersAfterActions } from "./rendering.mjs";
+
+export { rendered } from "./rendering.mjs";
 
 const root = new URL("../../", import.meta.url);
 
@@ -17,14 +21,17 @@ export const singleFile = new URL("dist/orrery.html", root).href;
 
 /**
  * Opens a page. Options: `url` (default: dist/web from a server of its own), `path` (behind that
- * server's address), `context` (options of Playwright's newContext, for example colorScheme).
+ * server's address), `context` (options of Playwright's newContext, for example colorScheme),
+ * `waitForRenders` (see rendering.mjs; benchmarks switch it off).
  * The page comes with `problems`: console errors and warnings (refusals of the policy are among
  * them) and uncaught errors, as text, in order; and with `violations`: the directives that refused
  * something so far.
  */
-export async function open(t, { url, path = "/", context: options = {} } = {}) {
+export async function open(t, { url, path = "/", context: options = {}, waitForRenders = true } = {}) {
   const context = await (await browser(t)).newContext({ reducedMotion: "reduce", ...options });
+  if (waitForRenders) await context.addInitScript(trackRenders);
   const page = await context.newPage();
+  if (waitForRenders) waitForRendersAfterActions(page);
   page.problems = [];
   page.on("console", (message) => {
     if (["error", "warning"].includes(message.type())) page.problems.push(`${message.type()}: ${message.text()}`);
@@ -56,7 +63,7 @@ export async function violations(page, count) {
 
 /** What axe calls serious or worse on the page as it is, or in a part of it. */
 export async function serious(page, part = "html") {
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
   const { violations } = await page.evaluate((selector) => globalThis.axe.run(selector, { resultTypes: ["violations"] }), part);
   return violations
     .filter(({ impact }) => ["serious", "critical"].includes(impact))
@@ -78,7 +85,9 @@ export function unpacked(t, name) {
  */
 async function browser(t) {
   users += 1;
-  running ??= chromium.launch({ executablePath: executable(), args: FLAGS });
+  // Chromium refuses to start its sandbox as root. Without this option Playwright always passes --no-sandbox.
+  const chromiumSandbox = process.getuid?.() !== 0;
+  running ??= chromium.launch({ executablePath: executable(), args: FLAGS, chromiumSandbox });
   const started = await running;
   t.after(async () => {
     await Promise.all(started.contexts().map((context) => context.close()));
@@ -107,15 +116,17 @@ export async function serve(t, folder = fileURLToPath(new URL("dist/web", root))
 }
 
 function executable() {
-  const candidates = [process.env.CHROME, ...BROWSERS].filter(Boolean);
+  const { CHROME, PATH = "" } = process.env;
+  const onPath = (name) => PATH.split(delimiter).map((folder) => join(folder, name));
+  const candidates = CHROME ? [CHROME, ...onPath(CHROME)] : BROWSERS.flatMap(onPath);
   const found = candidates.find((path) => existsSync(path));
-  if (!found) throw new Error(`no Chromium found (${candidates.join(", ")}): set CHROME to the path of one`);
-  return found;
+  if (found) return found;
+  const problem = CHROME ? `CHROME is ${CHROME}, which does not exist` : `none of ${BROWSERS.join(", ")} is on PATH`;
+  throw new Error(`${problem}: set CHROME to the path of Chromium or Chrome`);
 }
 
-const BROWSERS = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+const BROWSERS = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
 const FLAGS = [
-  "--no-sandbox",
   "--disable-gpu",
   "--disable-quic",
   "--no-first-run",
