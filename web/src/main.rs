@@ -4,7 +4,6 @@
 #![cfg_attr(fuzzing, no_main)]
 
 mod archive;
-mod assigned;
 mod browser;
 mod claims;
 mod comparison;
@@ -14,7 +13,6 @@ mod density;
 mod due;
 mod events;
 mod examples;
-mod inspect;
 mod keep;
 mod lessons;
 mod link;
@@ -29,7 +27,6 @@ mod paint;
 mod plan;
 mod player;
 mod plot;
-mod price;
 mod reading;
 mod requests;
 mod same;

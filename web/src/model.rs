@@ -7,6 +7,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::assignment::Health;
 use orrery::base::cast::{u32_of, usize_of};
 use orrery::base::error::ModelError;
@@ -24,7 +25,6 @@ use orrery::sim::session::{Balance, Edit, Session, Step, Turnover};
 use crate::demo;
 use crate::messages::{Key, Say, keys, say, t};
 use crate::open::Opened;
-use crate::price::{self, Unit, Unpriced};
 use crate::scene::Scene;
 use crate::text::FileText;
 
@@ -368,8 +368,8 @@ impl Model {
     }
 
     /// What this variant of a rule would cost, had it held in all steps up to the present one.
-    pub fn price(&self, rule: &str, variant: &str, unit: Unit) -> Result<usize, Unpriced> {
-        price::of(&self.session, rule, variant, unit)
+    pub fn price(&self, rule: &str, variant: &str, metric: CostMetric) -> Result<usize, CostError> {
+        inspect::rule_cost(&self.session, rule, variant, metric)
     }
 
     /// The present rule variants.
@@ -567,21 +567,7 @@ impl Model {
 
     /// A name for the next broker: one more than the highest number in use.
     pub fn next_broker(&self) -> String {
-        let cluster = self.session.cluster();
-        let running = cluster.broker_ids();
-        let rows = cluster
-            .reference()
-            .map_or(&[][..], |view| view.brokers().ids());
-        let rows = rows.iter().map(String::as_str);
-        let ids = || rows.clone().chain(running.iter().map(|id| &**id));
-        let next = ids()
-            .filter_map(number_of)
-            .max()
-            .map_or(0, |highest| highest.saturating_add(1));
-        let stem = ids().next().map_or("kaas-", |id| {
-            id.trim_end_matches(|c: char| c.is_ascii_digit())
-        });
-        format!("{stem}{next}")
+        inspect::next_broker_id(self.cluster())
     }
 
     /// Gives the scenario another title.
@@ -932,11 +918,6 @@ fn is_broker(id: &str) -> bool {
         && id
             .bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
-}
-
-fn number_of(id: &str) -> Option<u32> {
-    let stem = id.trim_end_matches(|c: char| c.is_ascii_digit());
-    id.strip_prefix(stem)?.parse().ok()
 }
 
 #[cfg(test)]

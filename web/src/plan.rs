@@ -1,22 +1,15 @@
 //! What a rollout costs the cluster on the stage, in several orders. No DOM.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
-use std::num::NonZeroU32;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use orrery::analysis::arguments::{self, RequestError};
-use orrery::assignment::{Assignment, Health};
+use orrery::analysis::inspect::RolloutStart;
 use orrery::base::error::ModelError;
 use orrery::base::json::quoted;
-use orrery::command::Setup;
-use orrery::plan::{self, Active, Change, Cost, How, Known, Order, Rollout, Which};
-use orrery::protocol::rules::Rules;
+use orrery::plan::{Change, Cost, How, Order, Rollout};
 
-use crate::inspect::offset_rows;
 use crate::messages::{Say, keys, say, tell};
-use crate::model::Model;
 use crate::same::Same;
 
 /// A rollout with what to call it.
@@ -31,180 +24,88 @@ pub struct Way {
     rollout: OnceCell<Option<Same<Rollout>>>,
 }
 
-/// What a rollout starts from: every broker alive, entries and members as they are.
-#[derive(Debug)]
-pub struct Start {
-    /// Brokers in slot order.
-    pub brokers: Vec<Arc<str>>,
-    /// Groups that are looked at.
-    pub groups: BTreeSet<Arc<str>>,
-    /// Those of them that are in memory somewhere.
-    pub members: BTreeSet<String>,
-    /// How many partitions each of those reads.
-    partitions: BTreeMap<String, u32>,
-    /// The id of the next one.
-    next: String,
-    assignment: Assignment,
-    rules: Rules,
+/// Groups times steps of all ways: how much there is to play.
+pub fn size(start: &RolloutStart) -> usize {
+    start.groups.len() * start.brokers.len() * 2 * WAYS
 }
 
-impl Start {
-    /// The present step; `None` without an assignment, or with nothing to compare.
-    pub fn of(model: &Model) -> Option<Self> {
-        let cluster = model
-            .session()
-            .after(orrery::base::cast::u32_of(model.cursor()));
-        let mut assignment = (**cluster.reference()?.assignment()).clone();
-        for row in &mut assignment.brokers {
-            row.health = Health::Alive;
-        }
-        let rows = assignment.brokers.iter();
-        let brokers: BTreeSet<Arc<str>> = rows.map(|row| Arc::from(row.id.as_str())).collect();
-        let mut members = cluster.group_views();
-        members.retain(|group| !group.resident_on.is_empty());
-        let partitions = members.iter().map(|group| {
-            let offsets = cluster.group_offsets(&group.id, group.coordinator.as_deref());
-            let partitions = offset_rows(&offsets).len();
-            (group.id.to_string(), orrery::base::cast::u32_of(partitions))
+/// Restarts of every broker in several orders, the usual one first.
+pub fn ways(start: &RolloutStart, best: Option<&Order>) -> Vec<Way> {
+    let up: Vec<String> = start.brokers.iter().map(ToString::to_string).collect();
+    let down: Vec<String> = up.iter().rev().cloned().collect();
+    let last = up.len().saturating_sub(1) as u64;
+    let ends = |title: Say, first: u64, last| title.count("first", first).count("last", last);
+    let best = best.filter(|best| best.brokers != up && best.brokers != down);
+    let best = best.map(|best| {
+        let slots = best.brokers.iter().filter_map(|id| start.slot(id));
+        let slots: Vec<String> = slots.map(|slot| slot.to_string()).collect();
+        let title = say(keys::PLAN_BEST).name("slots", &slots.join(" "));
+        (title, &best.brokers, 1, How::Drain)
+    });
+    let usual = (ends(say(keys::PLAN_UP), 0, last), &up, 1, How::Drain);
+    let others = [
+        (ends(say(keys::PLAN_REVERSE), last, 0), &down, 1, How::Drain),
+        (say(keys::PLAN_PAIRS), &up, 2, How::Drain),
+        (say(keys::PLAN_CRASH), &up, 1, How::Crash),
+    ];
+    let ways = std::iter::once(usual).chain(best).chain(others);
+    let ways = ways.map(|(title, ids, size, how)| {
+        let rounds = ids.chunks(size).map(<[String]>::to_vec).collect();
+        way(start, title.text(), vec![Change::Rounds { rounds, how }])
+    });
+    ways.flatten().collect()
+}
+
+/// A rollout that somebody has put together, or why there is none.
+pub fn own(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, String> {
+    play(start, acts, title).map_err(|error| {
+        // With fewer steps another one may be at fault than with all of them.
+        let first = (1..acts.len()).find_map(|at| {
+            let played = play(start, &acts[..at], String::new());
+            Some((at, played.err()?))
         });
-        let start = Self {
-            brokers: brokers.into_iter().collect(),
-            groups: cluster.group_ids().clone(),
-            partitions: partitions.collect(),
-            members: members.iter().map(|group| group.id.to_string()).collect(),
-            assignment,
-            next: model.next_broker(),
-            rules: model.rules(),
-        };
-        (start.brokers.len() > 1 && !start.groups.is_empty()).then_some(start)
-    }
+        let (at, error) = first.unwrap_or((acts.len(), error));
+        let problems = error.problems.iter();
+        let problems = problems.map(|problem| tell(&problem.message));
+        let problems = problems.collect::<Vec<_>>().join(" ");
+        let step = say(keys::STEP).count("step", at as u64);
+        format!("{}: {problems}", step.text())
+    })
+}
 
-    /// Groups times steps of all ways: how much there is to play.
-    pub fn size(&self) -> usize {
-        self.groups.len() * self.brokers.len() * 2 * WAYS
-    }
+fn play(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, RequestError> {
+    let acts: Vec<String> = acts.iter().map(Act::json).collect();
+    let changes = arguments::changes_of(&format!("[{}]", acts.join(",")), &start.assignment)?;
+    Ok(way(start, title, changes)?)
+}
 
-    /// The cheapest order of a restart of every broker: a hundred of them are played for it.
-    pub fn order(&self) -> Option<Order> {
-        let usual = Change::Restart {
-            restart: Which::These(self.ids()),
-            how: How::Drain,
-            batch: NonZeroU32::MIN,
-        };
-        self.known(|known| plan::cheapest_order(known, &[usual], &self.setup()).ok()?)
+/// What a step is done to before somebody says otherwise.
+pub fn usual(start: &RolloutStart, deed: &str) -> String {
+    let last = start.brokers.last().map_or("", |id| id);
+    match deed {
+        "restart" => "all".to_owned(),
+        "add" => start.next_broker.clone(),
+        "scale" => (start.brokers.len() + 1).to_string(),
+        "rule" => "divisor=alive-count".to_owned(),
+        _ => last.to_owned(),
     }
+}
 
-    /// Restarts of every broker in several orders, the usual one first.
-    pub fn ways(&self, best: Option<&Order>) -> Vec<Way> {
-        let up = self.ids();
-        let down: Vec<String> = up.iter().rev().cloned().collect();
-        let last = up.len().saturating_sub(1) as u64;
-        let ends = |title: Say, first: u64, last| title.count("first", first).count("last", last);
-        let best = best.filter(|best| best.brokers != up && best.brokers != down);
-        let best = best.map(|best| {
-            let slots = best.brokers.iter().filter_map(|id| self.slot(id));
-            let slots: Vec<String> = slots.map(|slot| slot.to_string()).collect();
-            let title = say(keys::PLAN_BEST).name("slots", &slots.join(" "));
-            (title, &best.brokers, 1, How::Drain)
-        });
-        let usual = (ends(say(keys::PLAN_UP), 0, last), &up, 1, How::Drain);
-        let others = [
-            (ends(say(keys::PLAN_REVERSE), last, 0), &down, 1, How::Drain),
-            (say(keys::PLAN_PAIRS), &up, 2, How::Drain),
-            (say(keys::PLAN_CRASH), &up, 1, How::Crash),
-        ];
-        let ways = std::iter::once(usual).chain(best).chain(others);
-        let ways = ways.map(|(title, ids, size, how)| {
-            let rounds = ids.chunks(size).map(<[String]>::to_vec).collect();
-            self.way(title.text(), vec![Change::Rounds { rounds, how }])
-        });
-        ways.flatten().collect()
-    }
-
-    fn ids(&self) -> Vec<String> {
-        self.brokers.iter().map(ToString::to_string).collect()
-    }
-
-    /// A rollout that somebody has put together, or why there is none.
-    pub fn own(&self, acts: &[Act], title: String) -> Result<Way, String> {
-        self.play(acts, title).map_err(|error| {
-            // With fewer steps another one may be at fault than with all of them.
-            let first = (1..acts.len()).find_map(|at| {
-                let played = self.play(&acts[..at], String::new());
-                Some((at, played.err()?))
-            });
-            let (at, error) = first.unwrap_or((acts.len(), error));
-            let problems = error.problems.iter();
-            let problems = problems.map(|problem| tell(&problem.message));
-            let problems = problems.collect::<Vec<_>>().join(" ");
-            let step = say(keys::STEP).count("step", at as u64);
-            format!("{}: {problems}", step.text())
-        })
-    }
-
-    fn play(&self, acts: &[Act], title: String) -> Result<Way, RequestError> {
-        let acts: Vec<String> = acts.iter().map(Act::json).collect();
-        let changes = arguments::changes_of(&format!("[{}]", acts.join(",")), &self.assignment)?;
-        Ok(self.way(title, changes)?)
-    }
-
-    /// What a step is done to before somebody says otherwise.
-    pub fn usual(&self, deed: &str) -> String {
-        let last = self.brokers.last().map_or("", |id| id);
-        match deed {
-            "restart" => "all".to_owned(),
-            "add" => self.next.clone(),
-            "scale" => (self.brokers.len() + 1).to_string(),
-            "rule" => "divisor=alive-count".to_owned(),
-            _ => last.to_owned(),
-        }
-    }
-
-    /// The number of a broker that was there from the start.
-    pub fn slot(&self, broker: &str) -> Option<usize> {
-        self.brokers.iter().position(|id| **id == *broker)
-    }
-
-    fn way(&self, title: String, changes: Vec<Change>) -> Result<Way, ModelError> {
-        let active = Active::These(self.members.clone());
-        let setup = self.setup();
-        let plan = plan::plan(&self.assignment, &self.groups, &changes, &active, &setup)?;
-        Ok(Way {
-            title,
-            cost: plan.cost(),
-            changes,
-            rollout: OnceCell::new(),
-        })
-    }
-
-    fn known<T>(&self, then: impl FnOnce(&Known<'_>) -> T) -> T {
-        let partitions = self.partitions.iter();
-        then(&Known {
-            assignment: &self.assignment,
-            groups: &self.groups,
-            partitions: &partitions
-                .map(|(id, count)| (id.as_str(), *count))
-                .collect(),
-            active: &Active::These(self.members.clone()),
-        })
-    }
-
-    fn setup(&self) -> Setup {
-        Setup {
-            rules: self.rules,
-            ..Setup::default()
-        }
-    }
+fn way(start: &RolloutStart, title: String, changes: Vec<Change>) -> Result<Way, ModelError> {
+    Ok(Way {
+        title,
+        cost: start.cost(&changes)?,
+        changes,
+        rollout: OnceCell::new(),
+    })
 }
 
 impl Way {
     /// Its steps, and what they would cost under other rules.
-    pub fn rollout(&self, start: &Start) -> Option<&Same<Rollout>> {
-        let rollout = self.rollout.get_or_init(|| {
-            let play =
-                |known: &Known<'_>| plan::rollout_as_given(known, &self.changes, &start.setup());
-            Some(Same(Rc::new(start.known(play).ok()?)))
-        });
+    pub fn rollout(&self, start: &RolloutStart) -> Option<&Same<Rollout>> {
+        let rollout = self
+            .rollout
+            .get_or_init(|| Some(Same(Rc::new(start.rollout(&self.changes).ok()?))));
         rollout.as_ref()
     }
 }
@@ -288,17 +189,23 @@ const WAYS: usize = 5;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::Model;
+
+    fn start() -> RolloutStart {
+        let model = Model::demo();
+        RolloutStart::new(model.cluster(), model.rules()).unwrap()
+    }
 
     #[test]
     fn the_example_is_restarted_in_several_orders() {
-        let start = Start::of(&Model::demo()).unwrap();
+        let start = start();
         assert_eq!(
-            (start.brokers.len(), start.groups.len(), start.members.len()),
+            (start.brokers.len(), start.groups.len(), start.active.len()),
             (5, 38, 33)
         );
-        let order = start.order().unwrap();
+        let order = start.cheapest_order().unwrap();
         assert_eq!((order.moves, order.exhaustive), (46, true));
-        let ways = start.ways(Some(&order));
+        let ways = ways(&start, Some(&order));
         let costs = ways.iter().map(|way| (way.title.as_str(), way.cost.moves));
         assert_eq!(
             costs.collect::<Vec<_>>(),
@@ -315,14 +222,14 @@ mod tests {
 
     #[test]
     fn steps_of_a_person_are_those_of_the_command() {
-        let start = Start::of(&Model::demo()).unwrap();
+        let start = start();
         let own = |deed: &str, what: &str| {
             let act = Act {
                 deed: deed.to_owned(),
                 what: what.to_owned(),
                 ..Act::default()
             };
-            match start.own(&[act], String::new()) {
+            match super::own(&start, &[act], String::new()) {
                 Ok(way) => {
                     let steps = &way.rollout(&start).unwrap().plan.steps;
                     let steps = steps.iter().map(|step| step.action.text());
@@ -366,7 +273,7 @@ mod tests {
             act("remove", "kaas-5"),
             act("scale", "many"),
         ];
-        let error = start.own(&steps, String::new()).unwrap_err();
+        let error = super::own(&start, &steps, String::new()).unwrap_err();
         assert!(error.starts_with("step 3: Broker \"kaas-5\""), "{error}");
     }
 }

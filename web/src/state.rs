@@ -984,12 +984,12 @@ const LARGE: usize = 1000;
 
 #[cfg(test)]
 mod tests {
+    use orrery::analysis::inspect::CostMetric;
     use orrery::assignment::Health;
     use orrery::volume::{File, FileKind};
 
     use super::*;
     use crate::link;
-    use crate::price::Unit;
 
     fn page() -> Rc<State> {
         Rc::new(State::new(Model::demo()))
@@ -1200,10 +1200,12 @@ mod tests {
         assert_ne!(wrong.scene.0, before.scene.0);
         assert_eq!(wrong.model.cursor(), before.model.cursor());
         let [real, price] = ["full-broker-set", "alive-count"]
-            .map(|variant| before.model.price("divisor", variant, Unit::Moves));
+            .map(|variant| before.model.price("divisor", variant, CostMetric::Moves));
         assert_eq!(
             price,
-            wrong.model.price("divisor", "alive-count", Unit::Moves)
+            wrong
+                .model
+                .price("divisor", "alive-count", CostMetric::Moves)
         );
         assert!(real.unwrap() < price.unwrap(), "{real:?} {price:?}");
         let right = after(wrong, [Action::Rule("divisor", "full-broker-set")]);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use orrery::analysis::inspect::RolloutStart;
 use orrery::base::messages::grouped;
 use orrery::kaas::movement::Move;
 use orrery::plan::bill::Impact;
@@ -19,7 +20,7 @@ use crate::components::chart::{self, Bar};
 use crate::components::choice::Choice;
 use crate::components::rows::{Column, Rows, Sort};
 use crate::messages::{Key, keys, say, t, tell};
-use crate::plan::{self, Act, Start, Way};
+use crate::plan::{self, Act, Way};
 use crate::same::Same;
 use crate::share::csv::Table;
 use crate::state::{Action, Selected, View};
@@ -41,9 +42,9 @@ pub fn Rollouts(shared: &Shared) -> Html {
     });
     let start = use_memo(state.scene.clone(), {
         let state = state.clone();
-        move |_| Start::of(&state.model)
+        move |_| RolloutStart::new(state.model.cluster(), state.model.rules())
     });
-    let size = start.as_ref().as_ref().map_or(0, Start::size);
+    let size = start.as_ref().as_ref().map_or(0, plan::size);
     let is_allowed = size <= *allowed;
     // The step whose cheapest order somebody wanted to know, and that order.
     let found = use_state(|| None);
@@ -53,7 +54,7 @@ pub fn Rollouts(shared: &Shared) -> Html {
     let ways = use_memo((state.scene.clone(), is_allowed, best), {
         let start = start.clone();
         move |(_, is_allowed, best)| match &*start {
-            Some(start) if *is_allowed => start.ways(best.as_ref()),
+            Some(start) if *is_allowed => plan::ways(start, best.as_ref()),
             _ => Vec::new(),
         }
     });
@@ -61,7 +62,10 @@ pub fn Rollouts(shared: &Shared) -> Html {
         let (found, chosen) = (found.setter(), chosen.setter());
         let (start, scene) = (start.clone(), state.scene.clone());
         Callback::from(move |_: MouseEvent| {
-            let order = start.as_ref().as_ref().and_then(Start::order);
+            let order = start
+                .as_ref()
+                .as_ref()
+                .and_then(RolloutStart::cheapest_order);
             found.set(Some((scene.clone(), order)));
             // It comes between the others, and whoever asks for it wants to see it.
             chosen.set(None);
@@ -75,7 +79,7 @@ pub fn Rollouts(shared: &Shared) -> Html {
         let start = start.clone();
         move |(_, is_own, acts)| {
             let start = (*start).as_ref().filter(|_| *is_own)?;
-            Some(start.own(acts, t(keys::PLAN_OWN)))
+            Some(plan::own(start, acts, t(keys::PLAN_OWN)))
         }
     });
     let Some(start) = &*start else {
@@ -83,7 +87,7 @@ pub fn Rollouts(shared: &Shared) -> Html {
     };
     let about = say(keys::PLAN_ABOUT)
         .count("brokers", start.brokers.len() as u64)
-        .count("groups", start.members.len() as u64)
+        .count("groups", start.active.len() as u64)
         .text();
     let own = own.as_ref().as_ref();
     let way = ways.get(at).or_else(|| own?.as_ref().ok());
@@ -169,7 +173,7 @@ fn table(
 }
 
 /// Where a person puts steps together.
-fn form(start: &Start, acts: &UseStateHandle<Vec<Act>>) -> Html {
+fn form(start: &RolloutStart, acts: &UseStateHandle<Vec<Act>>) -> Html {
     let change = |change: Edit| {
         let acts = acts.clone();
         move || {
@@ -183,7 +187,9 @@ fn form(start: &Start, acts: &UseStateHandle<Vec<Act>>) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| run());
         html! { <button type="button" class="btn sm" {onclick}>{ ui::icon(icon) }{ t(key) }</button> }
     };
-    let all = DEEDS.iter().map(|(deed, _)| (*deed, start.usual(deed)));
+    let all = DEEDS
+        .iter()
+        .map(|(deed, _)| (*deed, plan::usual(start, deed)));
     let usual: Rc<[(&str, String)]> = all.collect();
     let row = |at: usize, act: &Act| {
         // Which part of the step, its name, what it is, and what it can be; what is free has no options.
@@ -249,7 +255,7 @@ fn variants() -> Vec<(String, String)> {
 }
 
 /// What each step costs, and groups per broker after it, darker where there are more.
-fn heat(start: &Start, way: &Way, plan: &Plan) -> Html {
+fn heat(start: &RolloutStart, way: &Way, plan: &Plan) -> Html {
     let loads: Vec<&Vec<Load>> = std::iter::once(&plan.load)
         .chain(plan.steps.iter().map(|step| &step.load))
         .collect();
@@ -347,7 +353,7 @@ fn verb(step: &PlanStep) -> String {
 }
 
 /// The slots of the brokers of a step; the id of one that was not there at the start.
-fn places(start: &Start, step: &PlanStep) -> String {
+fn places(start: &RolloutStart, step: &PlanStep) -> String {
     let places = step.brokers.iter().map(|id| match start.slot(id) {
         Some(slot) => slot.to_string(),
         None => id.clone(),

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
+use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::base::messages::grouped;
 use orrery::cluster::Cluster;
 use orrery::protocol::rules::{RULES, Rules as Variants};
@@ -16,7 +17,6 @@ use super::{Open, summary};
 use crate::components::Shared;
 use crate::messages::{Key, keys, say, t};
 use crate::model::Model;
-use crate::price::{self, Unit, Unpriced};
 use crate::state::Action;
 use crate::ui;
 
@@ -42,18 +42,18 @@ pub fn Rules(props: &Open) -> Html {
     };
     let too_much = prices
         .iter()
-        .any(|price| price.count == Err(Unpriced::TooMuch));
+        .any(|price| price.count == Err(CostError::TooLarge));
     html! {
         <details class="sec" open={props.open}>
             { summary(t(keys::RULES), meta) }
             <div class="body" ref={body}>
                 if too_much {
-                    <p class="hint">{ say(keys::UNPRICED).count("limit", price::LIMIT as u64).text() }</p>
+                    <p class="hint">{ say(keys::UNPRICED).count("limit", inspect::REPLAY_MAX as u64).text() }</p>
                 }
                 { for ASKED.iter().map(|asked| rule(shared, asked, &variants, &prices)) }
                 <p class="hint">
                     { t(keys::RULES_HINT) }
-                    if prices.iter().any(|price| price.count == Err(Unpriced::Unplayable)) {
+                    if prices.iter().any(|price| price.count == Err(CostError::ReplayFailed)) {
                         { " " }{ t(keys::UNPLAYABLE) }
                     }
                 </p>
@@ -98,8 +98,8 @@ fn tag(price: &Price, unit: &str, real: Option<usize>) -> Html {
             let worse = real.is_some_and(|real| count > real).then_some("bad");
             html! { <span class={classes!("fx", worse)}>{ grouped(count as u64) }<span class="vh">{ " " }{ unit }</span></span> }
         }
-        Err(Unpriced::Unplayable) => html! { <span class="fx">{ "–" }</span> },
-        Err(Unpriced::TooMuch) => Html::default(),
+        Err(CostError::ReplayFailed) => html! { <span class="fx">{ "–" }</span> },
+        Err(CostError::TooLarge) => Html::default(),
     }
 }
 
@@ -112,7 +112,7 @@ fn differs(asked: &Asked, variants: &Variants) -> bool {
 struct Price {
     rule: &'static str,
     variant: &'static str,
-    count: Result<usize, Unpriced>,
+    count: Result<usize, CostError>,
 }
 
 impl Price {
@@ -227,18 +227,18 @@ pub struct Asked {
     pub id: &'static str,
     /// What it decides.
     pub question: Key,
-    unit: Unit,
+    unit: CostMetric,
     /// Variants with their words, the real one first.
     pub variants: &'static [(&'static str, Key)],
 }
 
-const fn unit_word(unit: Unit) -> Key {
+const fn unit_word(unit: CostMetric) -> Key {
     match unit {
-        Unit::Moves => keys::UNIT_MOVES,
-        Unit::Ghosts => keys::UNIT_GHOSTS,
-        Unit::Dropped => keys::UNIT_DROPPED,
-        Unit::Listed => keys::UNIT_LISTED,
-        Unit::Refused => keys::UNIT_REFUSED,
+        CostMetric::Moves => keys::UNIT_MOVES,
+        CostMetric::StaleCopies => keys::UNIT_GHOSTS,
+        CostMetric::Dropped => keys::UNIT_DROPPED,
+        CostMetric::Listed => keys::UNIT_LISTED,
+        CostMetric::RejectedJoins => keys::UNIT_REFUSED,
     }
 }
 
@@ -249,7 +249,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "divisor",
         question: keys::RULE_DIVISOR,
-        unit: Unit::Moves,
+        unit: CostMetric::Moves,
         variants: &[
             ("full-broker-set", keys::DIVISOR_ALL),
             ("alive-count", keys::DIVISOR_ALIVE),
@@ -258,7 +258,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "firstEntry",
         question: keys::RULE_FIRST_ENTRY,
-        unit: Unit::Moves,
+        unit: CostMetric::Moves,
         variants: &[
             ("same-hash", keys::FIRST_ENTRY_HASH),
             ("rendezvous", keys::FIRST_ENTRY_RENDEZVOUS),
@@ -267,7 +267,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "retireEntry",
         question: keys::RULE_RETIRE_ENTRY,
-        unit: Unit::Moves,
+        unit: CostMetric::Moves,
         variants: &[
             ("broker-gone", keys::RETIRE_ENTRY_GONE),
             ("group-quiet", keys::RETIRE_ENTRY_QUIET),
@@ -276,7 +276,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "sweep",
         question: keys::RULE_SWEEP,
-        unit: Unit::Ghosts,
+        unit: CostMetric::StaleCopies,
         variants: &[
             ("resident", keys::SWEEP_RESIDENT),
             ("owned", keys::SWEEP_OWNED),
@@ -286,7 +286,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "ownershipCheck",
         question: keys::RULE_OWNERSHIP_CHECK,
-        unit: Unit::Dropped,
+        unit: CostMetric::Dropped,
         variants: &[
             ("both-tiers", keys::OWNERSHIP_BOTH),
             ("explicit-only", keys::OWNERSHIP_ENTRIES),
@@ -296,7 +296,7 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "listedBrokers",
         question: keys::RULE_LISTED_BROKERS,
-        unit: Unit::Moves,
+        unit: CostMetric::Moves,
         variants: &[
             ("all", keys::LISTED_ALL),
             ("alive-only", keys::LISTED_ALIVE),
@@ -305,13 +305,13 @@ pub const ASKED: &[Asked] = &[
     Asked {
         id: "readFilter",
         question: keys::RULE_READ_FILTER,
-        unit: Unit::Listed,
+        unit: CostMetric::Listed,
         variants: &[("on", keys::READ_FILTER_ON), ("off", keys::READ_FILTER_OFF)],
     },
     Asked {
         id: "bootstrap",
         question: keys::RULE_BOOTSTRAP,
-        unit: Unit::Refused,
+        unit: CostMetric::RejectedJoins,
         variants: &[
             ("always-true-until-swap", keys::BOOTSTRAP_ALL),
             ("none", keys::BOOTSTRAP_NONE),

@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::inspect;
 use orrery::assignment::Health;
 use orrery::cluster::Cluster;
+use orrery::kaas::coordinator::{LogLine, Moved};
 use orrery::ownership::Tier;
 use yew::prelude::*;
 
 use super::nav::{self, Part};
 use super::{Subject, due, heading, history, section};
-use crate::inspect;
 use crate::messages::{Key, keys, say, t};
+use crate::names;
 use crate::scene::{Card, Scene};
 use crate::state::{Action, Selected};
 use crate::ui;
@@ -30,7 +32,7 @@ pub fn sheet(subject: &Subject, card: &Card) -> Html {
             <div class="ibody" id={nav::COLUMN}>
                 { facts(cluster, card, &subject.shared.state.scene.0) }
                 { groups(subject, card) }
-                <Next ..subject.clone() />
+                <Pending ..subject.clone() />
                 <Log ..subject.clone() />
             </div>
         </>
@@ -156,11 +158,11 @@ fn list(subject: &Subject, title: Key, icon: &'static str, ids: &[Arc<str>]) -> 
 
 /// What it does next.
 #[component]
-fn Next(subject: &Subject) -> Html {
+fn Pending(subject: &Subject) -> Html {
     let Subject { id, shared } = subject;
     let model = &shared.state.model;
     let next = use_memo((id.clone(), shared.state.scene.clone()), |(id, _)| {
-        inspect::next_of_broker(model.session().cluster(), id)
+        inspect::pending_for_broker(model.session().cluster(), id)
     });
     let body = due::list(shared, &next);
     section(Part::Next, &t(keys::NEXT_IF_SILENT), Html::default(), body)
@@ -172,7 +174,9 @@ fn Log(subject: &Subject) -> Html {
     let Subject { id, shared } = subject;
     let model = &shared.state.model;
     let rows = use_memo((id.clone(), shared.state.scene.clone()), |(id, _)| {
-        inspect::seen(model.session(), |event| event.broker.as_deref() == Some(id))
+        history::seen(model.session().events(), |event| {
+            event.broker.as_deref() == Some(id)
+        })
     });
     let cluster = model.session().cluster();
     let lines = cluster.log(id);
@@ -180,7 +184,7 @@ fn Log(subject: &Subject) -> Html {
         <>
             if !lines.is_empty() {
                 <pre class="klog" tabindex="0" aria-label={t(keys::LOG_LINES)}>
-                    { for lines.iter().rev().take(LINES_MAX).map(|line| html! { <>{ inspect::log_line(line) }{ "\n" }</> }) }
+                    { for lines.iter().rev().take(LINES_MAX).map(|line| html! { <>{ log_line(line) }{ "\n" }</> }) }
                 </pre>
             }
             { history::log(&rows, false) }
@@ -196,3 +200,14 @@ const GROUPS_MAX: usize = 200;
 const GROUPS_OPEN: usize = 12;
 /// Log lines listed.
 const LINES_MAX: usize = 20;
+
+/// A line as kaas logs it. Names are shown as text, so that none ends the line.
+fn log_line(line: &LogLine) -> String {
+    let what = match line.event {
+        Moved::Away => "moved away",
+        Moved::Here => "moved here",
+    };
+    let [group, from, to] = [&line.group, &line.from, &line.to].map(|name| names::shown(name));
+    let version = line.assignment_version;
+    format!("{what} group_id={group} from={from} to={to} assignment_version={version}")
+}

@@ -1,29 +1,29 @@
 //! What happens next if nobody speaks, and the way to let it happen.
 
+use orrery::analysis::inspect::Pending;
 use orrery::protocol::handler::Deadline;
 use yew::prelude::*;
 
 use crate::components::Shared;
-use crate::inspect::Next;
 use crate::messages::{Say, keys, say, t};
 use crate::model::Deed;
 use crate::state::Action;
 use crate::ui;
 
 /// Deadlines in order.
-pub fn list(shared: &Shared, next: &[Next]) -> Html {
+pub fn list(shared: &Shared, next: &[Pending]) -> Html {
     let Some(first) = next.first() else {
         return html! { <p class="hint">{ t(keys::NEXT_NOTHING) }</p> };
     };
     let now = shared.state.model.now();
     let more = next.len().saturating_sub(NEXT_MAX);
     let (deed, label) = match first {
-        Next::Timer(_) | Next::Look(_) if first.at().is_some() => {
+        Pending::Timer(_) | Pending::Reload(_) if first.at().is_some() => {
             let ms = first.at().unwrap_or_default().saturating_sub(now);
             let label = say(keys::LET_PASS).name("seconds", &seconds(ms));
             (Deed::Wait(ms), label)
         }
-        Next::Look(look) if look.version.is_none() => (Deed::Sweep, say(keys::LET_SWEEP)),
+        Pending::Reload(look) if look.version.is_none() => (Deed::Sweep, say(keys::LET_SWEEP)),
         _ => (Deed::Read, say(keys::LET_READ)),
     };
     html! {
@@ -35,7 +35,7 @@ pub fn list(shared: &Shared, next: &[Next]) -> Html {
                             Some(at) => format!("+{} s", seconds(at.saturating_sub(now))),
                             None => t(keys::NEXT_READY),
                         } }</span>
-                        { ui::icon(match next { Next::Timer(_) => "clock", Next::Look(_) => "broom" }) }
+                        { ui::icon(match next { Pending::Timer(_) => "clock", Pending::Reload(_) => "broom" }) }
                         <span>{ words(next).html() }</span>
                     </li>
                 }) }
@@ -46,10 +46,10 @@ pub fn list(shared: &Shared, next: &[Next]) -> Html {
     }
 }
 
-fn words(next: &Next) -> Say {
+fn words(next: &Pending) -> Say {
     match next {
-        Next::Timer(deadline) => timer(deadline),
-        Next::Look(look) => match look.version {
+        Pending::Timer(deadline) => timer(deadline),
+        Pending::Reload(look) => match look.version {
             Some(version) => say(keys::NEXT_READ)
                 .name("broker", &look.broker)
                 .name("version", &version.to_string()),

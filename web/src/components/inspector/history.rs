@@ -3,12 +3,12 @@
 use orrery::analysis::group_history::Term;
 use orrery::base::cast::usize_of;
 use orrery::ownership::Tier;
+use orrery::protocol::event::Event;
 use yew::prelude::*;
 
 use super::nav::Part;
 use super::{Subject, section, somebody};
 use crate::events;
-use crate::inspect::{self, Seen};
 use crate::messages::{keys, say, t, tell};
 use crate::state::Action;
 use crate::ui;
@@ -20,7 +20,7 @@ pub fn History(subject: &Subject) -> Html {
     let state = &shared.state;
     let found = use_memo((id.clone(), state.scene.clone()), |(id, _)| {
         let session = state.model.session();
-        let own = inspect::seen(session, |event| event.group.as_deref() == Some(id));
+        let own = seen(session.events(), |event| event.group.as_deref() == Some(id));
         (session.terms(id), own)
     });
     let (terms, rows) = &*found;
@@ -108,3 +108,27 @@ const TERMS_MAX: usize = 50;
 const EVENTS_FIRST: usize = 6;
 /// Events shown on demand.
 const EVENTS_MAX: usize = 200;
+
+/// An event with its number in the session.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Seen {
+    /// The number.
+    pub seq: usize,
+    /// The event.
+    pub event: Event,
+}
+
+/// Events up to the present step that are of interest, oldest first.
+pub fn seen<'e>(
+    events: impl Iterator<Item = &'e Event>,
+    is_wanted: impl Fn(&Event) -> bool,
+) -> Vec<Seen> {
+    let events = events.enumerate();
+    let wanted = events.filter(|(_, event)| is_wanted(event));
+    wanted
+        .map(|(seq, event)| Seen {
+            seq,
+            event: event.clone(),
+        })
+        .collect()
+}

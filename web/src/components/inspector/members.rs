@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::inspect::{self, OwnerReason, PartitionOwner};
 use orrery::assignor::Why;
 use orrery::cluster::{GroupState, MemberView};
 use yew::prelude::*;
 
-use crate::assigned::{self, Assigned, Reason};
 use crate::components::Shared;
 use crate::messages::{keys, say, t};
 use crate::state::Selected;
@@ -24,7 +24,7 @@ pub fn members(shared: &Shared) -> Html {
     };
     let members = group.roll();
     let more = members.len().saturating_sub(ROWS_MAX);
-    let assigned = assigned::by_partition(cluster, &group);
+    let assigned = inspect::partition_owners(cluster, &group);
     html! {
         <>
             <table class="tbl">
@@ -49,7 +49,7 @@ pub fn members(shared: &Shared) -> Html {
 }
 
 fn row(member: &MemberView<'_>, group: &GroupState<'_>, now: u64) -> Html {
-    let topics = assigned::subscription(member, group.protocol_name());
+    let topics = inspect::subscribed_topics(member, group.protocol_name());
     let left = member.session_ends.saturating_sub(now);
     html! {
         <tr key={member.id.to_owned()}>
@@ -91,9 +91,9 @@ fn vote(group: &GroupState<'_>, members: usize) -> Html {
     }
 }
 
-fn partition_row(topic: &Arc<str>, partition: i32, own: &Assigned) -> Html {
+fn partition_row(topic: &Arc<str>, partition: i32, own: &PartitionOwner) -> Html {
     let reason = match &own.reason {
-        Reason::Step(why) => t(match why {
+        OwnerReason::Assignor(why) => t(match why {
             Why::Kept => keys::WHY_KEPT,
             Why::Share => keys::WHY_SHARE,
             Why::Extra => keys::WHY_EXTRA,
@@ -102,8 +102,8 @@ fn partition_row(topic: &Arc<str>, partition: i32, own: &Assigned) -> Html {
             Why::Moved => keys::WHY_MOVED,
             Why::Withheld => keys::WHY_WITHHELD,
         }),
-        Reason::Otherwise(member) => say(keys::WHY_OTHERWISE).name("member", member).text(),
-        Reason::Unknown => t(keys::WHY_UNKNOWN),
+        OwnerReason::Overridden(member) => say(keys::WHY_OTHERWISE).name("member", member).text(),
+        OwnerReason::Unknown => t(keys::WHY_UNKNOWN),
     };
     html! {
         <tr key={format!("{partition}:{topic}")}>

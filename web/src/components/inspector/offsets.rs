@@ -1,12 +1,12 @@
 //! The offsets of the group: committed, pending, and the stamp of their file.
 
+use orrery::analysis::inspect::{self, OffsetRow};
 use orrery::base::messages::grouped;
 use orrery::cluster::GroupOffsets;
 use yew::prelude::*;
 
 use super::nav::Part;
 use super::{Subject, section};
-use crate::inspect::{self, OffsetRow};
 use crate::messages::{Say, keys, say, t, tell};
 use crate::ui;
 

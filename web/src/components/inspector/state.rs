@@ -1,12 +1,12 @@
 //! The group in the memory of its coordinator: its state and how it came there, members, copies, what is next.
 
+use orrery::analysis::inspect::{self, ResidentState, StaleCopy, StateTransition};
 use orrery::protocol::event::Cause;
 use yew::prelude::*;
 
 use super::members::members;
 use super::nav::Part;
 use super::{Subject, due, section};
-use crate::inspect::{self, Copied, Life, Passage};
 use crate::messages::{Key, keys, say, t};
 use crate::ui;
 
@@ -19,19 +19,20 @@ pub fn State(subject: &Subject) -> Html {
     let cluster = session.cluster();
     let coordinator = cluster.coordinator(id);
     let found = use_memo((id.clone(), state.scene.clone()), |(id, _)| {
-        let passages = coordinator.map(|broker| inspect::passages(session, id, broker));
-        let copies = inspect::copies(cluster, id);
-        let next = inspect::next_of_group(cluster, id, &copies);
-        (passages.unwrap_or_default(), copies, next)
+        let transitions =
+            coordinator.map(|broker| inspect::state_transitions(session.events(), id, broker));
+        let copies = inspect::stale_copies(cluster, id);
+        let next = inspect::pending_for_group(cluster, id, &copies);
+        (transitions.unwrap_or_default(), copies, next)
     });
-    let (passages, copies, next) = &*found;
+    let (transitions, copies, next) = &*found;
     let group = coordinator.and_then(|broker| cluster.group(id, Some(broker)));
-    let now = Life::of(group.map(|group| group.state().as_str()));
+    let now = ResidentState::of(group.map(|group| group.state().as_str()));
     let body = html! {
         <>
-            { diagram(now, passages) }
-            { taken(passages) }
-            if let Some(broker) = coordinator.filter(|_| now == Life::Absent) {
+            { diagram(now, transitions) }
+            { taken(transitions) }
+            if let Some(broker) = coordinator.filter(|_| now == ResidentState::Absent) {
                 <p class="hint">{ say(keys::ABSENT_WHY).name("broker", broker).html() }</p>
             }
             if group.is_some_and(|group| !group.roll().is_empty()) {
@@ -52,10 +53,10 @@ pub fn State(subject: &Subject) -> Html {
 }
 
 /// The states of kaas with what leads from one to the other: faint what can happen, strong what has.
-fn diagram(now: Life, passages: &[Passage]) -> Html {
+fn diagram(now: ResidentState, transitions: &[StateTransition]) -> Html {
     let is_taken = |way: &Way| {
-        let mut same = passages.iter();
-        same.any(|passage| (passage.from, passage.to) == (way.from, way.to))
+        let mut same = transitions.iter();
+        same.any(|transition| (transition.from, transition.to) == (way.from, way.to))
     };
     let label = say(keys::DIAGRAM).name("state", &name(now)).text();
     html! {
@@ -73,7 +74,7 @@ fn diagram(now: Life, passages: &[Passage]) -> Html {
                     <text class="el" x={x} y={y} text-anchor="middle">{ t(key) }</text>
                 }) }
                 { for PLACES.iter().map(|place| {
-                    let class = classes!((place.state == Life::Absent).then_some("out"), (place.state == now).then_some("cur"));
+                    let class = classes!((place.state == ResidentState::Absent).then_some("out"), (place.state == now).then_some("cur"));
                     let middle = place.x + place.width / 2;
                     html! {
                         <g {class}>
@@ -94,15 +95,15 @@ fn diagram(now: Life, passages: &[Passage]) -> Html {
 }
 
 /// The ways that the group took, the last one first.
-fn taken(passages: &[Passage]) -> Html {
+fn taken(transitions: &[StateTransition]) -> Html {
     html! {
         <ol class="took" aria-label={t(keys::WAYS_TAKEN)}>
-            { for passages.iter().enumerate().rev().take(PASSAGES_MAX).map(|(at, passage)| html! {
+            { for transitions.iter().enumerate().rev().take(TRANSITIONS_MAX).map(|(at, transition)| html! {
                 <li key={at}>
-                    <span class="mono dim">{ ui::clock(passage.at) }</span>
+                    <span class="mono dim">{ ui::clock(transition.at) }</span>
                     <div>
-                        <b>{ name(passage.from) }{ " → " }{ name(passage.to) }</b>
-                        <div class="dim">{ cause(&passage.because) }{ " " }<span class="byrule">{ passage.rule }</span></div>
+                        <b>{ name(transition.from) }{ " → " }{ name(transition.to) }</b>
+                        <div class="dim">{ cause(&transition.because) }{ " " }<span class="byrule">{ transition.rule }</span></div>
                     </div>
                 </li>
             }) }
@@ -124,24 +125,24 @@ fn cause(cause: &Cause) -> String {
 }
 
 /// Kafka's name of a state.
-fn name(state: Life) -> String {
+fn name(state: ResidentState) -> String {
     match state {
-        Life::Absent => t(keys::CHIP_ABSENT),
-        Life::Empty => "Empty".to_owned(),
-        Life::Preparing => "PreparingRebalance".to_owned(),
-        Life::Completing => "CompletingRebalance".to_owned(),
-        Life::Stable => "Stable".to_owned(),
+        ResidentState::Absent => t(keys::CHIP_ABSENT),
+        ResidentState::Empty => "Empty".to_owned(),
+        ResidentState::Preparing => "PreparingRebalance".to_owned(),
+        ResidentState::Completing => "CompletingRebalance".to_owned(),
+        ResidentState::Stable => "Stable".to_owned(),
     }
 }
 
 /// What another broker holds of the group, and until when.
-fn copy(copy: &Copied) -> Html {
+fn copy(copy: &StaleCopy) -> Html {
     let held = say(keys::HOLDS_A_COPY)
         .name("broker", &copy.broker)
         .name("state", copy.state)
         .count("generation", copy.generation.unsigned_abs())
         .count("count", copy.members);
-    let until = match copy.end.as_ref().map(|end| (end.version, end.at)) {
+    let until = match copy.removal.as_ref().map(|end| (end.version, end.at)) {
         Some((Some(version), Some(at))) => say(keys::COPY_UNTIL_READ_AT)
             .name("version", &version.to_string())
             .name("time", &ui::clock(at)),
@@ -158,7 +159,7 @@ fn copy(copy: &Copied) -> Html {
 
 /// Where a state stands.
 struct Place {
-    state: Life,
+    state: ResidentState,
     x: i32,
     y: i32,
     width: i32,
@@ -166,8 +167,8 @@ struct Place {
 
 /// What leads from one state to another.
 struct Way {
-    from: Life,
-    to: Life,
+    from: ResidentState,
+    to: ResidentState,
     cause: Key,
     path: &'static str,
     /// Its label, with the place of that.
@@ -176,19 +177,19 @@ struct Way {
     is_rare: bool,
 }
 
-const fn place(state: Life, x: i32, y: i32, width: i32) -> Place {
+const fn place(state: ResidentState, x: i32, y: i32, width: i32) -> Place {
     Place { state, x, y, width }
 }
 
 const PLACES: [Place; 5] = [
-    place(Life::Absent, 0, 10, 88),
-    place(Life::Empty, 116, 10, 54),
-    place(Life::Preparing, 212, 10, 132),
-    place(Life::Stable, 116, 84, 54),
-    place(Life::Completing, 212, 84, 132),
+    place(ResidentState::Absent, 0, 10, 88),
+    place(ResidentState::Empty, 116, 10, 54),
+    place(ResidentState::Preparing, 212, 10, 132),
+    place(ResidentState::Stable, 116, 84, 54),
+    place(ResidentState::Completing, 212, 84, 132),
 ];
 
-const fn way(from: Life, to: Life, cause: Key, path: &'static str) -> Way {
+const fn way(from: ResidentState, to: ResidentState, cause: Key, path: &'static str) -> Way {
     Way {
         from,
         to,
@@ -215,27 +216,37 @@ const fn rare(way: Way) -> Way {
 
 const WAYS: [Way; 13] = [
     way(
-        Life::Absent,
-        Life::Empty,
+        ResidentState::Absent,
+        ResidentState::Empty,
         keys::WAY_FIRST_JOIN,
         "M88 18H114",
     ),
-    way(Life::Empty, Life::Absent, keys::WAY_SWEEP, "M116 28H90"),
+    way(
+        ResidentState::Empty,
+        ResidentState::Absent,
+        keys::WAY_SWEEP,
+        "M116 28H90",
+    ),
     labelled(
-        way(Life::Empty, Life::Preparing, keys::WAY_JOIN, "M170 18H210"),
+        way(
+            ResidentState::Empty,
+            ResidentState::Preparing,
+            keys::WAY_JOIN,
+            "M170 18H210",
+        ),
         "190",
         "12",
     ),
     way(
-        Life::Preparing,
-        Life::Empty,
+        ResidentState::Preparing,
+        ResidentState::Empty,
         keys::WAY_LAST_LEAVES,
         "M212 28H172",
     ),
     labelled(
         way(
-            Life::Preparing,
-            Life::Completing,
+            ResidentState::Preparing,
+            ResidentState::Completing,
             keys::WAY_ROUND,
             "M256 36V82",
         ),
@@ -243,15 +254,15 @@ const WAYS: [Way; 13] = [
         "63",
     ),
     way(
-        Life::Completing,
-        Life::Preparing,
+        ResidentState::Completing,
+        ResidentState::Preparing,
         keys::WAY_JOIN,
         "M326 84V38",
     ),
     labelled(
         way(
-            Life::Completing,
-            Life::Stable,
+            ResidentState::Completing,
+            ResidentState::Stable,
             keys::WAY_SYNC,
             "M212 97H172",
         ),
@@ -260,8 +271,8 @@ const WAYS: [Way; 13] = [
     ),
     labelled(
         way(
-            Life::Stable,
-            Life::Preparing,
+            ResidentState::Stable,
+            ResidentState::Preparing,
             keys::WAY_JOIN_OR_LEAVE,
             "M160 84L222 38",
         ),
@@ -269,36 +280,36 @@ const WAYS: [Way; 13] = [
         "72",
     ),
     way(
-        Life::Stable,
-        Life::Empty,
+        ResidentState::Stable,
+        ResidentState::Empty,
         keys::WAY_LAST_LEAVES,
         "M136 84V38",
     ),
     rare(way(
-        Life::Completing,
-        Life::Empty,
+        ResidentState::Completing,
+        ResidentState::Empty,
         keys::WAY_LAST_LEAVES,
         "M222 84L164 37",
     )),
     rare(way(
-        Life::Stable,
-        Life::Absent,
+        ResidentState::Stable,
+        ResidentState::Absent,
         keys::WAY_SWEEP,
         "M116 92L52 38",
     )),
     rare(way(
-        Life::Preparing,
-        Life::Absent,
+        ResidentState::Preparing,
+        ResidentState::Absent,
         keys::WAY_SWEEP,
         "M230 10C200 -8 90 -8 60 9",
     )),
     rare(way(
-        Life::Completing,
-        Life::Absent,
+        ResidentState::Completing,
+        ResidentState::Absent,
         keys::WAY_SWEEP,
         "M240 110C190 132 60 130 34 38",
     )),
 ];
 
 /// Ways taken that are listed.
-const PASSAGES_MAX: usize = 5;
+const TRANSITIONS_MAX: usize = 5;

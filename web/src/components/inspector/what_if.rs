@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::inspect::{self, Hypothesis};
 use orrery::assignment::Health;
 use orrery::explain;
 use yew::prelude::*;
 
 use super::nav::Part;
 use super::{Subject, section, somebody};
-use crate::inspect::{self, Act};
 use crate::messages::{Say, keys, say, t};
 use crate::model::Deed;
 use crate::state::Action;
@@ -29,7 +29,7 @@ pub fn WhatIf(subject: &Subject) -> Html {
     let Some((outcomes, now)) = &*found else {
         return Html::default();
     };
-    let row = |act: &Act, to: Html, is_same: bool| {
+    let row = |act: &Hypothesis, to: Html, is_same: bool| {
         let content = html! {
             <>
                 <span>{ words(act).html() }</span>
@@ -50,7 +50,7 @@ pub fn WhatIf(subject: &Subject) -> Html {
         <>
             <ul class="cf">
                 { for outcomes.moves.iter().map(|(act, to)| {
-                    let to = if matches!(act, Act::Entry { .. }) { html! { {t(keys::ITS_BROKER)} } } else { somebody(to.as_deref()) };
+                    let to = if matches!(act, Hypothesis::Entry { .. }) { html! { {t(keys::ITS_BROKER)} } } else { somebody(to.as_deref()) };
                     row(act, to, false)
                 }) }
             </ul>
@@ -69,10 +69,10 @@ pub fn WhatIf(subject: &Subject) -> Html {
     section(Part::WhatIf, &t(keys::WOULD_CHANGE_IT), right, body)
 }
 
-fn words(act: &Act) -> Say {
+fn words(act: &Hypothesis) -> Say {
     use Health::{Alive, Dead, Draining};
     match act {
-        Act::Health(broker, healths) => say(match healths.as_slice() {
+        Hypothesis::Health(broker, healths) => say(match healths.as_slice() {
             [Alive] => keys::IF_ALIVE,
             [Draining] => keys::IF_DRAINING,
             [Dead] => keys::IF_DEAD,
@@ -81,18 +81,18 @@ fn words(act: &Act) -> Say {
             _ => keys::IF_DRAINING_OR_DEAD,
         })
         .name("broker", broker),
-        Act::Remove(broker) => say(keys::IF_REMOVED).name("broker", broker),
-        Act::Add(broker) => say(keys::IF_ADDED).name("broker", broker),
-        Act::DropEntry => say(keys::IF_NO_ENTRY),
-        Act::Entry { is_other: false } => say(keys::IF_ENTRY),
-        Act::Entry { is_other: true } => say(keys::IF_OTHER_ENTRY),
+        Hypothesis::Remove(broker) => say(keys::IF_REMOVED).name("broker", broker),
+        Hypothesis::Add(broker) => say(keys::IF_ADDED).name("broker", broker),
+        Hypothesis::DropEntry => say(keys::IF_NO_ENTRY),
+        Hypothesis::Entry { replaces: false } => say(keys::IF_ENTRY),
+        Hypothesis::Entry { replaces: true } => say(keys::IF_OTHER_ENTRY),
     }
 }
 
 /// What the act is on the stage; of several healths the last one. An entry is written in the editor.
-fn deed(act: &Act) -> Option<(Deed, Say)> {
+fn deed(act: &Hypothesis) -> Option<(Deed, Say)> {
     match act {
-        Act::Health(broker, healths) => {
+        Hypothesis::Health(broker, healths) => {
             let health = *healths.last()?;
             let key = match health {
                 Health::Alive => keys::DID_ALIVE,
@@ -103,14 +103,14 @@ fn deed(act: &Act) -> Option<(Deed, Say)> {
             let told = say(key).name("broker", &broker);
             Some((Deed::Health(broker, health), told))
         }
-        Act::Remove(broker) => {
+        Hypothesis::Remove(broker) => {
             let deed = Deed::Remove(Arc::from(broker.as_str()));
             Some((deed, say(keys::DID_REMOVE).name("broker", broker)))
         }
-        Act::Add(broker) => {
+        Hypothesis::Add(broker) => {
             let deed = Deed::Add(broker.clone());
             Some((deed, say(keys::DID_ADD).name("broker", broker)))
         }
-        Act::DropEntry | Act::Entry { .. } => None,
+        Hypothesis::DropEntry | Hypothesis::Entry { .. } => None,
     }
 }

@@ -1,5 +1,6 @@
 //! Why this broker: the argument in numbered steps, and whether everybody says so.
 
+use orrery::analysis::inspect::{self, CoordinatorAnswer, NoEntry};
 use orrery::assignment::Health;
 use orrery::base::messages::grouped;
 use orrery::explain::{self, Explanation, Finding, Step, Strip};
@@ -8,7 +9,6 @@ use yew::prelude::*;
 
 use super::nav::Part;
 use super::{Subject, brokers, section, somebody};
-use crate::inspect::{self, NoEntry, Voice};
 use crate::messages::{Say, keys, say, t, tell};
 use crate::ui;
 
@@ -20,9 +20,14 @@ pub fn Why(subject: &Subject) -> Html {
     let found = use_memo((id.clone(), state.scene.clone()), |(id, _)| {
         let session = state.model.session();
         let why = explain::argue(session.cluster().in_force()?, id);
-        let voices = inspect::voices(session.cluster(), id);
+        let voices = inspect::coordinator_answers(session.cluster(), id);
         let next = inspect::next_coordinator(session.cluster(), id);
-        Some((why, inspect::no_entry(session, id), voices, next))
+        Some((
+            why,
+            inspect::no_entry(session.cluster(), session.events(), id),
+            voices,
+            next,
+        ))
     });
     let Some((why, no_entry, voices, next)) = &*found else {
         return html! { <div class="empty"><p>{ t(keys::NO_FILE) }</p></div> };
@@ -148,9 +153,9 @@ fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
 
 fn reason_of_none(no_entry: &NoEntry) -> Html {
     let reason = match no_entry {
-        NoEntry::Soon => say(keys::NO_ENTRY_YET),
+        NoEntry::AwaitingRecompute => say(keys::NO_ENTRY_YET),
         NoEntry::Retired(broker) => say(keys::NO_ENTRY_RETIRED).name("broker", broker),
-        NoEntry::Quiet => say(keys::NO_ENTRY_QUIET),
+        NoEntry::Inactive => say(keys::NO_ENTRY_QUIET),
     };
     html! { {reason.text()} }
 }
@@ -199,16 +204,17 @@ fn drawn(strip: &Strip, label: String) -> Html {
 fn verdict(
     why: &Explanation,
     answer: &Step,
-    voices: &[Voice],
+    voices: &[CoordinatorAnswer],
     next: Option<&(Option<String>, i64)>,
 ) -> Html {
-    let says_so = |voice: &&Voice| voice.answer.as_deref() == why.coordinator.as_deref();
+    let says_so =
+        |voice: &&CoordinatorAnswer| voice.coordinator.as_deref() == why.coordinator.as_deref();
     let agreeing: usize = voices
         .iter()
         .filter(says_so)
         .map(|voice| voice.brokers.len())
         .sum();
-    let others: Vec<&Voice> = voices.iter().filter(|voice| !says_so(voice)).collect();
+    let others: Vec<&CoordinatorAnswer> = voices.iter().filter(|voice| !says_so(voice)).collect();
     let head = match &why.coordinator {
         Some(broker) if why.served => say(keys::COORDINATES_IT).name("broker", broker).html(),
         _ => html! { {tell(&answer.message)} },
@@ -244,9 +250,9 @@ fn verdict(
 }
 
 /// What brokers answer, after their names.
-fn heard(voice: &Voice) -> Html {
+fn heard(voice: &CoordinatorAnswer) -> Html {
     let count = voice.brokers.len();
-    let sentence = match (&voice.answer, voice.version) {
+    let sentence = match (&voice.coordinator, voice.version) {
         (Some(answer), Some(version)) if *voice.brokers == [answer.clone()] => {
             say(keys::VOICE_ITSELF).name("version", &version.to_string())
         }

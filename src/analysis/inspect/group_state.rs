@@ -1,0 +1,133 @@
+//! A group in the memory of brokers: its state transitions, and its stale copies.
+
+use std::sync::Arc;
+
+use crate::kaas::cluster::{Cluster, Upcoming};
+use crate::protocol::event::{Cause, Event, EventKind};
+
+/// The state of a group in one broker's memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ResidentState {
+    /// The broker does not hold the group.
+    Absent,
+    /// `Empty`: no members.
+    Empty,
+    /// `PreparingRebalance`: waiting for members to join.
+    Preparing,
+    /// `CompletingRebalance`: waiting for the leader's assignment.
+    Completing,
+    /// `Stable`: members have their partitions.
+    Stable,
+}
+
+impl ResidentState {
+    /// Converts Kafka's name of a group state; `None` is [`Self::Absent`].
+    #[must_use]
+    pub fn of(state: Option<&str>) -> Self {
+        match state {
+            Some("PreparingRebalance") => Self::Preparing,
+            Some("CompletingRebalance") => Self::Completing,
+            Some("Stable") => Self::Stable,
+            Some(_) => Self::Empty,
+            None => Self::Absent,
+        }
+    }
+}
+
+/// A change of a group's state on one broker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StateTransition {
+    /// Virtual time in milliseconds.
+    pub at: u64,
+    /// The state before.
+    pub from: ResidentState,
+    /// The state after.
+    pub to: ResidentState,
+    /// The cause.
+    pub because: Cause,
+    /// Id of the rule that applied.
+    pub rule: &'static str,
+}
+
+/// The state transitions of `group` on `broker`, oldest first.
+pub fn state_transitions<'e>(
+    events: impl Iterator<Item = &'e Event>,
+    group: &str,
+    broker: &str,
+) -> Vec<StateTransition> {
+    let mut state = ResidentState::Absent;
+    let mut transitions = Vec::new();
+    for event in events.filter(|event| event.broker.as_deref() == Some(broker)) {
+        let Some(to) = next_state(event, group).filter(|to| *to != state) else {
+            continue;
+        };
+        transitions.push(StateTransition {
+            at: event.at,
+            from: std::mem::replace(&mut state, to),
+            to,
+            because: event.because.clone(),
+            rule: event.rule.as_str(),
+        });
+    }
+    transitions
+}
+
+fn next_state(event: &Event, group: &str) -> Option<ResidentState> {
+    let is_own = event.group.as_deref() == Some(group);
+    match &event.what {
+        EventKind::BrokerStopped => Some(ResidentState::Absent),
+        _ if !is_own => None,
+        EventKind::GroupCreated => Some(ResidentState::Empty),
+        EventKind::StateChanged { to, .. } => Some(ResidentState::of(Some(to))),
+        EventKind::GroupLost { .. }
+        | EventKind::GroupRelinquished { .. }
+        | EventKind::GroupRemoved => Some(ResidentState::Absent),
+        _ => None,
+    }
+}
+
+/// A group in the memory of a running broker that is not its coordinator.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StaleCopy {
+    /// The broker that holds the copy.
+    pub broker: Arc<str>,
+    /// Kafka's name of the copy's state.
+    pub state: &'static str,
+    /// The copy's generation.
+    pub generation: i32,
+    /// The number of members in the copy.
+    pub members: usize,
+    /// The assignment reload or sweep that will remove it, if any.
+    pub removal: Option<Upcoming>,
+}
+
+/// The stale copies of `group`, in broker order.
+#[must_use]
+pub fn stale_copies(cluster: &Cluster, group: &str) -> Vec<StaleCopy> {
+    let coordinator = cluster.coordinator(group);
+    let others = cluster.live().into_iter();
+    let others = others.filter(|broker| Some(&**broker) != coordinator);
+    let mut copies: Vec<StaleCopy> = others
+        .filter_map(|broker| {
+            let held = cluster.group(group, Some(&broker))?;
+            Some(StaleCopy {
+                state: held.state().as_str(),
+                generation: held.generation(),
+                members: held.members().len(),
+                removal: None,
+                broker,
+            })
+        })
+        .collect();
+    // `upcoming` visits every resident group, so it is only called when needed.
+    let upcoming = if copies.is_empty() {
+        Vec::new()
+    } else {
+        cluster.upcoming()
+    };
+    for copy in &mut copies {
+        let end = upcoming.iter().find(|next| next.broker == copy.broker);
+        copy.removal = end.cloned();
+    }
+    copies
+}

@@ -1,0 +1,107 @@
+//! Which member owns each partition, and whether the group's assignor explains it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
+use crate::kaas::cluster::{Cluster, GroupState, MemberView};
+use crate::protocol::consumer_protocol::{Assignment, Subscription};
+
+/// The owner of a partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PartitionOwner {
+    /// The member id; `None` while a cooperative assignor withholds the partition.
+    pub member: Option<Arc<str>>,
+    /// Why this member owns it.
+    pub reason: OwnerReason,
+}
+
+/// Why a member owns a partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum OwnerReason {
+    /// This step of the assignor chose the member.
+    Assignor(Why),
+    /// The assignor chooses this other member, but the leader sent a different assignment.
+    Overridden(Arc<str>),
+    /// The protocol is not one of Kafka's assignors, or the subscriptions cannot be decoded.
+    Unknown,
+}
+
+/// The leader's last assignment, by topic and partition.
+#[must_use]
+pub fn partition_owners(
+    cluster: &Cluster,
+    group: &GroupState<'_>,
+) -> BTreeMap<(Arc<str>, i32), PartitionOwner> {
+    let computed = computed(cluster, group);
+    let mut all: BTreeMap<(Arc<str>, i32), PartitionOwner> = BTreeMap::new();
+    for (member, bytes) in group.assignments() {
+        let given = Assignment::decode(bytes).map(|given| given.partitions);
+        for (topic, partitions) in given.unwrap_or_default() {
+            let topic: Arc<str> = Arc::from(topic);
+            for partition in partitions {
+                let key = (topic.clone(), partition);
+                let reason = match computed.get(&key) {
+                    Some(row) if row.to == *member => OwnerReason::Assignor(row.why),
+                    Some(row) => OwnerReason::Overridden(row.to.clone()),
+                    None => OwnerReason::Unknown,
+                };
+                let member = Some(member.clone());
+                all.insert(key, PartitionOwner { member, reason });
+            }
+        }
+    }
+    if all.is_empty() {
+        return all;
+    }
+    for (key, row) in computed.iter().filter(|(_, row)| row.why == Why::Withheld) {
+        if !all.contains_key(key) {
+            let reason = OwnerReason::Assignor(row.why);
+            all.insert(
+                key.clone(),
+                PartitionOwner {
+                    member: None,
+                    reason,
+                },
+            );
+        }
+    }
+    all
+}
+
+/// The topics in a member's metadata for `protocol`; `None` if it cannot be decoded.
+#[must_use]
+pub fn subscribed_topics(member: &MemberView<'_>, protocol: &str) -> Option<Vec<String>> {
+    let chosen = member.protocols.iter().find(|own| *own.name == *protocol);
+    let metadata = &chosen.or(member.protocols.first())?.metadata;
+    Subscription::decode(metadata)
+        .ok()
+        .map(|subscription| subscription.topics)
+}
+
+/// Runs the selected protocol's assignor on the members in the leader's JoinGroup response.
+fn computed(cluster: &Cluster, group: &GroupState<'_>) -> BTreeMap<(Arc<str>, i32), Row> {
+    let assignor = Assignor::from_name(group.protocol_name());
+    // A classic group cannot select the server-side assignors of KIP-848.
+    let is_classic =
+        |assignor: &Assignor| !matches!(assignor, Assignor::Uniform | Assignor::ServerRange);
+    let Some(assignor) = assignor.filter(is_classic) else {
+        return BTreeMap::new();
+    };
+    let members = group.told().iter().filter_map(|member| {
+        let subscription = Subscription::decode(&member.metadata).ok()?;
+        let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());
+        Some(Member::read(assignor, id, instance, &subscription))
+    });
+    let topics = cluster.topics();
+    let known = Group {
+        topics: topics
+            .map(|(topic, partitions)| (topic.clone(), Topic::of(partitions)))
+            .collect(),
+        members: members.collect(),
+        generation_seen: None,
+    };
+    let rows = Report::of(assignor, &known).partitions.into_iter();
+    rows.map(|row| ((row.topic.clone(), row.partition), row))
+        .collect()
+}
