@@ -78,13 +78,11 @@ pub fn tier_mark(tier: Tier) -> (&'static str, &'static str) {
     }
 }
 
-/// A length or a share for the browser, to a thousandth. By way of an integer, because the standard
-/// library prints a float with 7 kB of code and tables.
+/// A length or percentage for CSS and SVG.
 pub fn decimal(number: f64) -> String {
-    let thousandths = (number * 1000.0).round() as i64;
-    let sign = if thousandths < 0 { "-" } else { "" };
-    let thousandths = thousandths.unsigned_abs();
-    format!("{sign}{}.{:03}", thousandths / 1000, thousandths % 1000)
+    // A share of an empty total is drawn as zero.
+    let number = if number.is_finite() { number } else { 0.0 };
+    format!("{number:.3}")
 }
 
 /// Virtual time as `mm:ss.mmm`.
@@ -138,26 +136,5 @@ pub fn focus_element(element: &Element) {
     use wasm_bindgen::JsCast;
     if let Some(element) = element.dyn_ref::<web_sys::HtmlElement>() {
         let _ = element.focus();
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn decimals_are_written_as_the_standard_library_does() {
-        for number in [
-            0.0,
-            0.0004,
-            0.5,
-            -0.25,
-            12.3456,
-            -7.9996,
-            100.0,
-            1_234.567_8,
-        ] {
-            assert_eq!(decimal(number), format!("{number:.3}"));
-        }
     }
 }

@@ -1,5 +1,7 @@
 //! Tables for spreadsheets. Column names are the same in every language, for those who compute with them.
 
+use csv::{QuoteStyle, Terminator, WriterBuilder};
+
 use crate::model::Model;
 
 /// Every move so far, with its reason.
@@ -19,7 +21,7 @@ pub fn moves(model: &Model) -> String {
             ]);
         }
     }
-    table.0
+    table.finish()
 }
 
 /// Every event so far; `trace` is the line that the command line prints.
@@ -38,38 +40,47 @@ pub fn events(model: &Model) -> String {
             ]);
         }
     }
-    table.0
+    table.finish()
 }
 
-/// Lines as RFC 4180 has them.
-pub struct Table(pub String);
+/// A CSV file (RFC 4180) in which no spreadsheet takes a cell for a formula.
+pub struct Table(Vec<u8>);
 
 impl Table {
-    /// A table with these columns.
+    /// A table with this header.
     pub fn new(columns: &[&str]) -> Self {
-        let mut table = Self(String::new());
+        let mut table = Self(Vec::new());
         table.row(columns);
         table
     }
 
-    /// Adds a line.
+    /// Adds a row.
     pub fn row(&mut self, cells: &[&str]) {
-        let cells: Vec<String> = cells.iter().map(|text| cell(text)).collect();
-        self.0.push_str(&cells.join(","));
-        self.0.push_str("\r\n");
+        // Some spreadsheets trim unquoted cells or split them at `;` and tabs, which could expose a formula.
+        let is_ambiguous = |cell: &&str| cell.contains([';', '\t']) || cell.trim() != *cell;
+        let quoting = match cells.iter().any(is_ambiguous) {
+            true => QuoteStyle::Always,
+            false => QuoteStyle::Necessary,
+        };
+        WriterBuilder::new()
+            .terminator(Terminator::CRLF)
+            .quote_style(quoting)
+            .from_writer(&mut self.0)
+            .write_record(cells.iter().map(|cell| guarded(cell)))
+            .expect("writing to memory does not fail");
+    }
+
+    /// The text of the file.
+    pub fn finish(self) -> String {
+        String::from_utf8_lossy(&self.0).into_owned()
     }
 }
 
-/// A cell that no spreadsheet takes for a formula.
-fn cell(text: &str) -> String {
-    let is_formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    let text = match is_formula {
-        true => format!("'{text}"),
-        false => text.to_owned(),
-    };
-    match text.contains(['"', ',', '\n', '\r', ';', '\t']) || text.trim() != text {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text,
+/// Puts an apostrophe before a cell that starts like a formula.
+fn guarded(cell: &str) -> String {
+    match cell.starts_with(['=', '+', '-', '@', '\t', '\r']) {
+        true => format!("'{cell}"),
+        false => cell.to_owned(),
     }
 }
 
@@ -88,10 +99,14 @@ mod tests {
             ("a,b", "\"a,b\""),
             ("a\nb", "\"a\nb\""),
             (" a", "\" a\""),
+            ("a;=1", "\"a;=1\""),
             ("", ""),
         ];
         for (text, expected) in cases {
-            assert_eq!(cell(text), expected);
+            assert_eq!(
+                Table::new(&[text, text]).finish(),
+                format!("{expected},{expected}\r\n")
+            );
         }
     }
 

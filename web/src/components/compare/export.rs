@@ -1,8 +1,8 @@
 //! The listed groups as a file or on the clipboard: CSV, a Markdown table, JSON.
 
 use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
-use orrery::base::json::quoted;
 use orrery::ownership::Tier;
+use serde_json::json;
 use yew::prelude::*;
 
 use super::{Found, headline, sentences};
@@ -99,38 +99,33 @@ fn csv(compared: &Compared, rows: &[Pair]) -> String {
             &moved.map_or_else(String::new, |moved| tell(&moved.reason)),
         ]);
     }
-    table.0
+    table.finish()
 }
 
-/// The moves with the names that `kaas-orrery diff --format json` gives them, one a line.
+/// The moves with the names that `kaas-orrery diff --format json` gives them.
 fn json(compared: &Compared, rows: &[Pair]) -> String {
     let comparison = &compared.comparison;
-    let text = |id: Option<&str>| id.map_or_else(|| "null".to_owned(), quoted);
-    let only = |end: fn(&Pair) -> Spot| {
-        let ids = rows.iter().filter(|pair| end(pair) == Spot::Unknown);
-        let ids: Vec<String> = ids.map(|pair| quoted(&pair.id)).collect();
-        ids.join(", ")
+    let only = |end: fn(&Pair) -> Spot| -> Vec<&str> {
+        let pairs = rows.iter().filter(|pair| end(pair) == Spot::Unknown);
+        pairs.map(|pair| &*pair.id).collect()
     };
     let moved = rows.iter().filter_map(|pair| comparison.move_of(pair));
-    let moved: Vec<String> = moved
-        .map(|moved| {
-            format!(
-                "    {{\"groupId\": {}, \"from\": {}, \"to\": {}, \"code\": {}, \"reason\": {}, \"rule\": {}}}",
-                quoted(&moved.group_id),
-                text(moved.from.as_deref()),
-                text(moved.to.as_deref()),
-                quoted(moved.reason.key.id),
-                quoted(&tell(&moved.reason)),
-                quoted(moved.rule.as_str()),
-            )
+    let moved = moved.map(|moved| {
+        json!({
+            "groupId": moved.group_id,
+            "from": moved.from,
+            "to": moved.to,
+            "code": moved.reason.key.id,
+            "reason": tell(&moved.reason),
+            "rule": moved.rule.as_str(),
         })
-        .collect();
-    format!(
-        "{{\n  \"moved\": [\n{}\n  ],\n  \"onlyBefore\": [{}],\n  \"onlyAfter\": [{}]\n}}\n",
-        moved.join(",\n"),
-        only(|pair| pair.to),
-        only(|pair| pair.from),
-    )
+    });
+    let report = json!({
+        "moved": moved.collect::<Vec<_>>(),
+        "onlyBefore": only(|pair| pair.to),
+        "onlyAfter": only(|pair| pair.from),
+    });
+    format!("{report:#}\n")
 }
 
 /// A section for a review document: how many moved, why, and the list.

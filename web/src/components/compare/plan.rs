@@ -579,7 +579,7 @@ fn csv(plan: &Plan, rows: &[(usize, usize)]) -> String {
             &tell(&moved.reason),
         ]);
     }
-    table.0
+    table.finish()
 }
 
 thread_local! {

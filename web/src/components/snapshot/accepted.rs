@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use gloo::storage::{LocalStorage, Storage};
-use orrery::base::json::{self, Json, Kind};
 use orrery::base::messages::Arg;
 use orrery::volume::Finding;
+
+use crate::browser;
 
 /// What stands for a finding in every snapshot of the same cluster: its code, its file, its JSON path and
 /// whom it is about. A group keeps its finding when its entry gets another place in the list.
@@ -31,18 +31,12 @@ pub fn key(finding: &Finding) -> String {
 
 /// The accepted keys.
 pub fn load() -> BTreeSet<String> {
-    let text = LocalStorage::raw().get_item(ACCEPTED).ok().flatten();
-    let json = text.and_then(|text| json::parse(&text).ok());
-    let keys = json.as_ref().and_then(Json::as_array).unwrap_or_default();
-    let keys = keys.iter().filter_map(Json::as_str);
-    keys.map(str::to_owned).collect()
+    serde_json::from_str(&browser::kept(ACCEPTED).unwrap_or_default()).unwrap_or_default()
 }
 
 /// Keeps these keys.
 pub fn keep(keys: &BTreeSet<String>) {
-    let keys = keys.iter().map(|key| Json::string(key)).collect();
-    let text = Json::new(Kind::Array(keys)).to_text();
-    let _ = LocalStorage::raw().set_item(ACCEPTED, &text);
+    browser::keep(ACCEPTED, &serde_json::json!(keys).to_string());
 }
 
 /// `$.consumerGroups[3].broker` as `$.consumerGroups[].broker`.

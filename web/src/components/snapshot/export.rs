@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
-use orrery::base::json::{Json, Kind};
 use orrery::volume::{Finding, Severity};
+use serde_json::{Value, json};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::messages::{Key, keys, say, t, tell};
 use crate::open::Opened;
+use crate::share::csv::Table;
 use crate::{browser, ui};
 
 /// "Export findings", with the formats below it.
@@ -50,70 +51,40 @@ fn close(event: &MouseEvent) {
     }
 }
 
-/// A finding as all formats have it: name of the column, and value.
-fn fields(finding: &Finding) -> [(&'static str, Option<String>); 9] {
-    let at = finding.at;
-    [
-        ("severity", Some(word(finding.kind.severity).to_owned())),
-        ("code", Some(finding.code().to_owned())),
-        ("file", Some(finding.file.clone())),
-        ("path", finding.path.clone()),
-        ("line", at.map(|at| at.line.to_string())),
-        ("column", at.map(|at| at.column.to_string())),
-        ("group", finding.group.clone()),
-        ("message", Some(tell(&finding.message))),
-        ("advice", Some(tell(&finding.advised()))),
-    ]
+const COLUMNS: [&str; 9] = [
+    "severity", "code", "file", "path", "line", "column", "group", "message", "advice",
+];
+
+/// A finding with the fields of [`COLUMNS`].
+fn fields(finding: &Finding) -> Value {
+    json!({
+        "severity": finding.kind.severity,
+        "code": finding.code(),
+        "file": finding.file,
+        "path": finding.path,
+        "line": finding.at.map(|at| at.line),
+        "column": finding.at.map(|at| at.column),
+        "group": finding.group,
+        "message": tell(&finding.message),
+        "advice": tell(&finding.advised()),
+    })
 }
 
 fn json(findings: &[Finding]) -> String {
-    let value = |name: &str, value: Option<String>| match value {
-        None => Json::new(Kind::Null),
-        Some(number) if ["line", "column"].contains(&name) => Json::new(Kind::Number(number)),
-        Some(text) => Json::string(&text),
-    };
-    let finding = |finding: &Finding| {
-        let members = fields(finding).into_iter();
-        Json::object(
-            members
-                .map(|(name, text)| (name.to_owned(), value(name, text)))
-                .collect(),
-        )
-    };
-    let mut text = Json::new(Kind::Array(findings.iter().map(finding).collect())).to_pretty();
-    text.push('\n');
-    text
+    format!("{:#}\n", findings.iter().map(fields).collect::<Value>())
 }
 
 fn csv(findings: &[Finding]) -> String {
-    let mut lines = Vec::new();
-    for finding in findings {
-        let fields = fields(finding);
-        if lines.is_empty() {
-            lines.push(
-                fields
-                    .iter()
-                    .map(|(name, _)| *name)
-                    .collect::<Vec<_>>()
-                    .join(","),
-            );
-        }
-        let cells = fields
-            .into_iter()
-            .map(|(_, value)| cell(&value.unwrap_or_default()));
-        lines.push(cells.collect::<Vec<_>>().join(","));
+    let mut table = Table::new(&COLUMNS);
+    for finding in findings.iter().map(fields) {
+        let cells = COLUMNS.map(|column| match &finding[column] {
+            Value::Null => String::new(),
+            Value::String(text) => text.clone(),
+            number => number.to_string(),
+        });
+        table.row(&cells.each_ref().map(String::as_str));
     }
-    lines.push(String::new());
-    lines.join("\r\n")
-}
-
-/// A quoted cell. One that a spreadsheet would take for a formula begins with an apostrophe.
-fn cell(text: &str) -> String {
-    let guard = match text.starts_with(['=', '+', '-', '@', '\t', '\r']) {
-        true => "'",
-        false => "",
-    };
-    format!("\"{guard}{}\"", text.replace('"', "\"\""))
+    table.finish()
 }
 
 fn markdown(findings: &[Finding]) -> String {
@@ -171,14 +142,6 @@ fn code(text: &str) -> String {
     }
     let room = if text.contains('`') { " " } else { "" };
     format!("{ticks}{room}{text}{room}{ticks}")
-}
-
-const fn word(severity: Severity) -> &'static str {
-    match severity {
-        Severity::Error => "error",
-        Severity::Warning => "warning",
-        Severity::Info => "info",
-    }
 }
 
 #[cfg(test)]

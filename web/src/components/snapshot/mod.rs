@@ -14,6 +14,8 @@ mod zone;
 use std::rc::Rc;
 
 pub use progress::progress;
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
 use yew::prelude::*;
 
 use super::{Shared, app, header};
@@ -83,15 +85,12 @@ fn head(shared: &Shared, volume: &Rc<Opened>) -> Html {
 
 /// `2026-09-07T03:15:44.9Z` as `2026-09-07 03:15:44 UTC`; anything else as it stands in the file.
 fn moment(written: &str) -> String {
-    let parts = written
-        .strip_suffix('Z')
-        .and_then(|time| time.split_once('T'));
-    match parts {
-        Some((day, time)) => {
-            let time = time.split('.').next().unwrap_or_default();
-            format!("{day} {time} UTC")
+    match OffsetDateTime::parse(written, &Rfc3339) {
+        Ok(time) if written.ends_with('Z') => {
+            let (hour, minute, second) = time.to_hms();
+            format!("{} {hour:02}:{minute:02}:{second:02} UTC", time.date())
         }
-        None => written.to_owned(),
+        _ => written.to_owned(),
     }
 }
 
