@@ -11,11 +11,11 @@ use web_sys::{
 };
 use yew::UseReducerDispatcher;
 
-use crate::look::Look;
 use crate::messages::{self, Key, Language, keys, t};
 use crate::paint;
 use crate::share::{self, Form, Source};
 use crate::state::{Action, Notice, State, Theme, Tongue};
+use crate::view_state::ViewState;
 
 /// The colours that somebody chose; `None`: those of the system.
 pub fn chosen_theme() -> Option<Theme> {
@@ -234,7 +234,7 @@ fn source(state: &State) -> Source {
     let page = href.split('#').next().unwrap_or_default();
     Source {
         model: state.model.clone(),
-        look: Look::of(state),
+        look: ViewState::of(state),
         page: page.to_owned(),
         dark: state.theme == Theme::Dark,
     }

@@ -1,7 +1,10 @@
 //! How closely groups stand on the stage, by their number.
 
+use serde::{Deserialize, Serialize};
+
 /// How groups are drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Density {
     /// One with its name in the card of its broker.
     Chips,

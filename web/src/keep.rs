@@ -8,35 +8,40 @@ use std::sync::Arc;
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use orrery::base::json::{self, Json, quoted};
 use orrery::cluster::Cluster;
+use serde::{Deserialize, Serialize};
 use web_sys::EventTarget;
 use yew::UseReducerDispatcher;
 
 use crate::browser;
 use crate::link;
-use crate::look::Look;
 use crate::messages::{keys, t};
 use crate::model::Model;
 use crate::scene::Shown;
 use crate::state::{Action, Notice, State};
+use crate::view_state::{StoredView, ViewState};
 
 /// The session of a tab.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Kept {
     /// Key in the browser's storage.
+    #[serde(skip)]
     pub slot: String,
     /// Title of its scenario.
     pub title: String,
     /// Number of its steps.
+    #[serde(default)]
     pub steps: u64,
     /// When it was written, in ms.
+    #[serde(default)]
     saved: u64,
     /// The page that wrote it.
     owner: String,
     /// What [`crate::link`] makes of it; `None`: the example that the page begins with, untouched.
+    #[serde(skip_serializing_if = "Option::is_none")]
     session: Option<String>,
-    look: Look,
+    look: StoredView,
+    #[serde(skip_serializing_if = "Option::is_none")]
     draft: Option<String>,
 }
 
@@ -157,7 +162,7 @@ fn differs(before: &State, state: &State) -> bool {
     before.scene != state.scene
         || before.draft != state.draft
         || before.model.title != state.model.title
-        || Look::of(before) != Look::of(state)
+        || ViewState::of(before) != ViewState::of(state)
 }
 
 /// The tab may never come back: what waits is written now.
@@ -251,7 +256,10 @@ fn open(kept: Kept) -> Vec<Action> {
             Err(error) => return vec![Action::failed(error)],
         }
     }
-    actions.push(Action::Look(kept.look));
+    actions.push(Action::ViewState(ViewState::read(
+        kept.look,
+        &mut Vec::new(),
+    )));
     actions.extend(kept.draft.map(Action::Draft));
     actions
 }
@@ -307,23 +315,20 @@ fn put(state: &State, session: Option<&str>) -> bool {
     };
     let owner = KEEPER.with_borrow(|keeper| keeper.owner.clone());
     let slot = own_slot().unwrap_or_else(|| format!("{SLOT}{:x}.{owner}", now()));
-    let mut text = format!(
-        "{{\"owner\":{},\"saved\":{},\"title\":{},\"steps\":{},\"look\":{}",
-        quoted(&owner),
-        now(),
-        quoted(&state.model.title),
-        state.model.len(),
-        Look::of(state).to_json()
-    );
-    for (name, value) in [("session", session), ("draft", state.draft.as_deref())] {
-        if let Some(value) = value {
-            text.push_str(&format!(",\"{name}\":{}", quoted(value)));
-        }
-    }
-    text.push('}');
-    if text.len() > TEXT_MAX {
-        return false;
-    }
+    let entry = Kept {
+        slot: slot.clone(),
+        title: state.model.title.to_string(),
+        steps: state.model.len() as u64,
+        saved: now(),
+        owner: owner.clone(),
+        session: session.map(str::to_owned),
+        look: ViewState::of(state).stored(),
+        draft: state.draft.as_deref().map(str::to_owned),
+    };
+    let text = match serde_json::to_string(&entry) {
+        Ok(text) if text.len() <= TEXT_MAX => text,
+        _ => return false,
+    };
     let mut old = all();
     old.retain(|kept| {
         let is_same = kept.owner == owner
@@ -370,18 +375,9 @@ fn all() -> Vec<Kept> {
 
 fn read(slot: &str) -> Option<Kept> {
     let text = browser::storage()?.get_item(slot).ok()??;
-    let json = json::parse(&text).ok()?;
-    let text = |name: &str| Some(json.get(name)?.as_str()?.to_owned());
-    let number = |name: &str| json.get(name).and_then(Json::as_integer);
     Some(Kept {
         slot: slot.to_owned(),
-        owner: text("owner")?,
-        title: text("title")?,
-        steps: number("steps").unwrap_or_default(),
-        saved: number("saved").unwrap_or_default(),
-        session: text("session"),
-        look: Look::read(json.get("look")?, &mut Vec::new()),
-        draft: text("draft"),
+        ..serde_json::from_str(&text).ok()?
     })
 }
 

@@ -4,13 +4,18 @@
 //! mail programs break lines, escape characters and take in the full stop behind an address; what
 //! they add is none of the characters below, or is escaped, and a pad keeps what they take from the end.
 
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-use orrery::base::json::{self, Json, Member, quoted};
+use std::io::Read;
 
-use crate::look::Look;
+use base64::Engine as _;
+use base64::alphabet::URL_SAFE;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
+use flate2::Compression;
+use flate2::bufread::{ZlibDecoder, ZlibEncoder};
+use serde::de::DeserializeOwned;
+
 use crate::messages::{keys, say, t};
-use crate::model::Model;
+use crate::model::{Model, Record};
+use crate::view_state::ViewState;
 
 /// What a link holds.
 #[derive(Clone, Debug)]
@@ -18,17 +23,20 @@ pub struct Linked {
     /// The session, with its cursor where it was.
     pub model: Model,
     /// The view.
-    pub look: Look,
+    pub look: ViewState,
     /// Fields that this page does not know.
     pub unknown: Vec<String>,
 }
 
 /// The fragment that brings back this session and view, without `#`.
-pub fn write(model: &Model, look: &Look, longest: usize) -> Result<String, String> {
-    let record = format!("{{{},\"look\":{}}}", model.record()?, look.to_json());
-    let mut packed = compress_to_vec_zlib(record.as_bytes(), BEST);
+pub fn write(model: &Model, look: &ViewState, longest: usize) -> Result<String, String> {
+    let record = to_json(&Record {
+        look: Some(look.stored()),
+        ..model.record()?
+    })?;
+    let mut packed = compress(record.as_bytes(), BEST);
     packed.push(PAD);
-    let link = format!("{NEWEST}={}", encode(&packed));
+    let link = format!("{NEWEST}={}", BASE64.encode(packed));
     if link.len() > longest || record.len() > UNPACKED_MAX {
         return Err(say(keys::LINK_TOO_LONG)
             .count("size", link.len() as u64)
@@ -48,16 +56,12 @@ pub fn pack_files(model: &Model) -> Option<String> {
     if size > FILES_MAX {
         return None;
     }
-    let files = files.iter();
-    let files: Vec<String> = files
-        .map(|(path, text)| format!("{}:{}", quoted(path), quoted(text)))
-        .collect();
-    Some(pack(&format!("{{{}}}", files.join(","))))
+    Some(pack(&serde_json::to_string(files).ok()?))
 }
 
 /// A session as the browser keeps it, without its view. Its files never change, so they are packed once.
 pub fn keep(model: &Model, files: &str) -> Result<String, String> {
-    let record = format!("{{{}}}", model.record_without_files()?);
+    let record = to_json(&model.record_without_files()?)?;
     Ok(format!("{KEPT}={}.{files}", pack(&record)))
 }
 
@@ -69,23 +73,17 @@ pub fn reopen(kept: &str) -> Result<Linked, String> {
     let Some((record, files)) = packed.and_then(|text| text.split_once('.')) else {
         return read(kept);
     };
-    let broken = || t(keys::LINK_BROKEN);
-    let unpacked = |text: &str| {
-        let bytes = decompress_to_vec_zlib_with_limit(&decode(text), KEPT_UNPACKED_MAX);
-        parsed(&bytes.map_err(|_| broken())?)
-    };
-    let (record, files) = (unpacked(record)?, unpacked(files)?);
-    let file = |file: &Member| Some((file.key.clone(), file.value.as_str()?.to_owned()));
-    let files = files.as_object().unwrap_or_default().iter();
+    let record = unpack(&decode(record)?, KEPT_UNPACKED_MAX)?;
+    let files = unpack(&decode(files)?, KEPT_UNPACKED_MAX)?;
     Ok(Linked {
-        model: Model::of_record(&record, Some(files.filter_map(file).collect()))?,
-        look: Look::default(),
+        model: Model::of_record(&record, Some(files))?,
+        look: ViewState::default(),
         unknown: Vec::new(),
     })
 }
 
 fn pack(text: &str) -> String {
-    encode(&compress_to_vec_zlib(text.as_bytes(), QUICK))
+    BASE64.encode(compress(text.as_bytes(), QUICK))
 }
 
 /// Opens a fragment of any format so far.
@@ -107,16 +105,12 @@ pub fn read(fragment: &str) -> Result<Linked, String> {
             .count("limit", READ_MAX as u64)
             .text());
     }
-    let record = upgrade(&decode(text))?;
-    let mut unknown = Vec::new();
-    for field in record.as_object().ok_or_else(broken)? {
-        if !["scenario", "undo", "at", "look"].contains(&field.key.as_str()) {
-            unknown.push(field.key.clone());
-        }
-    }
+    let mut record = upgrade(&decode(text)?)?;
+    let mut unknown = record.unknown.keys().cloned().collect();
     let look = record
-        .get("look")
-        .map(|look| Look::read(look, &mut unknown));
+        .look
+        .take()
+        .map(|look| ViewState::read(look, &mut unknown));
     Ok(Linked {
         model: Model::of_record(&record, None)?,
         look: look.unwrap_or_default(),
@@ -126,29 +120,49 @@ pub fn read(fragment: &str) -> Result<Linked, String> {
 
 /// Format -> how its bytes become a record of the newest format.
 const FORMATS: &[(&str, Upgrade)] = &[("s", of_format_s), (NEWEST, of_format_1)];
-type Upgrade = fn(&[u8]) -> Result<Json, String>;
+type Upgrade = fn(&[u8]) -> Result<Record, String>;
 
 /// `s`: a scenario as it is.
-fn of_format_s(bytes: &[u8]) -> Result<Json, String> {
+fn of_format_s(bytes: &[u8]) -> Result<Record, String> {
     let scenario = parsed(bytes)?;
-    Ok(Json::object(vec![("scenario".to_owned(), scenario)]))
+    Ok(Record {
+        scenario,
+        ..Record::default()
+    })
 }
 
 /// `1`: zlib around the record.
-fn of_format_1(bytes: &[u8]) -> Result<Json, String> {
-    match decompress_to_vec_zlib_with_limit(bytes, UNPACKED_MAX) {
-        Ok(record) => parsed(&record),
-        Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(say(keys::LINK_BOMB)
-            .count("limit", UNPACKED_MAX as u64)
-            .text()),
+fn of_format_1(bytes: &[u8]) -> Result<Record, String> {
+    unpack(bytes, UNPACKED_MAX)
+}
+
+fn compress(bytes: &[u8], level: u32) -> Vec<u8> {
+    let mut packed = Vec::new();
+    ZlibEncoder::new(bytes, Compression::new(level))
+        .read_to_end(&mut packed)
+        .expect("compressing in memory does not fail");
+    packed
+}
+
+/// Inflates at most `limit` bytes and parses them. Ignores what follows the zlib stream.
+fn unpack<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, String> {
+    let mut json = Vec::new();
+    match ZlibDecoder::new(bytes)
+        .take(limit as u64 + 1)
+        .read_to_end(&mut json)
+    {
+        Ok(size) if size > limit => Err(say(keys::LINK_BOMB).count("limit", limit).text()),
+        Ok(_) => parsed(&json),
         Err(_) => Err(t(keys::LINK_BROKEN)),
     }
 }
 
-fn parsed(bytes: &[u8]) -> Result<Json, String> {
-    let text = std::str::from_utf8(bytes).ok();
-    let json = text.and_then(|text| json::parse(text).ok());
-    json.ok_or_else(|| t(keys::LINK_BROKEN))
+fn parsed<T: DeserializeOwned>(json: &[u8]) -> Result<T, String> {
+    serde_json::from_slice(json).map_err(|_| t(keys::LINK_BROKEN))
+}
+
+fn to_json(record: &Record) -> Result<String, String> {
+    serde_json::to_string(record).map_err(|error| error.to_string())
 }
 
 /// Without the escapes of programs that pass an address on, some of which escape twice.
@@ -178,42 +192,18 @@ fn unescaped(fragment: &str) -> String {
     text
 }
 
-/// Base64url without padding.
-fn encode(bytes: &[u8]) -> String {
-    let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let bits = (0..3).fold(0u32, |bits, at| {
-            bits << 8 | u32::from(chunk.get(at).copied().unwrap_or_default())
-        });
-        for at in 0..=chunk.len() {
-            let index = bits >> (18 - 6 * at) & 63;
-            out.push(
-                ALPHABET
-                    .get(index as usize)
-                    .map_or('A', |byte| char::from(*byte)),
-            );
-        }
+/// Decodes base64url, skipping the characters that chat and mail programs insert.
+fn decode(text: &str) -> Result<Vec<u8>, String> {
+    let mut symbols: Vec<u8> = text.bytes().filter(is_base64url).collect();
+    // Appended text can leave a single symbol, which holds no whole byte.
+    if symbols.len() % 4 == 1 {
+        symbols.pop();
     }
-    out
+    BASE64.decode(symbols).map_err(|_| t(keys::LINK_BROKEN))
 }
 
-/// The bytes again. Characters that do not belong there have come on the way, and are left out.
-fn decode(text: &str) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut bits, mut held) = (0u32, 0);
-    for byte in text.bytes() {
-        let value = ALPHABET.iter().position(|known| *known == byte);
-        let Some(value) = value.and_then(|value| u32::try_from(value).ok()) else {
-            continue;
-        };
-        bits = bits << 6 | value;
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.extend((bits >> held).to_le_bytes().first());
-        }
-    }
-    bytes
+fn is_base64url(byte: &u8) -> bool {
+    byte.is_ascii_alphanumeric() || b"-_".contains(byte)
 }
 
 /// Opens any fragment, or any record that is packed first: what opens gives a link that opens and gives itself.
@@ -230,16 +220,17 @@ pub fn holds(text: &str) {
     }
 }
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+const BASE64: GeneralPurpose =
+    GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 const NEWEST: &str = "1";
 /// Makes the last character an `A`: programs leave signs such as `_` at the end out of an address.
 const PAD: u8 = 0;
 /// The level of deflate at which nothing is left to gain.
-const BEST: u8 = 10;
+const BEST: u32 = 9;
 const ESCAPED_TIMES: usize = 3;
 
 /// The level of deflate for what somebody waits for.
-const QUICK: u8 = 4;
+const QUICK: u32 = 4;
 /// Stands before what the browser keeps; no link begins with it.
 const KEPT: &str = "kept";
 /// Bytes of files that are kept: packing them takes some tenths of a second, once.
@@ -262,7 +253,7 @@ mod tests {
     use crate::state::Selected;
 
     fn link() -> String {
-        write(&Model::demo(), &Look::default(), LONGEST).unwrap()
+        write(&Model::demo(), &ViewState::default(), LONGEST).unwrap()
     }
 
     #[test]
@@ -270,17 +261,17 @@ mod tests {
         let link = link();
         let (format, text) = link.split_once('=').unwrap();
         assert_eq!(format, NEWEST);
-        assert!(text.bytes().all(|byte| ALPHABET.contains(&byte)) && text.ends_with('A'));
+        assert!(text.bytes().all(|byte| is_base64url(&byte)) && text.ends_with('A'));
         assert!(link.len() < 4000, "{}", link.len());
         assert_eq!(link, self::link());
     }
 
     #[test]
     fn the_view_comes_back() {
-        let look = Look {
+        let look = ViewState {
             selected: Some(Selected::Group(Arc::from("risk.limits"))),
             table: true,
-            ..Look::default()
+            ..ViewState::default()
         };
         let text = write(&Model::demo(), &look, LONGEST).unwrap();
         let linked = read(&text).unwrap();
@@ -296,6 +287,9 @@ mod tests {
             link.replace('=', "%3D"),
             link.replace('=', "%253D"),
             format!("{link}."),
+            format!("{link} x"),
+            format!("{link} xy"),
+            format!("{link} xyz"),
             format!("{link}%3E"),
             format!("{link}>,"),
             format!("{head}%0A%20{tail}"),
@@ -315,6 +309,8 @@ mod tests {
         let middle = format!("{}{}", &link[..500], &link[501..]);
         for text in [
             &link[..link.len() / 2],
+            // Only a part of the checksum is missing.
+            &link[..link.len() - 4],
             &flipped,
             &middle,
             "1=",
@@ -329,8 +325,8 @@ mod tests {
 
     #[test]
     fn a_link_that_unpacks_to_more_than_the_limit_is_refused_at_the_limit() {
-        let bomb = compress_to_vec_zlib(&vec![b' '; 8_000_000], 1);
-        let text = format!("1={}", encode(&bomb));
+        let bomb = compress(&vec![b' '; 8_000_000], 1);
+        let text = format!("1={}", BASE64.encode(bomb));
         assert!(text.len() < LONGEST, "{}", text.len());
         let refused = read(&text).unwrap_err();
         assert!(refused.contains("1,100,000 bytes"), "{refused}");
@@ -343,10 +339,12 @@ mod tests {
             refused.contains("format 2") && refused.contains("up to 1"),
             "{refused}"
         );
-        let model = Model::demo().record().unwrap();
-        let record = format!("{{{model},\"look\":{{\"as\":\"table\",\"lens\":3}},\"notes\":[]}}");
-        let packed = compress_to_vec_zlib(record.as_bytes(), BEST);
-        let linked = read(&format!("1={}", encode(&packed))).unwrap();
+        let scenario = Model::demo().scenario().unwrap();
+        let record = format!(
+            "{{\"scenario\":{scenario},\"look\":{{\"as\":\"table\",\"lens\":3}},\"notes\":[]}}"
+        );
+        let packed = compress(record.as_bytes(), BEST);
+        let linked = read(&format!("1={}", BASE64.encode(packed))).unwrap();
         assert_eq!(linked.unknown, ["notes", "lens"]);
         assert!(linked.look.table);
     }

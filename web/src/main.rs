@@ -16,7 +16,6 @@ mod examples;
 mod keep;
 mod lessons;
 mod link;
-mod look;
 mod matching;
 mod messages;
 mod model;
@@ -38,6 +37,7 @@ mod story;
 mod tape;
 mod text;
 mod ui;
+mod view_state;
 
 use std::rc::Rc;
 

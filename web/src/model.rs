@@ -7,6 +7,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
+pub use self::record::Record;
 use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::assignment::Health;
 use orrery::base::cast::{u32_of, usize_of};

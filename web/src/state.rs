@@ -7,13 +7,13 @@ use std::sync::Arc;
 use orrery::assignment::Assignment;
 use orrery::sim::session::Edit;
 use orrery::volume::Severity;
+use serde::{Deserialize, Serialize};
 use yew::prelude::*;
 
 use crate::comparison::{Choice, Kind, Only};
 use crate::density::Density;
 use crate::keep;
 use crate::link::Linked;
-use crate::look::Look;
 use crate::messages::{keys, say, tell};
 use crate::model::{Deed, Model, Version};
 use crate::open::Opened;
@@ -21,6 +21,7 @@ use crate::player::{self, Act, Player};
 use crate::same::Same;
 use crate::scene::Shown;
 use crate::text::FileText;
+use crate::view_state::ViewState;
 
 /// Everything that a render depends on.
 #[derive(Clone, Debug)]
@@ -264,7 +265,8 @@ pub enum Mark {
 }
 
 /// The views of this page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum View {
     /// Who coordinates what, and why.
     #[default]
@@ -289,7 +291,8 @@ impl View {
 }
 
 /// What stands beside the steps.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Panel {
     /// What happened.
     #[default]
@@ -450,7 +453,7 @@ pub enum Action {
     /// What a link holds takes the stage.
     Linked(Rc<Linked>),
     /// The page looks like this.
-    Look(Look),
+    ViewState(ViewState),
     /// The session goes on under this title, and stays as it is under its own.
     Duplicate(String),
     /// Something to say.
@@ -849,7 +852,7 @@ impl Reducible for State {
                     next.notice = Some(Notice { error: false, text });
                 }
             }
-            Action::Look(look) => look.show(&mut next),
+            Action::ViewState(look) => look.show(&mut next),
             Action::Duplicate(title) => {
                 next.model.rename(&title);
                 next.opened += 1;

@@ -4,39 +4,64 @@
 use std::collections::BTreeMap;
 
 use orrery::assignment::Health;
-use orrery::base::json::{Json, Kind, quoted};
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Command, Setup};
 use orrery::scenario::{self, Action, Flavor, Scenario, Step as Written};
 use orrery::sim::session::{Edit, Step};
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use serde_json::{Map, Value};
 
 use super::{Model, writable};
 use crate::messages::{keys, t};
+use crate::view_state::StoredView;
 
-/// What undo takes back at once.
-#[derive(Clone, Debug, PartialEq)]
-enum Unit {
-    /// So many steps of the scenario.
-    Steps(usize),
-    /// So many ms pass.
-    Wait(u64),
-    /// Brokers read and do not sweep yet: a step of the scenario that does both stands for it.
+/// The JSON document inside a link or a stored session.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Record {
+    /// Kept as text for the scenario parser, which reports positions and duplicate keys.
+    pub scenario: Box<RawValue>,
+    /// Without this, the scenario is played to its end.
+    pub undo: Option<Vec<Unit>>,
+    /// How many units are applied.
+    pub at: Option<usize>,
+    /// The view.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub look: Option<StoredView>,
+    /// Fields that a newer page has written.
+    #[serde(flatten)]
+    pub unknown: Map<String, Value>,
+}
+
+/// What one undo takes back.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Unit {
+    /// Brokers reload the assignment without sweeping. Replaces one scenario step, which would do both.
     Read,
-    /// They sweep.
+    /// Brokers sweep.
     Sweep,
-    /// Groups by their ids, where thousands of them would be too long as requests.
-    Groups(Edit),
+    /// First joins by group id: thousands of them would be too long as requests.
+    Join(Vec<String>),
+    /// Inactive groups by id.
+    Quiet(Vec<String>),
+    /// This many steps of the scenario.
+    #[serde(untagged)]
+    Steps(usize),
+    /// This many milliseconds pass.
+    #[serde(untagged, with = "negated")]
+    Wait(u64),
 }
 
 impl Model {
-    /// The session, also with steps that were undone, as members of a JSON object.
-    pub fn record(&self) -> Result<String, String> {
+    /// The session, also with steps that were undone.
+    pub fn record(&self) -> Result<Record, String> {
         self.fits_a_scenario()?;
         self.record_of(self.session.setup().clone(), false)
     }
 
     /// The same without the files that it began with, and short however many groups there are.
-    pub fn record_without_files(&self) -> Result<String, String> {
+    pub fn record_without_files(&self) -> Result<Record, String> {
         let start = self.session.after(0);
         let topics = start
             .topics()
@@ -51,49 +76,37 @@ impl Model {
         self.record_of(setup, true)
     }
 
-    fn record_of(&self, setup: Setup, is_short: bool) -> Result<String, String> {
+    fn record_of(&self, setup: Setup, is_short: bool) -> Result<Record, String> {
         let mut number = 0;
         let mut steps = Vec::new();
         let mut units = Vec::new();
-        let mut cursor = 0;
-        for (at, step) in self.steps().iter().enumerate() {
-            let unit = match &step.edit {
-                Edit::Advance { ms } => Unit::Wait(*ms),
-                Edit::Command {
-                    command: Command::Read,
-                } => Unit::Read,
-                Edit::Command {
-                    command: Command::Sweep,
-                } => Unit::Sweep,
-                edit @ (Edit::Touch { .. } | Edit::AddQuiet { .. }) if is_short => {
-                    Unit::Groups(edit.clone())
-                }
-                _ => Unit::Steps(0),
-            };
-            let unit = match unit {
-                Unit::Groups(_) => unit,
-                unit => {
-                    let written = written(step, &mut number);
-                    let count = written.len();
-                    steps.extend(written);
-                    match unit {
-                        Unit::Steps(_) => Unit::Steps(count),
-                        unit => unit,
+        for step in self.steps() {
+            units.push(match &step.edit {
+                Edit::Touch { groups } if is_short => Unit::Join(groups.clone()),
+                Edit::AddQuiet { groups } if is_short => Unit::Quiet(groups.clone()),
+                edit => {
+                    let before = steps.len();
+                    steps.extend(written(step, &mut number));
+                    match edit {
+                        Edit::Advance { ms } => Unit::Wait(*ms),
+                        Edit::Command {
+                            command: Command::Read,
+                        } => Unit::Read,
+                        Edit::Command {
+                            command: Command::Sweep,
+                        } => Unit::Sweep,
+                        _ => Unit::Steps(steps.len() - before),
                     }
                 }
-            };
-            units.push(unit.word());
-            cursor = if at < self.cursor() {
-                units.len()
-            } else {
-                cursor
-            };
+            });
         }
-        let scenario = self.compose(setup, &steps, 0)?;
-        let units = units.join(",");
-        Ok(format!(
-            "\"scenario\":{scenario},\"undo\":[{units}],\"at\":{cursor}"
-        ))
+        let scenario = RawValue::from_string(self.compose(setup, &steps, 0)?);
+        Ok(Record {
+            scenario: scenario.map_err(|error| error.to_string())?,
+            undo: Some(units),
+            at: Some(self.cursor()),
+            ..Record::default()
+        })
     }
 
     /// Refuses at once what would be refused after much work.
@@ -109,30 +122,30 @@ impl Model {
     /// Plays what [`Self::record`] wrote, from these files if they stood apart. Without `undo` it is a
     /// plain scenario, played to its end.
     pub fn of_record(
-        record: &Json,
+        record: &Record,
         files: Option<BTreeMap<String, String>>,
     ) -> Result<Self, String> {
         let changed = || t(keys::LINK_BROKEN);
-        let scenario = record.get("scenario").ok_or_else(changed)?.to_text();
-        let Some(units) = record.get("undo").and_then(Json::as_array) else {
-            return Self::of_scenario(&scenario);
+        let scenario = record.scenario.get();
+        let Some(units) = &record.undo else {
+            return Self::of_scenario(scenario);
         };
-        let scenario = scenario::parse(&scenario).map_err(|error| error.to_string())?;
+        let scenario = scenario::parse(scenario).map_err(|error| error.to_string())?;
         if scenario.head.flavor != Flavor::Kaas {
             return Err(t(keys::ONLY_KAAS));
         }
         let mut setup = scenario.head.setup.clone();
         setup.volume = files.unwrap_or(setup.volume);
         let mut model = Self::start(&scenario.head.title, setup)?;
-        let cursor = record.get("at").and_then(Json::as_integer::<usize>);
         let mut place = None;
         let mut next = 0;
         for (done, unit) in units.iter().enumerate() {
-            if cursor == Some(done) {
+            if record.at == Some(done) {
                 place = Some(model.cursor());
             }
-            let unit = Unit::read(unit).ok_or_else(changed)?;
-            next = model.unit(&scenario, next, unit).ok_or_else(changed)??;
+            next = model
+                .unit(&scenario, next, unit.clone())
+                .ok_or_else(changed)??;
         }
         if let Some(place) = place {
             model.seek(place)?;
@@ -152,7 +165,8 @@ impl Model {
             Unit::Wait(ms) => (Edit::Advance { ms }, 0),
             Unit::Read => (command(Command::Read), 1),
             Unit::Sweep => (command(Command::Sweep), 0),
-            Unit::Groups(edit) => (edit, 0),
+            Unit::Join(groups) => (Edit::Touch { groups }, 0),
+            Unit::Quiet(groups) => (Edit::AddQuiet { groups }, 0),
             Unit::Steps(count) => {
                 let end = from.checked_add(count)?;
                 let steps = scenario.steps.get(from..end)?;
@@ -262,43 +276,21 @@ fn quiet_group(command: &Command) -> Option<String> {
     }
 }
 
-impl Unit {
-    /// As a JSON value: a number of steps, a negative number of ms, a word, or ids behind `join` or `quiet`.
-    fn word(self) -> String {
-        let list = |word: &str, groups: &[String]| {
-            let ids: Vec<String> = groups.iter().map(|id| quoted(id)).collect();
-            format!("{{\"{word}\":[{}]}}", ids.join(","))
-        };
-        match self {
-            Self::Groups(Edit::AddQuiet { groups }) => list("quiet", &groups),
-            Self::Groups(Edit::Touch { groups }) => list("join", &groups),
-            Self::Groups(_) => "0".to_owned(),
-            Self::Steps(count) => count.to_string(),
-            Self::Wait(ms) => format!("-{ms}"),
-            Self::Read => "\"read\"".to_owned(),
-            Self::Sweep => "\"sweep\"".to_owned(),
-        }
+/// Milliseconds as a negative number. The sign tells them from a step count, even in `-0`.
+mod negated {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
+    use serde_json::value::RawValue;
+
+    pub fn serialize<S: Serializer>(ms: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+        let number = RawValue::from_string(format!("-{ms}")).map_err(ser::Error::custom)?;
+        number.serialize(serializer)
     }
 
-    fn read(json: &Json) -> Option<Self> {
-        let ids = |word| {
-            let ids = json.get(word)?.as_array()?.iter();
-            ids.map(|id| Some(id.as_str()?.to_owned())).collect()
-        };
-        if let Some(groups) = ids("join") {
-            return Some(Self::Groups(Edit::Touch { groups }));
-        }
-        if let Some(groups) = ids("quiet") {
-            return Some(Self::Groups(Edit::AddQuiet { groups }));
-        }
-        match &json.kind {
-            Kind::String(word) if word == "read" => Some(Self::Read),
-            Kind::String(word) if word == "sweep" => Some(Self::Sweep),
-            Kind::Number(number) => match number.strip_prefix('-') {
-                Some(ms) => ms.parse().ok().map(Self::Wait),
-                None => number.parse().ok().map(Self::Steps),
-            },
-            _ => None,
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+        let number = f64::deserialize(deserializer)?;
+        match number.is_sign_negative() && number.fract() == 0.0 {
+            true => Ok(-number as u64),
+            false => Err(de::Error::custom("expected a negative integer")),
         }
     }
 }
@@ -314,8 +306,25 @@ mod tests {
 
     use super::*;
     use crate::link;
-    use crate::look::Look;
     use crate::model::Deed;
+    use crate::view_state::ViewState;
+
+    #[test]
+    fn undo_units_keep_their_released_form() {
+        let text = r#"[0,-0,-1500,"read","sweep",{"join":["a"]},{"quiet":[]}]"#;
+        let units = [
+            Unit::Steps(0),
+            Unit::Wait(0),
+            Unit::Wait(1500),
+            Unit::Read,
+            Unit::Sweep,
+            Unit::Join(vec!["a".to_owned()]),
+            Unit::Quiet(Vec::new()),
+        ];
+        assert_eq!(serde_json::from_str::<Vec<Unit>>(text).unwrap(), units);
+        assert_eq!(serde_json::to_string(&units).unwrap(), text);
+        assert!(serde_json::from_str::<Unit>("-1.5").is_err());
+    }
 
     /// `ORRERY_SEED=17 cargo test -p orrery-web every_session` plays only the session that failed.
     #[test]
@@ -326,7 +335,7 @@ mod tests {
         let (mut longest, mut steps, mut undone) = (0, 0, 0);
         for seed in seeds {
             let model = random(seed);
-            let text = link::write(&model, &Look::default(), link::READ_MAX);
+            let text = link::write(&model, &ViewState::default(), link::READ_MAX);
             let text = text.unwrap_or_else(|error| panic!("ORRERY_SEED={seed}: {error}"));
             let back =
                 link::read(&text).unwrap_or_else(|error| panic!("ORRERY_SEED={seed}: {error}"));
@@ -366,7 +375,7 @@ mod tests {
         model
             .push(Deed::Quiet(vec!["a".to_owned(), "b".to_owned()]), false)
             .unwrap();
-        let text = link::write(&model, &Look::default(), link::LONGEST).unwrap();
+        let text = link::write(&model, &ViewState::default(), link::LONGEST).unwrap();
         println!("{} characters", text.len());
         let back = link::read(&text).unwrap().model;
         let edits = |model: &Model| {

@@ -7,9 +7,9 @@ mod picture;
 mod snippet;
 
 use crate::link;
-use crate::look::Look;
 use crate::model::Model;
 use crate::text::FileText;
+use crate::view_state::ViewState;
 
 /// A form in which the session leaves the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub struct Source {
     /// The session.
     pub model: Model,
     /// The view.
-    pub look: Look,
+    pub look: ViewState,
     /// Address of the page, without a fragment.
     pub page: String,
     /// Whether pictures are dark.
