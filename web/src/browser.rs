@@ -1,6 +1,7 @@
 //! What the page asks of the browser: storage, address, clipboard, colours.
 
 use gloo::events::EventListener;
+use orrery::base::messages::Locale;
 use orrery::hash::fnv1a_32;
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -11,10 +12,10 @@ use web_sys::{
 };
 use yew::UseReducerDispatcher;
 
-use crate::messages::{self, Key, Language, keys, t};
+use crate::messages::{self, Key, keys, t};
 use crate::paint;
 use crate::share::{self, Form, Source};
-use crate::state::{Action, Notice, State, Theme, Tongue};
+use crate::state::{Action, Notice, State, Theme};
 use crate::view_state::ViewState;
 
 /// The colours that somebody chose; `None`: those of the system.
@@ -74,32 +75,39 @@ pub fn keep_theme(chosen: Option<Theme>) {
 }
 
 /// The language that the address asks for, else the chosen one, else that of the browser.
-pub fn tongue() -> Tongue {
-    let tag = asked("lang").or_else(|| kept(TONGUE));
+pub fn locale() -> Locale {
+    let tag = asked("lang").or_else(|| kept(LOCALE));
     let tag = tag.or_else(|| gloo::utils::window().navigator().language());
     match tag {
-        Some(tag) if tag.starts_with("zh") => Tongue::Chinese,
-        _ => Tongue::English,
+        Some(tag) if tag.starts_with("zh") => Locale::Chinese,
+        _ => Locale::English,
     }
 }
 
 /// Selects the language of all messages. Returns the action that renders the page in it.
-pub fn speak(tongue: Tongue) -> Action {
-    messages::speak((tongue == Tongue::Chinese).then_some(Language::CHINESE));
-    Action::Tongue(tongue)
+pub fn speak(locale: Locale) -> Action {
+    messages::set_locale(locale);
+    Action::Locale(locale)
 }
 
 /// Speaks the other language.
-pub fn switch_tongue(tongue: Tongue, dispatch: &UseReducerDispatcher<State>) {
-    dispatch.dispatch(speak(tongue.other()));
+pub fn switch_locale(locale: Locale, dispatch: &UseReducerDispatcher<State>) {
+    dispatch.dispatch(speak(match locale {
+        Locale::English => Locale::Chinese,
+        Locale::Chinese => Locale::English,
+    }));
 }
 
 /// Tells the browser the language, for screen readers and fonts, and remembers it.
-pub fn set_tongue(tongue: Tongue) {
+pub fn set_locale(locale: Locale) {
+    let tag = match locale {
+        Locale::English => "en",
+        Locale::Chinese => "zh-Hans",
+    };
     if let Some(root) = gloo::utils::document().document_element() {
-        let _ = root.set_attribute("lang", tongue.tag());
+        let _ = root.set_attribute("lang", tag);
     }
-    keep(TONGUE, tongue.tag());
+    keep(LOCALE, tag);
 }
 
 const fn theme_name(theme: Theme) -> &'static str {
@@ -345,4 +353,4 @@ pub const YIELD_MS: u32 = 1;
 /// In the tab: the hash of what was given to its page.
 const GIVEN: &str = "orrery.given";
 const THEME: &str = "orrery.theme";
-const TONGUE: &str = "orrery.language";
+const LOCALE: &str = "orrery.language";

@@ -121,7 +121,7 @@ pub struct Moment {
     /// What this version changed in the rows of brokers, else what was done.
     pub facts: String,
     /// What was done in this step.
-    pub deed: String,
+    pub command: String,
     /// All of it in one line.
     pub line: String,
 }
@@ -259,7 +259,7 @@ pub fn moments(model: &Model) -> Vec<Moment> {
     let mut last: Option<Arc<View>> = None;
     for step in 0..=model.len() {
         let view = model.side_view(step).cloned();
-        let deed = match step.checked_sub(1).and_then(|at| model.steps().get(at)) {
+        let command = match step.checked_sub(1).and_then(|at| model.steps().get(at)) {
             Some(step) => model::sentence(&step.edit).text(),
             None => t(keys::START),
         };
@@ -272,7 +272,7 @@ pub fn moments(model: &Model) -> Vec<Moment> {
             _ => view
                 .as_deref()
                 .and_then(|view| rows_changed(last.as_deref(), view))
-                .map_or_else(|| deed.clone(), |facts| facts.text()),
+                .map_or_else(|| command.clone(), |facts| facts.text()),
         };
         let version = view
             .as_ref()
@@ -281,12 +281,12 @@ pub fn moments(model: &Model) -> Vec<Moment> {
             .name("version", &badge(version))
             .name("facts", &facts)
             .count("step", step as u64)
-            .name("deed", &deed);
+            .name("deed", &command);
         moments.push(Moment {
             version,
             line: line.text(),
             facts,
-            deed,
+            command,
         });
         last = view;
     }
@@ -444,14 +444,20 @@ mod tests {
     use orrery::assignment::Health;
 
     use super::*;
-    use crate::model::Deed;
+    use crate::model::UserCommand;
 
     #[test]
     fn a_version_is_named_by_what_it_changed_and_a_step_by_what_was_done() {
         let moments = moments(&Model::demo());
         let named: Vec<_> = moments
             .iter()
-            .map(|moment| (moment.badge(), moment.facts.as_str(), moment.deed.as_str()))
+            .map(|moment| {
+                (
+                    moment.badge(),
+                    moment.facts.as_str(),
+                    moment.command.as_str(),
+                )
+            })
             .collect();
         let version = |number: u32| format!("v{number}");
         assert_eq!(
@@ -472,7 +478,7 @@ mod tests {
         let mut model = Model::demo();
         let mut between = Between::default();
         assert_eq!(between.steps_of(&model), [4, 5]);
-        let kill = Deed::Health(Arc::from("kaas-4"), Health::Dead);
+        let kill = UserCommand::Health(Arc::from("kaas-4"), Health::Dead);
         model.push(kill, false).unwrap();
         assert_eq!(between.steps_of(&model), [5, 6]);
         model.undo().unwrap();

@@ -6,7 +6,7 @@ use orrery::cluster::Upcoming;
 use orrery::protocol::handler::Deadline;
 
 use crate::messages::{Say, keys, say};
-use crate::model::{Deed, Model};
+use crate::model::{Model, UserCommand};
 
 /// What is due at one step.
 #[derive(Debug, Default)]
@@ -33,7 +33,7 @@ pub struct Coming {
     /// Groups that leave the broker's memory with it.
     pub drops: u32,
     /// What lets it happen.
-    pub deed: Deed,
+    pub command: UserCommand,
 }
 
 impl Due {
@@ -59,23 +59,23 @@ impl Due {
 
 fn read_or_sweep(next: &Upcoming, now: u64) -> Coming {
     let after = next.at.map(|at| at.saturating_sub(now));
-    let (what, icon, deed) = match next.version {
+    let (what, icon, command) = match next.version {
         Some(version) => {
             let key = match next.drops {
                 0 => keys::DUE_READ,
                 _ => keys::DUE_READ_AND_DROP,
             };
-            let deed = match after {
-                Some(ms) => Deed::Wait(ms),
-                None => Deed::ReadAt(next.broker.clone()),
+            let command = match after {
+                Some(ms) => UserCommand::Wait(ms),
+                None => UserCommand::ReadAt(next.broker.clone()),
             };
             (
                 say(key).name("version", &format!("v{version}")),
                 "eye",
-                deed,
+                command,
             )
         }
-        None => (say(keys::DUE_SWEEP), "broom", Deed::Sweep),
+        None => (say(keys::DUE_SWEEP), "broom", UserCommand::Sweep),
     };
     Coming {
         after,
@@ -84,7 +84,7 @@ fn read_or_sweep(next: &Upcoming, now: u64) -> Coming {
         what: what.count("count", next.drops),
         icon,
         drops: next.drops,
-        deed,
+        command,
     }
 }
 
@@ -104,7 +104,7 @@ fn timer(deadline: Deadline, now: u64) -> Coming {
         what,
         icon: "clock",
         drops: 0,
-        deed: Deed::Wait(after),
+        command: UserCommand::Wait(after),
     }
 }
 
@@ -136,8 +136,8 @@ mod tests {
                 "kaas-4 reads v42",
             ]
         );
-        let deed = Due::new(&model).next.swap_remove(1).deed;
-        model.push(deed, false).unwrap();
+        let command = Due::new(&model).next.swap_remove(1).command;
+        model.push(command, false).unwrap();
         assert_eq!(told(&model).len(), 3);
     }
 }

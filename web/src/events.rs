@@ -304,12 +304,12 @@ pub fn mark(event: &Event) -> (&'static str, &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::Deed;
+    use crate::model::UserCommand;
 
     #[test]
     fn the_log_finds_events_by_kind_by_what_they_say_and_by_their_line_in_a_trace() {
         let mut model = Model::demo();
-        model.push(Deed::Read, false).unwrap();
+        model.push(UserCommand::Read, false).unwrap();
         let index = Index::new(&model);
         let found = |kind, text: &str| index.find(&model, kind, text).len();
         let all = model.trace().len();

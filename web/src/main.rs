@@ -34,8 +34,8 @@ mod sentences;
 mod share;
 mod state;
 mod story;
-mod tape;
 mod text;
+mod timeline;
 mod ui;
 mod view_state;
 
@@ -70,7 +70,7 @@ async fn start() -> Rc<State> {
     let mut actions = vec![
         Action::SystemTheme(browser::system_theme()),
         Action::Theme(browser::chosen_theme()),
-        browser::speak(browser::tongue()),
+        browser::speak(browser::locale()),
     ];
     match open::asked().await.or_else(open::given) {
         Some(asked) => {

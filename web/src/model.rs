@@ -31,7 +31,7 @@ use crate::text::FileText;
 
 /// What a person asks of the cluster on this page.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum UserCommand {
     /// A broker becomes alive, draining or dead.
     Health(Arc<str>, Health),
     /// A broker joins the cluster.
@@ -202,55 +202,57 @@ impl Model {
     }
 
     /// Does something; in manual mode nothing follows by itself.
-    pub fn push(&mut self, deed: Deed, manual: bool) -> Result<(), String> {
-        let command = |command: Command| Edit::Command { command };
+    pub fn push(&mut self, command: UserCommand, manual: bool) -> Result<(), String> {
+        let edit = |command: Command| Edit::Command { command };
         let nobody_reads = || manual.then_some(Apply::Word(ApplyWord::None));
-        if let Deed::Add(broker) = &deed
+        if let UserCommand::Add(broker) = &command
             && !is_broker(broker)
         {
             return Err(say(keys::BROKER_ID).name("broker", broker).text());
         }
-        let edit = match deed {
-            Deed::Health(broker, health) if manual => return self.health_by_hand(&broker, health),
-            Deed::Health(broker, health) => Edit::SetHealth {
+        let edit = match command {
+            UserCommand::Health(broker, health) if manual => {
+                return self.health_by_hand(&broker, health);
+            }
+            UserCommand::Health(broker, health) => Edit::SetHealth {
                 broker: broker.to_string(),
                 health,
             },
-            Deed::Add(broker) if manual => command(Command::Add { broker }),
-            Deed::Add(broker) => Edit::AddBroker { broker },
-            Deed::Remove(broker) if manual => command(Command::Remove {
+            UserCommand::Add(broker) if manual => edit(Command::Add { broker }),
+            UserCommand::Add(broker) => Edit::AddBroker { broker },
+            UserCommand::Remove(broker) if manual => edit(Command::Remove {
                 broker: broker.to_string(),
             }),
-            Deed::Remove(broker) => Edit::RemoveBroker {
+            UserCommand::Remove(broker) => Edit::RemoveBroker {
                 broker: broker.to_string(),
             },
-            Deed::Touch(groups) => Edit::Touch { groups },
-            Deed::Quiet(groups) => Edit::AddQuiet { groups },
-            Deed::Recompute => command(Command::Recompute {
+            UserCommand::Touch(groups) => Edit::Touch { groups },
+            UserCommand::Quiet(groups) => Edit::AddQuiet { groups },
+            UserCommand::Recompute => edit(Command::Recompute {
                 apply: nobody_reads(),
             }),
-            Deed::Read if manual => command(Command::Read),
-            Deed::Read => command(Command::Apply { broker: None }),
-            Deed::Sweep => command(Command::Sweep),
-            Deed::Write(text) => command(Command::SetAssignment {
+            UserCommand::Read if manual => edit(Command::Read),
+            UserCommand::Read => edit(Command::Apply { broker: None }),
+            UserCommand::Sweep => edit(Command::Sweep),
+            UserCommand::Write(text) => edit(Command::SetAssignment {
                 text,
                 apply: nobody_reads(),
             }),
-            Deed::ReadAt(broker) => command(Command::Apply {
+            UserCommand::ReadAt(broker) => edit(Command::Apply {
                 broker: Some(vec![broker.to_string()]),
             }),
-            Deed::Wait(ms) => Edit::Advance { ms },
-            Deed::CreateTopic(topic, partitions) => {
-                command(Command::CreateTopic { topic, partitions })
+            UserCommand::Wait(ms) => Edit::Advance { ms },
+            UserCommand::CreateTopic(topic, partitions) => {
+                edit(Command::CreateTopic { topic, partitions })
             }
-            Deed::AddPartitions(topic, partitions) => command(Command::AddPartitions {
+            UserCommand::AddPartitions(topic, partitions) => edit(Command::AddPartitions {
                 topic: topic.to_string(),
                 partitions,
             }),
-            Deed::DeleteTopic(topic) => command(Command::DeleteTopic {
+            UserCommand::DeleteTopic(topic) => edit(Command::DeleteTopic {
                 topic: topic.to_string(),
             }),
-            Deed::RemoveOffsets(group) => command(Command::RemoveFile {
+            UserCommand::RemoveOffsets(group) => edit(Command::RemoveFile {
                 path: offsets_path(&group).unwrap_or_default(),
             }),
         };

@@ -218,7 +218,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::{Deed, Model};
+    use crate::model::{Model, UserCommand};
 
     fn told(model: &Model) -> (Vec<String>, Vec<String>) {
         let news = of(model, &model.scene());
@@ -237,11 +237,11 @@ mod tests {
             ],
         );
         assert_eq!(told(&model), expected);
-        let health = |health| Deed::Health(Arc::from("kaas-1"), health);
+        let health = |health| UserCommand::Health(Arc::from("kaas-1"), health);
         model.push(health(Health::Alive), false).unwrap();
         let (leads, _) = told(&model);
         assert!(leads[0].starts_with("kaas-1 is alive again: "), "{leads:?}");
-        model.push(Deed::Sweep, false).unwrap();
+        model.push(UserCommand::Sweep, false).unwrap();
         let swept = (
             vec!["Brokers sweep".to_owned()],
             vec!["No group moved.".to_owned()],
@@ -276,7 +276,7 @@ mod tests {
         let computed = "The controller recomputes. 12 groups change hands when brokers read v42.";
         let still = (computed.to_owned(), vec![(0, 0); 5], [0; 3]);
         assert_eq!(story(&model), still);
-        model.push(Deed::Read, false).unwrap();
+        model.push(UserCommand::Read, false).unwrap();
         let (sentence, cards, counts) = story(&model);
         assert!(sentence.starts_with("kaas-1 is draining: its 10 groups moved. 2 more moved"));
         assert_eq!(cards, [(4, 0), (0, 10), (8, 0), (0, 0), (0, 2)]);
@@ -288,7 +288,9 @@ mod tests {
         let mut model = Model::demo();
         model.seek(4).unwrap();
         let mut read = |broker: &str| {
-            model.push(Deed::ReadAt(Arc::from(broker)), false).unwrap();
+            model
+                .push(UserCommand::ReadAt(Arc::from(broker)), false)
+                .unwrap();
             story(&model)
         };
         assert_eq!(read("kaas-2").2, [12; 3]);
@@ -306,13 +308,13 @@ mod tests {
     fn a_group_comes_from_where_its_clients_were_sent_whatever_versions_were_skipped() {
         let mut model = Model::demo();
         model.seek(4).unwrap();
-        for deed in [
-            Deed::Health(Arc::from("kaas-0"), Health::Draining),
-            Deed::Recompute,
+        for command in [
+            UserCommand::Health(Arc::from("kaas-0"), Health::Draining),
+            UserCommand::Recompute,
         ] {
-            model.push(deed, true).unwrap();
+            model.push(command, true).unwrap();
         }
-        model.push(Deed::Read, false).unwrap();
+        model.push(UserCommand::Read, false).unwrap();
         let scene = model.scene();
         let marked = |group: &str| scene.chip(group)?.moved.as_ref()?.broker.clone();
         let mut logged = 0;

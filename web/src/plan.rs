@@ -80,9 +80,9 @@ fn play(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, Reques
 }
 
 /// What a step is done to before somebody says otherwise.
-pub fn usual(start: &RolloutStart, deed: &str) -> String {
+pub fn usual(start: &RolloutStart, command: &str) -> String {
     let last = start.brokers.last().map_or("", |id| id);
-    match deed {
+    match command {
         "restart" => "all".to_owned(),
         "add" => start.next_broker.clone(),
         "scale" => (start.brokers.len() + 1).to_string(),
@@ -113,8 +113,8 @@ impl Way {
 /// A step of a rollout as a person puts it together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Act {
-    /// One of [`DEEDS`].
-    pub deed: String,
+    /// One of [`COMMANDS`].
+    pub command: String,
     /// To which broker; of a restart several or `all`; how many brokers; or `rule=variant`.
     pub what: String,
     /// `drain` or `crash`.
@@ -126,9 +126,9 @@ pub struct Act {
 impl Act {
     /// As `kaas-orrery` and its package take it; a step that takes one broker stands there once for each.
     fn json(&self) -> String {
-        let Self { deed, what, .. } = self;
+        let Self { command, what, .. } = self;
         let what = what.trim();
-        match deed.as_str() {
+        match command.as_str() {
             "restart" => {
                 let ids = match what {
                     "all" => quoted(what),
@@ -145,8 +145,10 @@ impl Act {
                 format!("{{\"rule\":{rule},\"variant\":{variant}}}")
             }
             _ => {
-                let deed = quoted(deed);
-                let each = names(what).into_iter().map(|id| format!("{{{deed}:{id}}}"));
+                let command = quoted(command);
+                let each = names(what)
+                    .into_iter()
+                    .map(|id| format!("{{{command}:{id}}}"));
                 each.collect::<Vec<_>>().join(",")
             }
         }
@@ -167,9 +169,9 @@ fn count(text: &str) -> String {
 
 impl Default for Act {
     fn default() -> Self {
-        let [deed, what, how, batch] = ["restart", "all", "drain", "1"].map(str::to_owned);
+        let [command, what, how, batch] = ["restart", "all", "drain", "1"].map(str::to_owned);
         Self {
-            deed,
+            command,
             what,
             how,
             batch,
@@ -223,9 +225,9 @@ mod tests {
     #[test]
     fn steps_of_a_person_are_those_of_the_command() {
         let start = start();
-        let own = |deed: &str, what: &str| {
+        let own = |command: &str, what: &str| {
             let act = Act {
-                deed: deed.to_owned(),
+                command: command.to_owned(),
                 what: what.to_owned(),
                 ..Act::default()
             };
@@ -262,8 +264,8 @@ mod tests {
                 "step 1: A new broker needs a name.",
             ]
         );
-        let act = |deed: &str, what: &str| Act {
-            deed: deed.to_owned(),
+        let act = |command: &str, what: &str| Act {
+            command: command.to_owned(),
             what: what.to_owned(),
             ..Act::default()
         };

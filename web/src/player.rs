@@ -127,7 +127,7 @@ mod tests {
     use yew::Reducible as _;
 
     use super::*;
-    use crate::model::Deed;
+    use crate::model::UserCommand;
     use crate::state::Action;
 
     fn after(state: Rc<State>, actions: impl IntoIterator<Item = Action>) -> Rc<State> {
@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn whatever_a_person_does_to_the_cluster_stops_it() {
         for action in [
-            Action::Do(Deed::Recompute),
+            Action::Do(UserCommand::Recompute),
             Action::Undo,
             Action::Seek(2),
             Action::Rule("divisor", "alive-count"),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::assignment::Assignment;
+use orrery::base::messages::Locale;
 use orrery::sim::session::Edit;
 use orrery::volume::Severity;
 use serde::{Deserialize, Serialize};
@@ -15,7 +16,7 @@ use crate::density::Density;
 use crate::keep;
 use crate::link::Linked;
 use crate::messages::{keys, say, tell};
-use crate::model::{Deed, Model, Version};
+use crate::model::{Model, UserCommand, Version};
 use crate::open::Opened;
 use crate::player::{self, Act, Player};
 use crate::same::Same;
@@ -81,7 +82,7 @@ pub struct State {
     /// How often another session has come onto the stage.
     pub opened: u32,
     /// Language of the sentences.
-    pub tongue: Tongue,
+    pub locale: Locale,
     /// Editor section opened over the stage (narrow screens).
     pub drawer: Option<Section>,
     /// Whether the inspector covers the stage (phone).
@@ -328,16 +329,6 @@ pub enum Menu {
     Palette,
 }
 
-/// Languages of the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tongue {
-    /// English.
-    #[default]
-    English,
-    /// Simplified Chinese.
-    Chinese,
-}
-
 /// A section of the editors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
@@ -357,7 +348,7 @@ pub enum Section {
 #[derive(Clone, Debug)]
 pub enum Action {
     /// A change of the cluster.
-    Do(Deed),
+    Do(UserCommand),
     /// Edits as the core takes them, each one step.
     Edits(Rc<[Edit]>),
     /// One step back.
@@ -421,7 +412,7 @@ pub enum Action {
     /// The scenario gets this title.
     Rename(String),
     /// The sentences are in this language from now on.
-    Tongue(Tongue),
+    Locale(Locale),
     /// Editor over the stage.
     Drawer(Option<Section>),
     /// Inspector over the stage.
@@ -495,7 +486,7 @@ impl State {
             system_theme: Theme::Light,
             changes: 0,
             opened: 0,
-            tongue: Tongue::default(),
+            locale: Locale::default(),
             drawer: None,
             sheet: false,
             volume: None,
@@ -531,7 +522,11 @@ impl State {
 
     fn is_long(&self, action: &Action) -> bool {
         match action {
-            Action::Do(Deed::Touch(groups) | Deed::Quiet(groups)) if groups.len() > LARGE => true,
+            Action::Do(UserCommand::Touch(groups) | UserCommand::Quiet(groups))
+                if groups.len() > LARGE =>
+            {
+                true
+            }
             Action::Do(_)
             | Action::Undo
             | Action::Redo
@@ -628,7 +623,8 @@ impl State {
             return self;
         }
         let manual = self.manual;
-        let mut next = self.change(|model| model.push(Deed::Write(text.to_string()), manual));
+        let mut next =
+            self.change(|model| model.push(UserCommand::Write(text.to_string()), manual));
         if next.notice.is_none() {
             next.draft = None;
             next.notice = match next.scene.0.behind() {
@@ -740,9 +736,9 @@ impl Reducible for State {
         }
         next.changes += u32::from(action.is_change());
         match action {
-            Action::Do(deed) => {
+            Action::Do(command) => {
                 let manual = next.manual;
-                next = next.change(|model| model.push(deed, manual));
+                next = next.change(|model| model.push(command, manual));
             }
             Action::Edits(edits) => next = next.change(|model| model.edits(&edits)),
             // What is not seen is not changed.
@@ -810,7 +806,7 @@ impl Reducible for State {
                 next.chosen_theme = (other != next.system_theme).then_some(other);
             }
             Action::SystemTheme(theme) => next.system_theme = theme,
-            Action::Tongue(tongue) => next.tongue = tongue,
+            Action::Locale(locale) => next.locale = locale,
             Action::Drawer(section) => next.drawer = section,
             Action::Sheet(open) => next.sheet = open,
             Action::Page(list, first) => {
@@ -937,24 +933,6 @@ impl Filter {
     }
 }
 
-impl Tongue {
-    /// The other language.
-    pub const fn other(self) -> Self {
-        match self {
-            Self::English => Self::Chinese,
-            Self::Chinese => Self::English,
-        }
-    }
-
-    /// Its tag, for the browser.
-    pub const fn tag(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::Chinese => "zh-Hans",
-        }
-    }
-}
-
 impl Marks {
     fn toggle(&mut self, mark: Mark) {
         let flag = match mark {
@@ -1003,7 +981,7 @@ mod tests {
     }
 
     fn kill(broker: &str) -> Action {
-        Action::Do(Deed::Health(Arc::from(broker), Health::Dead))
+        Action::Do(UserCommand::Health(Arc::from(broker), Health::Dead))
     }
 
     fn counts(state: &State) -> Vec<(String, usize, usize, usize)> {
@@ -1058,7 +1036,10 @@ mod tests {
     #[test]
     fn a_refused_command_says_so_and_changes_nothing() {
         let before = page();
-        let state = after(before.clone(), [Action::Do(Deed::Add("kaas-0".to_owned()))]);
+        let state = after(
+            before.clone(),
+            [Action::Do(UserCommand::Add("kaas-0".to_owned()))],
+        );
         assert_eq!(state.scene, before.scene);
         assert_eq!(state.model.trace(), before.model.trace());
         let notice = state.notice.clone().unwrap();
@@ -1131,9 +1112,9 @@ mod tests {
         let steps = [
             Action::Manual(true),
             kill("kaas-4"),
-            Action::Do(Deed::Recompute),
-            Action::Do(Deed::Read),
-            Action::Do(Deed::Sweep),
+            Action::Do(UserCommand::Recompute),
+            Action::Do(UserCommand::Read),
+            Action::Do(UserCommand::Sweep),
         ];
         let before = page();
         let state = after(before.clone(), steps);
@@ -1165,7 +1146,7 @@ mod tests {
             .map(|id| (*id).to_owned())
             .chain([long])
             .collect();
-        let state = after(page(), [Action::Do(Deed::Touch(groups.clone()))]);
+        let state = after(page(), [Action::Do(UserCommand::Touch(groups.clone()))]);
         assert_eq!(state.notice.clone(), None);
         for group in &groups {
             let chip = state.scene.0.chip(group).unwrap();
@@ -1187,7 +1168,7 @@ mod tests {
             page(),
             [
                 kill("kaas-4"),
-                Action::Do(Deed::Touch(vec!["new.group".to_owned()])),
+                Action::Do(UserCommand::Touch(vec!["new.group".to_owned()])),
             ],
         );
         let text = state.model.scenario().unwrap();
@@ -1277,7 +1258,10 @@ mod tests {
         assert_eq!((chip.epoch, chip.state), (None, None));
         let back = after(
             crashed,
-            [Action::Do(Deed::Health(Arc::from("a-1"), Health::Alive))],
+            [Action::Do(UserCommand::Health(
+                Arc::from("a-1"),
+                Health::Alive,
+            ))],
         );
         assert_eq!(back.scene.0.totals.moved, 1);
     }
@@ -1323,7 +1307,7 @@ mod tests {
     #[test]
     fn what_takes_long_begins_after_the_page_has_said_so() {
         let groups = (0..1200).map(|n| format!("group-{n}")).collect();
-        let said = after(page(), [Action::Do(Deed::Touch(groups))]);
+        let said = after(page(), [Action::Do(UserCommand::Touch(groups))]);
         assert_eq!((said.waiting.len(), said.scene.0.chips.len()), (1, 38));
         let done = after(said, [Action::Begin]);
         assert_eq!((done.waiting.len(), done.scene.0.chips.len()), (0, 1238));

@@ -35,7 +35,7 @@ pub fn App(start: &Start) -> Html {
     let over = use_state_eq(|| false);
     use_listeners(&reducer.dispatcher());
     use_effect_with(reducer.theme, |theme| browser::set_theme(*theme));
-    use_effect_with(reducer.tongue, |tongue| browser::set_tongue(*tongue));
+    use_effect_with(reducer.locale, |locale| browser::set_locale(*locale));
     use_effect_with(reducer.chosen_theme, |chosen| browser::keep_theme(*chosen));
     let kept = use_mut_ref(|| true);
     use_effect_with(reducer.draft.clone(), {
@@ -93,17 +93,17 @@ pub fn App(start: &Start) -> Html {
                 {
                     match shared.state.view {
                         // What they have drawn and kept is in one language.
-                        View::Snapshot => html! { <key={shared.state.tongue.tag()}>{ snapshot::snapshot(&shared) }</> },
-                        View::Run => html! { <Running key={shared.state.tongue.tag()} ..shared.clone() /> },
-                        View::Lessons => html! { <Lessons key={shared.state.tongue.tag()} ..shared.clone() /> },
-                        View::Compare => html! { <Compare key={shared.state.tongue.tag()} ..shared.clone() /> },
-                        View::Prove => html! { <Prove key={shared.state.tongue.tag()} ..shared.clone() /> },
+                        View::Snapshot => html! { <key={shared.state.locale.tag()}>{ snapshot::snapshot(&shared) }</> },
+                        View::Run => html! { <Running key={shared.state.locale.tag()} ..shared.clone() /> },
+                        View::Lessons => html! { <Lessons key={shared.state.locale.tag()} ..shared.clone() /> },
+                        View::Compare => html! { <Compare key={shared.state.locale.tag()} ..shared.clone() /> },
+                        View::Prove => html! { <Prove key={shared.state.locale.tag()} ..shared.clone() /> },
                         View::Stage => html! {
                             <>
                                 { stage::stage(&shared) }
                                 <selection::Selection ..shared.clone() />
                                 { selection::peek(&shared) }
-                                <timeline::Timeline ..shared.clone() />
+                                <timeline::TimelinePanel ..shared.clone() />
                             </>
                         },
                     }

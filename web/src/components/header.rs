@@ -1,5 +1,6 @@
 //! The top bar: name, scenario, views and tools.
 
+use orrery::base::messages::Locale;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -7,7 +8,7 @@ use super::scenarios::Scenarios;
 use super::{Shared, more, share};
 use crate::messages::{keys, say, t};
 use crate::model::Model;
-use crate::state::{Action, Menu, Theme, Tongue, View};
+use crate::state::{Action, Menu, Theme, View};
 use crate::{browser, open, ui};
 
 /// The top bar.
@@ -73,11 +74,11 @@ fn tools(shared: &Shared) -> Html {
     let redoable = model.and_then(Model::redoable);
     let undo = undoable.as_ref().map_or_else(
         || t(keys::UNDO),
-        |deed| say(keys::UNDO_DEED).name("deed", &deed.text()).text(),
+        |command| say(keys::UNDO_DEED).name("deed", &command.text()).text(),
     );
     let redo = redoable.as_ref().map_or_else(
         || t(keys::REDO),
-        |deed| say(keys::REDO_DEED).name("deed", &deed.text()).text(),
+        |command| say(keys::REDO_DEED).name("deed", &command.text()).text(),
     );
     let theme_icon = if state.theme == Theme::Dark {
         "sun"
@@ -131,15 +132,15 @@ fn opens(
 
 /// The two languages, each in its own words.
 fn language(shared: &Shared) -> Html {
-    let tongue = shared.state.tongue;
+    let locale = shared.state.locale;
     let dispatch = shared.dispatch.clone();
-    let onclick = Callback::from(move |_: MouseEvent| browser::switch_tongue(tongue, &dispatch));
-    let word = |own: Tongue, word: &'static str| {
-        html! { <b lang={own.tag()} class={classes!((own == tongue).then_some("on"))}>{ word }</b> }
+    let onclick = Callback::from(move |_: MouseEvent| browser::switch_locale(locale, &dispatch));
+    let word = |own: Locale, word: &'static str| {
+        html! { <b lang={own.tag()} class={classes!((own == locale).then_some("on"))}>{ word }</b> }
     };
     html! {
         <button class="btn ghost lang" title={format!("{} (L)", t(keys::LANGUAGE))} aria-keyshortcuts="L" {onclick}>
-            { word(Tongue::English, "EN") }<i>{ "/" }</i>{ word(Tongue::Chinese, "中文") }
+            { word(Locale::English, "EN") }<i>{ "/" }</i>{ word(Locale::Chinese, "中文") }
         </button>
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::Shared;
 use crate::browser;
 use crate::messages::{keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::scene::Card;
 use crate::state::{Action, State};
 use crate::ui;
@@ -39,16 +39,16 @@ pub fn HealthControl(props: &HealthProps) -> Html {
         .unwrap_or(card.health);
     let press = |health: Health| {
         let (shared, pressed) = (shared.clone(), pressed.setter());
-        let deed = Action::Do(Deed::Health(id.clone(), health));
+        let command = Action::Do(UserCommand::Health(id.clone(), health));
         Callback::from(move |_: MouseEvent| {
-            let (dispatch, deed) = (shared.dispatch.clone(), deed.clone());
+            let (dispatch, command) = (shared.dispatch.clone(), command.clone());
             if !shared.state.is_large() {
-                return dispatch.dispatch(deed);
+                return dispatch.dispatch(command);
             }
             pressed.set(Some(health));
             let pressed = pressed.clone();
             browser::after_paint(move || {
-                dispatch.dispatch(deed);
+                dispatch.dispatch(command);
                 pressed.set(None);
             });
         })
@@ -115,7 +115,7 @@ fn waiting(state: &State, card: &Card) -> Option<Health> {
     let waiting = state.waiting.iter().rev();
     waiting
         .filter_map(|action| match &**action {
-            Action::Do(Deed::Health(id, health)) if *id == card.id => Some(*health),
+            Action::Do(UserCommand::Health(id, health)) if *id == card.id => Some(*health),
             _ => None,
         })
         .next()
@@ -138,8 +138,8 @@ mod tests {
             "19 groups would move: 10 to kaas-4, 9 to kaas-0."
         );
         assert_eq!(told(&state, Health::Alive), None);
-        let deed = Deed::Health("kaas-2".into(), Health::Dead);
-        state = state.change(|model| model.push(deed, false));
+        let command = UserCommand::Health("kaas-2".into(), Health::Dead);
+        state = state.change(|model| model.push(command, false));
         assert_eq!(state.scene.0.totals.moved, 19);
     }
 }

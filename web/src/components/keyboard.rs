@@ -13,7 +13,7 @@ use super::Handle;
 use super::editors::file;
 use crate::density::Density;
 use crate::messages::{Key, keys};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::player::Act;
 use crate::state::{Action, Mark, Menu, Section, Selected, State, View};
 use crate::{browser, ui};
@@ -114,7 +114,7 @@ pub const KEYS: &[(Key, &[Binding])] = &[
             }),
             key(&["T"], keys::SWITCH_THEME, |_| Some(Action::SwitchTheme)),
             key(&["L"], keys::LANGUAGE, |press| {
-                browser::switch_tongue(press.state.tongue, press.dispatch);
+                browser::switch_locale(press.state.locale, press.dispatch);
                 None
             }),
             key(&["?"], keys::KEY_HELP, |_| Some(Action::Help(true))),
@@ -295,7 +295,7 @@ impl Press<'_> {
 
     fn health(&self, health: Health) -> Option<Action> {
         let broker = self.broker()?;
-        Some(Action::Do(Deed::Health(broker, health)))
+        Some(Action::Do(UserCommand::Health(broker, health)))
     }
 
     /// The broker whose card has the focus, else the selected one.

@@ -13,7 +13,7 @@ use super::share::{COPIES, DOWNLOADS};
 use crate::examples::{self, EXAMPLES};
 use crate::matching::Wanted;
 use crate::messages::{Key, keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::state::{Action, Selected, Theme};
 use crate::ui;
 
@@ -167,9 +167,9 @@ fn commands(shared: &Shared) -> Vec<Command> {
     let keyed =
         keyed.filter(|command| !["Ctrl K", "Esc"].contains(&command.keys.concat().as_str()));
     let plain = [
-        (keys::RECOMPUTE, "crown", Action::Do(Deed::Recompute)),
-        (keys::READ, "eye", Action::Do(Deed::Read)),
-        (keys::SWEEP, "broom", Action::Do(Deed::Sweep)),
+        (keys::RECOMPUTE, "crown", Action::Do(UserCommand::Recompute)),
+        (keys::READ, "eye", Action::Do(UserCommand::Read)),
+        (keys::SWEEP, "broom", Action::Do(UserCommand::Sweep)),
         (keys::INSTANT, "dot", Action::Manual(false)),
         (keys::MANUAL, "dot", Action::Manual(true)),
         (keys::THEME_SYSTEM, "sun", Action::Theme(None)),
@@ -195,7 +195,7 @@ fn commands(shared: &Shared) -> Vec<Command> {
 
 fn of_broker(id: &Arc<str>) -> [Command; 4] {
     let health = |key: Key, icon, health| {
-        let action = Action::Do(Deed::Health(id.clone(), health));
+        let action = Action::Do(UserCommand::Health(id.clone(), health));
         command(
             say(key).name("broker", id).text(),
             icon,

@@ -14,7 +14,7 @@ use super::table::Table;
 use super::{Shared, app, keyboard, trails};
 use crate::density::Density;
 use crate::messages::{Key, keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::scene::{Card, Chip, Scene};
 use crate::state::{Action, Mark, Selected};
 use crate::ui;
@@ -58,7 +58,9 @@ pub fn stage(shared: &Shared) -> Html {
 
 /// What stands there instead of brokers.
 pub fn no_brokers(shared: &Shared) -> Html {
-    let add = shared.on(Action::Do(Deed::Add(shared.state.model.next_broker())));
+    let add = shared.on(Action::Do(UserCommand::Add(
+        shared.state.model.next_broker(),
+    )));
     html! {
         <div class="empty"><p>{ t(keys::NO_BROKERS) }</p><p><button type="button" class="btn" onclick={add}>{ ui::icon("plus") }{ t(keys::ADD_BROKER) }</button></p></div>
     }
@@ -155,17 +157,21 @@ fn choice(shared: &Shared, on: bool, label: String, action: Action) -> Html {
 fn commands(shared: &Shared, scene: &Scene) -> Html {
     let behind = scene.behind() > 0;
     let manual = shared.state.manual;
-    let button = |shown: bool, icon: &'static str, label: String, hint: String, deed: Deed| {
+    let button = |shown: bool,
+                  icon: &'static str,
+                  label: String,
+                  hint: String,
+                  command: UserCommand| {
         if !shown {
             return Html::default();
         }
-        html! { <button type="button" class="btn sm" title={hint} onclick={shared.on(Action::Do(deed))}>{ ui::icon(icon) }<span>{ label }</span></button> }
+        html! { <button type="button" class="btn sm" title={hint} onclick={shared.on(Action::Do(command))}>{ ui::icon(icon) }<span>{ label }</span></button> }
     };
     html! {
         <>
-            { button(manual, "crown", t(keys::RECOMPUTE), t(keys::RECOMPUTE_HINT), Deed::Recompute) }
-            { button(manual || behind, "eye", t(keys::READ), t(keys::READ_HINT), Deed::Read) }
-            { button(manual || (!behind && scene.totals.ghosts > 0), "broom", t(keys::SWEEP), t(keys::SWEEP_HINT), Deed::Sweep) }
+            { button(manual, "crown", t(keys::RECOMPUTE), t(keys::RECOMPUTE_HINT), UserCommand::Recompute) }
+            { button(manual || behind, "eye", t(keys::READ), t(keys::READ_HINT), UserCommand::Read) }
+            { button(manual || (!behind && scene.totals.ghosts > 0), "broom", t(keys::SWEEP), t(keys::SWEEP_HINT), UserCommand::Sweep) }
         </>
     }
 }

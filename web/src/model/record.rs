@@ -306,7 +306,7 @@ mod tests {
 
     use super::*;
     use crate::link;
-    use crate::model::Deed;
+    use crate::model::UserCommand;
     use crate::view_state::ViewState;
 
     #[test]
@@ -370,10 +370,16 @@ mod tests {
     fn the_example_comes_back_with_the_same_steps() {
         let mut model = Model::demo();
         model
-            .push(Deed::Health(Arc::from("kaas-4"), Health::Dead), false)
+            .push(
+                UserCommand::Health(Arc::from("kaas-4"), Health::Dead),
+                false,
+            )
             .unwrap();
         model
-            .push(Deed::Quiet(vec!["a".to_owned(), "b".to_owned()]), false)
+            .push(
+                UserCommand::Quiet(vec!["a".to_owned(), "b".to_owned()]),
+                false,
+            )
             .unwrap();
         let text = link::write(&model, &ViewState::default(), link::LONGEST).unwrap();
         println!("{} characters", text.len());
@@ -414,14 +420,18 @@ mod tests {
         match random.below(20) {
             0..=4 => {
                 let health = random.of(&[Health::Alive, Health::Draining, Health::Dead]);
-                model.push(Deed::Health(broker, health), manual)
+                model.push(UserCommand::Health(broker, health), manual)
             }
-            5 => model.push(Deed::Add(model.next_broker()), manual),
-            6 => model.push(Deed::Remove(broker), manual),
-            7 | 8 => model.push(Deed::Touch(groups(random)), manual),
-            9 => model.push(Deed::Quiet(groups(random)), manual),
+            5 => model.push(UserCommand::Add(model.next_broker()), manual),
+            6 => model.push(UserCommand::Remove(broker), manual),
+            7 | 8 => model.push(UserCommand::Touch(groups(random)), manual),
+            9 => model.push(UserCommand::Quiet(groups(random)), manual),
             10 => model.push(
-                random.of(&[Deed::Recompute, Deed::Read, Deed::Sweep]),
+                random.of(&[
+                    UserCommand::Recompute,
+                    UserCommand::Read,
+                    UserCommand::Sweep,
+                ]),
                 manual,
             ),
             11 => {
@@ -432,7 +442,7 @@ mod tests {
                     "{\"a\": 1, \"a\": 2}".to_owned(),
                     "torn".to_owned(),
                 ];
-                model.push(Deed::Write(random.of(&texts)), manual)
+                model.push(UserCommand::Write(random.of(&texts)), manual)
             }
             12 => model.edit(Edit::Advance {
                 ms: random.below(9000) + 1,

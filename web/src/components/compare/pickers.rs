@@ -110,7 +110,7 @@ fn versions(shared: &Shared, moments: &[Moment]) -> (Html, Html) {
         let shown = moments.get(at).map(|moment| {
             (
                 moment.badge(),
-                if same { &moment.deed } else { &moment.facts },
+                if same { &moment.command } else { &moment.facts },
             )
         });
         html! {

@@ -187,22 +187,22 @@ fn form(start: &RolloutStart, acts: &UseStateHandle<Vec<Act>>) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| run());
         html! { <button type="button" class="btn sm" {onclick}>{ ui::icon(icon) }{ t(key) }</button> }
     };
-    let all = DEEDS
+    let all = COMMANDS
         .iter()
-        .map(|(deed, _)| (*deed, plan::usual(start, deed)));
+        .map(|(command, _)| (*command, plan::usual(start, command)));
     let usual: Rc<[(&str, String)]> = all.collect();
     let row = |at: usize, act: &Act| {
         // Which part of the step, its name, what it is, and what it can be; what is free has no options.
         let field = |part: Part, name: Key, options: Vec<(String, String)>| {
             let mut present = act.clone();
             let value = part(&mut present).clone();
-            let (acts, deed, usual) = (acts.clone(), act.deed.clone(), usual.clone());
+            let (acts, command, usual) = (acts.clone(), act.command.clone(), usual.clone());
             let onchange = Callback::from(move |value: String| {
                 let mut next = (*acts).clone();
                 if let Some(act) = next.get_mut(at) {
                     *part(act) = value;
-                    if act.deed != deed {
-                        let usual = usual.iter().find(|(deed, _)| *deed == act.deed);
+                    if act.command != command {
+                        let usual = usual.iter().find(|(command, _)| *command == act.command);
                         act.what = usual.map(|(_, what)| what.clone()).unwrap_or_default();
                     }
                 }
@@ -216,7 +216,7 @@ fn form(start: &RolloutStart, acts: &UseStateHandle<Vec<Act>>) -> Html {
             }
         };
         let word = |(word, key): &(&str, Key)| ((*word).to_owned(), t(*key));
-        let what = match act.deed.as_str() {
+        let what = match act.command.as_str() {
             "down" | "drain" | "remove" => {
                 let ids = start.brokers.iter().map(ToString::to_string);
                 ids.map(|id| (id.clone(), id)).collect()
@@ -226,9 +226,9 @@ fn form(start: &RolloutStart, acts: &UseStateHandle<Vec<Act>>) -> Html {
         };
         html! {
             <li key={at}>
-                { field(|act| &mut act.deed, keys::PLAN_DEED, DEEDS.iter().map(word).collect()) }
+                { field(|act| &mut act.command, keys::PLAN_DEED, COMMANDS.iter().map(word).collect()) }
                 { field(|act| &mut act.what, keys::PLAN_WHAT, what) }
-                if act.deed == "restart" {
+                if act.command == "restart" {
                     { field(|act| &mut act.how, keys::PLAN_HOW, HOWS.iter().map(word).collect()) }
                     { field(|act| &mut act.batch, keys::PLAN_BATCH, Vec::new()) }
                 }
@@ -591,7 +591,7 @@ type Part = fn(&mut Act) -> &mut String;
 type Edit = Rc<dyn Fn(&mut Vec<Act>)>;
 type Sum = fn(&Impact) -> u64;
 
-const DEEDS: &[(&str, Key)] = &[
+const COMMANDS: &[(&str, Key)] = &[
     ("restart", keys::PLAN_RESTART),
     ("down", keys::PLAN_STOP),
     ("drain", keys::PLAN_DRAIN),

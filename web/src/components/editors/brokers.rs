@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{Open, summary};
 use crate::components::Shared;
 use crate::messages::{keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::scene::Card;
 use crate::state::Action;
 use crate::ui;
@@ -29,10 +29,14 @@ pub fn Brokers(props: &Open) -> Html {
                     .filter(|name| !name.is_empty())
                     .unwrap_or_else(|| next.clone());
                 // What is refused stays in the field.
-                if model.clone().push(Deed::Add(name.clone()), false).is_ok() {
+                if model
+                    .clone()
+                    .push(UserCommand::Add(name.clone()), false)
+                    .is_ok()
+                {
                     input.set_value("");
                 }
-                dispatch.dispatch(Action::Do(Deed::Add(name)));
+                dispatch.dispatch(Action::Do(UserCommand::Add(name)));
             }
         })
     };
@@ -66,7 +70,7 @@ fn row(shared: &Shared, card: &Card) -> Html {
             <b title={card.id.to_string()}>{ ui::name(&card.id) }</b>
             { ui::health_pill(card.health) }
             <button class="btn sm icon ghost" title={remove.clone()} aria-label={remove}
-                onclick={shared.on(Action::Do(Deed::Remove(card.id.clone())))}>{ ui::icon("x") }</button>
+                onclick={shared.on(Action::Do(UserCommand::Remove(card.id.clone())))}>{ ui::icon("x") }</button>
         </div>
     }
 }

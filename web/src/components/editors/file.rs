@@ -54,9 +54,9 @@ pub fn File(props: &Open) -> Html {
                     { verdict(shared) }
                     if state.draft.is_some() {
                         <span class="deeds">
-                            <button class="btn sm ghost" onclick={deed(shared, Action::Revert)}>{ t(keys::REVERT) }</button>
+                            <button class="btn sm ghost" onclick={command(shared, Action::Revert)}>{ t(keys::REVERT) }</button>
                             <button class="btn sm" disabled={state.problem.is_some()} title={t(keys::APPLY_HINT)}
-                                aria-keyshortcuts="Control+Enter" onclick={deed(shared, Action::Apply)}>{ t(keys::APPLY) }</button>
+                                aria-keyshortcuts="Control+Enter" onclick={command(shared, Action::Apply)}>{ t(keys::APPLY) }</button>
                         </span>
                     }
                 </div>
@@ -66,7 +66,7 @@ pub fn File(props: &Open) -> Html {
 }
 
 /// The button is gone afterwards, and the focus returns to the text.
-fn deed(shared: &Shared, action: Action) -> Callback<MouseEvent> {
+fn command(shared: &Shared, action: Action) -> Callback<MouseEvent> {
     let dispatch = shared.dispatch.clone();
     Callback::from(move |_| {
         dispatch.dispatch(action.clone());

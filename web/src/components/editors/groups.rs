@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::components::Shared;
 use crate::keep;
 use crate::messages::{Say, keys, say, t, tell};
-use crate::model::{Deed, Sorted};
+use crate::model::{Sorted, UserCommand};
 use crate::scene::Chip;
 use crate::state::{Action, Selected};
 use crate::ui;
@@ -36,8 +36,12 @@ pub fn Groups(shared: &Shared) -> Html {
             // What was refused stays in the field.
             text.set(sorted.refused.join("\n"));
             if !sorted.new.is_empty() {
-                let deed = if quiet { Deed::Quiet } else { Deed::Touch };
-                shared.dispatch.dispatch(Action::Do(deed(sorted.new)));
+                let command = if quiet {
+                    UserCommand::Quiet
+                } else {
+                    UserCommand::Touch
+                };
+                shared.dispatch.dispatch(Action::Do(command(sorted.new)));
             }
         })
     };
@@ -132,7 +136,7 @@ fn row(shared: &Shared, chip: &Chip) -> Html {
             }
             if chip.state.is_none() && chip.coordinator.is_some() {
                 <button class="btn sm icon ghost" title={join.clone()} aria-label={join}
-                    onclick={shared.on(Action::Do(Deed::Touch(vec![id.to_string()])))}>{ ui::icon("plus") }</button>
+                    onclick={shared.on(Action::Do(UserCommand::Touch(vec![id.to_string()])))}>{ ui::icon("plus") }</button>
             } else {
                 <span class="st" role="img" title={state.clone()} aria-label={state}>{ ui::icon(ui::state_icon(chip.state)) }</span>
             }
@@ -188,7 +192,7 @@ fn remove_file(shared: &Shared, id: &Arc<str>) {
     // Of a group that has neither only its clients knew.
     shared
         .dispatch
-        .dispatch(Action::Do(Deed::RemoveOffsets(id.clone())));
+        .dispatch(Action::Do(UserCommand::RemoveOffsets(id.clone())));
     if has_file {
         shared.dispatch.dispatch(told(say(keys::REMOVED_BY_HAND)));
     }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::components::Shared;
 use crate::messages::{keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::state::Action;
 use crate::ui;
 
@@ -24,7 +24,7 @@ pub fn Topics(shared: &Shared) -> Html {
             let fields = name.cast::<HtmlInputElement>().zip(partitions.cast());
             if let Some((name, partitions)) = fields {
                 let count = number(&partitions);
-                dispatch.dispatch(Action::Do(Deed::CreateTopic(name.value(), count)));
+                dispatch.dispatch(Action::Do(UserCommand::CreateTopic(name.value(), count)));
                 name.set_value("");
             }
         })
@@ -55,7 +55,7 @@ fn row(shared: &Shared, topic: Arc<str>, partitions: u32) -> Html {
                 let asked = number(&input);
                 // What the core refuses does not stay in the field.
                 input.set_value(&partitions.to_string());
-                dispatch.dispatch(Action::Do(Deed::AddPartitions(topic.clone(), asked)));
+                dispatch.dispatch(Action::Do(UserCommand::AddPartitions(topic.clone(), asked)));
             }
         })
     };
@@ -64,7 +64,7 @@ fn row(shared: &Shared, topic: Arc<str>, partitions: u32) -> Html {
             <b title={topic.to_string()}>{ ui::name(&topic) }</b>
             <label class="field num"><input type="number" min={partitions.to_string()} value={partitions.to_string()} aria-label={label} {onchange} /></label>
             <button class="btn sm icon ghost" title={delete.clone()} aria-label={delete}
-                onclick={shared.on(Action::Do(Deed::DeleteTopic(topic)))}>{ ui::icon("x") }</button>
+                onclick={shared.on(Action::Do(UserCommand::DeleteTopic(topic)))}>{ ui::icon("x") }</button>
         </div>
     }
 }

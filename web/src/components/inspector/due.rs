@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::components::Shared;
 use crate::messages::{Say, keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::state::Action;
 use crate::ui;
 
@@ -17,14 +17,16 @@ pub fn list(shared: &Shared, next: &[Pending]) -> Html {
     };
     let now = shared.state.model.now();
     let more = next.len().saturating_sub(NEXT_MAX);
-    let (deed, label) = match first {
+    let (command, label) = match first {
         Pending::Timer(_) | Pending::Reload(_) if first.at().is_some() => {
             let ms = first.at().unwrap_or_default().saturating_sub(now);
             let label = say(keys::LET_PASS).name("seconds", &seconds(ms));
-            (Deed::Wait(ms), label)
+            (UserCommand::Wait(ms), label)
         }
-        Pending::Reload(look) if look.version.is_none() => (Deed::Sweep, say(keys::LET_SWEEP)),
-        _ => (Deed::Read, say(keys::LET_READ)),
+        Pending::Reload(look) if look.version.is_none() => {
+            (UserCommand::Sweep, say(keys::LET_SWEEP))
+        }
+        _ => (UserCommand::Read, say(keys::LET_READ)),
     };
     html! {
         <>
@@ -41,7 +43,7 @@ pub fn list(shared: &Shared, next: &[Pending]) -> Html {
                 }) }
             </ol>
             if more > 0 { <p class="hint">{ say(keys::AND_MORE).count("count", more).text() }</p> }
-            <button type="button" class="btn sm let" onclick={shared.on(Action::Do(deed))}>{ ui::icon("stepf") }{ label.text() }</button>
+            <button type="button" class="btn sm let" onclick={shared.on(Action::Do(command))}>{ ui::icon("stepf") }{ label.text() }</button>
         </>
     }
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::nav::Part;
 use super::{Subject, section, somebody};
 use crate::messages::{Say, keys, say, t};
-use crate::model::Deed;
+use crate::model::UserCommand;
 use crate::state::Action;
 use crate::ui;
 
@@ -38,10 +38,10 @@ pub fn WhatIf(subject: &Subject) -> Html {
             </>
         };
         let class = is_same.then_some("same");
-        match deed(act) {
-            Some((deed, told)) => {
+        match command(act) {
+            Some((command, told)) => {
                 let title = say(keys::TRY_IT).name("deed", &told.text()).text();
-                html! { <li {class}><button type="button" {title} onclick={shared.on(Action::Do(deed))}>{ content }</button></li> }
+                html! { <li {class}><button type="button" {title} onclick={shared.on(Action::Do(command))}>{ content }</button></li> }
             }
             None => html! { <li {class}><div>{ content }</div></li> },
         }
@@ -90,7 +90,7 @@ fn words(act: &Hypothesis) -> Say {
 }
 
 /// What the act is on the stage; of several healths the last one. An entry is written in the editor.
-fn deed(act: &Hypothesis) -> Option<(Deed, Say)> {
+fn command(act: &Hypothesis) -> Option<(UserCommand, Say)> {
     match act {
         Hypothesis::Health(broker, healths) => {
             let health = *healths.last()?;
@@ -101,15 +101,15 @@ fn deed(act: &Hypothesis) -> Option<(Deed, Say)> {
             };
             let broker: Arc<str> = Arc::from(broker.as_str());
             let told = say(key).name("broker", &broker);
-            Some((Deed::Health(broker, health), told))
+            Some((UserCommand::Health(broker, health), told))
         }
         Hypothesis::Remove(broker) => {
-            let deed = Deed::Remove(Arc::from(broker.as_str()));
-            Some((deed, say(keys::DID_REMOVE).name("broker", broker)))
+            let command = UserCommand::Remove(Arc::from(broker.as_str()));
+            Some((command, say(keys::DID_REMOVE).name("broker", broker)))
         }
         Hypothesis::Add(broker) => {
-            let deed = Deed::Add(broker.clone());
-            Some((deed, say(keys::DID_ADD).name("broker", broker)))
+            let command = UserCommand::Add(broker.clone());
+            Some((command, say(keys::DID_ADD).name("broker", broker)))
         }
         Hypothesis::DropEntry | Hypothesis::Entry { .. } => None,
     }

@@ -375,7 +375,7 @@ fn one(
                     if let Some(why) = why { <p><b>{ t(keys::WHY_IT_MATTERS) }</b>{ " " }{ why }</p> }
                     { text_at(volume, finding) }
                     <p><b>{ t(keys::WHAT_TO_DO) }</b>{ " " }{ advice(finding) }</p>
-                    { deeds(shared, volume, finding, is_accepted, onaccept) }
+                    { commands(shared, volume, finding, is_accepted, onaccept) }
                 </div>
             }
         </li>
@@ -423,7 +423,7 @@ fn text_at(volume: &Opened, finding: &Finding) -> Html {
     }
 }
 
-fn deeds(
+fn commands(
     shared: &Shared,
     volume: &Opened,
     finding: &Finding,

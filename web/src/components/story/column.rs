@@ -175,7 +175,7 @@ fn new_id(story: &Story, group: &str) -> String {
 
 /// What else can happen to the client or the broker that somebody follows.
 fn of_selected(props: &Props) -> Html {
-    let (id, field, deeds) = match &props.story.selected {
+    let (id, field, commands) = match &props.story.selected {
         Some(Subject::Client(id)) => (id, "id", OF_CLIENT),
         Some(Subject::Broker(id)) => (id, "broker", OF_BROKER),
         _ => return Html::default(),
@@ -184,7 +184,7 @@ fn of_selected(props: &Props) -> Html {
         <>
             <h3>{ ui::name(id) }</h3>
             <div class="row">
-                { for deeds.iter().map(|(what, label)| {
+                { for commands.iter().map(|(what, label)| {
                     let step = format!("{{{what},\"{field}\":{}}}", quoted(id));
                     html! { <button type="button" class="btn sm" onclick={props.change(Change::Do(step))}>{ t(*label) }</button> }
                 }) }
@@ -194,9 +194,9 @@ fn of_selected(props: &Props) -> Html {
 }
 
 /// Steps without whom they are about, and what buttons call them.
-type Deeds = &'static [(&'static str, Key)];
+type Commands = &'static [(&'static str, Key)];
 
-const OF_CLIENT: Deeds = &[
+const OF_CLIENT: Commands = &[
     (r#""client":"crash""#, keys::CLIENT_DO_CRASH),
     (r#""client":"stop""#, keys::CLIENT_DO_STOP),
     (
@@ -206,7 +206,7 @@ const OF_CLIENT: Deeds = &[
     (r#""client":"pause","what":"poll""#, keys::CLIENT_DO_PAUSE),
     (r#""client":"resume""#, keys::CLIENT_DO_RESUME),
 ];
-const OF_BROKER: Deeds = &[
+const OF_BROKER: Commands = &[
     (r#""cluster":"isolate""#, keys::BROKER_DO_ISOLATE),
     (r#""cluster":"rejoin""#, keys::BROKER_DO_REJOIN),
     (r#""cluster":"cut""#, keys::BROKER_DO_CUT),

@@ -73,7 +73,7 @@ fn card(props: &SceneProps, place: &Place) -> Html {
                     if broker.controller { <span title={t(keys::CONTROLLER)}>{ ui::icon("crown") }</span> }
                     if let Some(version) = broker.version { <span class="ver" title={t(keys::APPLIED)}>{ format!("v{version}") }</span> }
                 </div>
-                <div class="row">{ ui::health_pill(broker.health) }{ deeds(props, &broker.id, broker.health) }</div>
+                <div class="row">{ ui::health_pill(broker.health) }{ commands(props, &broker.id, broker.health) }</div>
             </div>
             <div class="bd">{ for groups }</div>
         </article>
@@ -81,11 +81,11 @@ fn card(props: &SceneProps, place: &Place) -> Html {
 }
 
 /// What can happen to a broker at this moment.
-fn deeds(props: &SceneProps, broker: &str, health: Health) -> Html {
+fn commands(props: &SceneProps, broker: &str, health: Health) -> Html {
     let Some(changes) = &props.changes else {
         return Html::default();
     };
-    let deed = |word: &str, label: Key| {
+    let command = |word: &str, label: Key| {
         let step = format!("{{\"cluster\":\"{word}\",\"broker\":{}}}", quoted(broker));
         let onclick = changes.change(Change::Do(step));
         let label = say(label).name("broker", broker).text();
@@ -98,15 +98,15 @@ fn deeds(props: &SceneProps, broker: &str, health: Health) -> Html {
         html! { <button type="button" {key} class="btn sm" title={label.clone()} aria-label={label} {onclick}>{ t(short) }</button> }
     };
     let is_kaas = props.film.scenario().head.flavor == Flavor::Kaas;
-    let deeds = match health {
-        Health::Dead => vec![deed("restart", keys::PALETTE_START)],
+    let commands = match health {
+        Health::Dead => vec![command("restart", keys::PALETTE_START)],
         Health::Alive if is_kaas => vec![
-            deed("kill", keys::PALETTE_KILL),
-            deed("drain", keys::PALETTE_DRAIN),
+            command("kill", keys::PALETTE_KILL),
+            command("drain", keys::PALETTE_DRAIN),
         ],
-        _ => vec![deed("kill", keys::PALETTE_KILL)],
+        _ => vec![command("kill", keys::PALETTE_KILL)],
     };
-    html! { <span class="deeds">{ for deeds }</span> }
+    html! { <span class="deeds">{ for commands }</span> }
 }
 
 /// What [`Group`] gets.

@@ -45,7 +45,7 @@ fn row(props: &Props, at: usize, next: &Coming) -> Html {
     let after = next.after.map_or_else(|| t(keys::DUE_READY), from_now);
     html! {
         <li key={at}>
-            <button type="button" tabindex="-1" title={t(keys::DUE_LET)} onclick={props.shared.on(Action::Do(next.deed.clone()))}>
+            <button type="button" tabindex="-1" title={t(keys::DUE_LET)} onclick={props.shared.on(Action::Do(next.command.clone()))}>
                 <span class="t">{ after }</span>
                 { ui::icon(next.icon) }
                 <span class="x"><b>{ ui::name(next.group.as_ref().unwrap_or(&next.broker)) }</b>{ " " }<span class="dim">{ next.what.html() }</span></span>

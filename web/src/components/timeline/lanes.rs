@@ -6,19 +6,19 @@ use super::Props;
 use crate::messages::{keys, say, t};
 use crate::names;
 use crate::state::Action;
-use crate::tape::{Down, Lane, Mark, Sign, Tape, Window};
+use crate::timeline::{Down, Lane, Mark, Sign, Timeline, Window};
 use crate::ui;
 
 /// The lanes. A click goes to the step there; the slider above does the same by keys.
 pub fn lanes(props: &Props) -> Html {
-    let (state, tape) = (&props.shared.state, &props.film.tape);
-    let window = tape.window(state.model.cursor(), state.player.zoom);
-    let head = tape.stop(state.model.cursor());
+    let (state, timeline) = (&props.shared.state, &props.film.timeline);
+    let window = timeline.window(state.model.cursor(), state.player.zoom);
+    let head = timeline.stop(state.model.cursor());
     let onclick = {
         let (dispatch, film) = (props.shared.dispatch.clone(), props.film.clone());
         Callback::from(move |event: MouseEvent| {
             if let Some(x) = place_of(&event, window) {
-                dispatch.dispatch(Action::Seek(film.tape.nearest(x)));
+                dispatch.dispatch(Action::Seek(film.timeline.nearest(x)));
             }
         })
     };
@@ -30,21 +30,21 @@ pub fn lanes(props: &Props) -> Html {
         // Five brokers fit; the lanes of more scroll, also by keys.
         <div class="lanes" tabindex={(state.scene.0.cards.len() > 5).then_some("0")}>
             <div class="in" role="img" aria-label={t(keys::LANES)} {onclick}>
-                { ground(tape, window, head) }
-                <span class="nm hd"></span><svg class="ln hd">{ times(tape, window) }</svg>
-                { row(html! { <>{ ui::icon("crown") }{ t(keys::LANE_CONTROLLER) }</> }, &tape.controller, &[]) }
+                { ground(timeline, window, head) }
+                <span class="nm hd"></span><svg class="ln hd">{ times(timeline, window) }</svg>
+                { row(html! { <>{ ui::icon("crown") }{ t(keys::LANE_CONTROLLER) }</> }, &timeline.controller, &[]) }
                 { for state.scene.0.cards.iter().map(|card| {
-                    let lane = tape.broker(&card.id).unwrap_or(&none);
+                    let lane = timeline.broker(&card.id).unwrap_or(&none);
                     row(ui::name(&card.id), lane, &coming(props, head, &card.id))
                 }) }
-                { row(html! { t(keys::LANE_VOLUME) }, &tape.volume, &[]) }
-                { row(html! { t(keys::LANE_CLIENTS) }, &tape.clients, &[]) }
+                { row(html! { t(keys::LANE_VOLUME) }, &timeline.volume, &[]) }
+                { row(html! { t(keys::LANE_CLIENTS) }, &timeline.clients, &[]) }
             </div>
         </div>
     }
 }
 
-/// The place on the tape that was clicked.
+/// The place on the timeline that was clicked.
 fn place_of(event: &MouseEvent, window: Window) -> Option<u32> {
     let share = ui::share_clicked(event, ".ground")?;
     // Between 0 and the span, which is a u32.
@@ -52,9 +52,9 @@ fn place_of(event: &MouseEvent, window: Window) -> Option<u32> {
 }
 
 /// Steps as lines, the present one marked, what is not yet (or was undone) hatched.
-fn ground(tape: &Tape, window: Window, head: u32) -> Html {
-    let from = tape.stops.partition_point(|stop| *stop < window.start);
-    let stops = tape.stops.iter().skip(from);
+fn ground(timeline: &Timeline, window: Window, head: u32) -> Html {
+    let from = timeline.stops.partition_point(|stop| *stop < window.start);
+    let stops = timeline.stops.iter().skip(from);
     let mut last = None;
     let stops = stops
         .take_while(|stop| **stop <= window.start + window.span)
@@ -89,10 +89,12 @@ fn at(class: &'static str, share: f64, y: &'static str, what: Html) -> Html {
 }
 
 /// When it was what time. Two strokes stand for time that is cut short.
-fn times(tape: &Tape, window: Window) -> Html {
-    let from = tape.times.partition_point(|time| time.x <= window.start);
-    let first = from.checked_sub(1).and_then(|at| tape.times.get(at));
-    let seen = tape.times.iter().skip(from);
+fn times(timeline: &Timeline, window: Window) -> Html {
+    let from = timeline
+        .times
+        .partition_point(|time| time.x <= window.start);
+    let first = from.checked_sub(1).and_then(|at| timeline.times.get(at));
+    let seen = timeline.times.iter().skip(from);
     let seen = seen.take_while(|time| time.x <= window.start + window.span);
     let mut free = 0.0;
     let labels = first.into_iter().chain(seen).filter_map(|time| {
@@ -335,8 +337,8 @@ fn width(text: &str) -> f64 {
     text.chars().count() as f64 * 6.4
 }
 
-fn px(tape: u32, window: Window) -> f64 {
-    f64::from(tape) * PLOT_PX / f64::from(window.span)
+fn px(timeline: u32, window: Window) -> f64 {
+    f64::from(timeline) * PLOT_PX / f64::from(window.span)
 }
 
 /// About how wide the lanes are: decides which words have room.

@@ -22,19 +22,19 @@ use crate::messages::{Key, keys, t};
 use crate::player::Act;
 use crate::same::Same;
 use crate::state::{Action, Panel};
-use crate::tape::Tape;
+use crate::timeline::Timeline;
 use crate::{browser, model};
 
 /// The bottom region.
 #[component]
-pub fn Timeline(shared: &Shared) -> Html {
+pub fn TimelinePanel(shared: &Shared) -> Html {
     let state = &shared.state;
     let film = use_memo(state.model.edition(), |_| Film {
-        tape: Tape::new(&state.model),
+        timeline: Timeline::new(&state.model),
         index: Index::new(&state.model),
     });
     let due = use_memo(state.scene.clone(), |_| Due::new(&state.model));
-    use_player(shared, &film.tape);
+    use_player(shared, &film.timeline);
     let film = Same(film);
     let search = log::use_search(shared, &film);
     let opened = use_state(|| false);
@@ -74,7 +74,7 @@ pub struct Props {
 
 /// What is made of a history once, whatever step of it is shown.
 pub struct Film {
-    tape: Tape,
+    timeline: Timeline,
     index: Index,
 }
 
@@ -83,9 +83,9 @@ pub type Reel = Same<Film>;
 
 /// While the steps play, one timer at a time; it goes with the component. Nobody watches a hidden page.
 #[hook]
-fn use_player(shared: &Shared, tape: &Tape) {
+fn use_player(shared: &Shared, timeline: &Timeline) {
     let (player, steps) = (shared.state.player, shared.state.model.cursor());
-    let (dispatch, shown) = (shared.dispatch.clone(), tape.shown(steps));
+    let (dispatch, shown) = (shared.dispatch.clone(), timeline.shown(steps));
     use_effect_with(
         (player.playing, player.pace, steps),
         move |(playing, ..)| {

@@ -1,4 +1,4 @@
-//! Playing and stepping, the clock, and the tape with its versions.
+//! Playing and stepping, the clock, and the timeline with its versions.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::components::Shared;
 use crate::messages::{Key, Say, keys, say, t};
 use crate::player::{Act, PACES};
 use crate::state::Action;
-use crate::tape::share_of;
+use crate::timeline::share_of;
 use crate::{model, ui};
 
 /// The bar above the lanes.
@@ -23,7 +23,7 @@ pub fn transport(props: &Props) -> Html {
         false => ("btn sm icon play", "play", keys::PLAY, "Space"),
     };
     let zoom = |by: i32| {
-        let [now, then] = [0, by].map(|by| props.film.tape.window(at, player.zoom + by));
+        let [now, then] = [0, by].map(|by| props.film.timeline.window(at, player.zoom + by));
         (now.span != then.span).then_some(Act::Zoom(by))
     };
     let all = |buttons: &[(Face, Option<Act>)]| -> Html {
@@ -63,7 +63,7 @@ pub fn transport(props: &Props) -> Html {
             <span class="tp">{ steps }</span>
             { pace(props) }
             <span class="clock">{ ui::clock(model.now()) }<small>{ place(keys::STEP_OF, at, of).text() }</small></span>
-            { tape(props) }
+            { timeline(props) }
             <span class="tp ends">{ zooms }</span>
             { panels(&props.opened) }
         </div>
@@ -124,15 +124,15 @@ pub fn times(percent: u32) -> String {
 }
 
 /// All steps, the versions among them, and what the lanes show of it.
-fn tape(props: &Props) -> Html {
-    let (shared, tape) = (&props.shared, &props.film.tape);
+fn timeline(props: &Props) -> Html {
+    let (shared, timeline) = (&props.shared, &props.film.timeline);
     let (model, player) = (&shared.state.model, shared.state.player);
     let (at, of) = (model.cursor(), model.len());
     let percent = |share: f64| format!("{}%", ui::decimal(share * 100.0));
     let share = |step: usize| percent(share_of(step, of));
-    let window = tape.window(at, player.zoom);
+    let window = timeline.window(at, player.zoom);
     let [first, last] = [window.start, window.start.saturating_add(window.span)]
-        .map(|x| share_of(tape.nearest(x), of));
+        .map(|x| share_of(timeline.nearest(x), of));
     let seek = shared.map(|event: InputEvent| {
         let input = event.target_dyn_into::<web_sys::HtmlInputElement>();
         Action::Seek(
@@ -141,19 +141,19 @@ fn tape(props: &Props) -> Html {
                 .unwrap_or_default(),
         )
     });
-    let deed = match model.last_step() {
+    let command = match model.last_step() {
         Some(step) => model::sentence(&step.edit).text(),
         None => t(keys::START),
     };
     let text = place(keys::POSITION_TEXT, at, of)
         .name("time", &ui::clock(model.now()))
-        .name("deed", &deed);
+        .name("deed", &command);
     html! {
         <div class="scrub">
             <svg aria-hidden="true">
                 <line class="ax" x1="0" x2="100%" y1="19" y2="19" />
                 <line class="done" x1="0" x2={share(at)} y1="19" y2="19" />
-                { for versions(&tape.versions, of).into_iter().map(|(step, version, count)| {
+                { for versions(&timeline.versions, of).into_iter().map(|(step, version, count)| {
                     let x = share(step);
                     let label = match count {
                         1 => format!("v{version}"),
@@ -182,5 +182,5 @@ fn versions(all: &[(usize, i64)], of: usize) -> Vec<(usize, i64, u32)> {
     marks
 }
 
-/// Marks nearer to each other than this share of the tape cannot be read.
+/// Marks nearer to each other than this share of the timeline cannot be read.
 const APART: f64 = 0.08;

@@ -1,7 +1,7 @@
 //! The steps of a session as a film: where each stands on the time axis, and what happened there. No DOM.
 //!
 //! Steps of one instant stand apart, and time in which nothing happens is short. So a place on the
-//! tape is not a time: it is how long playing takes until there, in ms.
+//! timeline is not a time: it is how long playing takes until there, in ms.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,10 +14,10 @@ use crate::model::Model;
 
 /// All steps with what is drawn of them.
 #[derive(Debug, Default)]
-pub struct Tape {
+pub struct Timeline {
     /// Where the state after so many steps stands; the first is the start.
     pub stops: Vec<u32>,
-    /// Virtual time at places of the tape, in order.
+    /// Virtual time at places of the timeline, in order.
     pub times: Vec<Time>,
     /// Versions of the file, each with its step.
     pub versions: Vec<(usize, i64)>,
@@ -100,7 +100,7 @@ pub struct Down {
     pub since: Option<u64>,
 }
 
-/// The stretch of tape that the lanes show.
+/// The stretch of timeline that the lanes show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
     /// The place at its left end.
@@ -109,10 +109,10 @@ pub struct Window {
     pub span: u32,
 }
 
-impl Tape {
+impl Timeline {
     /// The film of a model.
     pub fn new(model: &Model) -> Self {
-        let mut tape = Self {
+        let mut timeline = Self {
             stops: vec![0],
             times: vec![Time {
                 x: 0,
@@ -132,21 +132,21 @@ impl Tape {
                     since: None,
                 });
             }
-            tape.brokers.push((broker, lane));
+            timeline.brokers.push((broker, lane));
         }
         // Who had a group in memory last.
         let mut homes: BTreeMap<Arc<str>, usize> = BTreeMap::new();
         for (index, step) in model.steps().iter().enumerate() {
-            let before = tape.stops.last().copied().unwrap_or_default();
+            let before = timeline.stops.last().copied().unwrap_or_default();
             let mut x = before + LEAD;
             let mut now = step.at;
             for event in &*step.events {
-                x += tape.pass(x, now, event.at);
+                x += timeline.pass(x, now, event.at);
                 now = now.max(event.at);
-                tape.add(event, x, &mut homes);
+                timeline.add(event, x, &mut homes);
             }
             for own in model.balance_of(index) {
-                let mut lanes = tape.brokers.iter_mut();
+                let mut lanes = timeline.brokers.iter_mut();
                 let Some((_, lane)) = lanes.find(|(id, _)| *id == own.broker) else {
                     continue;
                 };
@@ -163,10 +163,10 @@ impl Tape {
                     }),
                 }
             }
-            x += tape.pass(x, now, model.after(index + 1).now());
-            tape.stops.push(x.max(before + STEP));
+            x += timeline.pass(x, now, model.after(index + 1).now());
+            timeline.stops.push(x.max(before + STEP));
         }
-        tape
+        timeline
     }
 
     /// What a broker did.
@@ -209,7 +209,7 @@ impl Tape {
         Window { start, span }
     }
 
-    /// How much tape it takes until it is so late.
+    /// How much timeline it takes until it is so late.
     fn pass(&mut self, x: u32, now: u64, then: u64) -> u32 {
         let Some(passes) = then.checked_sub(now).filter(|passes| *passes > 0) else {
             return 0;
@@ -354,7 +354,7 @@ pub fn share_of(step: usize, of: usize) -> f64 {
     f64::from(u32_of(step)) / f64::from(u32_of(of.max(1)))
 }
 
-/// A step takes at least so much tape, also where no time passes.
+/// A step takes at least so much timeline, also where no time passes.
 const STEP: u32 = 1000;
 /// From the state before a step to what happened in it.
 const LEAD: u32 = 150;
@@ -371,7 +371,7 @@ mod tests {
     use orrery::assignment::Health;
 
     use super::*;
-    use crate::model::Deed;
+    use crate::model::UserCommand;
 
     fn mark(x: u32, sign: Sign, count: u32) -> Mark {
         Mark { x, sign, count }
@@ -379,17 +379,17 @@ mod tests {
 
     #[test]
     fn steps_of_one_instant_stand_apart_and_idle_time_is_short() {
-        let tape = Tape::new(&Model::demo());
-        assert_eq!(tape.stops, [0, 1000, 2000, 3000, 4000, 5000]);
-        assert_eq!(tape.versions, [(0, 41), (4, 42)]);
-        let times: Vec<_> = tape
+        let timeline = Timeline::new(&Model::demo());
+        assert_eq!(timeline.stops, [0, 1000, 2000, 3000, 4000, 5000]);
+        assert_eq!(timeline.versions, [(0, 41), (4, 42)]);
+        let times: Vec<_> = timeline
             .times
             .iter()
             .map(|time| (time.x, time.at, time.cut))
             .collect();
         assert_eq!(times, [(0, 0, false), (2000, 20_000, true)]);
         assert_eq!(
-            [0, 1499, 1501, 99_999].map(|x| tape.nearest(x)),
+            [0, 1499, 1501, 99_999].map(|x| timeline.nearest(x)),
             [0, 1, 2, 5]
         );
     }
@@ -398,10 +398,13 @@ mod tests {
     fn a_broker_that_dies_is_down_and_others_gain_what_it_had() {
         let mut model = Model::demo();
         model
-            .push(Deed::Health(Arc::from("kaas-4"), Health::Dead), false)
+            .push(
+                UserCommand::Health(Arc::from("kaas-4"), Health::Dead),
+                false,
+            )
             .unwrap();
-        let tape = Tape::new(&model);
-        let lane = |id: &str| tape.broker(id).unwrap();
+        let timeline = Timeline::new(&model);
+        let lane = |id: &str| timeline.broker(id).unwrap();
         let died = Down {
             from: 5150,
             to: None,
@@ -417,7 +420,7 @@ mod tests {
             }]
         );
         assert_eq!(
-            tape.controller.marks.last(),
+            timeline.controller.marks.last(),
             Some(&mark(5150, Sign::Version(43), 1))
         );
         // It lost them when the others took up the version before.
