@@ -232,7 +232,7 @@ test("a file that is too large or no text is named with its reason, and the othe
   truncateSync(file("huge.json"), 3 * 2 ** 30);
   writeFileSync(file("latin.json"), Buffer.from([0x7b, 0xff]));
   await page.locator("#volume").setInputFiles(folder);
-  const reasons = { huge: "larger than 67,108,864 bytes, not read", latin: "not UTF-8" };
+  const reasons = { huge: "larger than 134,217,728 bytes, not read", latin: "not UTF-8" };
   for (const [name, reason] of Object.entries(reasons)) {
     await finding(page, `${name}.json`).click();
     await page.locator(".fi.op").getByText(reason).waitFor();

@@ -7,7 +7,7 @@ use crate::messages::{Say, keys, say};
 
 /// The files of the volume in an archive, or why there is none.
 pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
-    let entries = orrery::input::archive::read(&bytes, bytes.len() as u64, &LIMITS);
+    let entries = orrery::input::archive::read(&bytes, bytes.len() as u64, &Limits::DEFAULT);
     let entries = entries.map_err(|refusal| {
         let told = match refusal {
             Refusal::NoArchive => of("no-archive"),
@@ -56,14 +56,6 @@ fn told(problem: &Problem) -> String {
 fn of(kind: &str) -> Say {
     say(keys::ARCHIVE).name("kind", kind)
 }
-
-/// What a tab has memory for.
-const LIMITS: Limits = Limits {
-    file_bytes: 64 << 20,
-    total_bytes: 512 << 20,
-    files: 200_000,
-    unpacked_bytes: 2 << 30,
-};
 
 #[cfg(test)]
 mod tests {

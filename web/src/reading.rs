@@ -6,8 +6,9 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, AsyncIterator, Date, Function, IteratorNext, Promise, Reflect, Uint8Array};
 use orrery::base::json::{self, Json};
+use orrery::input::policy::{Limits, is_at_top, is_secret, may_open};
 use orrery::volume::report::Analyzed;
-use orrery::volume::{File, FileKind, NOT_UTF8, Severity, is_at_top, is_secret, may_open};
+use orrery::volume::{File, FileKind, NOT_UTF8, Severity};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -422,7 +423,7 @@ fn read_whole(found: &Found, stop: &Closure<dyn Fn(ProgressEvent)>) -> Promise {
 
 #[expect(clippy::needless_pass_by_value, reason = "as a closure takes it")]
 fn stop_if_large(event: ProgressEvent) {
-    if let Some(reader) = event.target().filter(|_| event.total() > LARGEST) {
+    if let Some(reader) = event.target().filter(|_| event.total() > FILE_BYTES_MAX) {
         reader.unchecked_into::<FileReader>().abort();
     }
 }
@@ -430,12 +431,12 @@ fn stop_if_large(event: ProgressEvent) {
 fn text(of: &web_sys::File, end: Result<JsValue, JsValue>) -> Result<String, String> {
     let reader = get(&end.map_err(|error| reason(&error))?, "target");
     let result = get(&reader, "result");
-    if result.is_null() && of.size() <= LARGEST {
+    if result.is_null() && of.size() <= FILE_BYTES_MAX {
         return Err(reason(&get(&reader, "error")));
     }
     let bytes = Uint8Array::new(&result);
-    if result.is_null() || f64::from(bytes.length()) > LARGEST {
-        let limit = say(keys::FILE_TOO_LARGE).count("limit", LARGEST as u64);
+    if result.is_null() || f64::from(bytes.length()) > FILE_BYTES_MAX {
+        let limit = say(keys::FILE_TOO_LARGE).count("limit", FILE_BYTES_MAX as u64);
         return Err(limit.text());
     }
     String::from_utf8(bytes.to_vec()).map_err(|_| NOT_UTF8.to_owned())
@@ -604,8 +605,8 @@ const ARCHIVES: &[&str] = &[
 const BATCH: usize = 64;
 /// Files that are sorted at a stretch.
 const SORTED: usize = 1 << 14;
-/// Bytes of a file that is read; kaas' files are far smaller.
-const LARGEST: f64 = 64.0 * 1024.0 * 1024.0;
+/// The read policy's size limit, in the type that browsers report sizes in.
+const FILE_BYTES_MAX: f64 = Limits::DEFAULT.file_bytes as f64;
 /// What a person notices as waiting.
 const PATIENCE_MS: u32 = 500;
 const SHOWN_EVERY_MS: f64 = 250.0;

@@ -1,35 +1,22 @@
 //! A volume to try, for a person who has none at hand: the sample `messy`, as the tests know it.
 
-use orrery::volume::{File, FileKind};
+use orrery::volume::File;
+
+use crate::archive;
 
 /// Its name.
 pub const NAME: &str = "messy";
 
 /// Its files.
 pub fn files() -> Vec<File> {
-    let parts: Vec<&str> = include_str!(concat!(env!("OUT_DIR"), "/sample"))
-        .split('\0')
-        .collect();
-    let files = parts.chunks_exact(2).map(|file| {
-        let kind = if file[0].ends_with('/') {
-            FileKind::Dir
-        } else {
-            FileKind::File
-        };
-        File {
-            path: file[0].trim_end_matches('/').to_owned(),
-            kind,
-            text: (kind == FileKind::File).then(|| file[1].to_owned()),
-            problem: None,
-        }
-    });
-    files.collect()
+    let tar = include_bytes!("../../../../tests/snapshots/messy.tar");
+    archive::files(NAME, tar).expect("the sample is a constant, and a test reads it")
 }
 
 #[cfg(test)]
 mod tests {
-    use orrery::volume::Volume;
     use orrery::volume::report::analyze;
+    use orrery::volume::{FileKind, Volume};
 
     use super::*;
 
