@@ -29,20 +29,6 @@ pub fn set_locale(locale: Locale) {
     LOCALE.set(locale);
 }
 
-/// A locale other than English.
-#[derive(Clone, Copy, Debug)]
-pub struct Language(Locale);
-
-impl Language {
-    /// Simplified Chinese.
-    pub const CHINESE: Self = Self(Locale::Chinese);
-}
-
-/// Like [`set_locale`]; `None` is English.
-pub fn speak(language: Option<Language>) {
-    set_locale(language.map_or(Locale::English, |language| language.0));
-}
-
 /// Formats a message of the core.
 pub fn tell(message: &Message) -> String {
     message.text_in(locale())

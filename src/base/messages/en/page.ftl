@@ -33,9 +33,6 @@ theme-dark = Dark
 close = Close
 drop-here = Drop a __cluster directory
 nothing-sent = Files are read in this browser, nothing is sent.
-loading = Loading
-try-again = Try again
-part-not-loaded = A part of the page could not be loaded. Nothing is lost: try again.
 
 ## Scenario menu
 find-scenario = Find a scenario

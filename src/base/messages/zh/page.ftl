@@ -29,9 +29,6 @@ theme-dark = 深色
 close = 关闭
 drop-here = 把 __cluster 目录拖放到此处
 nothing-sent = 文件在此浏览器中读取，不发送任何内容。
-loading = 正在加载
-try-again = 重试
-part-not-loaded = 页面有一部分无法加载。没有丢失任何内容：可以重试。
 
 ## Scenario menu
 find-scenario = 查找场景
