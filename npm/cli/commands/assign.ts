@@ -1,0 +1,49 @@
+import { Command } from "commander";
+import { assignRounds } from "../../lib/internal.js";
+import { sentence } from "../../lib/messages.js";
+import type { Assignor } from "../../types.d.ts";
+import { readText } from "../input.ts";
+import { orrery } from "../library.ts";
+import { type OutputOptions, printResult } from "../output.ts";
+import { assignmentDocument, comparisonDocument } from "../render.js";
+import { allOption, collect, formatOption, parseNames, UsageError } from "../usage.ts";
+
+interface Options extends OutputOptions {
+  assignor?: string[];
+}
+
+const EXAMPLE = {
+  topics: { orders: 6 },
+  members: [{ memberId: "m1", topics: ["orders"], ownedPartitions: { orders: [0, 1] } }],
+};
+
+export function assignCommand(): Command {
+  return new Command("assign")
+    .summary(sentence("help-assign"))
+    .description(sentence("help-assign-details"))
+    .argument("<file>", sentence("help-assign-file"))
+    .option("--assignor <name>", sentence("help-assign-assignor"), collect)
+    .addOption(formatOption())
+    .addOption(allOption())
+    .addHelpText("after", `\n${sentence("help-assign-example")}\n  ${JSON.stringify(EXAMPLE)}`)
+    .action(assign);
+}
+
+async function assign(file: string, options: Options): Promise<void> {
+  // The core checks the names.
+  const [first = "range", second, ...excess] = parseNames(options.assignor ?? [], "--assignor") as Assignor[];
+  if (excess.length > 0) throw new UsageError("usage-assignors");
+  const group = await readText(file);
+  try {
+    if (second === undefined) {
+      const result = assignRounds(first, group);
+      printResult(options, result, (all) => assignmentDocument(result, file, all));
+    } else {
+      const result = orrery.compareAssignors(first, second, group);
+      printResult(options, result, (all) => comparisonDocument(result, file, all));
+    }
+  } catch (error) {
+    // An error without a JSON path is about the assignor's name, not the file.
+    throw error instanceof orrery.OrreryError && error.path !== undefined ? Object.assign(error, { file }) : error;
+  }
+}

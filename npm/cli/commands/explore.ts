@@ -1,0 +1,34 @@
+import { Command } from "commander";
+
+import { sentence } from "../../lib/messages.js";
+import { readText } from "../input.ts";
+import { orrery } from "../library.ts";
+import { type OutputOptions, printResult } from "../output.ts";
+import { exploredDocument } from "../render.js";
+import { allOption, formatOption, parseInteger } from "../usage.ts";
+
+interface Options extends OutputOptions {
+  depth?: string;
+}
+
+export function exploreCommand(): Command {
+  return new Command("explore")
+    .summary(sentence("help-explore"))
+    .description(sentence("help-explore-details"))
+    .argument("[file]", sentence("help-explore-file"))
+    .option("--depth <n>", sentence("help-explore-depth"))
+    .addOption(formatOption())
+    .addOption(allOption())
+    .action(explore);
+}
+
+async function explore(file: string | undefined, options: Options): Promise<void> {
+  const depth = parseInteger(options.depth ?? "6", "--depth", 1, 9);
+  const head = file === undefined ? undefined : await readText(file);
+  try {
+    const result = orrery.explore(head, { depth });
+    printResult(options, result, (all) => exploredDocument(result, file, all));
+  } catch (error) {
+    throw error instanceof orrery.OrreryError ? Object.assign(error, { file }) : error;
+  }
+}

@@ -1,0 +1,66 @@
+import { Command } from "commander";
+import { correctAnswer, lessons } from "../../lib/internal.js";
+import { sentence } from "../../lib/messages.js";
+import { ExitCode, print } from "../output.ts";
+import { invalidValue, type Language, languageOption, parseInteger, parseLanguage, UsageError } from "../usage.ts";
+
+interface Options {
+  answer?: string;
+  lang?: string;
+}
+
+type Lesson = ReturnType<typeof lessons>[number];
+
+export function learnCommand(): Command {
+  return new Command("learn")
+    .summary(sentence("help-learn"))
+    .description(sentence("help-learn-details"))
+    .argument("[lesson]", sentence("help-learn-lesson"))
+    .option("--answer <n>", sentence("help-learn-answer"))
+    .addOption(languageOption())
+    .action(learn);
+}
+
+function learn(wanted: string | undefined, options: Options): void {
+  const language = parseLanguage(options.lang);
+  const all = lessons();
+  if (wanted === undefined) {
+    if (options.answer !== undefined) throw new UsageError("usage-missing", { name: "lesson" });
+    printParagraphs(numbered(all.map(({ title }) => title[language])), sentence("learn-begin", {}, language));
+    return;
+  }
+  const lesson = all.find(({ name }, index) => name === wanted || String(index + 1) === wanted);
+  if (lesson === undefined) throw invalidValue("lesson", wanted, `1 … ${all.length}`);
+  if (options.answer === undefined) printQuestion(lesson, all.indexOf(lesson) + 1, language);
+  else checkAnswer(lesson, parseInteger(options.answer, "--answer", 1, lesson.answers.length) - 1, language);
+}
+
+function printQuestion({ title, symptom, question, answers }: Lesson, number: number, language: Language): void {
+  printParagraphs(
+    title[language],
+    symptom[language],
+    question[language],
+    numbered(answers.map(({ text }) => text[language])),
+    sentence("learn-answer", { number }, language),
+  );
+}
+
+function checkAnswer({ name, answers, cause, remedy, checks }: Lesson, chosen: number, language: Language): void {
+  const correct = correctAnswer(name);
+  const answer = answers[correct].text[language];
+  printParagraphs(
+    sentence(chosen === correct ? "learn-correct" : "learn-incorrect", { answer }, language),
+    cause[language],
+    sentence("learn-remedy", { remedy: remedy[language] }, language),
+    `${sentence("learn-checks", {}, language)}\n${numbered(checks.map((check) => check[language]))}`,
+  );
+  if (chosen !== correct) process.exitCode = ExitCode.checkFailed;
+}
+
+function numbered(items: string[]): string {
+  return items.map((item, index) => `${String(index + 1).padStart(3)}  ${item}`).join("\n");
+}
+
+function printParagraphs(...paragraphs: string[]): void {
+  print(`${paragraphs.join("\n\n")}\n`);
+}

@@ -1,0 +1,118 @@
+import { readdir, realpath, rename, stat, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Command, Option } from "commander";
+import { isSecret } from "../../lib/internal.js";
+import { sentence } from "../../lib/messages.js";
+import { loadScenario, unreadable } from "../input.ts";
+import { orrery, scenarios } from "../library.ts";
+import { ExitCode, escapeLines, print, printProblems, warn } from "../output.ts";
+import { oneOf, parseInteger, reasonOf, UsageError } from "../usage.ts";
+import { safe } from "../words.js";
+
+interface Options {
+  trace?: boolean;
+  seed?: string;
+  format?: string;
+  record?: boolean;
+  all?: boolean;
+}
+
+interface RunSettings {
+  format: "text" | "json";
+  seed?: number;
+  trace?: boolean;
+  /** Whether each trace is headed by its file name. */
+  headings: boolean;
+}
+
+type Outcome = "passed" | "failed" | "stopped" | "unsupported" | "recorded" | "invalid";
+
+export function runCommand(): Command {
+  return new Command("run")
+    .summary(sentence("help-run"))
+    .description(sentence("help-run-details"))
+    .argument("<paths...>", sentence("help-run-paths"))
+    .option("--trace", sentence("help-run-trace"))
+    .option("--seed <n>", sentence("help-run-seed"))
+    .option("--format <format>", sentence("help-run-format"))
+    .addOption(new Option("--record", sentence("help-run-record")).conflicts(["seed", "trace", "format"]))
+    .option("--all", sentence("help-run-all"))
+    .action(run);
+}
+
+async function run(paths: string[], options: Options): Promise<void> {
+  const { trace, record, all = false } = options;
+  const format = oneOf(options.format ?? "text", "--format", ["text", "json"]);
+  const seed =
+    options.seed === undefined ? undefined : parseInteger(options.seed, "--seed", 0, Number.MAX_SAFE_INTEGER);
+  if (all && !record) throw new UsageError("usage-requires", { name: "--all", other: "--record" });
+  const files = (await Promise.all(paths.map(scenarioFiles))).flat();
+  const settings = { format, seed, trace, headings: files.length > 1 };
+
+  const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, unsupported: 0, recorded: 0, invalid: 0 };
+  for (const file of files) {
+    try {
+      const outcome = record ? await recordFile(file, all) : await runFile(file, settings);
+      counts[outcome]++;
+    } catch (error) {
+      if (!(error instanceof orrery.OrreryError)) throw error;
+      printProblems(error, file);
+      counts.invalid++;
+    }
+  }
+
+  const { failed, stopped, unsupported, invalid } = counts;
+  if (!record && format === "text")
+    print(`${scenarios.total(files.length - invalid, failed + stopped, unsupported)}\n`);
+  if (invalid > 0) process.exitCode = ExitCode.badInput;
+  else if (stopped > 0) process.exitCode = ExitCode.limitReached;
+  else if (failed > 0) process.exitCode = ExitCode.checkFailed;
+}
+
+async function scenarioFiles(path: string): Promise<string[]> {
+  const status = await stat(path).catch(unreadable(path));
+  const files = status.isDirectory() ? await jsonFilesBelow(path) : [path];
+  if (files.length === 0) throw new UsageError("usage-no-scenarios", { path: safe(path) });
+  return files.sort();
+}
+
+async function jsonFilesBelow(directory: string): Promise<string[]> {
+  const files: string[] = [];
+  for (const entry of await readdir(directory, { withFileTypes: true }).catch(unreadable(directory))) {
+    const path = join(directory, entry.name);
+    if (entry.isDirectory() && entry.name !== "__cluster") files.push(...(await jsonFilesBelow(path)));
+    else if (entry.isFile() && entry.name.endsWith(".json") && !isSecret(entry.name)) files.push(path);
+  }
+  return files;
+}
+
+async function runFile(file: string, { format, seed, trace, headings }: RunSettings): Promise<Outcome> {
+  const { text, ...context } = await loadScenario(file);
+  const report = scenarios.play(text, { ...context, file, seed, trace });
+  if (format === "json") {
+    print(`${report.json}\n`);
+  } else {
+    if (trace && headings) print(`== ${safe(file)}\n`);
+    if (trace) print(report.trace);
+    print(escapeLines(report.text));
+  }
+  if (report.stopped) return "stopped";
+  if (report.failed) return "failed";
+  return report.passed ? "passed" : "unsupported";
+}
+
+/** Replaces the file atomically. A symbolic link stays a link. */
+async function recordFile(file: string, all: boolean): Promise<Outcome> {
+  const { text, ...context } = await loadScenario(file);
+  const recorded = scenarios.record(text, all, context);
+  try {
+    const target = await realpath(file);
+    const temporary = `${target}.${process.pid}.tmp`;
+    await writeFile(temporary, recorded, { flag: "wx" });
+    await rename(temporary, target);
+  } catch (error) {
+    throw new UsageError("usage-write", { path: safe(file), reason: reasonOf(error) });
+  }
+  warn(sentence("recorded", { file }));
+  return "recorded";
+}

@@ -1,0 +1,45 @@
+// The library as the commands see it. Its JavaScript is untyped, so this file gives it the published types.
+import * as entry from "../lib/node.js";
+import * as scenarioModule from "../lib/scenarios.js";
+import * as volumeModule from "../lib/volume.js";
+import type * as Api from "../types.d.ts";
+
+/** A volume that was read from disk or stdin. */
+export interface LoadedVolume {
+  /** The directory or archive that the paths of `files` are relative to. */
+  root: string;
+  /** Set if the user named an assignment file instead of a whole volume. */
+  single?: string;
+  files: Api.VolumeFile[];
+}
+
+/** What a scenario needs from the place where it is stored. */
+export interface ScenarioContext {
+  snapshot: Api.VolumeFile[];
+  /** The file name without `.json`, which the scenario's name must equal. */
+  stem: string;
+}
+
+interface Volumes {
+  STDIN: string;
+  readTree(path: string): Promise<LoadedVolume>;
+  analyzeTree(
+    path: string,
+    options: { redact?: boolean },
+  ): Promise<{ root: string; directories: Api.VolumeFile[]; report: Api.VolumeReport }>;
+}
+
+interface Scenarios {
+  play(
+    text: string,
+    options: ScenarioContext & { file: string; seed?: number; trace?: boolean },
+  ): { json: string; text: string; trace: string; passed: boolean; failed: boolean; stopped: boolean };
+  record(text: string, all: boolean, context: ScenarioContext): string;
+  refuseWrong(text: string): void;
+  snapshotOf(text: string): string | undefined;
+  total(all: number, failed: number, unsupported: number): string;
+}
+
+export const orrery = entry as unknown as typeof Api;
+export const volumes = volumeModule as Volumes;
+export const scenarios = scenarioModule as Scenarios;

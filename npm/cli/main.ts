@@ -1,0 +1,87 @@
+#!/usr/bin/env node
+// Entry point of the `kaas-orrery` command. It sets the exit code and never calls process.exit, which would truncate
+// piped output.
+import { readFileSync } from "node:fs";
+import { Command, CommanderError } from "commander";
+
+import { sentence } from "../lib/messages.js";
+import { analyzeCommand } from "./commands/analyze.ts";
+import { assignCommand } from "./commands/assign.ts";
+import { claimsCommand } from "./commands/claims.ts";
+import { diffCommand } from "./commands/diff.ts";
+import { explainCommand } from "./commands/explain.ts";
+import { exploreCommand } from "./commands/explore.ts";
+import { exportCommand } from "./commands/export.ts";
+import { learnCommand } from "./commands/learn.ts";
+import { openCommand } from "./commands/open.ts";
+import { planCommand } from "./commands/plan.ts";
+import { runCommand } from "./commands/run.ts";
+import { twinCommand } from "./commands/twin.ts";
+import { orrery } from "./library.ts";
+import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
+import { rejectOptionsAsValues, UsageError } from "./usage.ts";
+
+const COMMANDS = [
+  analyzeCommand,
+  explainCommand,
+  diffCommand,
+  planCommand,
+  assignCommand,
+  runCommand,
+  twinCommand,
+  openCommand,
+  exportCommand,
+  exploreCommand,
+  learnCommand,
+  claimsCommand,
+];
+
+async function main(args: string[]): Promise<void> {
+  // commander would ignore the COMMAND of `--help COMMAND`.
+  const normalized = args[0] === "--help" || args[0] === "-h" ? ["help", ...args.slice(1)] : args;
+  try {
+    await createProgram()
+      .hook("preAction", (_, command) => rejectOptionsAsValues(command, args))
+      .parseAsync(normalized, { from: "user" });
+  } catch (error) {
+    process.exitCode = reportError(error, args[0]);
+  }
+}
+
+function createProgram(): Command {
+  const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+  const program = new Command("kaas-orrery")
+    .description(sentence("help-program"))
+    .version(version, "--version")
+    .addHelpText("after", `\n${sentence("help-program-details")}`)
+    .showHelpAfterError(sentence("usage-help-program"))
+    .configureOutput({ writeErr: warn })
+    .enablePositionalOptions()
+    .exitOverride();
+  for (const create of COMMANDS) {
+    const command = create().copyInheritedSettings(program);
+    program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
+  }
+  return program;
+}
+
+/** Prints the error, unless commander already has, and returns its exit code. */
+function reportError(error: unknown, commandName?: string): number {
+  if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.ok : ExitCode.badInput;
+  if (error instanceof UsageError) {
+    warn(sentence("usage-error", { message: error.message }));
+    warn(sentence("usage-help", { name: commandName }));
+    return ExitCode.badInput;
+  }
+  if (error instanceof orrery.OrreryError) {
+    printProblems(error);
+    return ExitCode.badInput;
+  }
+  // Not from the catalogue: formatting a message needs the Wasm module, which may be what failed.
+  warn("kaas-orrery is broken here; please report this with what you did:");
+  warn((error instanceof Error && error.stack) || String(error));
+  return ExitCode.internalError;
+}
+
+handleWriteErrors();
+await main(process.argv.slice(2));

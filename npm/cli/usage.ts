@@ -1,0 +1,77 @@
+// Options that several commands share, and checks of option values.
+//
+// Values are checked when a command uses them, not by commander's `choices`: only the last value of a repeated option
+// counts, and --help works beside any value.
+import { type Command, Option } from "commander";
+import { closest } from "fastest-levenshtein";
+
+import { sentence } from "../lib/messages.js";
+import { safe } from "./words.js";
+
+export type Language = "en" | "zh";
+
+/** A mistake on the command line. */
+export class UsageError extends Error {
+  constructor(key: string, args: Record<string, string | number> = {}) {
+    super(sentence(key, args));
+  }
+}
+
+export const formatOption = () => new Option("--format <format>", sentence("help-format"));
+export const allOption = () => new Option("--all", sentence("help-all"));
+export const redactOption = () => new Option("--redact", sentence("help-redact"));
+export const languageOption = () => new Option("--lang <language>", sentence("help-lang"));
+
+/** Collects the values of a repeatable option. */
+export function collect(value: string, previous: string[] = []): string[] {
+  return [...previous, value];
+}
+
+/** commander would read `--add --all` as a broker named `--all`. Such a value must be written `--add=--all`. */
+export function rejectOptionsAsValues(command: Command, args: string[]): void {
+  for (const [index, name] of args.entries()) {
+    if (name === "--") return;
+    const value = args[index + 1] ?? "";
+    if (/^-./s.test(value) && command.options.some((option) => option.required && option.long === name)) {
+      throw new UsageError("usage-ambiguous", { name, value: safe(value) });
+    }
+  }
+}
+
+export function invalidValue(name: string, value: string, known: string): UsageError {
+  return new UsageError("usage-value", { name, value: safe(value), known });
+}
+
+export function oneOf<const T extends string>(value: string, name: string, choices: readonly T[]): T {
+  const choice = choices.find((choice) => choice === value);
+  if (choice === undefined) throw invalidValue(name, value, choices.join(", "));
+  return choice;
+}
+
+export function parseLanguage(value = "en"): Language {
+  return oneOf(value, "--lang", ["en", "zh"]);
+}
+
+export function parseInteger(value: string, name: string, min: number, max: number): number {
+  const number = Number(value);
+  if (!/^\d+$/.test(value) || number < min || number > max) throw invalidValue(name, value, `${min} … ${max}`);
+  return number;
+}
+
+/** Splits comma-separated lists and trims each name. */
+export function parseNames(lists: string[], name: string): string[] {
+  const names = lists.flatMap((list) => list.split(",")).map((item) => item.trim());
+  if (names.includes("")) throw new UsageError("usage-empty", { name });
+  return names;
+}
+
+/** Message arguments for a mistyped id: the id and the most similar known one. */
+export function suggestion(id: string, known: string[]): { id: string; closest: string } {
+  return { id: safe(id), closest: closest(id, known) };
+}
+
+/** The code of a system error, such as ENOENT, or else its message. */
+export function reasonOf(error: unknown): string {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return code ?? message;
+}
