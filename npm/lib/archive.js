@@ -19,6 +19,7 @@ export function unpack(bytes, path, limits) {
   }
 }
 
-function told(problem) {
-  return sentence(`problem-${problem.key}`, problem);
+/** The text for a problem that the core's read policy reports. */
+export function told(problem) {
+  return problem.key === "utf8" ? core().readPolicy().notUtf8 : sentence(`problem-${problem.key}`, problem);
 }

@@ -5,10 +5,10 @@ import { constants, createReadStream, promises as fs, readSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-import { unpack } from "./archive.js";
+import { told, unpack } from "./archive.js";
 import { flag, integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
-import { isSecret, volumeLayout, VolumeReader } from "./core-glue.js";
+import { isSecret, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
 import { refuse } from "./error.js";
 import { Groups } from "./groups.js";
 import { sentence } from "./messages.js";
@@ -41,7 +41,7 @@ export async function analyzeTree(path, { limits, redact = false }) {
     const bytes = typeof text === "string" ? encoder.encode(text) : entry.bytes;
     if (bytes) roomFor(core, bytes.length).set(bytes);
     if (bytes && core.file(path, bytes.length)) return;
-    core.name(path, kind === "dir", bytes ? sentence("problem-utf8") : problem);
+    core.name(path, kind === "dir", bytes ? readPolicy().notUtf8 : problem);
     if (kind === "dir" && problem !== undefined) directories.push(entry);
   };
   const { root } = await new Reader(limitsOf(limits), take).volume(text(path, "path"));
@@ -51,16 +51,16 @@ export async function analyzeTree(path, { limits, redact = false }) {
 
 /** Hands each file and directory on when it is read: { path, kind, bytes | text, problem }. The bytes last as long as the call. */
 class Reader {
-  #layout = volumeLayout();
+  #policy = readPolicy();
   #limits;
   #take;
-  #count = 0;
-  #bytes = 0;
+  #budget;
   #way = NEAR;
 
   constructor(limits, take) {
     this.#limits = limits;
     this.#take = take;
+    this.#budget = new ReadBudget(limits);
   }
 
   async volume(path) {
@@ -69,7 +69,7 @@ class Reader {
     if (named.isFile()) return this.#single(path);
     if (named.isFIFO()) return this.#piped(path, createReadStream(path));
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });
-    const root = await rootOf(path, this.#layout.folders);
+    const root = await rootOf(path, this.#policy);
     // Who may list a directory may still not enter it, and would take its files for missing ones.
     await fs.access(root, constants.X_OK).catch(({ code }) => refuse("volume-closed", { path: root, reason: code }));
     await this.#root(root);
@@ -104,7 +104,7 @@ class Reader {
     let length = 0;
     for await (const piece of stream) {
       length += piece.length;
-      if (length > PIPE_BYTES_MAX) refuse("volume-pipe", { path, limit: PIPE_BYTES_MAX });
+      if (length > this.#policy.streamBytesMax) refuse("volume-pipe", { path, limit: this.#policy.streamBytesMax });
       pieces.push(piece);
     }
     if (length === 0) refuse("volume-nothing", { path });
@@ -121,7 +121,7 @@ class Reader {
   }
 
   async #root(root) {
-    for (const name of [...this.#layout.files, ...this.#layout.folders]) {
+    for (const name of [...this.#policy.layout.files, ...this.#policy.layout.folders]) {
       const at = join(root, name);
       const type = await typeOf(at);
       if (type === "absent" || (await this.#all([{ path: name, at, type }]))) continue;
@@ -131,8 +131,7 @@ class Reader {
 
   /** Takes entries of one directory: files together, then directories one after the other. */
   async #all(found) {
-    const taken = found.slice(0, Math.max(this.#limits.files - this.#count, 0));
-    this.#count += taken.length;
+    const taken = found.slice(0, this.#budget.admitEntries(found.length));
     let slow = 0;
     for (let start = 0; start < taken.length; start += TOGETHER) {
       const piece = taken.slice(start, start + TOGETHER).filter(({ type }) => type !== "dir");
@@ -149,6 +148,12 @@ class Reader {
     return taken.length === found.length;
   }
 
+  /** Charges a file's size to the budget. If it does not fit, returns the problem in place of the content. */
+  #overBudget(bytes) {
+    const problem = this.#budget.admitFile(bytes);
+    return problem && { text: null, problem: told(problem) };
+  }
+
   #full() {
     return sentence("problem-count", { limit: this.#limits.files });
   }
@@ -158,7 +163,7 @@ class Reader {
     if (type === "link") return { path, kind: "file", text: null, problem: sentence("problem-link") };
     if (type !== "file") return { path, kind: "file", text: null, problem: sentence("problem-special") };
     // Files that kaas never reads are named, not opened.
-    if (!this.#layout.endings.some((ending) => path.endsWith(ending))) return { path, kind: "file", text: null };
+    if (!mayOpen(path)) return { path, kind: "file", text: null };
     return { path, kind: "file", ...(yield* this.#content(at, constants.O_NOFOLLOW ?? 0)) };
   }
 
@@ -185,18 +190,11 @@ class Reader {
       if (way === NEAR) {
         // Nearly every file is so short that nobody has to ask for its size.
         const length = disk.readSync(file, SHORT, 0, SHORT.length, 0);
-        if (length < Math.min(SHORT.length, this.#limits.fileBytes + 1, this.#limits.totalBytes - this.#bytes + 1)) {
-          this.#bytes += length;
-          return { bytes: SHORT.subarray(0, length) };
-        }
+        if (length < SHORT.length) return this.#overBudget(length) ?? { bytes: SHORT.subarray(0, length) };
       }
       const status = yield way.stat(file);
       if (!status.isFile()) return problem("problem-special");
-      const { fileBytes, totalBytes } = this.#limits;
-      if (status.size > fileBytes) return problem("problem-size", { bytes: status.size, limit: fileBytes });
-      if (this.#bytes + status.size > totalBytes) return problem("problem-total", { limit: totalBytes });
-      this.#bytes += status.size;
-      return { bytes: yield way.read(file) };
+      return this.#overBudget(status.size) ?? { bytes: yield way.read(file) };
     } catch (error) {
       if (error.code === "ELOOP") return problem("problem-link");
       return problem("problem-read", { reason: error.code ?? error.message });
@@ -210,7 +208,7 @@ function withText({ path, kind, bytes }) {
   try {
     return { path, kind, text: utf8.decode(bytes) };
   } catch {
-    return { path, kind, text: null, problem: sentence("problem-utf8") };
+    return { path, kind, text: null, problem: readPolicy().notUtf8 };
   }
 }
 
@@ -241,13 +239,13 @@ async function about(path) {
 }
 
 /** The `__cluster` directory: the one named, or the one in it. */
-async function rootOf(path, folders) {
-  const inner = join(path, "__cluster");
+async function rootOf(path, { rootDir, layout }) {
+  const inner = join(path, rootDir);
   const type = await typeOf(inner);
   if (type === "dir") return inner;
   if (type === "link") refuse("volume-link", { path: inner });
-  const marks = await Promise.all(["assignment.json", ...folders].map((name) => typeOf(join(path, name))));
-  if (basename(path) === "__cluster" || marks.some((mark) => mark !== "absent")) return path;
+  const marks = await Promise.all(["assignment.json", ...layout.folders].map((name) => typeOf(join(path, name))));
+  if (basename(path) === rootDir || marks.some((mark) => mark !== "absent")) return path;
   return refuse("volume-not-found", { path });
 }
 
@@ -277,8 +275,8 @@ function type(status) {
 }
 
 function limitsOf(given) {
-  const limits = { ...LIMITS };
-  for (const [name, value] of Object.entries(options(given, "limits", Object.keys(LIMITS)))) {
+  const { limits } = readPolicy();
+  for (const [name, value] of Object.entries(options(given, "limits", Object.keys(limits)))) {
     if (value !== undefined) limits[name] = integer(value, `limits.${name}`, 0, Number.MAX_SAFE_INTEGER);
   }
   return limits;
@@ -288,8 +286,6 @@ function limitsOf(given) {
 export const STDIN = "-";
 // An archive is known by its bytes; a file with such a name is meant to be one.
 const ARCHIVE = /\.(tar(\.\w+)?|t[a-z]z2?|zip|7z|rar)$/i;
-const LIMITS = { fileBytes: 128 * 2 ** 20, totalBytes: 512 * 2 ** 20, files: 1_000_000, unpackedBytes: 16 * 2 ** 30 };
-const PIPE_BYTES_MAX = 2 ** 30;
 const TOGETHER = 64;
 // Near files are read ten times as fast one by one, far ones side by side: a volume may be mounted over a network.
 const NEAR = { open: disk.openSync, stat: disk.fstatSync, read: (file) => disk.readFileSync(file), close: disk.closeSync };
