@@ -1,3 +1,4 @@
+// @ts-check
 // Access to the Wasm module, which the entry points (node.js, inline.js, browser.js) instantiate.
 import instantiate, * as bindings from "./core-glue.js";
 import { OrreryError } from "./orrery-error.js";

@@ -1,3 +1,4 @@
+// @ts-check
 /** The only error type that the package throws. See types.d.ts. */
 export class OrreryError extends Error {
   /**

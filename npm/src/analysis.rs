@@ -68,6 +68,15 @@ pub fn diff(before: Vec<JsFile>, after: Vec<JsFile>, redact: bool) -> Result<JsV
     to_js(&diff)
 }
 
+/// Returns the groups that have neither an entry in assignment.json nor an offsets file.
+#[wasm_bindgen(js_name = unknownGroups)]
+#[must_use]
+pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String> {
+    let volume = read_volume(files);
+    groups.retain(|group| !volume.knows_group(group));
+    groups
+}
+
 /// Parses the optional `rules` argument.
 pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
     arguments::rules_of(text.as_deref()).map_err(in_argument("rules"))

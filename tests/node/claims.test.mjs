@@ -24,6 +24,19 @@ test("what is no claim is refused", () => {
   ]);
 });
 
+test("malformed evidence is reported with its index", () => {
+  for (const evidence of [null, 7, {}, { groups: -1 }, { invariant: 7 }]) {
+    assert.throws(() => recheck({ evidence: [evidence] }), { code: "argument-invalid", message: /^claim\.evidence\[0\] is invalid: / });
+  }
+  assert.throws(() => recheck({ evidence: [{ scenario: "{" }] }), { name: "OrreryError", line: 1 });
+});
+
+test("evidence accepts every form of BrokerSet", () => {
+  const moves = claims().flatMap((claim) => claim.evidence).find(({ moved }) => moved > 0);
+  const after = { brokers: new Set(moves.after.brokers), alive: new Map(moves.after.alive.map((id) => [id, true])) };
+  assert.deepEqual(recheck({ evidence: [{ ...moves, after }] }), []);
+});
+
 test("evidence that does not come true is found", () => {
   const evidence = claims().flatMap((claim) => claim.evidence);
   const scenario = JSON.stringify({ scenario: 1, name: "wrong", title: "t", flavor: "kaas", steps: [{ expectOwner: "search", is: { broker: "kaas-0" } }] });

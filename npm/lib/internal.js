@@ -1,0 +1,61 @@
+// @ts-check
+// Functions of the core that only the command line uses. The package does not export them.
+import * as check from "./arguments.js";
+import { core } from "./core.js";
+import { ask } from "./error.js";
+
+/** @import { Assigned, AssignGroup, Translated, Volume } from "./types.js" */
+
+/**
+ * @typedef {object} Lesson
+ * @property {string} name
+ * @property {Translated} title
+ * @property {Translated} symptom
+ * @property {Translated} question
+ * @property {{ text: Translated }[]} answers
+ * @property {Translated} cause
+ * @property {Translated} remedy
+ * @property {Translated[]} checks
+ */
+
+/** @returns {Lesson[]} All lessons in order. */
+export function lessons() {
+  return core().lessons();
+}
+
+/**
+ * Simulates a lesson to find its correct answer.
+ * @param {string} lessonName
+ * @returns {number} An index into the lesson's `answers`.
+ */
+export function correctAnswer(lessonName) {
+  return ask(() => core().correctAnswer(lessonName));
+}
+
+/**
+ * Runs an assignor until no partition is withheld.
+ * @param {string} assignor
+ * @param {AssignGroup | string} group
+ * @returns {{ rounds: Assigned[] }}
+ */
+export function assignRounds(assignor, group) {
+  const { text, written } = check.json(group, "group");
+  return { rounds: ask(() => core().assignRounds(assignor, text), { group: written }) };
+}
+
+/**
+ * Returns the groups that have neither an entry in assignment.json nor an offsets file.
+ * @param {Volume} files
+ * @param {readonly string[]} groupIds
+ */
+export function unknownGroups(files, groupIds) {
+  return core().unknownGroups(check.volume(files, "files").files, [...groupIds]);
+}
+
+/**
+ * Whether a file holds credentials or ACLs and must not be opened.
+ * @param {string} path
+ */
+export function isSecret(path) {
+  return core().isSecret(path);
+}

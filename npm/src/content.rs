@@ -1,0 +1,44 @@
+//! Claims and lessons.
+
+use orrery::content::{self, Check, Evidence};
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::in_argument;
+
+/// Returns all claims with their evidence.
+#[wasm_bindgen]
+pub fn claims() -> Result<JsValue, JsValue> {
+    to_js(&content::claims().collect::<Vec<_>>())
+}
+
+/// Returns whether the model reproduces one item of evidence, given as JSON.
+///
+/// Throws the reason as a string if the JSON does not have the shape of evidence.
+#[wasm_bindgen(js_name = recheckEvidence)]
+pub fn recheck_evidence(json: &str) -> Result<bool, JsValue> {
+    // Decoding from a `Value` leaves out line and column, which refer to text the user never saw.
+    let evidence: Evidence = serde_json::from_str(json)
+        .and_then(serde_json::from_value)
+        .map_err(|error| error.to_string())?;
+    let argument = match evidence.check {
+        Check::Scenario { .. } => "scenario",
+        Check::Invariant(_) | Check::Movement(_) => "claim",
+    };
+    evidence.recheck().map_err(in_argument(argument))
+}
+
+/// Returns all lessons in order.
+#[wasm_bindgen]
+pub fn lessons() -> Result<JsValue, JsValue> {
+    to_js(&content::lessons())
+}
+
+/// Simulates a lesson and returns the index of its correct answer.
+#[wasm_bindgen(js_name = correctAnswer)]
+pub fn correct_answer(name: &str) -> Result<usize, JsValue> {
+    let lesson =
+        content::lesson(name).ok_or_else(|| JsError::new(&format!("unknown lesson {name}")))?;
+    let answer = lesson.correct_answer().map_err(in_argument("lesson"))?;
+    answer.ok_or_else(|| JsError::new(&format!("lesson {name} has no correct answer")).into())
+}
