@@ -135,16 +135,15 @@ export class Cluster {
   }
 
   events() {
-    return this.#alive().events();
+    return decoded(this.#alive().events());
   }
 
   answers() {
-    return JSON.parse(this.#alive().answers());
+    return decoded(this.#alive().answers());
   }
 
   state() {
-    const state = this.#alive().state();
-    return typeof state === "string" ? JSON.parse(state) : state;
+    return decoded(this.#alive().state());
   }
 
   free() {
@@ -158,6 +157,11 @@ export class Cluster {
 }
 // Runtimes without explicit resource management have no such symbol.
 if (Symbol.dispose) Object.defineProperty(Cluster.prototype, Symbol.dispose, { value: Cluster.prototype.free });
+
+/** The module returns a result as JSON text where that is faster than building the objects. */
+function decoded(result) {
+  return typeof result === "string" ? JSON.parse(result) : result;
+}
 
 /** Which arguments are texts of the caller's own. */
 function writtenOf(texts) {

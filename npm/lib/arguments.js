@@ -43,7 +43,7 @@ export function options(value, name, known) {
 export function json(value, name, expected = "JSON text or an object") {
   if (typeof value === "string") return { text: text(value, name), written: true };
   if (typeof value !== "object" || value === null || hidesItsContent(value)) wrong(value, name, expected);
-  check(value, name, "$", new Set());
+  if (!survivesJson(value, 0)) check(value, name, "$", new Set());
   // An object may have a say in how it is written, and say nothing.
   return { text: JSON.stringify(value) ?? wrong(value, name, expected), written: false };
 }
@@ -88,6 +88,17 @@ function file(value, name) {
   const entry = { path: text(value.path, `${name}.path`), kind, text: value.text ?? null };
   if (entry.text !== null) text(entry.text, `${name}.text`);
   return problem === undefined || problem === null ? entry : { ...entry, problem: text(problem, `${name}.problem`) };
+}
+
+/** The fast path of check(): it builds no paths and tracks no ancestors. A cycle ends at the depth limit. */
+function survivesJson(value, depth) {
+  if (typeof value === "string") return value.isWellFormed();
+  if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+  if (typeof value !== "object") return typeof value === "boolean" || value === undefined;
+  if (value === null) return true;
+  if (depth > DEPTH_MAX || hidesItsContent(value)) return false;
+  for (const key in value) if (!key.isWellFormed() || !survivesJson(value[key], depth + 1)) return false;
+  return true;
 }
 
 /** Refuses what JSON would change: numbers that are not exact, things without a JSON form, lone surrogates, cycles. */
