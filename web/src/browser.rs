@@ -78,10 +78,7 @@ pub fn keep_theme(chosen: Option<Theme>) {
 pub fn locale() -> Locale {
     let tag = asked("lang").or_else(|| kept(LOCALE));
     let tag = tag.or_else(|| gloo::utils::window().navigator().language());
-    match tag {
-        Some(tag) if tag.starts_with("zh") => Locale::Chinese,
-        _ => Locale::English,
-    }
+    Locale::from_tag(&tag.unwrap_or_default())
 }
 
 /// Selects the language of all messages. Returns the action that renders the page in it.

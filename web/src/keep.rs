@@ -3,6 +3,7 @@
 //! Each tab writes a slot of its own. Storage that is full or forbidden costs nothing but this.
 
 use std::cell::RefCell;
+use std::cmp::Reverse;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -369,7 +370,7 @@ fn all() -> Vec<Kept> {
     let keys = (0..storage.length().unwrap_or_default()).filter_map(|at| storage.key(at).ok()?);
     let slots = keys.filter(|key| key.starts_with(SLOT));
     let mut all: Vec<Kept> = slots.filter_map(|slot| read(&slot)).collect();
-    all.sort_by(|left, right| right.saved.cmp(&left.saved));
+    all.sort_by_key(|kept| Reverse(kept.saved));
     all
 }
 

@@ -1,5 +1,7 @@
 //! The health of a broker: three options, one of them on.
 
+use std::cmp::Reverse;
+
 use orrery::assignment::Health;
 use yew::prelude::*;
 
@@ -97,7 +99,7 @@ fn forecast(state: &State, id: &str, health: Health) -> Option<String> {
     }
     let mut gains = turnover.brokers;
     gains.retain(|own| own.gained > 0);
-    gains.sort_by(|one, other| other.gained.cmp(&one.gained));
+    gains.sort_by_key(|broker| Reverse(broker.gained));
     let gains = gains.iter().map(|own| {
         let to = say(keys::WOULD_MOVE_TO).count("count", own.gained);
         to.name("broker", &own.broker).text()

@@ -1,5 +1,7 @@
 //! The groups that moved, with why: filters, search, order, and a window into thousands of rows.
 
+use std::cmp::Reverse;
+
 use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
 use orrery::base::messages::grouped;
 use orrery::ownership::Tier;
@@ -76,7 +78,7 @@ fn filters(comparison: &Comparison) -> Vec<(Only, usize)> {
         .spots()
         .map(|spot| (comparison.load(spot).lost, spot))
         .collect();
-    losers.sort_by(|left, right| right.0.cmp(&left.0));
+    losers.sort_by_key(|loser| Reverse(loser.0));
     let from = losers
         .first()
         .map(|(_, spot)| Only::Between(Some(End::of(comparison, *spot)), None));

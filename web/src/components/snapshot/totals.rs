@@ -1,5 +1,7 @@
 //! Numbers first: how many groups, how many in trouble, and how they are spread over the brokers.
 
+use std::cmp::Reverse;
+
 use orrery::assignment::Health;
 use orrery::base::collect::grouped;
 use orrery::kaas::movement::Move;
@@ -106,7 +108,7 @@ fn some_of(names: &[&str]) -> String {
 /// Where groups move, the most first.
 fn destinations(moves: &[Move]) -> String {
     let mut to = grouped(moves.iter().map(|one| (one.to.as_deref(), ())));
-    to.sort_by(|left, right| right.1.len().cmp(&left.1.len()));
+    to.sort_by_key(|(_, moves)| Reverse(moves.len()));
     let to = to.iter().take(NAMED).map(|(broker, moves)| {
         let nobody = t(keys::NOBODY);
         say(keys::TO_BROKER)
