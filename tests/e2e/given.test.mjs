@@ -1,17 +1,16 @@
 // Pages that `kaas-orrery export --html` writes: they begin with what was put into them.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
-import { singlePage } from "../../npm/dist/page.js";
-import { readVolume } from "../../npm/dist/node.js";
 import { open, ready, unpacked } from "./support.mjs";
 
 test("a page with a volume in it shows what is wrong there, and has it on the stage", async (t) => {
-  const page = await given(t, await readVolume(unpacked(t, "messy")));
+  const page = await given(t, unpacked(t, "messy"));
   await page.getByRole("heading", { name: "Volume of this page" }).waitFor();
   const { totals } = JSON.parse(readFileSync(new URL("../snapshots/messy.report.json", import.meta.url), "utf8"));
   const counts = [totals.errors, totals.warnings, totals.infos].map(String);
@@ -22,7 +21,7 @@ test("a page with a volume in it shows what is wrong there, and has it on the st
 });
 
 test("a page with a scenario in it plays that, and after a reload shows where somebody was", async (t) => {
-  const page = await given(t, readFileSync(new URL("../scenarios/add-broker-shields-entries.json", import.meta.url), "utf8"));
+  const page = await given(t, fileURLToPath(new URL("../scenarios/add-broker-shields-entries.json", import.meta.url)));
   const place = page.locator(".clock small");
   const end = await place.innerText();
   await page.getByRole("button", { name: "Step back" }).click();
@@ -37,11 +36,12 @@ test("a page with a scenario in it plays that, and after a reload shows where so
 });
 
 /** Opens a page from disk with this in it. */
-async function given(t, content) {
+async function given(t, input) {
   const folder = mkdtempSync(join(tmpdir(), "orrery-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   const path = join(folder, "page.html");
-  writeFileSync(path, await singlePage(content));
+  const cli = fileURLToPath(new URL("../../npm/dist/cli.js", import.meta.url));
+  writeFileSync(path, execFileSync(process.execPath, [cli, "export", "--html", input], { maxBuffer: Infinity }));
   const page = await open(t, { url: pathToFileURL(path).href });
   await ready(page);
   return page;
