@@ -148,7 +148,7 @@ impl Redaction {
         for name in names.into_iter().filter(|name| !name.is_empty()) {
             self.words.entry(name).or_insert_with(|| {
                 number += 1;
-                let word = [kind, "-", &number.to_string()].concat();
+                let word = format!("{kind}-{number}");
                 Arc::from(word)
             });
         }
@@ -225,7 +225,7 @@ impl Redaction {
             }
         };
         let slash = if folder.is_empty() { "" } else { "/" };
-        [folder, slash, &shown, ending].concat()
+        format!("{folder}{slash}{shown}{ending}")
     }
 
     /// Redacts one component of a slot, marker or per-broker path.
@@ -236,7 +236,7 @@ impl Redaction {
             of_broker.filter_map(|prefix| Some((prefix, part.strip_prefix(prefix)?)));
         match of_broker.next() {
             _ if is_number(slot) => part.to_owned(),
-            Some((prefix, broker)) => [prefix, &self.name(broker)].concat(),
+            Some((prefix, broker)) => format!("{prefix}{}", self.name(broker)),
             None => self.name(part),
         }
     }
@@ -270,7 +270,12 @@ impl Redaction {
         match (self.words.get(name), name.rsplit_once('/')) {
             (Some(word), _) => word.to_string(),
             (None, Some((topic, partition))) => {
-                [&self.name(topic), "/", &hidden_unless(partition, is_number)].concat()
+                let partition = if is_number(partition) {
+                    partition
+                } else {
+                    HIDDEN
+                };
+                format!("{}/{partition}", self.name(topic))
             }
             (None, None) => HIDDEN.to_owned(),
         }
@@ -294,10 +299,10 @@ impl Redaction {
             .filter(|(_, count)| is_number(count));
         match (unquoted, counted) {
             _ if self.words.contains_key(item) => self.name(item),
-            (Some(name), _) => ["\"", &self.name(name), "\""].concat(),
+            (Some(name), _) => format!("\"{}\"", self.name(name)),
             (None, Some((name, count))) => {
                 let sign = item.get(name.len()..=name.len()).unwrap_or_default();
-                [&self.member(name), sign, count].concat()
+                format!("{}{sign}{count}", self.member(name))
             }
             _ if item.starts_with('$') => self.path(item),
             _ => self.member(item),
@@ -468,11 +473,6 @@ fn in_quotes(path: &str) -> Option<(String, &str)> {
     let (name, after) = text.split_at_checked(end?.0 + 1)?;
     let name = json::parse(name).ok()?.as_str()?.to_owned();
     Some((name, after.strip_prefix(']')?))
-}
-
-fn hidden_unless(text: &str, is_harmless: fn(&str) -> bool) -> String {
-    let text = if is_harmless(text) { text } else { HIDDEN };
-    text.to_owned()
 }
 
 /// Also accepts `PID-EPOCH`, the name of a marker file.

@@ -69,7 +69,7 @@ impl Answers {
     pub(crate) fn new(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         within("brokers", brokers.into(), BROKERS_MAX.into())?;
         within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
-        let ids = (0..brokers).map(|number| Arc::from(["kaas-", &number.to_string()].concat()));
+        let ids = (0..brokers).map(|number| Arc::from(format!("kaas-{number}")));
         let mut answers = Self {
             brokers: ids.collect(),
             groups: groups.iter().map(|id| Arc::from(*id)).collect(),

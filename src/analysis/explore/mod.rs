@@ -48,7 +48,7 @@ pub struct Explorer {
     bounds: Bounds,
     /// Whether the two groups are interchangeable, so that only one state of each symmetric pair is
     /// stored.
-    mirror: Option<Mirror>,
+    is_symmetric: bool,
     /// All states in discovery order. Also the search queue.
     states: Vec<State>,
     seen: Lookup<State, ()>,
@@ -63,13 +63,6 @@ pub struct Explorer {
     changes: u64,
     /// By invariant.
     breaks: Vec<Option<Break>>,
-}
-
-/// What things look like with each of two groups in the place of the other.
-#[derive(Clone, Copy)]
-struct Mirror {
-    state: fn(State, &Answers) -> State,
-    event: fn(Event) -> Event,
 }
 
 /// The first transition found that violates an invariant.
@@ -123,7 +116,7 @@ impl Explorer {
     /// More brokers or groups than can be explored.
     pub fn new(bounds: Bounds, rules: Rules) -> Result<Self, ModelError> {
         let model = Model::new(bounds.brokers, bounds.groups, rules)?;
-        Ok(Self::of(model, bounds, None))
+        Ok(Self::of(model, bounds, false))
     }
 
     /// Like [`Self::new`], with distinct group ids in place of `bounds.groups`. If both groups hash
@@ -134,21 +127,18 @@ impl Explorer {
     pub fn with_groups(bounds: Bounds, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         let model = Model::of(bounds.brokers, groups, rules)?;
         let groups = u32_of(groups.len());
-        let mirror = model.answers.are_groups_alike().then_some(Mirror {
-            state: State::exchanged,
-            event: Event::exchanged,
-        });
-        Ok(Self::of(model, Bounds { groups, ..bounds }, mirror))
+        let is_symmetric = model.answers.are_groups_alike();
+        Ok(Self::of(model, Bounds { groups, ..bounds }, is_symmetric))
     }
 
-    fn of(model: Model, bounds: Bounds, mirror: Option<Mirror>) -> Self {
+    fn of(model: Model, bounds: Bounds, is_symmetric: bool) -> Self {
         let start = State::default();
         let mut seen = Lookup::with_capacity(0);
         seen.insert(start, ());
         Self {
             model,
             bounds,
-            mirror,
+            is_symmetric,
             states: vec![start],
             seen,
             origins: vec![(0, Event::Recompute { unreported: None })],
@@ -219,7 +209,7 @@ impl Explorer {
                 event,
                 after: &after,
             };
-            let kept = kept(answers, after, self.mirror);
+            let kept = kept(answers, after, self.is_symmetric);
             let is_new = self.seen.insert(kept, ()).is_none();
             for (invariant, found) in INVARIANTS.iter().zip(&mut self.breaks) {
                 if found.is_none() && (is_new || !invariant.is_of_state) {
@@ -268,10 +258,12 @@ impl Explorer {
         let mut state = State::default();
         for event in events.into_iter().rev() {
             // Events were recorded against the canonical state.
-            let mirror = self
-                .mirror
-                .filter(|_| kept(answers, state, self.mirror) != state);
-            let event = mirror.map_or(event, |mirror| (mirror.event)(event));
+            let is_canonical = kept(answers, state, self.is_symmetric) == state;
+            let event = if is_canonical {
+                event
+            } else {
+                event.exchanged()
+            };
             let before = state;
             way.push((before, event));
             self.model.each_next(&before, |next, after| {
@@ -285,8 +277,12 @@ impl Explorer {
 }
 
 /// The representative of a state under group symmetry.
-fn kept(answers: &Answers, state: State, mirror: Option<Mirror>) -> State {
-    mirror.map_or(state, |mirror| state.min((mirror.state)(state, answers)))
+fn kept(answers: &Answers, state: State, is_symmetric: bool) -> State {
+    if is_symmetric {
+        state.min(state.exchanged(answers))
+    } else {
+        state
+    }
 }
 
 impl Verdict {

@@ -4,9 +4,8 @@
 //! a two-consumer group for each type of failover; an integration test repeats those runs and
 //! compares.
 
+use indexmap::IndexMap;
 use serde::Serialize;
-
-use crate::base::collect::grouped;
 
 /// The simulated impact of one coordinator failover on a group of two consumers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,16 +75,18 @@ impl Many {
 
 impl Joining {
     pub(super) fn bill(&self) -> Impact {
-        let fares = [(&DIED, self.died), (&LEFT, self.left)];
-        let refusals = grouped(fares.iter().flat_map(|(fare, many)| {
-            let refusals = fare.refusals.iter();
-            refusals.map(|(error, times)| (*error, times * u64::from(many.groups)))
-        }));
-        let refusals = refusals.into_iter().map(|(error, times)| Refused {
+        let failovers = [(&DIED, self.died), (&LEFT, self.left)];
+        let mut errors: IndexMap<&str, u64> = IndexMap::new();
+        for (estimate, many) in failovers {
+            for (error, times) in estimate.refusals {
+                *errors.entry(error).or_default() += times * u64::from(many.groups);
+            }
+        }
+        let refusals = errors.into_iter().map(|(error, times)| Refused {
             error,
-            count: (times.iter().sum::<u64>() + PLAYS / 2) / PLAYS,
+            count: (times + PLAYS / 2) / PLAYS,
         });
-        let unread_ms = fares.map(|(fare, many)| fare.unread_ms * many.partitions);
+        let unread_ms = failovers.map(|(estimate, many)| estimate.unread_ms * many.partitions);
         Impact {
             rebalances: self.died.groups + self.left.groups,
             refusals: refusals.filter(|refused| refused.count > 0).collect(),

@@ -170,7 +170,7 @@ fn wrong(
             all.push((place, wrong));
         }
     }
-    all.sort_by_key(|left| left.0);
+    all.sort_by_key(|(place, _)| *place);
     Ok(all.into_iter().map(|(_, wrong)| wrong).collect())
 }
 

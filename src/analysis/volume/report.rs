@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use crate::analysis::volume::FindingKind;
 use crate::analysis::volume::findings::{Finding, Search, Severity};
 use crate::analysis::volume::groups::{Group, Known};
 use crate::analysis::volume::tally::Tally;
-use crate::analysis::volume::{FindingKind, GroupFile, Volume};
 use crate::base::cast::u32_of;
 use crate::base::json;
+use crate::input::volume::{GroupFile, Volume};
 use crate::kaas::assignment::Health;
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::ownership::{Tier, View};
@@ -453,19 +454,12 @@ fn broker_reports(
     tally: &Tally,
     transactions: &[TransactionReport],
 ) -> Vec<BrokerReport> {
-    let count = |brokers: &mut dyn Iterator<Item = &str>| {
-        let mut counts: BTreeMap<String, u32> = BTreeMap::new();
-        for broker in brokers {
-            *counts.entry(broker.to_owned()).or_default() += 1;
-        }
-        counts
-    };
     let coordinators = transactions
         .iter()
         .flat_map(|one| one.coordinator.as_deref());
-    let coordinators = count(&mut { coordinators });
+    let coordinators = count_by_broker(coordinators);
     let leaders = view.assignment().partitions.iter();
-    let leaders = count(&mut leaders.map(|row| row.broker.as_str()));
+    let leaders = count_by_broker(leaders.map(|row| row.broker.as_str()));
     debug_assert_eq!(view.brokers().divisor(), Divisor::FullBrokerSet);
     // If a broker is listed more than once, the last record wins.
     let rows = view.assignment().brokers.iter();
@@ -476,7 +470,7 @@ fn broker_reports(
             continue;
         };
         let load = tally.loads.get(id.as_str()).copied().unwrap_or_default();
-        let number = |of: &BTreeMap<String, u32>| of.get(id.as_str()).copied().unwrap_or_default();
+        let number = |of: &BTreeMap<&str, u32>| of.get(id.as_str()).copied().unwrap_or_default();
         reports.push(BrokerReport {
             id: id.clone(),
             slot,
@@ -489,6 +483,14 @@ fn broker_reports(
         });
     }
     reports
+}
+
+fn count_by_broker<'a>(brokers: impl Iterator<Item = &'a str>) -> BTreeMap<&'a str, u32> {
+    let mut counts = BTreeMap::new();
+    for broker in brokers {
+        *counts.entry(broker).or_default() += 1;
+    }
+    counts
 }
 
 fn totals(groups: Totals, transactions: &[TransactionReport], findings: &[Finding]) -> Totals {

@@ -103,7 +103,7 @@ impl Reader {
             }
             is_same
         });
-        volume.slots.sort_by_key(|left| left.slot);
+        volume.slots.sort_by_key(|file| file.slot);
         volume
     }
 }

@@ -68,8 +68,8 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
         }
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
-    found.retain(|finding| !std::ptr::eq(finding.kind, ENTRY_AWAY_FROM_HOME));
-    found.sort_by_key(|left| left.at);
+    found.retain(|finding| finding.kind != ENTRY_AWAY_FROM_HOME);
+    found.sort_by_key(|finding| finding.at);
     Ok(found)
 }
 
