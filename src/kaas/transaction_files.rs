@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::base::json::{self, Fields, Json, JsonError, Kind, Path, Pos};
+use crate::base::json::{self, Fields, Json, JsonError, Path, Pos};
 use crate::base::messages::{Message, keys};
 
 /// A slot file: transactional id -> state. The last duplicate wins.
@@ -16,24 +16,32 @@ pub struct Slot {
     pub entries: BTreeMap<String, Transaction>,
 }
 
-/// The state of one transactional producer.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The state of one transactional producer. Empty and zero fields are omitted from the file.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Transaction {
     /// Producer id.
+    #[serde(rename = "pid")]
     pub producer_id: i64,
     /// Producer epoch.
     pub epoch: i16,
     /// Partitions written to, as listed.
+    #[serde(skip_serializing_if = "is_default")]
     pub partitions: Vec<TopicPartitions>,
     /// Wall time in ms since 1970 at which it became Ongoing; 0: not known, never reaped.
+    #[serde(skip_serializing_if = "is_default")]
     pub ongoing_since_ms: i64,
     /// Timeout in ms; 0: none, never reaped.
+    #[serde(rename = "transactionTimeoutMs", skip_serializing_if = "is_default")]
     pub timeout_ms: i32,
     /// State.
+    #[serde(skip_serializing_if = "is_default")]
     pub state: TransactionState,
     /// Groups whose offsets are part of it.
+    #[serde(skip_serializing_if = "is_default")]
     pub groups: Vec<String>,
     /// Position of the entry in the slot file.
+    #[serde(skip)]
     pub at: Pos,
 }
 
@@ -56,7 +64,7 @@ pub enum TransactionState {
 }
 
 /// Partitions of one topic.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct TopicPartitions {
     /// Topic name.
     pub topic: String,
@@ -112,57 +120,11 @@ impl Slot {
     /// The file as kaas writes it.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let entries = self.entries.iter();
-        Json::object(
-            entries
-                .map(|(id, entry)| (id.clone(), entry.to_json()))
-                .collect(),
-        )
-        .to_text()
+        to_text(&self.entries)
     }
 }
 
 impl Transaction {
-    /// Empty and zero fields are left out.
-    fn to_json(&self) -> Json {
-        let mut fields = vec![
-            ("pid".to_owned(), Json::integer(self.producer_id)),
-            ("epoch".to_owned(), Json::integer(self.epoch)),
-        ];
-        let mut more = |name: &str, is_there: bool, value: Json| {
-            if is_there {
-                fields.push((name.to_owned(), value));
-            }
-        };
-        let groups = self.groups.iter().map(|group| Json::string(group));
-        more(
-            "partitions",
-            !self.partitions.is_empty(),
-            topics_json(&self.partitions),
-        );
-        more(
-            "ongoingSinceMs",
-            self.ongoing_since_ms != 0,
-            Json::integer(self.ongoing_since_ms),
-        );
-        more(
-            "transactionTimeoutMs",
-            self.timeout_ms != 0,
-            Json::integer(self.timeout_ms),
-        );
-        more(
-            "state",
-            self.state != TransactionState::Empty,
-            Json::string(self.state.as_str()),
-        );
-        more(
-            "groups",
-            !self.groups.is_empty(),
-            Json::new(Kind::Array(groups.collect())),
-        );
-        Json::object(fields)
-    }
-
     fn of(json: &Json, path: Path, at: Pos) -> Result<Self, JsonError> {
         let fields = Fields::of(json, path, &TRANSACTION_FIELDS)?;
         let partitions = |rows, path: &Path| json::list(rows, path, TopicPartitions::of);
@@ -275,11 +237,8 @@ impl Fences {
     /// The file as kaas writes it.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let epochs = self
-            .epochs
-            .iter()
-            .map(|(id, (epoch, _))| (id.clone(), Json::integer(*epoch)));
-        Json::object(epochs.collect()).to_text()
+        let epochs = self.epochs.iter().map(|(id, (epoch, _))| (id, epoch));
+        to_text(&epochs.collect::<BTreeMap<_, _>>())
     }
 }
 
@@ -309,38 +268,15 @@ impl Marker {
     /// The file as kaas writes it.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let fields = [
-            ("transactionalId", Json::string(&self.transactional_id)),
-            ("producerId", Json::integer(self.producer_id)),
-            ("producerEpoch", Json::integer(self.producer_epoch)),
-            ("commit", Json::new(Kind::Bool(self.commit))),
-            ("coordinatorEpoch", Json::integer(0)),
-            ("partitions", topics_json(&self.partitions)),
-        ];
-        Json::object(
-            fields
-                .map(|(name, value)| (name.to_owned(), value))
-                .to_vec(),
-        )
-        .to_text()
+        to_text(&serde_json::json!({
+            "transactionalId": self.transactional_id,
+            "producerId": self.producer_id,
+            "producerEpoch": self.producer_epoch,
+            "commit": self.commit,
+            "coordinatorEpoch": 0,
+            "partitions": self.partitions,
+        }))
     }
-}
-
-fn topics_json(topics: &[TopicPartitions]) -> Json {
-    let topics = topics.iter().map(|topic| {
-        let partitions = topic
-            .partitions
-            .iter()
-            .map(|partition| Json::integer(*partition));
-        Json::object(vec![
-            ("topic".to_owned(), Json::string(&topic.topic)),
-            (
-                "partitions".to_owned(),
-                Json::new(Kind::Array(partitions.collect())),
-            ),
-        ])
-    });
-    Json::new(Kind::Array(topics.collect()))
 }
 
 /// The first producer id in the range of the broker with this node id.
@@ -371,6 +307,15 @@ fn members(json: &Json) -> Result<impl Iterator<Item = (&str, Pos, &Json, Path)>
             described(member),
         )
     }))
+}
+
+fn to_text(value: &impl Serialize) -> String {
+    // Cannot fail: all map keys in these files are strings.
+    serde_json::to_string(value).unwrap_or_default()
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 const TRANSACTION_FIELDS: [&str; 7] = [
