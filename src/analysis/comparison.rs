@@ -25,7 +25,7 @@ pub struct Side {
 #[derive(Clone, Debug)]
 pub struct Comparison {
     /// Brokers of either side, in slot order.
-    pub brokers: Vec<Place>,
+    pub brokers: Vec<BrokerComparison>,
     /// Groups of either side, sorted by id.
     pub groups: Vec<Pair>,
     /// Groups that exist on both sides and change coordinator, sorted by id.
@@ -36,7 +36,7 @@ pub struct Comparison {
 
 /// A broker on both sides.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct BrokerComparison {
     /// Broker id.
     pub id: Arc<str>,
     /// Status before.
@@ -125,7 +125,7 @@ impl Side {
     }
 
     /// The location of a group and how it is selected.
-    fn look(&self, group: &str, brokers: &[Place]) -> (Spot, Held) {
+    fn locate(&self, group: &str, brokers: &[BrokerComparison]) -> (Spot, Held) {
         let view = self.view.as_ref();
         let owner = view.map(|view| view.owner(group));
         let held = Held {
@@ -140,7 +140,7 @@ impl Side {
         let broker = owner.and_then(|owner| owner.broker);
         let index = broker.and_then(|broker| {
             brokers
-                .binary_search_by(|place| (*place.id).cmp(broker))
+                .binary_search_by(|listed| (*listed.id).cmp(broker))
                 .ok()
         });
         let spot = index.map_or(Spot::Nobody, |index| Spot::Broker(u32_of(index)));
@@ -168,13 +168,13 @@ impl Comparison {
     }
 
     fn add(&mut self, before: &Side, after: &Side, group: &Arc<str>) {
-        let (from, was) = before.look(group, &self.brokers);
-        let (to, is) = after.look(group, &self.brokers);
+        let (from, was) = before.locate(group, &self.brokers);
+        let (to, is) = after.locate(group, &self.brokers);
         let known = from != Spot::Unknown && to != Spot::Unknown;
         let moved = (known && from != to)
             .then(|| movement::moved(before.view.as_deref(), after.view.as_deref(), group))
             .flatten();
-        let at = self.at(from, to);
+        let at = self.cell(from, to);
         if let Some(count) = self.counts.get_mut(at) {
             *count += 1;
         }
@@ -198,7 +198,7 @@ impl Comparison {
     /// Number of groups located at `from` before and at `to` after.
     #[must_use]
     pub fn count(&self, from: Spot, to: Spot) -> u32 {
-        let at = self.at(from, to);
+        let at = self.cell(from, to);
         self.counts.get(at).copied().unwrap_or_default()
     }
 
@@ -224,15 +224,15 @@ impl Comparison {
         let mut unserved = [0, 0];
         for spot in self.spots().filter(|spot| *spot != Spot::Unknown) {
             let load = self.load(spot);
-            let place = self.broker(spot);
-            let down = |row: fn(&Place) -> Row| {
-                let health = place.and_then(|place| row(place).health);
+            let listed = self.broker(spot);
+            let down = |row: fn(&BrokerComparison) -> Row| {
+                let health = listed.and_then(|listed| row(listed).health);
                 !matches!(health, Some(Health::Alive | Health::Draining))
             };
-            if down(|place| place.before) {
+            if down(|listed| listed.before) {
                 unserved[0] += load.before;
             }
-            if down(|place| place.after) {
+            if down(|listed| listed.after) {
                 unserved[1] += load.after;
             }
         }
@@ -241,7 +241,7 @@ impl Comparison {
 
     /// The broker at a location.
     #[must_use]
-    pub fn broker(&self, spot: Spot) -> Option<&Place> {
+    pub fn broker(&self, spot: Spot) -> Option<&BrokerComparison> {
         match spot {
             Spot::Broker(index) => self.brokers.get(usize_of(index)),
             Spot::Nobody | Spot::Unknown => None,
@@ -260,7 +260,7 @@ impl Comparison {
         causes(&self.moves)
     }
 
-    fn at(&self, from: Spot, to: Spot) -> usize {
+    fn cell(&self, from: Spot, to: Spot) -> usize {
         let brokers = self.brokers.len();
         let index = |spot| match spot {
             Spot::Broker(index) => usize_of(index),
@@ -272,29 +272,29 @@ impl Comparison {
 }
 
 /// Brokers listed or named by an entry on either side, in slot order (by id).
-fn brokers(before: &Side, after: &Side) -> Vec<Place> {
+fn brokers(before: &Side, after: &Side) -> Vec<BrokerComparison> {
     let mut ids: BTreeSet<&str> = BTreeSet::new();
     for view in [before, after].iter().filter_map(|side| side.view.as_ref()) {
         ids.extend(view.brokers().ids().iter().map(String::as_str));
         let entries = &view.assignment().consumer_groups;
         ids.extend(entries.iter().map(|entry| &*entry.broker));
     }
-    let places = ids.iter().map(|id| Place {
+    let brokers = ids.iter().map(|id| BrokerComparison {
         id: Arc::from(*id),
         before: before.row(id),
         after: after.row(id),
     });
-    places.collect()
+    brokers.collect()
 }
 
 /// The key of a summary message, and the arguments that it copies from a move's reason.
 type Cause = (Key, &'static [&'static str]);
 
 /// Moves are grouped by summary key and copied argument values.
-type Told<'m> = (&'m str, Vec<(&'m str, Arg)>);
+type CauseKey<'m> = (&'m str, Vec<(&'m str, Arg)>);
 
 fn causes(moves: &[Move]) -> Vec<Message> {
-    let mut counts: BTreeMap<Told<'_>, (Key, u32)> = BTreeMap::new();
+    let mut counts: BTreeMap<CauseKey<'_>, (Key, u32)> = BTreeMap::new();
     for moved in moves {
         let (key, repeated) = cause(moved.reason.key);
         let args = moved.reason.args.iter();
@@ -362,7 +362,7 @@ mod tests {
     use crate::protocol::rules::Rules;
 
     #[test]
-    fn a_drain_is_told_with_every_group_in_its_cell() {
+    fn drain_counts_every_group_and_summarizes_causes() {
         let groups: Vec<String> = (0..40).map(|at| format!("group-{at}")).collect();
         let before = side(&[Alive, Alive, Alive, Dead, Alive], &groups, &[]);
         let after = side(&[Alive, Draining, Alive, Dead, Alive], &groups, &[]);
@@ -382,7 +382,7 @@ mod tests {
         assert_eq!(compared.load(Spot::Broker(1)).after, 0);
         for pair in &compared.groups {
             let owner = |side: &Side| side.view.as_ref()?.owner(&pair.id).broker.map(Arc::from);
-            let id = |spot| compared.broker(spot).map(|place| place.id.clone());
+            let id = |spot| compared.broker(spot).map(|listed| listed.id.clone());
             assert_eq!(
                 (id(pair.from), id(pair.to)),
                 (owner(&before), owner(&after))
@@ -407,11 +407,11 @@ mod tests {
     }
 
     #[test]
-    fn groups_of_one_side_and_groups_of_nobody_have_places_of_their_own_and_do_not_move() {
+    fn added_and_removed_groups_are_not_moves() {
         let before = side(&[Alive, Alive], &["a", "b"], &[("b", "gone")]);
         let after = side(&[Dead, Dead], &["b", "c"], &[("b", "gone")]);
         let compared = Comparison::new(&before, &after);
-        let names: Vec<_> = compared.brokers.iter().map(|place| &*place.id).collect();
+        let names: Vec<_> = compared.brokers.iter().map(|listed| &*listed.id).collect();
         assert_eq!(names, ["gone", "kaas-0", "kaas-1"]);
         assert_eq!(compared.brokers[0].before, Row::default());
         let spots: Vec<_> = compared
@@ -436,7 +436,7 @@ mod tests {
     }
 
     #[test]
-    fn without_an_assignment_everything_is_at_nobody() {
+    fn no_group_has_a_coordinator_without_an_assignment() {
         let before = side(&[Alive], &["a", "b"], &[]);
         let after = Side {
             view: None,

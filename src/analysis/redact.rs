@@ -20,7 +20,7 @@ use crate::kaas::movement::{Handover, Move};
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]
 pub struct Redaction {
-    words: BTreeMap<String, Arc<str>>,
+    pseudonyms: BTreeMap<String, Arc<str>>,
 }
 
 impl Redaction {
@@ -48,7 +48,7 @@ impl Redaction {
             _ => None,
         });
         self.add("broker", brokers.collect::<Vec<_>>());
-        self.maybe(&mut report.controller);
+        self.replace_optional(&mut report.controller);
         for broker in &mut report.brokers {
             self.replace(&mut broker.id);
         }
@@ -57,7 +57,7 @@ impl Redaction {
         }
         for transaction in &mut report.transactions {
             self.replace(&mut transaction.transactional_id);
-            self.maybe(&mut transaction.coordinator);
+            self.replace_optional(&mut transaction.coordinator);
             transaction
                 .groups
                 .iter_mut()
@@ -67,7 +67,7 @@ impl Redaction {
             finding.file = self.file(&finding.file);
             finding.path = finding.path.take().map(|path| self.path(&path));
             self.message(&mut finding.message);
-            self.maybe(&mut finding.group);
+            self.replace_optional(&mut finding.group);
         }
     }
 
@@ -79,7 +79,7 @@ impl Redaction {
             &mut group.hash_answer,
             &mut group.home_broker,
         ] {
-            self.maybe(broker);
+            self.replace_optional(broker);
         }
         for offset in &mut group.offsets {
             self.replace(&mut offset.topic);
@@ -143,13 +143,16 @@ impl Redaction {
 
     fn add(&mut self, kind: &str, names: impl IntoIterator<Item = String>) {
         let names: BTreeSet<String> = names.into_iter().collect();
-        let taken = self.words.values().filter(|word| word.starts_with(kind));
+        let taken = self
+            .pseudonyms
+            .values()
+            .filter(|pseudonym| pseudonym.starts_with(kind));
         let mut number = u32_of(taken.count());
         for name in names.into_iter().filter(|name| !name.is_empty()) {
-            self.words.entry(name).or_insert_with(|| {
+            self.pseudonyms.entry(name).or_insert_with(|| {
                 number += 1;
-                let word = format!("{kind}-{number}");
-                Arc::from(word)
+                let pseudonym = format!("{kind}-{number}");
+                Arc::from(pseudonym)
             });
         }
     }
@@ -159,7 +162,7 @@ impl Redaction {
         // that their addresses, used as keys, are not reused.
         let mut known: BTreeMap<usize, (Arc<Handover>, Arc<Handover>)> = BTreeMap::new();
         for moved in moves {
-            moved.group_id = self.word(&moved.group_id);
+            moved.group_id = self.pseudonym(&moved.group_id);
             let old = &moved.handover;
             let address = Arc::as_ptr(old).addr();
             let new = match known.get(&address) {
@@ -177,7 +180,7 @@ impl Redaction {
     fn handover(&self, old: &Handover) -> Handover {
         let mut new = old.clone();
         for broker in [&mut new.from, &mut new.to] {
-            *broker = broker.take().map(|broker| self.word(&broker));
+            *broker = broker.take().map(|broker| self.pseudonym(&broker));
         }
         self.message(&mut new.reason);
         new
@@ -185,17 +188,17 @@ impl Redaction {
 
     fn loads(&self, loads: &mut [Load]) {
         for load in loads {
-            load.broker = self.word(&load.broker);
+            load.broker = self.pseudonym(&load.broker);
         }
     }
 
     fn message(&self, message: &mut Message) {
         for (name, value) in &mut message.args {
             match value {
-                Arg::Text(text) if WORDS.contains(name) || text == NOBODY => {}
-                Arg::Text(text) if EXCERPTS.contains(name) => HIDDEN.clone_into(text),
+                Arg::Text(text) if SAFE_ARGS.contains(name) || text == NOBODY => {}
+                Arg::Text(text) if EXCERPT_ARGS.contains(name) => HIDDEN.clone_into(text),
                 Arg::Text(text) if *name == "field" => *text = self.member(text),
-                Arg::Text(text) if FILES.contains(name) => *text = self.file(text),
+                Arg::Text(text) if FILE_ARGS.contains(name) => *text = self.file(text),
                 Arg::Text(text) => *text = self.list(text),
                 Arg::Sentences(sentences) => {
                     sentences.iter_mut().for_each(|inner| self.message(inner));
@@ -217,10 +220,10 @@ impl Redaction {
         let mut endings = LAYOUT.endings.iter();
         let cut = endings.find_map(|ending| Some((name.strip_suffix(ending)?, *ending)));
         let (stem, ending) = cut.unwrap_or((name, ""));
-        let shown = match self.words.get(stem) {
-            Some(word) => word.to_string(),
+        let shown = match self.pseudonyms.get(stem) {
+            Some(pseudonym) => pseudonym.to_string(),
             None => {
-                let parts = stem.split('/').map(|part| self.part(part));
+                let parts = stem.split('/').map(|part| self.path_component(part));
                 parts.collect::<Vec<_>>().join("/")
             }
         };
@@ -229,7 +232,7 @@ impl Redaction {
     }
 
     /// Redacts one component of a slot, marker or per-broker path.
-    fn part(&self, part: &str) -> String {
+    fn path_component(&self, part: &str) -> String {
         let slot = part.strip_prefix("slot-").unwrap_or(part);
         let of_broker = ["from-", "to-"].into_iter();
         let mut of_broker =
@@ -245,7 +248,7 @@ impl Redaction {
     fn path(&self, path: &str) -> String {
         let (mut out, mut rest) = ("$".to_owned(), path.strip_prefix('$').unwrap_or(path));
         while !rest.is_empty() {
-            if let Some((name, after)) = in_quotes(rest) {
+            if let Some((name, after)) = split_quoted_key(rest) {
                 out.extend(["[\"", &self.member(&name), "\"]"]);
                 rest = after;
             } else if let Some((index, after)) = between(rest, "[", "]") {
@@ -267,8 +270,8 @@ impl Redaction {
         if FIELDS.contains(&name) {
             return name.to_owned();
         }
-        match (self.words.get(name), name.rsplit_once('/')) {
-            (Some(word), _) => word.to_string(),
+        match (self.pseudonyms.get(name), name.rsplit_once('/')) {
+            (Some(pseudonym), _) => pseudonym.to_string(),
             (None, Some((topic, partition))) => {
                 let partition = if is_number(partition) {
                     partition
@@ -283,7 +286,7 @@ impl Redaction {
 
     /// Redacts a comma-separated list argument. Items may be quoted or followed by a number.
     fn list(&self, text: &str) -> String {
-        if text.is_empty() || self.words.contains_key(text) {
+        if text.is_empty() || self.pseudonyms.contains_key(text) {
             return self.name(text);
         }
         let items = text.split(", ").map(|item| self.item(item));
@@ -298,18 +301,18 @@ impl Redaction {
             .rsplit_once([' ', '='])
             .filter(|(_, count)| is_number(count));
         match (unquoted, counted) {
-            _ if self.words.contains_key(item) => self.name(item),
+            _ if self.pseudonyms.contains_key(item) => self.name(item),
             (Some(name), _) => format!("\"{}\"", self.name(name)),
             (None, Some((name, count))) => {
-                let sign = item.get(name.len()..=name.len()).unwrap_or_default();
-                format!("{}{sign}{count}", self.member(name))
+                let ch = item.get(name.len()..=name.len()).unwrap_or_default();
+                format!("{}{ch}{count}", self.member(name))
             }
             _ if item.starts_with('$') => self.path(item),
             _ => self.member(item),
         }
     }
 
-    fn maybe(&self, name: &mut Option<String>) {
+    fn replace_optional(&self, name: &mut Option<String>) {
         if let Some(name) = name {
             self.replace(name);
         }
@@ -320,13 +323,13 @@ impl Redaction {
     }
 
     fn name(&self, name: &str) -> String {
-        self.word(name).as_ref().to_owned()
+        self.pseudonym(name).as_ref().to_owned()
     }
 
     /// The pseudonym of a name, or [`HIDDEN`] if the name is unknown.
-    fn word(&self, name: &str) -> Arc<str> {
-        let word = self.words.get(name).cloned();
-        word.unwrap_or_else(|| Arc::from(if name.is_empty() { "" } else { HIDDEN }))
+    fn pseudonym(&self, name: &str) -> Arc<str> {
+        let pseudonym = self.pseudonyms.get(name).cloned();
+        pseudonym.unwrap_or_else(|| Arc::from(if name.is_empty() { "" } else { HIDDEN }))
     }
 }
 
@@ -397,11 +400,11 @@ fn topics(volume: &Volume) -> Vec<String> {
         };
         for committed in &offsets.offsets {
             let place = committed.place();
-            names.push(place.map_or_else(|| start(&committed.key), |(topic, _)| topic));
+            names.push(place.map_or_else(|| topic_of(&committed.key), |(topic, _)| topic));
         }
         // Keys that kaas does not load as offsets can still contain topic names.
-        let odd = offsets.oddities.iter().flat_map(|oddity| &oddity.items);
-        names.extend(odd.map(|item| start(item)));
+        let unloaded = offsets.anomalies.iter().flat_map(|anomaly| &anomaly.items);
+        names.extend(unloaded.map(|item| topic_of(item)));
     }
     for slot in volume.slots.iter().filter_map(|slot| slot.content.loaded()) {
         let partitions = slot
@@ -453,7 +456,7 @@ fn files(volume: &Volume) -> Vec<String> {
 }
 
 /// The topic part of a key. Kafka topic names contain no slash.
-fn start(key: &str) -> &str {
+fn topic_of(key: &str) -> &str {
     key.split(['/', '=']).next().unwrap_or(key)
 }
 
@@ -462,12 +465,12 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<(&'a str, &'a st
 }
 
 /// Splits a leading `["key"]` from a JSON path and unescapes the key.
-fn in_quotes(path: &str) -> Option<(String, &str)> {
+fn split_quoted_key(path: &str) -> Option<(String, &str)> {
     let text = path.strip_prefix('[')?;
     let mut is_escaped = false;
-    let end = text.char_indices().skip(1).find(|(_, sign)| {
-        let ends = *sign == '"' && !is_escaped;
-        is_escaped = *sign == '\\' && !is_escaped;
+    let end = text.char_indices().skip(1).find(|(_, ch)| {
+        let ends = *ch == '"' && !is_escaped;
+        is_escaped = *ch == '\\' && !is_escaped;
         ends
     });
     let (name, after) = text.split_at_checked(end?.0 + 1)?;
@@ -477,21 +480,18 @@ fn in_quotes(path: &str) -> Option<(String, &str)> {
 
 /// Also accepts `PID-EPOCH`, the name of a marker file.
 fn is_number(text: &str) -> bool {
-    !text.is_empty()
-        && text
-            .chars()
-            .all(|sign| sign.is_ascii_digit() || sign == '-')
+    !text.is_empty() && text.chars().all(|ch| ch.is_ascii_digit() || ch == '-')
 }
 
 const HIDDEN: &str = "…";
 /// Message arguments that quote file content or the volume's location.
-const EXCERPTS: [&str; 3] = ["codes", "found", "root"];
+const EXCERPT_ARGS: [&str; 3] = ["codes", "found", "root"];
 /// The argument value that means "no broker".
 const NOBODY: &str = "nobody";
 /// Message arguments that are file names or paths.
-const FILES: [&str; 2] = ["blockfile", "target"];
+const FILE_ARGS: [&str; 2] = ["blockfile", "target"];
 /// Message arguments that hold only numbers or keywords.
-const WORDS: [&str; 22] = [
+const SAFE_ARGS: [&str; 22] = [
     "age",
     "assignment",
     "block",

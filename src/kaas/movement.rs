@@ -88,13 +88,13 @@ impl Handover {
 
 /// The move of one group; `None`: it has the same coordinator on both sides.
 pub(crate) fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str>) -> Option<Move> {
-    let was = owner(before, group);
-    let is = owner(after, group);
-    if was.broker == is.broker {
+    let old = owner(before, group);
+    let new = owner(after, group);
+    if old.broker == new.broker {
         return None;
     }
     let (reason, rule) = match (before, after) {
-        (Some(before), Some(after)) => why(before, after, group, was, is),
+        (Some(before), Some(after)) => move_reason(before, after, group, old, new),
         (None, _) => (
             Message::new(keys::MOVE_ASSIGNMENT_READABLE),
             RuleId::Acceptance,
@@ -107,8 +107,8 @@ pub(crate) fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str
     Some(Move {
         group_id: group.clone(),
         handover: Arc::new(Handover {
-            from: was.broker.map(Arc::from),
-            to: is.broker.map(Arc::from),
+            from: old.broker.map(Arc::from),
+            to: new.broker.map(Arc::from),
             reason,
             rule,
         }),
@@ -116,30 +116,30 @@ pub(crate) fn moved(before: Option<&View>, after: Option<&View>, group: &Arc<str
 }
 
 fn owner<'a>(view: Option<&'a View>, group: &str) -> Ownership<'a> {
-    let nobody = Ownership {
+    let unowned = Ownership {
         broker: None,
         tier: Tier::None,
         hash_broker: None,
     };
-    view.map_or(nobody, |view| view.owner(group))
+    view.map_or(unowned, |view| view.owner(group))
 }
 
-fn why(
+fn move_reason(
     before: &View,
     after: &View,
     group: &str,
-    was: Ownership<'_>,
-    is: Ownership<'_>,
+    old: Ownership<'_>,
+    new: Ownership<'_>,
 ) -> (Message, RuleId) {
-    let from = was.broker.unwrap_or_default();
-    let to = is.broker.unwrap_or_default();
-    if let Some(why) = nobody(was, is) {
-        return why;
+    let from = old.broker.unwrap_or_default();
+    let to = new.broker.unwrap_or_default();
+    if let Some(reason) = unowned_reason(old, new) {
+        return reason;
     }
-    match (was.tier, is.tier) {
-        (Tier::Explicit, Tier::Explicit) => match state(after, from) {
-            Some(state) if is.agrees() => (
-                by_hash(keys::MOVE_ENTRY_REPICKED, after, group, from, state),
+    match (old.tier, new.tier) {
+        (Tier::Explicit, Tier::Explicit) => match unavailability(after, from) {
+            Some(state) if new.agrees() => (
+                retired_entry_message(keys::MOVE_ENTRY_REPICKED, after, group, from, state),
                 RuleId::FirstEntry,
             ),
             Some(state) => (
@@ -147,12 +147,12 @@ fn why(
                     .with("broker", from)
                     .with("state", state)
                     .with("to", to)
-                    .with("hash", is.hash_broker.unwrap_or("nobody")),
+                    .with("hash", new.hash_broker.unwrap_or("nobody")),
                 RuleId::FirstEntry,
             ),
             // Both entries agree with the hash, so the divisor is the cause.
-            None if was.agrees() && is.agrees() && divisors_differ(before, after) => {
-                why_hash(before, after, group)
+            None if old.agrees() && new.agrees() && divisors_differ(before, after) => {
+                hash_reason(before, after, group)
             }
             None => (
                 Message::new(keys::MOVE_ENTRY_CHANGED)
@@ -161,9 +161,9 @@ fn why(
                 RuleId::ExplicitEntryWins,
             ),
         },
-        (Tier::Explicit, _) => match state(after, from) {
+        (Tier::Explicit, _) => match unavailability(after, from) {
             Some(state) => (
-                by_hash(keys::MOVE_ENTRY_RETIRED, after, group, from, state),
+                retired_entry_message(keys::MOVE_ENTRY_RETIRED, after, group, from, state),
                 RuleId::RetireEntry,
             ),
             None => (
@@ -172,28 +172,28 @@ fn why(
             ),
         },
         // A first entry that confirms the hash is not what moved the group.
-        (_, Tier::Explicit) if !is.agrees() => (
+        (_, Tier::Explicit) if !new.agrees() => (
             Message::new(keys::MOVE_ENTRY_DIFFERS)
                 .with("to", to)
-                .with("hash", is.hash_broker.unwrap_or("nobody")),
+                .with("hash", new.hash_broker.unwrap_or("nobody")),
             RuleId::FirstEntry,
         ),
-        _ => why_hash(before, after, group),
+        _ => hash_reason(before, after, group),
     }
 }
 
 /// The reason a group loses its coordinator or gets one, where the general cases do not apply.
-fn nobody(was: Ownership<'_>, is: Ownership<'_>) -> Option<(Message, RuleId)> {
-    let said = |key: Key, rule| Some((Message::new(key), rule));
-    match (was.broker, is.broker) {
-        (_, None) if is.hash_broker.is_some() => {
-            said(keys::MOVE_HASH_NOT_ASKED, RuleId::OwnershipCheck)
+fn unowned_reason(old: Ownership<'_>, new: Ownership<'_>) -> Option<(Message, RuleId)> {
+    let because = |key: Key, rule| Some((Message::new(key), rule));
+    match (old.broker, new.broker) {
+        (_, None) if new.hash_broker.is_some() => {
+            because(keys::MOVE_HASH_NOT_ASKED, RuleId::OwnershipCheck)
         }
-        (_, None) => said(keys::MOVE_NOBODY_ALIVE, RuleId::Alternate),
-        (None, Some(_)) if was.hash_broker.is_some() && is.tier == Tier::Hash => {
-            said(keys::MOVE_HASH_ASKED, RuleId::OwnershipCheck)
+        (_, None) => because(keys::MOVE_NOBODY_ALIVE, RuleId::Alternate),
+        (None, Some(_)) if old.hash_broker.is_some() && new.tier == Tier::Hash => {
+            because(keys::MOVE_HASH_ASKED, RuleId::OwnershipCheck)
         }
-        (None, Some(to)) if was.hash_broker.is_some() && is.agrees() => Some((
+        (None, Some(to)) if old.hash_broker.is_some() && new.agrees() => Some((
             Message::new(keys::MOVE_ENTRY_NEW).with("to", to),
             RuleId::FirstEntry,
         )),
@@ -202,18 +202,21 @@ fn nobody(was: Ownership<'_>, is: Ownership<'_>) -> Option<(Message, RuleId)> {
 }
 
 /// Describes an entry whose broker is not alive and the hash result that replaces it.
-fn by_hash(key: Key, view: &View, group: &str, broker: &str, state: &str) -> Message {
+fn retired_entry_message(key: Key, view: &View, group: &str, broker: &str, state: &str) -> Message {
     let (slot, preferred) = preferred(view, group);
     Message::new(key)
         .with("broker", broker)
         .with("state", state)
         .with("slot", slot)
-        .with("health", self::state(view, preferred).unwrap_or("alive"))
+        .with(
+            "health",
+            self::unavailability(view, preferred).unwrap_or("alive"),
+        )
         .with("alive", alive(view))
 }
 
 /// The reason the hash selects a different broker.
-fn why_hash(before: &View, after: &View, group: &str) -> (Message, RuleId) {
+fn hash_reason(before: &View, after: &View, group: &str) -> (Message, RuleId) {
     if before.brokers().ids() != after.brokers().ids() {
         let message = Message::new(keys::MOVE_ROWS_CHANGED)
             .with("before", before.brokers().len())
@@ -231,14 +234,14 @@ fn why_hash(before: &View, after: &View, group: &str) -> (Message, RuleId) {
         return (message, RuleId::Alternate);
     }
     let (slot, home) = preferred(after, group);
-    let Some(home_state) = state(after, home) else {
+    let Some(home_state) = unavailability(after, home) else {
         let message = Message::new(keys::MOVE_HOME_BACK)
             .with("broker", home)
             .with("slot", slot);
         return (message, RuleId::Divisor);
     };
     let from = before.hash_answer(group).unwrap_or_default();
-    let (key, broker, broker_state) = match state(after, from) {
+    let (key, broker, broker_state) = match unavailability(after, from) {
         Some(_) if from == home => (keys::MOVE_HOME_DOWN, home, home_state),
         Some(state) => (keys::MOVE_ALTERNATE_DOWN, from, state),
         None if alive(before) == alive(after) => (keys::MOVE_ALTERNATES_OTHERS, home, home_state),
@@ -271,7 +274,7 @@ fn alive(view: &View) -> u32 {
 }
 
 /// `"draining"`, `"dead"` or `"gone"`; `None` if the broker is alive.
-fn state(view: &View, broker: &str) -> Option<&'static str> {
+fn unavailability(view: &View, broker: &str) -> Option<&'static str> {
     match view.health(broker) {
         Some(Health::Alive) => None,
         Some(health) => Some(health.as_str()),
@@ -286,12 +289,12 @@ mod tests {
     use crate::protocol::rules::{Divisor, OwnershipCheck, Rules};
 
     #[test]
-    fn a_group_that_nobody_coordinated_is_not_said_to_come_from_somebody() {
+    fn reason_for_a_group_without_previous_coordinator() {
         use Health::{Alive, Dead};
-        let nobody = view(&[Dead, Dead, Dead], None);
+        let unowned = view(&[Dead, Dead, Dead], None);
         let groups = [Arc::from("search")];
         let reasons = |after: &View| {
-            let moves = moves(Some(&nobody), Some(after), &groups);
+            let moves = moves(Some(&unowned), Some(after), &groups);
             moves
                 .iter()
                 .map(|moved| moved.reason.text())
@@ -318,7 +321,7 @@ mod tests {
     );
 
     #[test]
-    fn a_reason_says_what_became_of_the_entry_and_where_the_hash_falls() {
+    fn reasons_describe_entry_and_fallback() {
         use Health::{Alive, Dead, Draining};
         // "search" is at home in slot 1 of 3, and in slot 3 of 5.
         let cases: [Case<'_>; 9] = [
@@ -395,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn under_rules_that_ask_for_entries_only_the_hash_is_not_blamed() {
+    fn explicit_only_moves_cite_the_ownership_check() {
         let rules = Rules {
             ownership_check: OwnershipCheck::ExplicitEverywhere,
             ..Rules::default()
@@ -407,19 +410,19 @@ mod tests {
             let reasons = moves.iter().map(|moved| (moved.rule, moved.reason.text()));
             reasons.collect::<Vec<_>>()
         };
-        let said = |text: &str| [(RuleId::OwnershipCheck, text.to_owned())];
+        let because = |text: &str| [(RuleId::OwnershipCheck, text.to_owned())];
         assert_eq!(
             reason(&real, &wrong),
-            said("It has no entry, and the hash is not asked.")
+            because("It has no entry, and the hash is not asked.")
         );
         assert_eq!(
             reason(&wrong, &real),
-            said("It has no entry, and the hash is asked again.")
+            because("It has no entry, and the hash is asked again.")
         );
     }
 
     #[test]
-    fn entries_that_follow_another_divisor_are_told_by_it() {
+    fn moves_caused_by_the_divisor_cite_it() {
         use Health::{Alive, Dead};
         let counted = Rules {
             divisor: Divisor::AliveCount,

@@ -18,8 +18,8 @@ use crate::kaas::routing::{Brokers, NONE};
 pub struct Placement {
     hashes: Vec<u32>,
     /// Per id, an index into `pinned_brokers`, or their count plus the hash slot.
-    places: Vec<u32>,
-    named: Vec<String>,
+    buckets: Vec<u32>,
+    pinned_brokers: Vec<String>,
     /// The number of slots that `buckets` was computed for.
     slots: u32,
 }
@@ -29,7 +29,7 @@ pub struct Placement {
 pub struct Entries<'a> {
     by_group: Lookup<&'a str, u32>,
     /// Distinct brokers of the entries, in order of first appearance.
-    named: Vec<&'a str>,
+    pinned_brokers: Vec<&'a str>,
 }
 
 /// An id that another broker coordinates after a change.
@@ -93,22 +93,27 @@ impl Placement {
     ) -> Result<Self, PlacementError> {
         let keys = keys.into_iter().take(usize_of(KEYS_MAX).saturating_add(1));
         let expected = keys.size_hint().0;
-        let (mut hashes, mut places) = (Vec::with_capacity(expected), Vec::with_capacity(expected));
-        let (hash_tier, slots) = (u32_of(entries.named.len()), brokers.slots());
+        let (mut hashes, mut buckets) =
+            (Vec::with_capacity(expected), Vec::with_capacity(expected));
+        let (hash_tier, slots) = (u32_of(entries.pinned_brokers.len()), brokers.slots());
         let divisor = divisor(slots);
         hash_each(keys, |hash, key| {
             hashes.push(hash);
-            let place = entries.place_of(key);
-            places.push(place.unwrap_or_else(|| hash_tier.saturating_add(hash % divisor)));
+            let bucket = entries.bucket_of(key);
+            buckets.push(bucket.unwrap_or_else(|| hash_tier.saturating_add(hash % divisor)));
         });
         if hashes.len() > usize_of(KEYS_MAX) {
             return Err(PlacementError::TooMany);
         }
-        let named = entries.named.iter().map(|&id| id.to_owned()).collect();
+        let pinned_brokers = entries
+            .pinned_brokers
+            .iter()
+            .map(|&id| id.to_owned())
+            .collect();
         Ok(Self {
             hashes,
-            places,
-            named,
+            buckets,
+            pinned_brokers,
             slots,
         })
     }
@@ -134,11 +139,11 @@ impl Placement {
             return Err(PlacementError::TooMany);
         }
         let (slots, divisor) = (brokers.slots(), divisor(brokers.slots()));
-        let places = hashes.iter().map(|&hash| hash % divisor).collect();
+        let buckets = hashes.iter().map(|&hash| hash % divisor).collect();
         Ok(Self {
             hashes,
-            places,
-            named: Vec::new(),
+            buckets,
+            pinned_brokers: Vec::new(),
             slots,
         })
     }
@@ -146,8 +151,8 @@ impl Placement {
     /// Recomputes the buckets for this broker set, which speeds up queries with the same number of
     /// slots. Results are unaffected.
     pub fn fit(&mut self, brokers: &Brokers) {
-        if let Cow::Owned(places) = self.places_for(brokers) {
-            self.places = places;
+        if let Cow::Owned(buckets) = self.buckets_for(brokers) {
+            self.buckets = buckets;
             self.slots = brokers.slots();
         }
     }
@@ -164,12 +169,12 @@ impl Placement {
 
     /// Like [`Placement::coordinators`], but clears and reuses a buffer.
     pub fn coordinators_into(&self, brokers: &Brokers, coordinators: &mut Vec<u32>) {
-        let by_place = self.by_place(brokers);
+        let by_bucket = self.by_bucket(brokers);
         coordinators.clear();
         coordinators.extend(
-            self.places_for(brokers)
+            self.buckets_for(brokers)
                 .iter()
-                .map(|&place| at(&by_place, place)),
+                .map(|&bucket| at(&by_bucket, bucket)),
         );
     }
 
@@ -177,8 +182,8 @@ impl Placement {
     /// compared by id, so the sets may differ. Pinned ids never move.
     #[must_use]
     pub fn moved(&self, before: &Brokers, after: &Brokers) -> Vec<Move> {
-        let (places_before, places_after) = (self.places_for(before), self.places_for(after));
-        let (rows_before, rows_after) = (self.by_place(before), self.by_place(after));
+        let (buckets_before, buckets_after) = (self.buckets_for(before), self.buckets_for(after));
+        let (rows_before, rows_after) = (self.by_bucket(before), self.by_bucket(after));
         // Map both sets to each broker's first index in `after`, so that equal indexes mean equal
         // ids.
         let same: Vec<u32> = before
@@ -191,15 +196,18 @@ impl Placement {
             .iter()
             .map(|id| after.index_of(id).unwrap_or(NONE))
             .collect();
-        let hash_tier = u32_of(self.named.len());
+        let hash_tier = u32_of(self.pinned_brokers.len());
         let mut moved = Vec::new();
-        for ((key, &place_before), &place_after) in
-            (0..).zip(places_before.iter()).zip(places_after.iter())
+        for ((key, &bucket_before), &bucket_after) in
+            (0..).zip(buckets_before.iter()).zip(buckets_after.iter())
         {
-            if place_before < hash_tier {
+            if bucket_before < hash_tier {
                 continue;
             }
-            let (from, to) = (at(&rows_before, place_before), at(&rows_after, place_after));
+            let (from, to) = (
+                at(&rows_before, bucket_before),
+                at(&rows_after, bucket_after),
+            );
             let stays = if from == NONE {
                 to == NONE
             } else {
@@ -219,11 +227,11 @@ impl Placement {
     /// How many ids each broker coordinates.
     #[must_use]
     pub fn load(&self, brokers: &Brokers) -> Load {
-        let by_place = self.by_place(brokers);
+        let by_bucket = self.by_bucket(brokers);
         // The extra bucket holds the ids when there are no slots.
-        let mut count_by_place = vec![0_u32; by_place.len().saturating_add(1)];
-        for &place in self.places_for(brokers).iter() {
-            if let Some(count) = count_by_place.get_mut(usize_of(place)) {
+        let mut count_by_bucket = vec![0_u32; by_bucket.len().saturating_add(1)];
+        for &bucket in self.buckets_for(brokers).iter() {
+            if let Some(count) = count_by_bucket.get_mut(usize_of(bucket)) {
                 *count = count.saturating_add(1);
             }
         }
@@ -232,10 +240,10 @@ impl Placement {
             unlisted: Vec::new(),
             nobody: 0,
         };
-        for (place, &count) in (0..).zip(&count_by_place) {
+        for (bucket, &count) in (0..).zip(&count_by_bucket) {
             match (
-                load.rows.get_mut(usize_of(at(&by_place, place))),
-                self.named.get(usize_of(place)),
+                load.rows.get_mut(usize_of(at(&by_bucket, bucket))),
+                self.pinned_brokers.get(usize_of(bucket)),
             ) {
                 (Some(row), _) => *row = row.saturating_add(count),
                 (None, Some(id)) => load.unlisted.push((id.clone(), count)),
@@ -254,8 +262,10 @@ impl Placement {
     /// The broker to which the id at this position is pinned, if any.
     #[must_use]
     pub fn entry(&self, key: u32) -> Option<&str> {
-        let place = self.places.get(usize_of(key))?;
-        self.named.get(usize_of(*place)).map(String::as_str)
+        let bucket = self.buckets.get(usize_of(key))?;
+        self.pinned_brokers
+            .get(usize_of(*bucket))
+            .map(String::as_str)
     }
 
     /// Number of ids.
@@ -271,28 +281,34 @@ impl Placement {
     }
 
     /// The buckets for this broker set, borrowed if the number of slots is unchanged.
-    fn places_for(&self, brokers: &Brokers) -> Cow<'_, [u32]> {
+    fn buckets_for(&self, brokers: &Brokers) -> Cow<'_, [u32]> {
         if brokers.slots() == self.slots {
-            return Cow::Borrowed(&self.places);
+            return Cow::Borrowed(&self.buckets);
         }
-        let (hash_tier, divisor) = (u32_of(self.named.len()), divisor(brokers.slots()));
-        let again = |(&place, &hash): (&u32, &u32)| {
-            if place < hash_tier {
-                place
+        let (hash_tier, divisor) = (u32_of(self.pinned_brokers.len()), divisor(brokers.slots()));
+        let rebucket = |(&bucket, &hash): (&u32, &u32)| {
+            if bucket < hash_tier {
+                bucket
             } else {
                 hash_tier.saturating_add(hash % divisor)
             }
         };
-        Cow::Owned(self.places.iter().zip(&self.hashes).map(again).collect())
+        Cow::Owned(
+            self.buckets
+                .iter()
+                .zip(&self.hashes)
+                .map(rebucket)
+                .collect(),
+        )
     }
 
     /// The coordinator's index for each bucket, or [`NONE`].
-    fn by_place(&self, brokers: &Brokers) -> Vec<u32> {
-        let named = self
-            .named
+    fn by_bucket(&self, brokers: &Brokers) -> Vec<u32> {
+        let pinned_brokers = self
+            .pinned_brokers
             .iter()
             .map(|id| brokers.index_of(id).unwrap_or(NONE));
-        named
+        pinned_brokers
             .chain(brokers.coordinators_by_slot().iter().copied())
             .collect()
     }
@@ -312,27 +328,30 @@ impl<'a> Entries<'a> {
         let entries = entries.into_iter();
         let mut by_group = Lookup::with_capacity(entries.size_hint().0);
         let mut by_broker = Lookup::with_capacity(0);
-        let mut named = Vec::new();
+        let mut pinned_brokers = Vec::new();
         for (group, broker) in entries {
             if by_group.get(&group).is_some() {
                 continue;
             }
-            let place = by_broker
+            let bucket = by_broker
                 .get(&broker)
                 .copied()
-                .unwrap_or_else(|| u32_of(named.len()));
-            if by_broker.insert(broker, place).is_none() {
-                named.push(broker);
+                .unwrap_or_else(|| u32_of(pinned_brokers.len()));
+            if by_broker.insert(broker, bucket).is_none() {
+                pinned_brokers.push(broker);
             }
-            by_group.insert(group, place);
+            by_group.insert(group, bucket);
         }
-        Self { by_group, named }
+        Self {
+            by_group,
+            pinned_brokers,
+        }
     }
 
     #[inline]
-    fn place_of(&self, group: &str) -> Option<u32> {
+    fn bucket_of(&self, group: &str) -> Option<u32> {
         // Avoids hashing every id a second time when there are no entries.
-        if self.named.is_empty() {
+        if self.pinned_brokers.is_empty() {
             None
         } else {
             self.by_group.get(&group).copied()
@@ -483,7 +502,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_placement_says_what_routes_say(
+        fn bulk_routing_matches_single_lookups(
             groups in ids(40),
             entries in prop::collection::vec(("[a-e]{0,2}", "b[0-9]"), 0..8),
             before in broker_set(),
@@ -525,7 +544,7 @@ mod tests {
         }
 
         #[test]
-        fn lines_and_single_questions_agree_with_a_placement(groups in ids(40), brokers in broker_set(), last in any::<bool>()) {
+        fn all_input_forms_agree(groups in ids(40), brokers in broker_set(), last in any::<bool>()) {
             let groups: Vec<String> = groups.iter().map(|group| group.replace('\n', "")).collect();
             let mut text = groups.iter().map(|group| format!("{group}\n")).collect::<String>();
             // The last line feed is optional unless the last id is empty.
@@ -553,7 +572,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_feed_ends_an_id_and_nothing_else_does() {
+    fn only_line_feeds_separate_ids() {
         let read = |text: &'static str| {
             let keys: Vec<_> = lines(text.as_bytes()).unwrap().collect();
             assert_eq!(keys, text.split_terminator('\n').collect::<Vec<_>>());
@@ -569,7 +588,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_not_utf8_are_an_error_that_names_the_id() {
+    fn invalid_utf8_reports_the_id_index() {
         let error = |bytes: &[u8]| lines(bytes).err().unwrap();
         assert_eq!(error(b"\xff"), PlacementError::NotUtf8 { index: 0 });
         assert_eq!(
@@ -599,7 +618,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_hold_whatever_happens_to_the_brokers() {
+    fn pinned_ids_ignore_broker_health() {
         let brokers = Brokers::from_ids(&["a", "b", "c"], &["a", "b", "c"]);
         let entries = Entries::of([("g", "b"), ("g", "c"), ("h", "gone")]);
         let placement = Placement::of(["g", "h", "group-1"], &entries, &brokers).unwrap();

@@ -10,7 +10,7 @@ use rawzip::{CompressionMethod, ZipArchiveWriter};
 use tar::{Builder, EntryType, Header};
 
 #[test]
-fn a_volume_is_the_same_in_every_format() {
+fn all_formats_yield_the_same_volume() {
     for (name, count) in [("healthy", 47), ("mid-rollout", 50), ("messy", 92)] {
         let path = format!("{}/tests/snapshots/{name}.tar", env!("CARGO_MANIFEST_DIR"));
         let tar = std::fs::read(path).unwrap();
@@ -28,7 +28,7 @@ fn a_volume_is_the_same_in_every_format() {
                 ),
             })
             .collect();
-        assert!(read_all(&packed(&tar)).unwrap() == entries, "{name}.tar.gz");
+        assert!(read_all(&gzip(&tar)).unwrap() == entries, "{name}.tar.gz");
         assert!(read_all(&zip(&files)).unwrap() == entries, "{name}.zip");
         // No directory entries, and extra data before and after the archive.
         let alone: Vec<_> = files
@@ -47,27 +47,27 @@ fn a_volume_is_the_same_in_every_format() {
 }
 
 #[test]
-fn hostile_entries_are_refused_one_by_one_and_the_rest_is_read() {
+fn bad_tar_entries_are_reported_and_skipped() {
     let mut tar = Tar::new();
     let long = format!("__cluster/__consumer_offsets/{}.json", "é".repeat(120));
     tar.file("__cluster/assignment.json", "{}")
         .file("__cluster/credentials.json", "secret")
-        .odd(
+        .empty_entry(
             "/__cluster/__consumer_offsets/absolute.json",
             EntryType::Regular,
         )
-        .odd(
+        .empty_entry(
             "__cluster/__consumer_offsets/../../../etc/passwd",
             EntryType::Regular,
         )
-        .odd("../__cluster/txn_state/slot-1.json", EntryType::Regular)
-        .odd("../__cluster/txn_state/slot-2.json", EntryType::Regular)
+        .empty_entry("../__cluster/txn_state/slot-1.json", EntryType::Regular)
+        .empty_entry("../__cluster/txn_state/slot-2.json", EntryType::Regular)
         .file("__cluster/txn_state/slot-2.json", "{}")
-        .odd("__cluster/__consumer_offsets/hard.json", EntryType::Link)
-        .odd("__cluster/__consumer_offsets/soft.json", EntryType::Symlink)
-        .odd("__cluster/__consumer_offsets/device.json", EntryType::Block)
-        .odd("__cluster/__consumer_offsets/pipe.json", EntryType::Fifo)
-        .odd(
+        .empty_entry("__cluster/__consumer_offsets/hard.json", EntryType::Link)
+        .empty_entry("__cluster/__consumer_offsets/soft.json", EntryType::Symlink)
+        .empty_entry("__cluster/__consumer_offsets/device.json", EntryType::Block)
+        .empty_entry("__cluster/__consumer_offsets/pipe.json", EntryType::Fifo)
+        .empty_entry(
             "__cluster/__consumer_offsets/holes.json",
             EntryType::GNUSparse,
         )
@@ -102,7 +102,7 @@ fn hostile_entries_are_refused_one_by_one_and_the_rest_is_read() {
         .file("orders-0/0.log", "data")
         .file("__cluster/__consumer_offsets/last.json", "{}");
     assert_eq!(
-        shown(&tar.0),
+        listing(&tar.0),
         [
             "__consumer_offsets/".to_owned(),
             "__consumer_offsets/../../../etc/passwd: LeadsOut".to_owned(),
@@ -133,7 +133,7 @@ fn hostile_entries_are_refused_one_by_one_and_the_rest_is_read() {
 }
 
 #[test]
-fn odd_entries_of_a_zip_are_refused_one_by_one_and_the_rest_is_read() {
+fn bad_zip_entries_are_reported_and_skipped() {
     let files = [
         ("__cluster/assignment.json".to_owned(), Some("{}")),
         (
@@ -162,7 +162,7 @@ fn odd_entries_of_a_zip_are_refused_one_by_one_and_the_rest_is_read() {
     zip[directory[2] + 10] = 93;
     zip[directory[3] + 16] ^= 1;
     assert_eq!(
-        shown(&zip),
+        listing(&zip),
         [
             "__consumer_offsets/",
             "__consumer_offsets/fine.json = {}",
@@ -175,7 +175,7 @@ fn odd_entries_of_a_zip_are_refused_one_by_one_and_the_rest_is_read() {
 }
 
 #[test]
-fn limits_hold_and_name_themselves() {
+fn limits_are_enforced_and_reported() {
     let mut tar = Tar::new();
     tar.file("__cluster/__consumer_offsets/a.json", &" ".repeat(600))
         .file("__cluster/__consumer_offsets/b.json", "{}")
@@ -224,7 +224,7 @@ fn limits_hold_and_name_themselves() {
         ..LIMITS
     };
     assert_eq!(
-        limited(&packed(&tar.0), between),
+        limited(&gzip(&tar.0), between),
         ["./: Unpacked { limit: 2560 }", folder, &a, b]
     );
     let unpacked = Limits {
@@ -232,7 +232,7 @@ fn limits_hold_and_name_themselves() {
         ..LIMITS
     };
     assert_eq!(
-        limited(&packed(&tar.0), unpacked),
+        limited(&gzip(&tar.0), unpacked),
         [
             "./: Unpacked { limit: 2048 }",
             folder,
@@ -244,9 +244,9 @@ fn limits_hold_and_name_themselves() {
 
 /// GNU tar writes the label of an archive as its first entry.
 #[test]
-fn a_label_is_no_entry() {
+fn ignores_gnu_volume_labels() {
     let mut tar = Tar::new();
-    tar.odd("label", EntryType::new(b'V'));
+    tar.empty_entry("label", EntryType::new(b'V'));
     // A label has an empty size field.
     tar.0[124..136].fill(0);
     let sum = tar.0[..512]
@@ -261,52 +261,52 @@ fn a_label_is_no_entry() {
         + 8 * 32;
     tar.0[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
     tar.file("__cluster/assignment.json", "{}");
-    assert_eq!(shown(&tar.0), ["assignment.json = {}"]);
+    assert_eq!(listing(&tar.0), ["assignment.json = {}"]);
 }
 
 /// `kubectl exec` may lose its connection at any byte.
 #[test]
-fn what_a_cut_archive_still_holds_is_read_and_the_rest_is_named() {
+fn truncated_archive_is_read_up_to_the_cut() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}")
         .file("__cluster/txn_state/slot-0.json", "{\"a\":{}}");
     let [first, second] = ["assignment.json = {}", "txn_state/slot-0.json = {\"a\":{}}"];
-    assert_eq!(shown(&tar.0), [first, "txn_state/", second]);
+    assert_eq!(listing(&tar.0), [first, "txn_state/", second]);
     // The end-of-archive marker is optional.
-    assert_eq!(shown(&tar.0[..2048]), [first, "txn_state/", second]);
+    assert_eq!(listing(&tar.0[..2048]), [first, "txn_state/", second]);
     let cut = [
         "./: Broken { at: 1024 }",
         first,
         "txn_state/",
         "txn_state/slot-0.json: Damaged",
     ];
-    assert_eq!(shown(&tar.0[..1540]), cut);
-    assert_eq!(shown(&tar.0[..1100]), ["./: Broken { at: 1024 }", first]);
-    assert_eq!(shown(&tar.0[..1024]), [first]);
+    assert_eq!(listing(&tar.0[..1540]), cut);
+    assert_eq!(listing(&tar.0[..1100]), ["./: Broken { at: 1024 }", first]);
+    assert_eq!(listing(&tar.0[..1024]), [first]);
     // An impossible declared size is treated as truncation.
     let endless = [("size", "18446744073709551104")];
     tar.pax(&endless, "__cluster/txn_state/slot-1.json", "");
-    assert_eq!(shown(&tar.0)[0], "./: Broken { at: 2048 }");
-    let packed = packed(&tar.0[..2048]);
+    assert_eq!(listing(&tar.0)[0], "./: Broken { at: 2048 }");
+    let packed = gzip(&tar.0[..2048]);
     assert_eq!(
-        shown(&packed[..packed.len() - 30])[0],
+        listing(&packed[..packed.len() - 30])[0],
         "./: Broken { at: 1024 }"
     );
 }
 
 /// The gzip checksum follows the end of the tar data.
 #[test]
-fn a_packed_archive_with_another_sum_is_called_damaged() {
+fn detects_gzip_checksum_mismatch() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}").end();
     // Padding after the end marker must be read to reach the checksum.
     tar.0.extend([0; 1 << 18]);
-    let mut packed = packed(&tar.0);
-    assert_eq!(shown(&packed), ["assignment.json = {}"]);
+    let mut packed = gzip(&tar.0);
+    assert_eq!(listing(&packed), ["assignment.json = {}"]);
     let sum = packed.len() - 8;
     packed[sum] ^= 1;
     assert_eq!(
-        shown(&packed),
+        listing(&packed),
         ["./: Broken { at: 1024 }", "assignment.json = {}"]
     );
 }
@@ -316,13 +316,13 @@ fn reads_concatenated_gzip_members() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}");
     let (first, second) = tar.0.split_at(513);
-    let members = [packed(first), packed(second)].concat();
-    assert_eq!(shown(&members), ["assignment.json = {}"]);
+    let members = [gzip(first), gzip(second)].concat();
+    assert_eq!(listing(&members), ["assignment.json = {}"]);
     assert_eq!(read_all(&members[..5]), Err(Refusal::NoArchive));
 }
 
 #[test]
-fn an_archive_without_its_one_volume_is_refused() {
+fn requires_exactly_one_volume() {
     let tar = |names: &[&str]| {
         let mut tar = Tar::new();
         for name in names {
@@ -351,7 +351,7 @@ fn an_archive_without_its_one_volume_is_refused() {
     );
     assert_eq!(tar(&["read.me"]), Err(Refusal::NoVolume));
     assert_eq!(tar(&[]), Err(Refusal::NoVolume));
-    for other in [b"".as_slice(), b"{}", &packed(b"{}"), &[7; 2000]] {
+    for other in [b"".as_slice(), b"{}", &gzip(b"{}"), &[7; 2000]] {
         assert_eq!(read_all(other), Err(Refusal::NoArchive));
     }
     // Truncated in the first entry, or before the central directory.
@@ -362,13 +362,13 @@ fn an_archive_without_its_one_volume_is_refused() {
             problem: Problem::Broken { at },
         })
     };
-    assert_eq!(read_all(&packed(&long.0[..5000])), cut(0));
+    assert_eq!(read_all(&gzip(&long.0[..5000])), cut(0));
     let zip = zip(&[("__cluster/assignment.json".to_owned(), Some("{}"))]);
     assert_eq!(read_all(&zip[..60]), cut(60));
 }
 
 #[test]
-fn any_damage_is_survived() {
+fn survives_random_corruption() {
     let mut tar = Tar::new();
     tar.file("__cluster/assignment.json", "{}")
         .pax(
@@ -381,7 +381,7 @@ fn any_damage_is_survived() {
         ("__cluster/assignment.json".to_owned(), Some("{}")),
         ("__cluster/txn_state/".to_owned(), None),
     ];
-    let archives = [tar.0.clone(), packed(&tar.0), zip(&files)];
+    let archives = [tar.0.clone(), gzip(&tar.0), zip(&files)];
     let config = ProptestConfig {
         cases: 4000,
         rng_seed: RngSeed::Fixed(0x0a7c),
@@ -406,14 +406,14 @@ fn any_damage_is_survived() {
 
 /// Old Windows tools write such names.
 #[test]
-fn backslashes_between_folders_are_slashes() {
+fn accepts_backslash_separators() {
     let file = |name: &str| (name.to_owned(), Some("{}"));
     let zip = zip(&[
         file("__cluster\\assignment.json"),
         file(r"__cluster\__consumer_offsets\a.json"),
     ]);
     assert_eq!(
-        shown(&zip),
+        listing(&zip),
         [
             "__consumer_offsets/",
             "__consumer_offsets/a.json = {}",
@@ -446,7 +446,7 @@ impl Tar {
         self.raw(name, EntryType::Regular, text)
     }
 
-    fn odd(&mut self, name: &str, kind: EntryType) -> &mut Self {
+    fn empty_entry(&mut self, name: &str, kind: EntryType) -> &mut Self {
         self.raw(name.as_bytes(), kind, b"")
     }
 
@@ -515,13 +515,13 @@ fn zip(files: &[(String, Option<&str>)]) -> Vec<u8> {
     zip.finish().unwrap()
 }
 
-fn packed(bytes: &[u8]) -> Vec<u8> {
+fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(bytes).unwrap();
     encoder.finish().unwrap()
 }
 
-fn shown(bytes: &[u8]) -> Vec<String> {
+fn listing(bytes: &[u8]) -> Vec<String> {
     read_all(bytes).unwrap().iter().map(line).collect()
 }
 

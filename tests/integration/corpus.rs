@@ -15,7 +15,7 @@ const TARGETS: [(&str, Property); 6] = [
 ];
 
 #[test]
-fn every_input_of_the_corpus_keeps_the_properties() {
+fn fuzz_corpus_satisfies_the_properties() {
     for (name, property) in TARGETS {
         let folder = format!("{}/fuzz/corpus/{name}", env!("CARGO_MANIFEST_DIR"));
         let inputs = std::fs::read_dir(&folder).unwrap();

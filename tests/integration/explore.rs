@@ -14,9 +14,9 @@ use crate::support;
 use crate::support::checker;
 
 #[test]
-fn each_variant_breaks_what_the_table_says_and_a_cluster_shows_it() {
+fn violations_match_the_documented_table() {
     let rules: Vec<Rules> = variants().map(|(_, rules)| rules).collect();
-    let both = |rules| [WIDE, WHOLE].map(|bounds| search(bounds, rules));
+    let both = |rules| [WIDE, EXHAUSTIVE].map(|bounds| search(bounds, rules));
     let columns = rules.chunks(2).flat_map(|pair| {
         std::thread::scope(|scope| {
             let searches = pair.iter().map(|rules| scope.spawn(|| both(*rules)));
@@ -42,9 +42,9 @@ fn each_variant_breaks_what_the_table_says_and_a_cluster_shows_it() {
             };
             // If the default rules violate the invariant, keep only that counterexample.
             let real = format!("{}.json", verdict.invariant);
-            if let Some(story) = verdict.scenario.as_ref().filter(|_| !names.contains(&real)) {
-                let name = scenario::parse(story).unwrap().head.name;
-                golden(&format!("scenarios/explored/{name}.json"), story);
+            if let Some(script) = verdict.scenario.as_ref().filter(|_| !names.contains(&real)) {
+                let name = scenario::parse(script).unwrap().head.name;
+                golden(&format!("scenarios/explored/{name}.json"), script);
                 names.push(format!("{name}.json"));
             }
         }
@@ -69,12 +69,12 @@ fn each_variant_breaks_what_the_table_says_and_a_cluster_shows_it() {
 }
 
 #[test]
-fn a_whole_cluster_breaks_what_the_explorer_breaks() {
+fn full_simulation_reproduces_counterexamples() {
     for file in files("scenarios/explored") {
-        let story = parse(&file);
-        let report = scenario::run(&story, None);
+        let script = parse(&file);
+        let report = scenario::run(&script, None);
         let failed: Vec<_> = report.failures.iter().map(|failure| failure.step).collect();
-        let last = u32::try_from(story.steps.len()).unwrap() - 1;
+        let last = u32::try_from(script.steps.len()).unwrap() - 1;
         let found = (report.outcome(), failed);
         assert_eq!(found, (Outcome::Failed, vec![last]), "{}", stem(&file));
     }
@@ -82,7 +82,7 @@ fn a_whole_cluster_breaks_what_the_explorer_breaks() {
 
 /// The rules depend only on a group's slot, so these pairs cover all pairs of groups.
 #[test]
-fn what_holds_holds_whichever_groups_there_are() {
+fn verdicts_do_not_depend_on_group_ids() {
     let ids = ["kaas-0", "kaas-1", "kaas-2"];
     let brokers = Brokers::from_ids(&ids, &ids);
     let ids: Vec<String> = (0..40).map(|number| format!("group-{number}")).collect();
@@ -100,7 +100,7 @@ fn what_holds_holds_whichever_groups_there_are() {
                 let usual = &usual;
                 scope.spawn(move || {
                     let explorer = Explorer::with_groups(WIDE, &groups, Rules::default());
-                    assert_eq!(broken(&searched(explorer.unwrap())), *usual, "{groups:?}");
+                    assert_eq!(broken(&run_to_end(explorer.unwrap())), *usual, "{groups:?}");
                 });
             }
         });
@@ -109,16 +109,16 @@ fn what_holds_holds_whichever_groups_there_are() {
 
 /// Two groups that hash to the same broker are interchangeable.
 #[test]
-fn groups_that_nothing_tells_apart_are_searched_once() {
+fn symmetry_reduction_preserves_verdicts() {
     let groups = ["group-0", "group-3"];
     let bounds = Bounds { depth: 6, ..WIDE };
     for (name, rules) in variants() {
-        let report = searched(Explorer::with_groups(bounds, &groups, rules).unwrap());
+        let report = run_to_end(Explorer::with_groups(bounds, &groups, rules).unwrap());
         assert_eq!(broken(&report), broken(&search(bounds, rules)), "{name}");
         let checked = Checked(Model::of(bounds.brokers, &groups, rules).unwrap());
         let (all, _) = checked.count(bounds.depth);
         // Some variants distinguish the two groups, so no reduction applies.
-        let least = if TELL_APART.contains(&&*name) {
+        let least = if ASYMMETRIC_VARIANTS.contains(&&*name) {
             all
         } else {
             all / 2
@@ -133,7 +133,7 @@ fn groups_that_nothing_tells_apart_are_searched_once() {
 }
 
 #[test]
-fn another_checker_finds_as_many_states() {
+fn state_counts_match_stateright() {
     for (brokers, groups, depth) in [(2, 1, 40), (2, 2, 7), (3, 2, 6)] {
         let bounds = Bounds {
             brokers,
@@ -149,10 +149,10 @@ fn another_checker_finds_as_many_states() {
 }
 
 fn search(bounds: Bounds, rules: Rules) -> Report {
-    searched(Explorer::new(bounds, rules).unwrap())
+    run_to_end(Explorer::new(bounds, rules).unwrap())
 }
 
-fn searched(mut explorer: Explorer) -> Report {
+fn run_to_end(mut explorer: Explorer) -> Report {
     while explorer.search(10_000) {}
     explorer.report()
 }
@@ -186,13 +186,13 @@ const WIDE: Bounds = Bounds {
     depth: 8,
     states: 10_000_000,
 };
-const WHOLE: Bounds = Bounds {
+const EXHAUSTIVE: Bounds = Bounds {
     brokers: 2,
     groups: 1,
     depth: 100,
     states: 10_000_000,
 };
-const TELL_APART: [&str; 4] = [
+const ASYMMETRIC_VARIANTS: [&str; 4] = [
     "`divisor` `alive-count`",
     "`listedBrokers` `alive-only`",
     "`firstEntry` `rendezvous`",

@@ -12,30 +12,30 @@ use support::{golden, table_of_model};
 use crate::support;
 
 #[test]
-fn each_edge_has_its_shortest_story() {
+fn shortest_counterexamples_match_golden_files() {
     let variants: Vec<_> = explore::variants().collect();
     let mut rows = String::new();
-    for (name, says, edge) in EDGES {
-        let (way, expected) = shortest("{}", *edge).unwrap();
-        let steps = [way.steps.join(",\n  "), expected].join(",\n  ");
+    for (name, title, check) in PROPERTIES {
+        let (trace, expected) = shortest("{}", *check).unwrap();
+        let steps = [trace.steps.join(",\n  "), expected].join(",\n  ");
         let head = format!(r#""name": "{name}", "title": "{says}", "flavor": "kaas", {BROKERS}"#);
         let file = format!("{{\"scenario\": 1, {head}, \"steps\": [\n  {steps}\n ]}}");
-        let story = scenario::parse(&file).unwrap();
-        golden(&format!("scenarios/offsets/{name}.json"), &story.to_text());
-        let report = scenario::run(&story, None);
+        let parsed = scenario::parse(&file).unwrap();
+        golden(&format!("scenarios/offsets/{name}.json"), &parsed.to_text());
+        let report = scenario::run(&parsed, None);
         let failed: Vec<_> = report.failures.iter().map(|failure| failure.step).collect();
-        let last = u32::try_from(way.steps.len()).unwrap();
+        let last = u32::try_from(trace.steps.len()).unwrap();
         assert_eq!((report.outcome(), failed), (Outcome::Failed, vec![last]));
         rows += &format!(
-            "\n| {says} | `{name}`: {} | {} |",
-            way.events.join(", "),
-            way.events.len()
+            "\n| {title} | `{name}`: {} | {} |",
+            trace.events.join(", "),
+            trace.events.len()
         );
         for (rule, variant) in &variants {
-            let found = shortest(&format!(r#"{{"{rule}": "{variant}"}}"#), *edge);
+            let found = shortest(&format!(r#"{{"{rule}": "{variant}"}}"#), *check);
             rows += &found.map_or_else(
                 || " |".to_owned(),
-                |(way, _)| format!(" {} |", way.events.len()),
+                |(trace, _)| format!(" {} |", trace.events.len()),
             );
         }
     }
@@ -49,74 +49,75 @@ fn each_edge_has_its_shortest_story() {
 }
 
 /// Scenario name, violated expectation and check.
-const EDGES: &[(&str, &str, Edge)] = &[
+const PROPERTIES: &[(&str, &str, Check)] = &[
     (
         "a-commit-is-forgotten",
         "Whoever joins is told the last committed offset.",
-        |way, broker| {
-            let last = way
+        |trace, broker| {
+            let last = trace
                 .committed
-                .filter(|last| way.told(broker) != Some(*last))?;
+                .filter(|last| trace.fetched_offset(broker) != Some(*last))?;
             Some(format!(r#""offsets": {{"t/0": {last}}}"#))
         },
     ),
     (
         "a-deleted-offset-returns",
         "Whoever joins a deleted group finds no offsets.",
-        |way, broker| {
-            let is_told = way.committed.is_none() && way.told(broker).is_some();
-            is_told.then(|| r#""offsets": {}"#.to_owned())
+        |trace, broker| {
+            let is_resurrected =
+                trace.committed.is_none() && trace.fetched_offset(broker).is_some();
+            is_resurrected.then(|| r#""offsets": {}"#.to_owned())
         },
     ),
     (
         "a-generation-returns",
         "The generation of a group never goes back.",
-        |way, broker| {
-            let least = way.generation;
-            (way.generation_at(broker) < least)
+        |trace, broker| {
+            let least = trace.generation;
+            (trace.generation_at(broker) < least)
                 .then(|| format!(r#""generationId": {{"$atLeast": {least}}}"#))
         },
     ),
 ];
 
 /// Checks a broker after a join. On a violation, returns the expected group fields.
-type Edge = fn(&Way, &str) -> Option<String>;
+type Check = fn(&Trace, &str) -> Option<String>;
 
 /// The shortest violating trace and its failing assertion; `None` if there is none within
 /// `EVENTS_MAX` events.
-fn shortest(rules: &str, edge: Edge) -> Option<(Way, String)> {
-    let mut ways = vec![Way::start(rules)];
+fn shortest(rules: &str, check: Check) -> Option<(Trace, String)> {
+    let mut traces = vec![Trace::start(rules)];
     let mut seen = BTreeSet::new();
     for _ in 0..EVENTS_MAX {
         let mut next = Vec::new();
-        for (way, event) in ways
+        for (trace, event) in traces
             .iter()
-            .flat_map(|way| EVENTS.iter().map(move |event| (way, event)))
+            .flat_map(|trace| EVENTS.iter().map(move |event| (trace, event)))
         {
             for broker in event.brokers {
-                let Some(way) = way.with(event, broker) else {
+                let Some(trace) = trace.with(event, broker) else {
                     continue;
                 };
                 let joined = event.word == "join";
-                if let Some(is) = joined.then(|| edge(&way, broker)).flatten() {
+                if let Some(is) = joined.then(|| check(&trace, broker)).flatten() {
                     let step = format!(
                         r#"{{"expectGroup": "search", "broker": "{broker}", "is": {{{is}}}}}"#
                     );
-                    return Some((way, step));
+                    return Some((trace, step));
                 }
-                if seen.insert(way.state()) {
-                    next.push(way);
+                if seen.insert(trace.state()) {
+                    next.push(trace);
                 }
             }
         }
-        ways = next;
+        traces = next;
     }
     None
 }
 
 /// A sequence of events and the resulting state.
 #[derive(Clone)]
-struct Way {
+struct Trace {
     live: Live,
     /// Number of commits; also the offset of the latest one.
     commits: i64,
@@ -128,7 +129,7 @@ struct Way {
     steps: Vec<String>,
 }
 
-impl Way {
+impl Trace {
     fn start(rules: &str) -> Self {
         Self {
             live: Live::new(&format!(r#"{{"rules": {rules}, {BROKERS}}}"#)).unwrap(),
@@ -142,39 +143,39 @@ impl Way {
 
     /// Appends an event. Returns `None` if the broker rejects it.
     fn with(&self, event: &Event, broker: &str) -> Option<Self> {
-        let mut way = self.clone();
+        let mut trace = self.clone();
         // Record the generation before this event.
-        way.generation = ["kaas-0", "kaas-1"]
+        trace.generation = ["kaas-0", "kaas-1"]
             .map(|broker| self.generation_at(broker))
             .into_iter()
             .fold(self.generation, i32::max);
-        way.commits += i64::from(event.word == "commit");
+        trace.commits += i64::from(event.word == "commit");
         for step in event.steps {
             let step = step.replace("BROKER", broker);
-            let step = step.replace("OFFSET", &way.commits.to_string());
-            let now = way.cluster().now();
-            way.live.apply(&format!("{{{step}}}")).ok()?;
-            way.steps.push(format!(r#"{{"at": {now}, {step}}}"#));
+            let step = step.replace("OFFSET", &trace.commits.to_string());
+            let now = trace.cluster().now();
+            trace.live.apply(&format!("{{{step}}}")).ok()?;
+            trace.steps.push(format!(r#"{{"at": {now}, {step}}}"#));
             // Wait out the initial rebalance delay.
             let wait = if step.contains("JoinGroup") { 3000 } else { 0 };
-            way.live.advance_to(now + wait).unwrap();
+            trace.live.advance_to(now + wait).unwrap();
         }
-        let answers = way.live.take_answers();
+        let answers = trace.live.take_answers();
         let refusals = ["NOT_COORDINATOR", "GROUP_ID_NOT_FOUND", "disconnected"];
         if refusals.iter().any(|refusal| answers.contains(refusal)) {
             return None;
         }
         match event.word {
-            "commit" => way.committed = Some(way.commits),
-            "delete" => (way.committed, way.generation) = (None, 0),
+            "commit" => trace.committed = Some(trace.commits),
+            "delete" => (trace.committed, trace.generation) = (None, 0),
             _ => {}
         }
-        way.events.push(format!("{} {broker}", event.word));
-        Some(way)
+        trace.events.push(format!("{} {broker}", event.word));
+        Some(trace)
     }
 
     /// The committed offset that a broker returns.
-    fn told(&self, broker: &str) -> Option<i64> {
+    fn fetched_offset(&self, broker: &str) -> Option<i64> {
         let offsets = self.cluster().group_offsets("search", Some(broker));
         offsets.memory?.first()?.offset
     }
@@ -192,7 +193,11 @@ impl Way {
             |view: &std::sync::Arc<orrery::ownership::View>| view.assignment().assignment_version;
         let brokers = ["kaas-0", "kaas-1"].map(|id| {
             let applied = cluster.applied(id).map(version);
-            let memory = (cluster.resident(id), self.generation_at(id), self.told(id));
+            let memory = (
+                cluster.resident(id),
+                self.generation_at(id),
+                self.fetched_offset(id),
+            );
             (cluster.process(id), view.health(id), applied, memory)
         });
         let file = (version(view), view.entry("search"));

@@ -35,7 +35,7 @@ fn after_a_drained_broker_returns_it_coordinates_only_its_hash_tier_groups() {
 }
 
 #[test]
-fn of_two_rows_of_a_broker_the_last_says_whether_it_runs() {
+fn last_duplicate_broker_record_decides_health() {
     let row = |id: &str, health| BrokerRow {
         id: id.to_owned(),
         health,
@@ -119,7 +119,7 @@ fn draining_kaas_0_next_sends_12_groups_to_kaas_1_and_8_home_to_kaas_2() {
 }
 
 #[test]
-fn brokers_of_one_round_go_together_and_the_cost_sums_it_up() {
+fn brokers_of_a_round_restart_together() {
     let names = |ids: &[&str]| ids.iter().map(|id| (*id).to_owned()).collect::<Vec<_>>();
     let rounds = Change::Rounds {
         rounds: vec![names(&["kaas-0", "kaas-1"]), names(&["kaas-2"])],
@@ -154,7 +154,7 @@ fn brokers_of_one_round_go_together_and_the_cost_sums_it_up() {
 }
 
 #[test]
-fn a_restart_in_batches_takes_the_brokers_in_rounds() {
+fn batched_restart_equals_explicit_rounds() {
     let rounds = |ids: &[&[&str]]| Change::Rounds {
         rounds: ids
             .iter()
@@ -177,7 +177,7 @@ fn a_restart_in_batches_takes_the_brokers_in_rounds() {
 }
 
 #[test]
-fn a_rule_that_changes_moves_what_it_sees_otherwise() {
+fn rule_change_moves_affected_groups() {
     let rule = Change::Rule {
         rule: "ownershipCheck",
         variant: "explicit-everywhere",
@@ -215,7 +215,7 @@ fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
 }
 
 #[test]
-fn restarting_all_costs_more_under_a_divisor_that_counts_the_alive() {
+fn alive_count_divisor_causes_more_moves() {
     let restart = [Change::Restart {
         restart: Which::All(AllWord::All),
         how: How::Crash,
@@ -229,7 +229,7 @@ fn restarting_all_costs_more_under_a_divisor_that_counts_the_alive() {
 }
 
 #[test]
-fn a_broker_that_is_not_there_is_named() {
+fn unknown_broker_is_an_error() {
     let (assignment, groups) = volume();
     let down = [Change::Down {
         down: "kaas-9".into(),

@@ -16,7 +16,7 @@ use random::{Random, every_seed};
 use crate::support::random;
 
 #[test]
-fn a_group_fares_alone_as_among_others() {
+fn class_plan_equals_per_group_plans() {
     every_seed("plan_random", 150, |seed, print| {
         let mut random = Random::new(seed);
         let (assignment, groups) = volume(&mut random);
@@ -47,8 +47,8 @@ fn a_group_fares_alone_as_among_others() {
         });
         match whole {
             Ok(whole) => assert_eq!(
-                told(&[whole]),
-                told(&alone.map(Result::unwrap).collect::<Vec<_>>())
+                combine(&[whole]),
+                combine(&alone.map(Result::unwrap).collect::<Vec<_>>())
             ),
             Err(error) => alone.for_each(|alone| assert_eq!(alone.unwrap_err(), error)),
         }
@@ -56,7 +56,7 @@ fn a_group_fares_alone_as_among_others() {
 }
 
 /// Combines plans for disjoint sets of groups.
-fn told(plans: &[Plan]) -> (Vec<Move>, [u32; 4], Vec<Step>) {
+fn combine(plans: &[Plan]) -> (Vec<Move>, [u32; 4], Vec<Step>) {
     let sum = |count: fn(&Plan) -> u32| plans.iter().map(count).sum();
     let steps = (0..plans[0].steps.len()).map(|at| {
         let steps = || plans.iter().map(|plan| &plan.steps[at]);

@@ -12,14 +12,14 @@ use serde_json::Value;
 use crate::support;
 
 #[test]
-fn no_name_is_left_and_nothing_else_has_changed() {
+fn removes_all_names_and_preserves_structure() {
     for name in ["healthy", "mid-rollout", "messy"] {
         let volume = volume(name);
         let names = names(&volume);
         let mut redaction = Redaction::of(&[&volume]);
         let mut report = analyze(&volume);
         let before = serde_json::to_value(&report).unwrap();
-        assert!(names.len() > 30 && names.iter().all(|name| holds(&before, name)));
+        assert!(names.len() > 30 && names.iter().all(|name| contains_name(&before, name)));
         redaction.report(&mut report);
         compare(&names, &before, &serde_json::to_value(&report).unwrap());
 
@@ -45,7 +45,7 @@ fn no_name_is_left_and_nothing_else_has_changed() {
 }
 
 #[test]
-fn a_refusal_names_nobody() {
+fn redacts_errors() {
     let volume = volume("healthy");
     let changes = changes_of(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
     let error = plan_of_volume(&volume, &changes, &Active::All, Rules::default()).unwrap_err();
@@ -61,7 +61,7 @@ fn a_refusal_names_nobody() {
 
 /// Names in a rejected file have no pseudonym.
 #[test]
-fn names_in_refused_texts_are_hidden() {
+fn hides_names_in_rejected_files() {
     let volume = Volume::read(vec![
         file(
             "__consumer_offsets/a.json",
@@ -93,7 +93,7 @@ fn names_in_refused_texts_are_hidden() {
 
 /// Covers unlisted brokers, and group ids that look like numbers, extensions or path syntax.
 #[test]
-fn names_that_only_leftovers_have_are_hidden_and_numbers_stay() {
+fn hides_names_in_stray_files_and_keeps_numbers() {
     let file = |path: &str, text: &str| file(&format!("acme-prod/{path}"), text);
     let assignment = r#"{"assignmentVersion":3,"controller":"acme-0","controllerEpoch":1,"generatedAt":"2026-01-01T00:00:00Z","acmeTenant":1,"partitions":[],
         "brokers":[{"id":"acme-0","health":"alive","lastSeen":"2026-01-01T00:00:00Z"}],
@@ -141,43 +141,47 @@ fn file(path: &str, text: &str) -> File {
 }
 
 fn compare(names: &BTreeSet<String>, before: &Value, after: &Value) {
-    let left: Vec<&String> = names.iter().filter(|name| holds(after, name)).collect();
+    let left: Vec<&String> = names
+        .iter()
+        .filter(|name| contains_name(after, name))
+        .collect();
     assert_eq!(left, Vec::<&String>::new());
-    let mut words = BTreeMap::new();
-    same(before, after, &mut words);
+    let mut pseudonyms = BTreeMap::new();
+    assert_same_shape(before, after, &mut pseudonyms);
 }
 
 /// Asserts equal structure and numbers, and one pseudonym per name.
-fn same(before: &Value, after: &Value, words: &mut BTreeMap<String, String>) {
+fn assert_same_shape(before: &Value, after: &Value, pseudonyms: &mut BTreeMap<String, String>) {
     match (before, after) {
         (Value::Object(before), Value::Object(after)) => {
             assert!(before.keys().eq(after.keys()));
             for (key, value) in before {
-                same(value, &after[key], words);
+                assert_same_shape(value, &after[key], pseudonyms);
             }
         }
         (Value::Array(before), Value::Array(after)) => {
             assert_eq!(before.len(), after.len());
             for (before, after) in before.iter().zip(after) {
-                same(before, after, words);
+                assert_same_shape(before, after, pseudonyms);
             }
         }
         (Value::String(before), Value::String(after)) => {
-            let word = words.entry(before.clone()).or_insert_with(|| after.clone());
-            assert_eq!(word, after, "{before}");
+            let pseudonym = pseudonyms
+                .entry(before.clone())
+                .or_insert_with(|| after.clone());
+            assert_eq!(pseudonym, after, "{before}");
         }
         _ => assert_eq!(before, after),
     }
 }
 
 /// Whether `name` occurs as a whole word in any string.
-fn holds(value: &Value, name: &str) -> bool {
+fn contains_name(value: &Value, name: &str) -> bool {
     match value {
-        Value::Object(members) => members.values().any(|value| holds(value, name)),
-        Value::Array(items) => items.iter().any(|value| holds(value, name)),
+        Value::Object(members) => members.values().any(|value| contains_name(value, name)),
+        Value::Array(items) => items.iter().any(|value| contains_name(value, name)),
         Value::String(text) => text.match_indices(name).any(|(at, _)| {
-            let part =
-                |sign: Option<char>| sign.is_some_and(|sign| sign.is_alphanumeric() || sign == '_');
+            let part = |ch: Option<char>| ch.is_some_and(|ch| ch.is_alphanumeric() || ch == '_');
             !part(text[..at].chars().next_back()) && !part(text[at + name.len()..].chars().next())
         }),
         _ => false,

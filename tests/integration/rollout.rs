@@ -11,19 +11,19 @@ use orrery::plan::bill::Refused;
 use orrery::plan::{Active, AllWord, Change, How, Known, Rollout, Which, rollout};
 
 #[test]
-fn ten_thousand_groups_on_the_hash_lose_one_of_five_brokers() {
+fn compares_rule_variants_for_one_broker_failure() {
     let down = Change::Down {
         down: "kaas-1".to_owned(),
     };
-    let rollout = played(5, 10_000, 0, &[down]);
-    let told: Vec<String> = rollout
+    let rollout = rollout_for(5, 10_000, 0, &[down]);
+    let summaries: Vec<String> = rollout
         .wrong
         .iter()
         .map(|wrong| wrong.text.text())
         .collect();
     assert_eq!(rollout.plan.moves, 2_023);
     assert_eq!(
-        told,
+        summaries,
         [
             "With the modulus over alive brokers it would have been 7,986 instead of 2,023 moves.",
             "If only alive brokers had rows it would have been 7,986 instead of 2,023 moves.",
@@ -41,19 +41,19 @@ fn ten_thousand_groups_on_the_hash_lose_one_of_five_brokers() {
 }
 
 #[test]
-fn the_best_order_of_a_restart_is_found_among_all() {
+fn finds_the_cheapest_restart_order() {
     let restart = |restart| Change::Restart {
         restart,
         how: How::Drain,
         batch: NonZeroU32::MIN,
     };
-    let all = played(4, 60, 60, &[restart(Which::All(AllWord::All))]);
+    let all = rollout_for(4, 60, 60, &[restart(Which::All(AllWord::All))]);
     let order = all.order.unwrap();
     assert_eq!(
         order.text.text(),
         "In the order kaas-0, kaas-3, kaas-2, kaas-1 it costs 74 instead of 106 moves: the best of all 24 orders."
     );
-    let again = played(4, 60, 60, &[restart(Which::These(order.brokers.clone()))]);
+    let again = rollout_for(4, 60, 60, &[restart(Which::These(order.brokers.clone()))]);
     assert_eq!(again.plan.moves, order.moves);
     assert_eq!(
         again.order.unwrap().text.text(),
@@ -62,11 +62,11 @@ fn the_best_order_of_a_restart_is_found_among_all() {
 }
 
 #[test]
-fn groups_with_members_pay_and_the_others_do_not() {
+fn only_active_groups_count_toward_impact() {
     let down = Change::Down {
         down: "kaas-1".to_owned(),
     };
-    let rollout = played(3, 30, 12, &[down]);
+    let rollout = rollout_for(3, 30, 12, &[down]);
     let bill = rollout.plan.bill;
     assert_eq!(
         (rollout.plan.moves, bill.rebalances, bill.unowned_seconds),
@@ -81,17 +81,17 @@ fn groups_with_members_pay_and_the_others_do_not() {
 
 /// Plans for a cluster in which `entries` groups are active and pinned to their home broker. Each
 /// group consumes two partitions.
-fn played(brokers: u32, groups: u32, entries: usize, changes: &[Change]) -> Rollout {
+fn rollout_for(brokers: u32, groups: u32, entries: usize, changes: &[Change]) -> Rollout {
     let ids: Vec<String> = (0..brokers).map(|at| format!("kaas-{at}")).collect();
     let groups: BTreeSet<Arc<str>> = (0..groups)
         .map(|at| Arc::from(format!("group-{at}")))
         .collect();
-    let places = orrery::routing::Brokers::from_ids(&ids, &ids);
+    let routing = orrery::routing::Brokers::from_ids(&ids, &ids);
     let entries = groups.iter().take(entries).map(|group| {
-        let at = places.route(group).coordinator.unwrap();
+        let at = routing.route(group).coordinator.unwrap();
         GroupEntry {
             group_id: group.clone(),
-            broker: Arc::from(places.id(at).unwrap()),
+            broker: Arc::from(routing.id(at).unwrap()),
             epoch: 1,
             extra: Vec::new(),
         }

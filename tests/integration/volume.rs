@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 const SNAPSHOTS: [&str; 3] = ["healthy", "mid-rollout", "messy"];
 
 #[test]
-fn groups_are_what_the_loaders_of_kaas_make_of_them() {
+fn groups_match_the_kaas_loaders() {
     let mut compared = 0;
     for name in SNAPSHOTS {
         let expected = json_file(&format!("{name}.expected.json"));
@@ -67,7 +67,7 @@ fn groups_are_what_the_loaders_of_kaas_make_of_them() {
 }
 
 #[test]
-fn transactions_are_what_the_loaders_of_kaas_make_of_them() {
+fn transactions_match_the_kaas_loaders() {
     let mut compared = 0;
     for name in SNAPSHOTS {
         let expected = json_file(&format!("{name}.expected.json"));
@@ -98,7 +98,7 @@ fn transactions_are_what_the_loaders_of_kaas_make_of_them() {
 }
 
 #[test]
-fn reports_are_golden() {
+fn reports_match_golden_files() {
     for name in SNAPSHOTS {
         let text = serde_json::to_string_pretty(&analyze(&snapshot(name))).unwrap() + "\n";
         golden(&format!("{name}.report.json"), &text);
@@ -107,7 +107,7 @@ fn reports_are_golden() {
 
 /// One line per finding: severity, code and location.
 #[test]
-fn findings_are_golden() {
+fn findings_match_golden_files() {
     for name in SNAPSHOTS {
         let report = analyze(&snapshot(name));
         let lines: Vec<String> = report.findings.iter().map(line_of).collect();
@@ -116,7 +116,7 @@ fn findings_are_golden() {
 }
 
 #[test]
-fn messy_has_every_row_and_no_error_beyond_the_rows_that_are_errors() {
+fn messy_volume_has_all_expected_findings_and_no_extra_errors() {
     let rows = std::fs::read_to_string(path("messy.findings.md")).unwrap();
     let row_severity = |row: &str| {
         let line = rows
@@ -162,18 +162,18 @@ fn messy_has_every_row_and_no_error_beyond_the_rows_that_are_errors() {
 }
 
 #[test]
-fn each_place_has_each_code_once() {
+fn findings_are_unique_complete_and_sorted() {
     for name in SNAPSHOTS {
         let report = analyze(&snapshot(name));
         let mut seen = BTreeSet::new();
         for finding in &report.findings {
-            let place = (
+            let position = (
                 finding.file.clone(),
                 finding.path.clone(),
                 finding.code(),
                 finding.message.text(),
             );
-            assert!(seen.insert(place), "{}", line_of(finding));
+            assert!(seen.insert(position), "{}", line_of(finding));
         }
         // No placeholder is left unfilled in a message or its advice.
         for finding in &report.findings {
@@ -190,7 +190,7 @@ fn each_place_has_each_code_once() {
 }
 
 #[test]
-fn a_healthy_volume_has_only_information() {
+fn healthy_volume_has_no_errors_or_warnings() {
     let report = report_of("healthy");
     assert_eq!(report["totals"]["errors"], 0);
     assert_eq!(report["totals"]["warnings"], 0);
@@ -208,7 +208,7 @@ fn a_healthy_volume_has_only_information() {
 }
 
 #[test]
-fn paths_are_taken_from_the_folder_that_holds_the_volume() {
+fn report_ignores_path_prefix_and_file_order() {
     for name in SNAPSHOTS {
         let files = files_of(name);
         let whole = json_of(&analyze(&Volume::read(files.clone())));
@@ -245,7 +245,7 @@ fn credentials_and_acls_are_dropped_unread() {
 }
 
 #[test]
-fn copies_of_secrets_are_known_by_their_names_and_groups_may_have_such_names() {
+fn detects_copies_of_secrets_but_not_group_files() {
     let secret = [
         "acls.json",
         "__cluster/Credentials.json",
@@ -264,7 +264,7 @@ fn copies_of_secrets_are_known_by_their_names_and_groups_may_have_such_names() {
 }
 
 #[test]
-fn only_what_kaas_keeps_for_coordination_may_be_opened() {
+fn only_coordination_files_may_be_opened() {
     let known = [
         "data/__cluster/assignment.json",
         "__cluster/assignment.json.tmp",
@@ -272,7 +272,7 @@ fn only_what_kaas_keeps_for_coordination_may_be_opened() {
         "x/txn_state/slot-3.json",
         "marker_queue/to-kaas-1/7-0.json",
     ];
-    let strange = [
+    let unrelated = [
         "__cluster/.credentials.json.swp",
         "__consumer_offsets/.credentials.json.swp",
         "__cluster/old-credentials.json",
@@ -282,11 +282,11 @@ fn only_what_kaas_keeps_for_coordination_may_be_opened() {
         "txn_state/.nfs0001",
     ];
     assert_eq!(known.map(may_open), [true; 5]);
-    assert_eq!(strange.map(may_open), [false; 7]);
+    assert_eq!(unrelated.map(may_open), [false; 7]);
 }
 
 #[test]
-fn an_assignment_alone_or_nothing_at_all_is_a_volume_too() {
+fn accepts_a_lone_assignment_and_an_empty_volume() {
     let alone = files_of("mid-rollout")
         .into_iter()
         .find(|file| file.path.ends_with("/assignment.json"))
@@ -311,7 +311,7 @@ fn an_assignment_alone_or_nothing_at_all_is_a_volume_too() {
 
 /// It must not be mistaken for a healthy cluster or for a missing assignment.
 #[test]
-fn an_assignment_that_could_not_be_read_is_an_error() {
+fn unreadable_assignment_is_an_error() {
     let unread = |path: &str, kind| File {
         path: path.to_owned(),
         kind,
@@ -339,7 +339,7 @@ fn an_assignment_that_could_not_be_read_is_an_error() {
 
 /// The report would otherwise omit groups silently.
 #[test]
-fn a_folder_that_is_none_or_was_not_read_is_an_error() {
+fn unreadable_directory_is_an_error() {
     let file = |path: &str, text: Option<&str>, problem: Option<&str>| File {
         path: path.to_owned(),
         kind: FileKind::File,
@@ -358,9 +358,9 @@ fn a_folder_that_is_none_or_was_not_read_is_an_error() {
         .findings
         .iter()
         .filter(|finding| finding.kind.severity < Severity::Info);
-    let told: Vec<String> = severe.map(|finding| finding.message.text()).collect();
+    let messages: Vec<String> = severe.map(|finding| finding.message.text()).collect();
     assert_eq!(
-        told,
+        messages,
         [
             "__consumer_offsets could not be read here, or not all of it: a link. What it has is missing in this report.",
             "Broker \"main\" has 2 rows: each counts in the divisor of the hash, and the last one decides its health.",
@@ -371,7 +371,7 @@ fn a_folder_that_is_none_or_was_not_read_is_an_error() {
 }
 
 #[test]
-fn a_refused_assignment_names_the_place_and_groups_have_nobody() {
+fn rejected_assignment_is_located_and_leaves_groups_unserved() {
     let mut files = files_of("messy");
     for file in &mut files {
         if file.path.ends_with("/assignment.json") {
@@ -410,7 +410,7 @@ fn a_refused_assignment_names_the_place_and_groups_have_nobody() {
 }
 
 #[test]
-fn offsets_beyond_a_float_are_shown_exactly() {
+fn offsets_beyond_53_bits_stay_exact() {
     let report = report_of("messy");
     let group = report["groups"]
         .as_array()
@@ -428,7 +428,7 @@ fn offsets_beyond_a_float_are_shown_exactly() {
 }
 
 #[test]
-fn a_volume_does_not_differ_from_itself() {
+fn diff_of_identical_volumes_is_empty() {
     for name in SNAPSHOTS {
         let volume = snapshot(name);
         let same = diff(&volume, &volume);
@@ -440,7 +440,7 @@ fn a_volume_does_not_differ_from_itself() {
 }
 
 #[test]
-fn a_diff_says_who_moved_and_why() {
+fn diff_reports_moves_with_reasons() {
     let moved = |before: &str, after: &str| {
         let diff = diff(&assignment(before), &assignment(after));
         let moved = diff.moved.iter().map(|moved| {
@@ -544,7 +544,7 @@ fn a_diff_says_who_moved_and_why() {
 }
 
 #[test]
-fn a_diff_lists_groups_that_one_side_lacks() {
+fn diff_lists_added_and_removed_groups() {
     let diff = diff(
         &assignment("a alive | x=a, y=a"),
         &assignment("a alive | y=a, z=a"),
@@ -563,7 +563,7 @@ fn a_diff_lists_groups_that_one_side_lacks() {
 
 /// Large enough that a quadratic algorithm would not finish.
 #[test]
-fn a_large_and_hostile_volume_is_read_whole() {
+fn analyzes_a_large_malformed_volume() {
     const MANY: usize = 20_000;
     let brokers: Vec<Value> = (0..MANY)
         .map(|at| json!({"id": format!("b-{at}"), "health": if at % 3 == 0 { "alive" } else { "dead" }, "lastSeen": ""}))
@@ -611,7 +611,7 @@ fn a_large_and_hostile_volume_is_read_whole() {
         files.push(file(format!("marker_queue/to-b-{at}/1-0.json"), &marker));
     }
     let volume = Volume::read(files.clone());
-    assert!(format!("{:?}", step_by_step(&files)) == format!("{volume:?}"));
+    assert!(format!("{:?}", read_incrementally(&files)) == format!("{volume:?}"));
     let report = analyze(&volume);
     assert_eq!(
         (
@@ -634,7 +634,7 @@ proptest! {
 
     /// Files are truncated, overwritten, emptied, renamed or turned into directories.
     #[test]
-    fn no_damage_stops_the_analysis(
+    fn analysis_survives_corruption(
         name in prop::sample::select(SNAPSHOTS.to_vec()),
         damages in prop::collection::vec(damage(), 1..12),
     ) {
@@ -644,7 +644,7 @@ proptest! {
             damage.apply(&mut files);
         }
         let volume = Volume::read(files.clone());
-        prop_assert_eq!(format!("{:?}", step_by_step(&files)), format!("{volume:?}"));
+        prop_assert_eq!(format!("{:?}", read_incrementally(&files)), format!("{volume:?}"));
         let report = analyze(&volume);
         let value: Value = serde_json::from_str(&json_of(&report)).unwrap();
         prop_assert_eq!(value["findings"].as_array().unwrap().len(), report.findings.len());
@@ -664,13 +664,13 @@ proptest! {
 
     /// Files of any name and any text.
     #[test]
-    fn no_content_stops_the_analysis(files in prop::collection::vec(any_file(), 0..20)) {
+    fn analysis_survives_arbitrary_files(files in prop::collection::vec(any_file(), 0..20)) {
         check(&analyze(&Volume::read(files)))?;
     }
 }
 
 /// Reads in batches, as the page does.
-fn step_by_step(files: &[File]) -> Volume {
+fn read_incrementally(files: &[File]) -> Volume {
     let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
     files.iter().for_each(|file| reader.take(file.view()));
     while reader.step() {}
@@ -693,7 +693,7 @@ fn check(report: &Report) -> Result<(), TestCaseError> {
 #[derive(Clone, Debug)]
 struct Damage {
     file: prop::sample::Index,
-    place: prop::sample::Index,
+    position: prop::sample::Index,
     kind: u8,
     text: String,
 }
@@ -706,15 +706,15 @@ impl Damage {
         let at = self.file.index(files.len());
         let file = &mut files[at];
         let text: Vec<char> = file.text.clone().unwrap_or_default().chars().collect();
-        let place = self.place.index(text.len() + 1);
+        let position = self.position.index(text.len() + 1);
         match self.kind {
-            0 => file.text = Some(text[..place].iter().collect()),
+            0 => file.text = Some(text[..position].iter().collect()),
             1 => file.text = Some(self.text.clone()),
             2 => {
                 let mut text = text;
-                for (offset, sign) in self.text.chars().enumerate() {
-                    if let Some(slot) = text.get_mut(place + offset) {
-                        *slot = sign;
+                for (offset, ch) in self.text.chars().enumerate() {
+                    if let Some(slot) = text.get_mut(position + offset) {
+                        *slot = ch;
                     }
                 }
                 file.text = Some(text.into_iter().collect());
@@ -723,7 +723,7 @@ impl Damage {
             4 => file.kind = FileKind::Dir,
             5 => file.path.push_str(&self.text),
             6 => {
-                let other = self.place.index(files.len());
+                let other = self.position.index(files.len());
                 let text = files[other].text.clone();
                 files[at].text = text;
             }
@@ -737,11 +737,11 @@ impl Damage {
                     "-1",
                     "4294967295",
                     "32767",
-                ][self.place.index(6)];
+                ][self.position.index(6)];
                 let digit = text
-                    .find(|sign: char| sign.is_ascii_digit())
+                    .find(|ch: char| ch.is_ascii_digit())
                     .unwrap_or(text.len());
-                let rest = text[digit..].trim_start_matches(|sign: char| sign.is_ascii_digit());
+                let rest = text[digit..].trim_start_matches(|ch: char| ch.is_ascii_digit());
                 file.text = Some(format!("{}{number}{rest}", &text[..digit]));
             }
             _ => {
@@ -766,9 +766,9 @@ fn damage() -> impl Strategy<Value = Damage> {
         0u8..9,
         text,
     )
-        .prop_map(|(file, place, kind, text)| Damage {
+        .prop_map(|(file, position, kind, text)| Damage {
             file,
-            place,
+            position,
             kind,
             text,
         })

@@ -14,7 +14,7 @@ use random::{Random, every_seed};
 use crate::support::random;
 
 #[test]
-fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
+fn random_walks_keep_invariants_and_match_the_simulation() {
     every_seed("walks", 2_000, |seed, print| {
         let mut random = Random::new(seed);
         // One walk in four uses an incorrect variant; docs/MODEL.md lists its violations.
@@ -27,7 +27,7 @@ fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
         while walk.events() < EVENTS {
             for invariant in walk.step(random.below(1 << 32) as u32) {
                 assert!(
-                    is_broken || NEVER_HELD.contains(&invariant.id),
+                    is_broken || KNOWN_VIOLATIONS.contains(&invariant.id),
                     "{} is broken:\n{}",
                     invariant.id,
                     walk.verdict(invariant).scenario.unwrap_or_default()
@@ -37,8 +37,11 @@ fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
         if print {
             println!("{}", walk.story().unwrap().to_text());
         }
-        if !is_followed(&walk) {
-            let short = walk.shortened(|walk| !is_followed(walk)).story().unwrap();
+        if !simulation_agrees(&walk) {
+            let short = walk
+                .shortened(|walk| !simulation_agrees(walk))
+                .story()
+                .unwrap();
             let report = scenario::run(&short, None).to_text("walk");
             panic!(
                 "a whole cluster does something else:\n{}{report}",
@@ -50,12 +53,12 @@ fn whatever_happens_the_invariants_hold_and_a_whole_cluster_does_the_same() {
 
 /// A violation between loading an assignment and sweeping has no scenario.
 #[test]
-fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
-    let mut left = Vec::new();
+fn long_counterexamples_shrink() {
+    let mut shrunk = Vec::new();
     for (variant, model) in &*BROKEN {
         let mut random = Random::new(7);
         let mut walk = Walk::new(model);
-        let mut seen = Vec::from(NEVER_HELD);
+        let mut seen = Vec::from(KNOWN_VIOLATIONS);
         while walk.events() < 5 * EVENTS {
             for invariant in walk.step(random.below(1 << 32) as u32) {
                 if seen.contains(&invariant.id) {
@@ -73,7 +76,7 @@ fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
                     failed == [story.steps.len() - 1]
                 });
                 let (long, short) = (walk.events(), verdict.steps.len());
-                left.push((*variant, invariant.id, long, short, failed));
+                shrunk.push((*variant, invariant.id, long, short, failed));
             }
         }
     }
@@ -104,10 +107,10 @@ fn a_short_scenario_is_left_of_a_long_way_to_break_an_invariant() {
         ("none", "no-ghosts-after-a-sweep", 121, 7, Some(true)),
         ("off", "lists-are-filtered", 121, 6, None),
     ];
-    assert_eq!(left, expected);
+    assert_eq!(shrunk, expected);
 }
 
-fn is_followed(walk: &Walk<'_>) -> bool {
+fn simulation_agrees(walk: &Walk<'_>) -> bool {
     scenario::run(&walk.story().unwrap(), None).outcome() == Outcome::Passed
 }
 
@@ -128,5 +131,5 @@ static BROKEN: LazyLock<Vec<(&str, Model)>> = LazyLock::new(|| {
 });
 
 /// Invariants that the default rules also violate; see docs/MODEL.md.
-const NEVER_HELD: [&str; 2] = ["one-coordinator", "deleted-stays-deleted"];
+const KNOWN_VIOLATIONS: [&str; 2] = ["one-coordinator", "deleted-stays-deleted"];
 const EVENTS: u32 = 100;

@@ -207,12 +207,12 @@ pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfac
     // Looked up once: a file may have a million entries.
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
     let outcome = |changes: Vec<Change>| {
-        let coordinator = after(view, group, &entries, &changes, rules);
+        let coordinator = coordinator_after(view, group, &entries, &changes, rules);
         if coordinator == now {
             return Err(changes);
         }
         Ok(Counterfactual {
-            text: sentence(view, &changes, coordinator.as_deref()),
+            text: describe(view, &changes, coordinator.as_deref()),
             changes,
             coordinator,
         })
@@ -482,7 +482,7 @@ fn compatible(first: &Change, second: &Change) -> bool {
 }
 
 /// Applies the changes to a copy of the assignment and returns the group's coordinator.
-fn after(
+fn coordinator_after(
     view: &View,
     group: &str,
     entries: &[GroupEntry],
@@ -512,11 +512,11 @@ fn after(
             }
         }
     }
-    answer(rows, entries, health_changed, group, rules)
+    coordinator_under(rows, entries, health_changed, group, rules)
 }
 
 /// The group's coordinator under these brokers and entries, optionally after a recompute.
-fn answer(
+fn coordinator_under(
     brokers: Vec<BrokerRow>,
     consumer_groups: Vec<GroupEntry>,
     is_recomputed: bool,
@@ -572,7 +572,7 @@ fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
     .assignment
 }
 
-fn sentence(view: &View, changes: &[Change], coordinator: Option<&str>) -> Message {
+fn describe(view: &View, changes: &[Change], coordinator: Option<&str>) -> Message {
     let is_dead = |broker: &str| {
         let changed = changes.iter().find_map(|change| match change {
             Change::Health { broker: id, health } if id == broker => Some(*health),
@@ -612,7 +612,7 @@ mod tests {
     use crate::kaas::assignment::BrokerRow;
 
     #[test]
-    fn a_group_on_an_alternate_is_explained_with_its_numbers() {
+    fn explains_fallback_arithmetic() {
         let view = view(
             &[
                 ("kaas-0", Health::Alive),
@@ -651,7 +651,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_tell_what_they_found_to_readers_that_draw() {
+    fn steps_carry_structured_results() {
         use Health::{Alive, Dead};
         let view = view(
             &[("kaas-0", Alive), ("kaas-1", Dead), ("kaas-2", Alive)],
@@ -701,7 +701,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_that_differs_from_the_hash_is_named_with_both_answers() {
+    fn reports_both_entry_and_hash_coordinator() {
         let view = view(
             &[("kaas-0", Health::Alive), ("kaas-1", Health::Alive)],
             &[("search", "kaas-0")],
@@ -722,7 +722,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pair_is_named_where_neither_half_would_do() {
+    fn finds_pairs_when_neither_change_suffices() {
         use Health::{Alive, Dead};
         let rows = [
             ("kaas-0", Dead),
@@ -743,7 +743,7 @@ mod tests {
     }
 
     #[test]
-    fn without_rows_there_is_nothing_to_change() {
+    fn no_counterfactuals_without_brokers() {
         assert_eq!(
             explain(&view(&[], &[]), "g", &Rules::default()).counterfactual,
             []

@@ -1,6 +1,6 @@
 //! Evaluates every single change to the brokers or to a group's entry.
 
-use super::{Change, after, answer, candidates};
+use super::{Change, candidates, coordinator_after, coordinator_under};
 use crate::kaas::assignment::{BrokerRow, GroupEntry, Health};
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
@@ -40,11 +40,17 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
     let mut trials: Vec<Trial> = candidates(view, group)
         .into_iter()
         .map(|change| Trial {
-            coordinator: after(view, group, &entries, std::slice::from_ref(&change), rules),
+            coordinator: coordinator_after(
+                view,
+                group,
+                &entries,
+                std::slice::from_ref(&change),
+                rules,
+            ),
             what: Tried::Change(change),
         })
         .collect();
-    let recomputed = |rows| answer(rows, entries.clone(), true, group, rules);
+    let recomputed = |rows| coordinator_under(rows, entries.clone(), true, group, rules);
     let mut ids = view.brokers().ids().to_vec();
     ids.dedup();
     trials.extend(ids.into_iter().map(|broker| {
@@ -76,7 +82,7 @@ mod tests {
     use crate::sim::session::{Edit, Session};
 
     #[test]
-    fn every_trial_ends_where_the_cluster_ends() {
+    fn trials_match_the_simulation() {
         for group in ["search", "orders", "billing", "g"] {
             for is_known in [false, true] {
                 let mut session = Session::new(Setup::default()).unwrap();

@@ -1,6 +1,6 @@
 //! The events of the abstract model.
 
-use super::answers::Answers;
+use super::table::RuleTable;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::Health;
 
@@ -26,7 +26,7 @@ pub enum Event {
 
 impl Event {
     /// The event with the two groups swapped.
-    pub(crate) fn exchanged(mut self) -> Self {
+    pub(crate) fn swapped(mut self) -> Self {
         if let Self::Recompute {
             unreported: Some(group),
         }
@@ -40,9 +40,9 @@ impl Event {
     }
 
     /// Describes the event.
-    pub(crate) fn sentence(self, answers: &Answers) -> Message {
-        let at = |key, broker| Message::new(key).with("broker", answers.broker(broker));
-        let of = |key, broker, group| at(key, broker).with("group", answers.group(group));
+    pub(crate) fn sentence(self, table: &RuleTable) -> Message {
+        let at = |key, broker| Message::new(key).with("broker", table.broker(broker));
+        let of = |key, broker, group| at(key, broker).with("group", table.group(group));
         match self {
             Self::Health { broker, health } => {
                 at(keys::EXPLORE_HEALTH, broker).with("health", health.as_str())
@@ -50,7 +50,7 @@ impl Event {
             Self::Recompute { unreported: None } => Message::new(keys::EXPLORE_RECOMPUTE),
             Self::Recompute {
                 unreported: Some(group),
-            } => Message::new(keys::EXPLORE_RECOMPUTE_GAP).with("group", answers.group(group)),
+            } => Message::new(keys::EXPLORE_RECOMPUTE_GAP).with("group", table.group(group)),
             Self::Read { broker } => at(keys::EXPLORE_READ, broker),
             Self::Sweep { broker } => at(keys::EXPLORE_SWEEP, broker),
             Self::Join { broker, group } => of(keys::EXPLORE_JOIN, broker, group),

@@ -7,17 +7,17 @@
 //! invariants on transitions. `stateright` runs on OS threads and checks states; the tests use it
 //! to cross-check the state counts.
 
-mod answers;
 mod event;
 mod model;
-mod story;
+mod replay;
+mod table;
 mod walk;
 
-pub(crate) use answers::{Answers, Groups};
 pub use event::Event;
-pub(crate) use model::{Change, Memory};
+pub(crate) use model::{BrokerState, Transition};
 pub use model::{Model, State};
 use serde::{Serialize, Serializer};
+pub(crate) use table::{GroupSet, RuleTable};
 pub use walk::Walk;
 
 use crate::analysis::invariant::{INVARIANTS, Invariant};
@@ -62,11 +62,11 @@ pub struct Explorer {
     level_ends: u32,
     changes: u64,
     /// By invariant.
-    breaks: Vec<Option<Break>>,
+    violations: Vec<Option<Violation>>,
 }
 
 /// The first transition found that violates an invariant.
-struct Break {
+struct Violation {
     from: u32,
     event: Event,
 }
@@ -127,7 +127,7 @@ impl Explorer {
     pub fn with_groups(bounds: Bounds, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         let model = Model::of(bounds.brokers, groups, rules)?;
         let groups = u32_of(groups.len());
-        let is_symmetric = model.answers.are_groups_alike();
+        let is_symmetric = model.table.are_groups_symmetric();
         Ok(Self::of(model, Bounds { groups, ..bounds }, is_symmetric))
     }
 
@@ -146,7 +146,7 @@ impl Explorer {
             next: 0,
             level_ends: 0,
             changes: 0,
-            breaks: INVARIANTS.iter().map(|_| None).collect(),
+            violations: INVARIANTS.iter().map(|_| None).collect(),
         }
     }
 
@@ -170,7 +170,7 @@ impl Explorer {
     /// The results so far.
     #[must_use]
     pub fn report(&self) -> Report {
-        let verdicts = INVARIANTS.iter().zip(&self.breaks);
+        let verdicts = INVARIANTS.iter().zip(&self.violations);
         Report {
             brokers: self.bounds.brokers,
             groups: self.bounds.groups,
@@ -199,26 +199,26 @@ impl Explorer {
             self.level_ends = u32_of(self.states.len());
             self.levels.push(0);
         }
-        let (from, answers) = (self.next, &self.model.answers);
+        let (from, table) = (self.next, &self.model.table);
         self.next += 1;
         self.model.each_next(&before, |event, after| {
             self.changes += 1;
-            let change = Change {
-                answers,
+            let transition = Transition {
+                table,
                 before: &before,
                 event,
                 after: &after,
             };
-            let kept = kept(answers, after, self.is_symmetric);
-            let is_new = self.seen.insert(kept, ()).is_none();
-            for (invariant, found) in INVARIANTS.iter().zip(&mut self.breaks) {
-                if found.is_none() && (is_new || !invariant.is_of_state) {
-                    let is_broken = (invariant.broken_by)(&change).is_some();
-                    *found = is_broken.then_some(Break { from, event });
+            let canonical = canonical(table, after, self.is_symmetric);
+            let is_new = self.seen.insert(canonical, ()).is_none();
+            for (invariant, found) in INVARIANTS.iter().zip(&mut self.violations) {
+                if found.is_none() && (is_new || !invariant.is_state_property) {
+                    let is_broken = (invariant.check)(&transition).is_some();
+                    *found = is_broken.then_some(Violation { from, event });
                 }
             }
             if is_new {
-                self.states.push(kept);
+                self.states.push(canonical);
                 self.origins.push((from, event));
                 if let Some(level) = self.levels.last_mut() {
                     *level += 1;
@@ -227,23 +227,23 @@ impl Explorer {
         });
     }
 
-    fn verdict(&self, invariant: &Invariant, found: Option<&Break>) -> Verdict {
+    fn verdict(&self, invariant: &Invariant, found: Option<&Violation>) -> Verdict {
         let found = found.and_then(|found| {
-            let (way, after) = self.way(found);
-            let (before, event) = way.last()?;
-            let expected = (invariant.broken_by)(&Change {
-                answers: &self.model.answers,
+            let (trace, after) = self.trace(found);
+            let (before, event) = trace.last()?;
+            let expected = (invariant.check)(&Transition {
+                table: &self.model.table,
                 before,
                 event: *event,
                 after: &after,
             })?;
-            Some((way, expected))
+            Some((trace, expected))
         });
         Verdict::of(&self.model, invariant, found)
     }
 
     /// Reconstructs the trace to a violation as (state before, event) pairs, and the final state.
-    fn way(&self, found: &Break) -> (Vec<(State, Event)>, State) {
+    fn trace(&self, found: &Violation) -> (Vec<(State, Event)>, State) {
         let mut events = vec![found.event];
         let mut at = found.from;
         while at > 0 {
@@ -253,33 +253,29 @@ impl Explorer {
             events.push(*event);
             at = *from;
         }
-        let answers = &self.model.answers;
-        let mut way = Vec::new();
+        let table = &self.model.table;
+        let mut trace = Vec::new();
         let mut state = State::default();
         for event in events.into_iter().rev() {
             // Events were recorded against the canonical state.
-            let is_canonical = kept(answers, state, self.is_symmetric) == state;
-            let event = if is_canonical {
-                event
-            } else {
-                event.exchanged()
-            };
+            let is_canonical = canonical(table, state, self.is_symmetric) == state;
+            let event = if is_canonical { event } else { event.swapped() };
             let before = state;
-            way.push((before, event));
+            trace.push((before, event));
             self.model.each_next(&before, |next, after| {
                 if next == event {
                     state = after;
                 }
             });
         }
-        (way, state)
+        (trace, state)
     }
 }
 
 /// The representative of a state under group symmetry.
-fn kept(answers: &Answers, state: State, is_symmetric: bool) -> State {
+fn canonical(table: &RuleTable, state: State, is_symmetric: bool) -> State {
     if is_symmetric {
-        state.min(state.exchanged(answers))
+        state.min(state.swapped(table))
     } else {
         state
     }
@@ -289,24 +285,24 @@ impl Verdict {
     /// Builds a verdict from an optional counterexample: a trace and the assertion that fails after
     /// it.
     fn of(
-        Model { answers, .. }: &Model,
+        Model { table, .. }: &Model,
         invariant: &Invariant,
         found: Option<(Vec<(State, Event)>, Json)>,
     ) -> Self {
-        let sentence = |(_, event): &(State, Event)| event.sentence(answers);
-        let steps = found.iter().flat_map(|(way, _)| way).map(sentence);
+        let sentence = |(_, event): &(State, Event)| event.sentence(table);
+        let steps = found.iter().flat_map(|(trace, _)| trace).map(sentence);
         let steps = steps.collect();
-        let scenario = found.and_then(|(way, expected)| {
+        let scenario = found.and_then(|(trace, expected)| {
             let broken = RULES.iter().filter_map(|rule| {
-                let word = answers.rules.get(rule.id)?;
+                let word = table.rules.get(rule.id)?;
                 (rule.variants.first() != Some(&word)).then_some(word)
             });
             let name: Vec<&str> = [invariant.id].into_iter().chain(broken).collect();
             let head = (&*name.join("-"), invariant.sentence().text());
-            let story = story::tell(answers, head, &way, vec![expected]);
-            let story = scenario::checked(&story, ParseOptions::default()).ok()?;
-            let is_seen = scenario::run(&story, None).outcome() == Outcome::Failed;
-            is_seen.then(|| story.to_text())
+            let script = replay::to_scenario(table, head, &trace, vec![expected]);
+            let script = scenario::checked(&script, ParseOptions::default()).ok()?;
+            let is_reproduced = scenario::run(&script, None).outcome() == Outcome::Failed;
+            is_reproduced.then(|| script.to_text())
         });
         Self {
             invariant: invariant.id,

@@ -3,8 +3,10 @@
 //! Only group ownership is modelled. Time, sessions, generations, offsets, transactions and the
 //! lease are omitted. Any live broker acts as controller.
 
-use super::answers::{Answers, BROKERS_MAX, Duties, GROUPS, GROUPS_MAX, Groups, Place};
 use super::event::Event;
+use super::table::{
+    BROKERS_MAX, BrokerBehavior, GROUPS, GROUPS_MAX, GroupOwnership, GroupSet, RuleTable,
+};
 use crate::base::cast::usize_of;
 use crate::base::error::ModelError;
 use crate::base::limits::within;
@@ -20,24 +22,24 @@ pub struct State(u128);
 
 /// The in-memory state of a broker; the default while it is down.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Memory {
+pub(crate) struct BrokerState {
     /// The encoded assignment that the broker has loaded.
     pub(crate) applied: u32,
     /// A newer version is on disk, possibly with the same content.
     pub(crate) is_behind: bool,
     /// The broker has loaded an assignment and not swept yet.
-    pub(crate) owes_sweep: bool,
+    pub(crate) sweep_pending: bool,
     /// Groups pinned to the broker at its last sweep. Tracked only under the `sweep: owned`
     /// variant.
-    entered: Groups,
-    pub(crate) resident: Groups,
+    pinned: GroupSet,
+    pub(crate) resident: GroupSet,
     /// Resident groups that have members.
-    pub(crate) joined: Groups,
+    pub(crate) joined: GroupSet,
 }
 
 /// A step from one state to the next.
-pub(crate) struct Change<'m> {
-    pub(crate) answers: &'m Answers,
+pub(crate) struct Transition<'m> {
+    pub(crate) table: &'m RuleTable,
     pub(crate) before: &'m State,
     pub(crate) event: Event,
     pub(crate) after: &'m State,
@@ -45,24 +47,24 @@ pub(crate) struct Change<'m> {
 
 /// The abstract model of a cluster with fixed brokers, groups and rules.
 pub struct Model {
-    pub(crate) answers: Answers,
+    pub(crate) table: RuleTable,
 }
 
-impl Change<'_> {
+impl Transition<'_> {
     /// The ownership of each group before and after; empty if the assignment is unchanged.
-    pub(crate) fn places(&self) -> impl Iterator<Item = (u32, Place, Place)> {
+    pub(crate) fn ownerships(&self) -> impl Iterator<Item = (u32, GroupOwnership, GroupOwnership)> {
         let [before, after] = [self.before, self.after].map(|state| state.file());
-        let groups = self.answers.each_group().filter(move |_| before != after);
+        let groups = self.table.each_group().filter(move |_| before != after);
         groups.map(move |group| {
-            let place = |file| self.answers.place(file, group);
-            (group, place(before), place(after))
+            let ownership = |file| self.table.ownership(file, group);
+            (group, ownership(before), ownership(after))
         })
     }
 
     /// Each running broker after the transition, with its state and the groups that it accepts.
-    pub(crate) fn running(&self) -> impl Iterator<Item = (u32, Memory, Groups)> {
+    pub(crate) fn running(&self) -> impl Iterator<Item = (u32, BrokerState, GroupSet)> {
         let running = self
-            .answers
+            .table
             .each_broker()
             .filter(|broker| self.after.runs(*broker));
         running.map(|broker| {
@@ -70,7 +72,7 @@ impl Change<'_> {
             (
                 broker,
                 memory,
-                self.answers.duties(memory.applied, broker).accepts,
+                self.table.behavior(memory.applied, broker).accepts,
             )
         })
     }
@@ -93,97 +95,98 @@ impl Model {
     /// More than 4 brokers or 2 groups.
     pub fn of(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         Ok(Self {
-            answers: Answers::new(brokers, groups, rules)?,
+            table: RuleTable::new(brokers, groups, rules)?,
         })
     }
 
     /// Calls `visit` with each enabled event and its successor state.
     ///
     /// The order of the calls breaks ties between counterexamples of equal length.
-    pub fn each_next(&self, state: &State, mut then: impl FnMut(Event, State)) {
+    pub fn each_next(&self, state: &State, mut visit: impl FnMut(Event, State)) {
         let running = || {
-            self.answers
+            self.table
                 .each_broker()
                 .filter(|broker| state.runs(*broker))
         };
         for broker in running() {
-            self.each_request(state, broker, &mut then);
+            self.each_request(state, broker, &mut visit);
         }
         let reported = self.reported(state);
         let gaps = self
-            .answers
+            .table
             .each_group()
-            .filter(|group| reported.has(*group));
+            .filter(|group| reported.contains(*group));
         for unreported in gaps.map(Some).chain([None]) {
-            let told = unreported.map_or(reported, |group| reported.less(Groups::only(group)));
-            then(
+            let reports =
+                unreported.map_or(reported, |group| reported.difference(GroupSet::only(group)));
+            visit(
                 Event::Recompute { unreported },
-                self.written(state, state.file(), told),
+                self.write_assignment(state, state.file(), reports),
             );
         }
         for broker in running() {
             let memory = state.memory(broker);
-            if memory.owes_sweep {
-                then(Event::Sweep { broker }, self.swept(state, broker));
+            if memory.sweep_pending {
+                visit(Event::Sweep { broker }, self.swept(state, broker));
             }
             if memory.is_behind {
-                then(
+                visit(
                     Event::Read { broker },
                     state.with(broker, self.read(broker, memory, state.file())),
                 );
             }
         }
-        for broker in self.answers.each_broker().rev() {
+        for broker in self.table.each_broker().rev() {
             for health in [Health::Dead, Health::Draining, Health::Alive] {
-                if let Some(next) = self.turned(state, broker, health) {
-                    then(Event::Health { broker, health }, next);
+                if let Some(next) = self.set_health(state, broker, health) {
+                    visit(Event::Health { broker, health }, next);
                 }
             }
         }
     }
 
     /// Visits the join, leave and delete requests that a broker accepts.
-    fn each_request(&self, state: &State, broker: u32, then: &mut impl FnMut(Event, State)) {
+    fn each_request(&self, state: &State, broker: u32, visit: &mut impl FnMut(Event, State)) {
         let memory = state.memory(broker);
-        let Duties { accepts, .. } = self.answers.duties(memory.applied, broker);
+        let BrokerBehavior { accepts, .. } = self.table.behavior(memory.applied, broker);
         for group in self
-            .answers
+            .table
             .each_group()
-            .filter(|group| accepts.has(*group))
+            .filter(|group| accepts.contains(*group))
         {
-            let own = Groups::only(group);
-            if memory.joined.has(group) {
-                let left = Memory {
-                    joined: memory.joined.less(own),
+            let own = GroupSet::only(group);
+            if memory.joined.contains(group) {
+                let left = BrokerState {
+                    joined: memory.joined.difference(own),
                     ..memory
                 };
-                then(Event::Leave { broker, group }, state.with(broker, left));
+                visit(Event::Leave { broker, group }, state.with(broker, left));
                 continue;
             }
-            let joined = Memory {
-                resident: memory.resident.and(own),
-                joined: memory.joined.and(own),
+            let joined = BrokerState {
+                resident: memory.resident.union(own),
+                joined: memory.joined.union(own),
                 ..memory
             };
-            let known = state.known().and(own);
-            then(
+            let existing = state.existing().union(own);
+            visit(
                 Event::Join { broker, group },
-                state.with(broker, joined).with_known(known),
+                state.with(broker, joined).with_existing(existing),
             );
             // Assume that operators delete a group only when it has no members on any broker.
             let is_used = self
-                .answers
+                .table
                 .each_broker()
-                .any(|broker| state.memory(broker).joined.has(group));
-            if state.known().has(group) && !is_used {
-                let deleted = Memory {
-                    resident: memory.resident.less(own),
+                .any(|broker| state.memory(broker).joined.contains(group));
+            if state.existing().contains(group) && !is_used {
+                let deleted = BrokerState {
+                    resident: memory.resident.difference(own),
                     ..memory
                 };
-                let known = state.known().less(own);
-                then(
+                let existing = state.existing().difference(own);
+                visit(
                     Event::Delete { broker, group },
-                    state.with(broker, deleted).with_known(known),
+                    state.with(broker, deleted).with_existing(existing),
                 );
             }
         }
@@ -191,9 +194,9 @@ impl Model {
 
     /// Changes a broker's health and writes a new assignment, which a starting broker loads
     /// immediately.
-    fn turned(&self, state: &State, broker: u32, health: Health) -> Option<State> {
-        let before = Answers::health(state.file(), broker);
-        let mut others = self.answers.each_broker().filter(|other| *other != broker);
+    fn set_health(&self, state: &State, broker: u32, health: Health) -> Option<State> {
+        let before = RuleTable::health(state.file(), broker);
+        let mut others = self.table.each_broker().filter(|other| *other != broker);
         let is_last = !others.any(|other| state.runs(other));
         // One broker must keep running to act as controller.
         if health == before || (health == Health::Dead && is_last) {
@@ -202,15 +205,15 @@ impl Model {
         // A drain cannot be cancelled: the broker becomes alive only by restarting.
         let starts = before == Health::Dead || health == Health::Alive;
         let stopped = if starts || health == Health::Dead {
-            state.with(broker, Memory::default())
+            state.with(broker, BrokerState::default())
         } else {
             *state
         };
-        let file = Answers::turned(state.file(), broker, health);
-        let next = self.written(&stopped, file, self.reported(&stopped));
-        let fresh = Memory {
+        let file = RuleTable::with_health(state.file(), broker, health);
+        let next = self.write_assignment(&stopped, file, self.reported(&stopped));
+        let fresh = BrokerState {
             applied: next.file(),
-            ..Memory::default()
+            ..BrokerState::default()
         };
         Some(if starts {
             next.with(broker, fresh)
@@ -220,17 +223,14 @@ impl Model {
     }
 
     /// Recomputes with the broker health in `file` and writes the result.
-    fn written(&self, state: &State, file: u32, reported: Groups) -> State {
-        let file = self.answers.recomputed(file, reported);
+    fn write_assignment(&self, state: &State, file: u32, reported: GroupSet) -> State {
+        let file = self.table.recomputed(file, reported);
         let next = state.with_file(file);
-        let running = self
-            .answers
-            .each_broker()
-            .filter(|broker| next.runs(*broker));
+        let running = self.table.each_broker().filter(|broker| next.runs(*broker));
         running.fold(next, |next, broker| {
             next.with(
                 broker,
-                Memory {
+                BrokerState {
                     is_behind: true,
                     ..next.memory(broker)
                 },
@@ -239,30 +239,32 @@ impl Model {
     }
 
     /// Groups reported by at least one broker.
-    fn reported(&self, state: &State) -> Groups {
-        let told = self.answers.each_broker().map(|broker| {
+    fn reported(&self, state: &State) -> GroupSet {
+        let reports = self.table.each_broker().map(|broker| {
             let memory = state.memory(broker);
             memory
                 .resident
-                .among(self.answers.duties(memory.applied, broker).reports)
+                .intersection(self.table.behavior(memory.applied, broker).reports)
         });
-        told.fold(Groups::default(), Groups::and)
+        reports.fold(GroupSet::default(), GroupSet::union)
     }
 
-    fn read(&self, broker: u32, memory: Memory, file: u32) -> Memory {
+    fn read(&self, broker: u32, memory: BrokerState, file: u32) -> BrokerState {
         let names =
-            |group: &u32| self.answers.place(memory.applied, *group).entry == Some(Some(broker));
-        let entered = if self.answers.rules.sweep == Sweep::Owned && !memory.owes_sweep {
-            let groups = self.answers.each_group().filter(names);
-            groups.fold(Groups::default(), |set, group| set.and(Groups::only(group)))
+            |group: &u32| self.table.ownership(memory.applied, *group).entry == Some(Some(broker));
+        let pinned = if self.table.rules.sweep == Sweep::Owned && !memory.sweep_pending {
+            let groups = self.table.each_group().filter(names);
+            groups.fold(GroupSet::default(), |set, group| {
+                set.union(GroupSet::only(group))
+            })
         } else {
-            memory.entered
+            memory.pinned
         };
-        Memory {
+        BrokerState {
             applied: file,
             is_behind: false,
-            owes_sweep: true,
-            entered,
+            sweep_pending: true,
+            pinned,
             ..memory
         }
     }
@@ -270,19 +272,19 @@ impl Model {
     /// Runs a broker's sweep.
     pub(super) fn swept(&self, state: &State, broker: u32) -> State {
         let memory = state.memory(broker);
-        let Duties {
+        let BrokerBehavior {
             drops,
-            drops_entered,
+            drops_pinned,
             ..
-        } = self.answers.duties(memory.applied, broker);
+        } = self.table.behavior(memory.applied, broker);
         let dropped = drops
-            .less(memory.entered)
-            .and(drops_entered.among(memory.entered));
-        let swept = Memory {
-            resident: memory.resident.less(dropped),
-            joined: memory.joined.less(dropped),
-            entered: Groups::default(),
-            owes_sweep: false,
+            .difference(memory.pinned)
+            .union(drops_pinned.intersection(memory.pinned));
+        let swept = BrokerState {
+            resident: memory.resident.difference(dropped),
+            joined: memory.joined.difference(dropped),
+            pinned: GroupSet::default(),
+            sweep_pending: false,
             ..memory
         };
         state.with(broker, swept)
@@ -296,19 +298,19 @@ impl State {
     }
 
     /// Groups that were joined and have not been deleted since.
-    pub(crate) fn known(self) -> Groups {
-        Groups::of(self.bits(KNOWN_AT, GROUPS_MAX))
+    pub(crate) fn existing(self) -> GroupSet {
+        GroupSet::of(self.bits(EXISTING_AT, GROUPS_MAX))
     }
 
-    pub(crate) fn memory(self, broker: u32) -> Memory {
+    pub(crate) fn memory(self, broker: u32) -> BrokerState {
         let bits = self.bits(broker * MEMORY_BITS, MEMORY_BITS);
         let flags = bits >> ASSIGNMENT_BITS;
-        let groups = |place: u32| Groups::of(flags >> (2 + place * GROUPS_MAX));
-        Memory {
+        let groups = |index: u32| GroupSet::of(flags >> (2 + index * GROUPS_MAX));
+        BrokerState {
             applied: bits & ((1 << ASSIGNMENT_BITS) - 1),
             is_behind: flags & 1 == 1,
-            owes_sweep: flags & 2 == 2,
-            entered: groups(0),
+            sweep_pending: flags & 2 == 2,
+            pinned: groups(0),
             resident: groups(1),
             joined: groups(2),
         }
@@ -316,32 +318,34 @@ impl State {
 
     /// Whether a broker is alive or draining.
     pub(crate) fn runs(self, broker: u32) -> bool {
-        Answers::health(self.file(), broker) != Health::Dead
+        RuleTable::health(self.file(), broker) != Health::Dead
     }
 
     /// The state with the two groups swapped.
-    pub(crate) fn exchanged(self, answers: &Answers) -> Self {
-        let file = answers.exchanged(self.file());
-        let state = self.with_file(file).with_known(self.known().exchanged());
-        answers.each_broker().fold(state, |state, broker| {
+    pub(crate) fn swapped(self, table: &RuleTable) -> Self {
+        let file = table.swapped(self.file());
+        let state = self
+            .with_file(file)
+            .with_existing(self.existing().swapped());
+        table.each_broker().fold(state, |state, broker| {
             let memory = state.memory(broker);
-            let exchanged = Memory {
-                applied: answers.exchanged(memory.applied),
-                entered: memory.entered.exchanged(),
-                resident: memory.resident.exchanged(),
-                joined: memory.joined.exchanged(),
+            let swapped = BrokerState {
+                applied: table.swapped(memory.applied),
+                pinned: memory.pinned.swapped(),
+                resident: memory.resident.swapped(),
+                joined: memory.joined.swapped(),
                 ..memory
             };
-            state.with(broker, exchanged)
+            state.with(broker, swapped)
         })
     }
 
-    fn with(self, broker: u32, memory: Memory) -> Self {
-        let groups = [memory.joined, memory.resident, memory.entered];
+    fn with(self, broker: u32, memory: BrokerState) -> Self {
+        let groups = [memory.joined, memory.resident, memory.pinned];
         let bits = groups
             .iter()
             .fold(0, |bits, groups| bits << GROUPS_MAX | groups.bits());
-        let bits = bits << 2 | u32::from(memory.owes_sweep) << 1 | u32::from(memory.is_behind);
+        let bits = bits << 2 | u32::from(memory.sweep_pending) << 1 | u32::from(memory.is_behind);
         self.set(
             broker * MEMORY_BITS,
             MEMORY_BITS,
@@ -353,17 +357,17 @@ impl State {
         self.set(FILE_AT, ASSIGNMENT_BITS, file)
     }
 
-    fn with_known(self, groups: Groups) -> Self {
-        self.set(KNOWN_AT, GROUPS_MAX, groups.bits())
+    fn with_existing(self, groups: GroupSet) -> Self {
+        self.set(EXISTING_AT, GROUPS_MAX, groups.bits())
     }
 
-    fn bits(self, at: u32, many: u32) -> u32 {
-        let bits = self.0 >> at & ((1 << many) - 1);
+    fn bits(self, at: u32, width: u32) -> u32 {
+        let bits = self.0 >> at & ((1 << width) - 1);
         u32::try_from(bits).unwrap_or_default()
     }
 
-    fn set(self, at: u32, many: u32, bits: u32) -> Self {
-        Self(self.0 & !(((1 << many) - 1) << at) | u128::from(bits) << at)
+    fn set(self, at: u32, width: u32, bits: u32) -> Self {
+        Self(self.0 & !(((1 << width) - 1) << at) | u128::from(bits) << at)
     }
 }
 
@@ -371,4 +375,4 @@ impl State {
 const ASSIGNMENT_BITS: u32 = 14;
 const MEMORY_BITS: u32 = ASSIGNMENT_BITS + 2 + 3 * GROUPS_MAX;
 const FILE_AT: u32 = BROKERS_MAX * MEMORY_BITS;
-const KNOWN_AT: u32 = FILE_AT + ASSIGNMENT_BITS;
+const EXISTING_AT: u32 = FILE_AT + ASSIGNMENT_BITS;

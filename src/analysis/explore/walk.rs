@@ -1,8 +1,8 @@
 //! Random walks through models too large to search, with shrinking of counterexamples.
 
 use super::event::Event;
-use super::model::{Change, Model, State};
-use super::{Verdict, story};
+use super::model::{Model, State, Transition};
+use super::{Verdict, replay};
 use crate::analysis::invariant::{INVARIANTS, Invariant};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::json::Json;
@@ -18,7 +18,7 @@ pub struct Walk<'m> {
     model: &'m Model,
     state: State,
     /// (State before, event) pairs.
-    way: Vec<(State, Event)>,
+    trace: Vec<(State, Event)>,
 }
 
 impl<'m> Walk<'m> {
@@ -28,29 +28,29 @@ impl<'m> Walk<'m> {
         Self {
             model,
             state: State::default(),
-            way: Vec::new(),
+            trace: Vec::new(),
         }
     }
 
     /// Events so far.
     #[must_use]
     pub fn events(&self) -> u32 {
-        u32_of(self.way.len())
+        u32_of(self.trace.len())
     }
 
     /// Applies the enabled event at `choice` modulo their number. Returns the invariants that it
     /// violates.
     pub fn step(&mut self, choice: u32) -> Vec<&'static Invariant> {
-        let nexts = self.nexts();
-        let chosen = choice.checked_rem(u32_of(nexts.len()));
-        let chosen = chosen.and_then(|chosen| nexts.get(usize_of(chosen)));
-        let from = self.way.len();
+        let successors = self.successors();
+        let chosen = choice.checked_rem(u32_of(successors.len()));
+        let chosen = chosen.and_then(|chosen| successors.get(usize_of(chosen)));
+        let from = self.trace.len();
         if let Some((event, after)) = chosen {
-            self.go(*event, *after);
+            self.apply(*event, *after);
         }
         let breaks = |invariant: &&Invariant| {
-            let mut changes = self.changes(from);
-            changes.any(|change| (invariant.broken_by)(&change).is_some())
+            let mut transitions = self.transitions(from);
+            transitions.any(|transition| (invariant.check)(&transition).is_some())
         };
         INVARIANTS.iter().filter(breaks).collect()
     }
@@ -59,22 +59,22 @@ impl<'m> Walk<'m> {
     #[must_use]
     pub fn shortened(self, holds: impl Fn(&Self) -> bool) -> Self {
         let mut kept = self;
-        let mut piece = kept.way.len();
-        while piece > 0 {
+        let mut chunk = kept.trace.len();
+        while chunk > 0 {
             let mut from = 0;
             let mut is_done = true;
-            while from < kept.way.len() {
-                let less = kept.without(from, piece);
-                if less.way.len() < kept.way.len() && holds(&less) {
-                    kept = less;
+            while from < kept.trace.len() {
+                let candidate = kept.without(from, chunk);
+                if candidate.trace.len() < kept.trace.len() && holds(&candidate) {
+                    kept = candidate;
                     is_done = false;
                 } else {
-                    from += piece;
+                    from += chunk;
                 }
             }
             // Removing one event may make another removable, so repeat at size 1.
-            if piece > 1 || is_done {
-                piece /= 2;
+            if chunk > 1 || is_done {
+                chunk /= 2;
             }
         }
         kept
@@ -83,11 +83,11 @@ impl<'m> Walk<'m> {
     /// Shrinks the walk to a minimal counterexample for the invariant, if it is violated.
     #[must_use]
     pub fn verdict(&self, invariant: &Invariant) -> Verdict {
-        let breaks = |walk: &Self| walk.first_break(invariant).is_some();
+        let breaks = |walk: &Self| walk.first_violation(invariant).is_some();
         let short = self.clone().shortened(breaks);
-        let found = short.first_break(invariant).map(|(events, expected)| {
-            let way = short.way.into_iter().take(events);
-            (way.collect(), expected)
+        let found = short.first_violation(invariant).map(|(events, expected)| {
+            let trace = short.trace.into_iter().take(events);
+            (trace.collect(), expected)
         });
         Verdict::of(self.model, invariant, found)
     }
@@ -97,25 +97,25 @@ impl<'m> Walk<'m> {
     /// # Errors
     /// The walk exceeds the limits of a scenario.
     pub fn story(&self) -> Result<Scenario, ScenarioError> {
-        let answers = &self.model.answers;
-        let seen = story::seen(answers, self.state);
-        let story = story::tell(answers, ("walk", "walk".to_owned()), &self.way, seen);
-        scenario::checked(&story, ParseOptions::default())
+        let table = &self.model.table;
+        let seen = replay::state_assertions(table, self.state);
+        let script = replay::to_scenario(table, ("walk", "walk".to_owned()), &self.trace, seen);
+        scenario::checked(&script, ParseOptions::default())
     }
 
     /// The number of events up to the first violation, and the assertion that fails there.
-    fn first_break(&self, invariant: &Invariant) -> Option<(usize, Json)> {
-        let mut changes = self.changes(0).zip(1..);
-        changes.find_map(|(change, events)| Some((events, (invariant.broken_by)(&change)?)))
+    fn first_violation(&self, invariant: &Invariant) -> Option<(usize, Json)> {
+        let mut transitions = self.transitions(0).zip(1..);
+        transitions.find_map(|(transition, events)| Some((events, (invariant.check)(&transition)?)))
     }
 
     /// The transitions after the first `events` events.
-    fn changes(&self, events: usize) -> impl Iterator<Item = Change<'_>> {
-        let way = self.way.get(events..).unwrap_or_default();
-        let afters = way.iter().skip(1).map(|(state, _)| state);
-        let ways = way.iter().zip(afters.chain([&self.state]));
-        ways.map(|((before, event), after)| Change {
-            answers: &self.model.answers,
+    fn transitions(&self, events: usize) -> impl Iterator<Item = Transition<'_>> {
+        let trace = self.trace.get(events..).unwrap_or_default();
+        let afters = trace.iter().skip(1).map(|(state, _)| state);
+        let steps = trace.iter().zip(afters.chain([&self.state]));
+        steps.map(|((before, event), after)| Transition {
+            table: &self.model.table,
             before,
             event: *event,
             after,
@@ -123,42 +123,45 @@ impl<'m> Walk<'m> {
     }
 
     /// Replays the walk without a range of events, skipping those that are no longer enabled.
-    fn without(&self, from: usize, piece: usize) -> Self {
-        let mut less = Self::new(self.model);
-        let events = self.way.iter().enumerate();
-        let kept = events.filter(|(at, _)| !(from..from + piece).contains(at));
+    fn without(&self, from: usize, chunk: usize) -> Self {
+        let mut candidate = Self::new(self.model);
+        let events = self.trace.iter().enumerate();
+        let kept = events.filter(|(at, _)| !(from..from + chunk).contains(at));
         for (_, (_, event)) in kept {
-            let next = less.nexts().into_iter().find(|(next, _)| next == event);
+            let next = candidate
+                .successors()
+                .into_iter()
+                .find(|(next, _)| next == event);
             if let Some((event, after)) = next {
-                less.go(event, after);
+                candidate.apply(event, after);
             }
         }
-        less
+        candidate
     }
 
-    fn go(&mut self, event: Event, after: State) {
-        self.way.push((self.state, event));
+    fn apply(&mut self, event: Event, after: State) {
+        self.trace.push((self.state, event));
         self.state = after;
         if let Event::Read { broker } = event {
-            self.way.push((after, Event::Sweep { broker }));
+            self.trace.push((after, Event::Sweep { broker }));
             self.state = self.model.swept(&after, broker);
         }
     }
 
     /// The enabled events and their successors. Sweeps never appear, because `apply` runs them.
-    fn nexts(&self) -> Vec<(Event, State)> {
-        let mut nexts = Vec::new();
+    fn successors(&self) -> Vec<(Event, State)> {
+        let mut successors = Vec::new();
         // Under `alive-only` a draining controller still lists itself. The model does not track the
         // controller, so skip drains.
-        let drains = self.model.answers.rules.listed_brokers == ListedBrokers::All;
+        let drains = self.model.table.rules.listed_brokers == ListedBrokers::All;
         self.model
             .each_next(&self.state, |event, next| match event {
                 Event::Health {
                     health: Health::Draining,
                     ..
                 } if !drains => {}
-                _ => nexts.push((event, next)),
+                _ => successors.push((event, next)),
             });
-        nexts
+        successors
     }
 }

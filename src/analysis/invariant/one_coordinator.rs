@@ -2,18 +2,18 @@
 //! assignment.
 
 use super::{Invariant, at_most_one_accepts};
-use crate::analysis::explore::Change;
+use crate::analysis::explore::Transition;
 use crate::base::json::Json;
 use crate::base::messages::keys;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "one-coordinator",
     source: "Two-tier ownership",
-    says: keys::INVARIANT_ONE_COORDINATOR,
-    is_of_state: true,
-    broken_by,
+    statement: keys::INVARIANT_ONE_COORDINATOR,
+    is_state_property: true,
+    check,
 };
 
-fn broken_by(change: &Change<'_>) -> Option<Json> {
-    at_most_one_accepts(change, |_, _| true)
+fn check(transition: &Transition<'_>) -> Option<Json> {
+    at_most_one_accepts(transition, |_, _| true)
 }

@@ -54,39 +54,39 @@ pub struct Refused {
 
 /// A number of groups and the total number of partitions they consume.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Many {
+pub(super) struct GroupCount {
     pub(super) groups: u32,
     pub(super) partitions: u64,
 }
 
 /// Active groups that rejoin at a new coordinator, by failover type.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Joining {
-    pub(super) died: Many,
-    pub(super) left: Many,
+pub(super) struct Rejoins {
+    pub(super) died: GroupCount,
+    pub(super) left: GroupCount,
 }
 
-impl Many {
+impl GroupCount {
     pub(super) const fn add(&mut self, other: Self) {
         self.groups += other.groups;
         self.partitions += other.partitions;
     }
 }
 
-impl Joining {
+impl Rejoins {
     pub(super) fn bill(&self) -> Impact {
         let failovers = [(&DIED, self.died), (&LEFT, self.left)];
         let mut errors: IndexMap<&str, u64> = IndexMap::new();
-        for (estimate, many) in failovers {
+        for (estimate, size) in failovers {
             for (error, times) in estimate.refusals {
-                *errors.entry(error).or_default() += times * u64::from(many.groups);
+                *errors.entry(error).or_default() += times * u64::from(size.groups);
             }
         }
         let refusals = errors.into_iter().map(|(error, times)| Refused {
             error,
             count: (times + PLAYS / 2) / PLAYS,
         });
-        let unread_ms = failovers.map(|(estimate, many)| estimate.unread_ms * many.partitions);
+        let unread_ms = failovers.map(|(estimate, size)| estimate.unread_ms * size.partitions);
         Impact {
             rebalances: self.died.groups + self.left.groups,
             refusals: refusals.filter(|refused| refused.count > 0).collect(),

@@ -1,7 +1,7 @@
 //! Predicts which groups move at each step of a rolling restart, scaling operation or rule change.
 
 pub mod bill;
-mod kinds;
+mod classes;
 mod play;
 mod rollout;
 
@@ -12,8 +12,8 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use self::bill::Impact;
-use self::kinds::{Groups, Kinds, cycle};
-use self::play::play;
+use self::classes::{GroupClasses, Groups, hash_period};
+use self::play::simulate;
 pub use self::rollout::{Known, Order, Rollout, Wrong, cheapest_order, rollout, rollout_as_given};
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
@@ -252,16 +252,20 @@ pub fn plan(
         partitions,
         active,
     });
-    let cycle = cycle(assignment, changes, &setup.rules);
-    whole(&Kinds::of(groups, cycle), changes, setup)
+    let period = hash_period(assignment, changes, &setup.rules);
+    full_plan(&GroupClasses::of(groups, period), changes, setup)
 }
 
 /// Simulates the representatives and expands their moves to all groups.
-fn whole(kinds: &Kinds<'_>, changes: &[Change], setup: &Setup) -> Result<Plan, ModelError> {
-    let mut plan = play(kinds, changes, setup)?;
-    plan.moved = kinds.each(&plan.moved);
+fn full_plan(
+    classes: &GroupClasses<'_>,
+    changes: &[Change],
+    setup: &Setup,
+) -> Result<Plan, ModelError> {
+    let mut plan = simulate(classes, changes, setup)?;
+    plan.moved = classes.expand_moves(&plan.moved);
     for step in &mut plan.steps {
-        step.moved = kinds.each(&step.moved);
+        step.moved = classes.expand_moves(&step.moved);
     }
     Ok(plan)
 }

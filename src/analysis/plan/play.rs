@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::bill::{Joining, Many};
-use super::kinds::Kinds;
+use super::bill::{GroupCount, Rejoins};
+use super::classes::GroupClasses;
 use super::{Change, How, Load, Plan, PlanStep, Which};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -19,77 +19,77 @@ use crate::sim::session::refresh;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.
-pub(super) fn play(
-    kinds: &Kinds<'_>,
+pub(super) fn simulate(
+    classes: &GroupClasses<'_>,
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Plan, ModelError> {
-    let text = kinds.start.to_text();
+    let text = classes.start.to_text();
     let setup = Setup {
         volume: [(ASSIGNMENT.to_owned(), text)].into_iter().collect(),
         ..setup.clone()
     };
     let cluster = Cluster::new(&setup)?;
-    let mut play = Play {
+    let mut run = PlanRun {
         cluster,
-        kinds,
-        servers: vec![None; kinds.active.len()],
-        joined: Joining::default(),
+        classes,
+        coordinators: vec![None; classes.active.len()],
+        joined: Rejoins::default(),
     };
-    play.join(&[]);
-    play.joined = Joining::default();
-    let start = play.cluster.reference().cloned();
-    let (load, _) = play.loads();
+    run.join(&[]);
+    run.joined = Rejoins::default();
+    let start = run.cluster.reference().cloned();
+    let (load, _) = run.loads();
     let mut steps = Vec::new();
     for change in changes {
         // "all" depends on earlier changes, so each change is expanded just before it runs.
-        for act in acts(&play.cluster, change) {
+        for step in expand_change(&run.cluster, change) {
             within("steps of a plan", u64_of(steps.len()) + 1, PLAN_STEPS_MAX)?;
-            steps.push(play.step(act)?);
+            steps.push(run.step(step)?);
         }
     }
     let moved = || steps.iter().flat_map(|step: &PlanStep| &step.moved);
     let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect();
     Ok(Plan {
-        assumption: kinds.assumption(),
-        groups: u32_of(kinds.groups.len()),
-        moved: play.moved_since(start.as_deref()),
-        moves: kinds.like(moved().map(|moved| &moved.group_id)),
-        touched: kinds.like(touched.iter().copied()),
+        assumption: classes.assumption(),
+        groups: u32_of(classes.groups.len()),
+        moved: run.moved_since(start.as_deref()),
+        moves: classes.group_count(moved().map(|moved| &moved.group_id)),
+        touched: classes.group_count(touched.iter().copied()),
         steps,
         load,
-        bill: play.joined.bill(),
+        bill: run.joined.bill(),
     })
 }
 
-struct Play<'k> {
+struct PlanRun<'k> {
     cluster: Cluster,
-    kinds: &'k Kinds<'k>,
+    classes: &'k GroupClasses<'k>,
     /// The running coordinator of each active representative.
-    servers: Vec<Option<Arc<str>>>,
+    coordinators: Vec<Option<Arc<str>>>,
     /// Accumulated over all steps.
-    joined: Joining,
+    joined: Rejoins,
 }
 
-impl Play<'_> {
-    fn step(&mut self, act: Act) -> Result<PlanStep, ModelError> {
+impl PlanRun<'_> {
+    fn step(&mut self, step: StepAction) -> Result<PlanStep, ModelError> {
         let before = self.cluster.reference().cloned();
-        for command in &act.commands {
+        for command in &step.commands {
             self.cluster.apply(command)?;
         }
-        if let Some(rules) = act.rules {
+        if let Some(rules) = step.rules {
             self.cluster.follow(rules);
         }
         if let Some(command) = refresh(&self.cluster) {
             self.cluster.apply(&command)?;
         }
-        let joined = self.join(&act.commands);
+        let joined = self.join(&step.commands);
         let after = self.cluster.reference();
         let (load, unserved) = self.loads();
         Ok(PlanStep {
-            code: act.action.key.id,
-            action: act.action,
-            brokers: act.brokers,
+            code: step.action.key.id,
+            action: step.action,
+            brokers: step.brokers,
             version: after.map(|view| view.assignment().assignment_version),
             moved: self.moved_since(before.as_deref()),
             unserved,
@@ -100,7 +100,7 @@ impl Play<'_> {
 
     fn moved_since(&self, before: Option<&View>) -> Vec<Move> {
         let after = self.cluster.reference().map(|view| &**view);
-        movement::moves(before, after, self.kinds.played.keys())
+        movement::moves(before, after, self.classes.representatives.keys())
     }
 
     /// Returns the load per coordinator and the number of groups without a running one.
@@ -114,17 +114,17 @@ impl Play<'_> {
         let live = self.cluster.live();
         let view = self.cluster.reference();
         let mut unserved = 0_u32;
-        for (group, Many { groups: count, .. }) in self.kinds.played.iter() {
+        for (group, GroupCount { groups: count, .. }) in self.classes.representatives.iter() {
             let owner = view.map(|view| view.owner(group));
             let Some((broker, tier)) = owner.and_then(|owner| Some((owner.broker?, owner.tier)))
             else {
                 unserved += count;
                 continue;
             };
-            if place(&live, broker, |id| id).is_err() {
+            if find_broker(&live, broker, |id| id).is_err() {
                 unserved += count;
             }
-            let at = place(&loads, broker, |load| &load.broker).unwrap_or_else(|at| {
+            let at = find_broker(&loads, broker, |load| &load.broker).unwrap_or_else(|at| {
                 // An entry may point to an unregistered broker.
                 loads.insert(at, idle(Arc::from(broker)));
                 at
@@ -142,18 +142,18 @@ impl Play<'_> {
 
     /// Joins each active group at its coordinator, unless the group is already loaded there or the
     /// coordinator is down.
-    fn join(&mut self, done: &[Command]) -> Joining {
+    fn join(&mut self, done: &[Command]) -> Rejoins {
         let live = self.cluster.live();
-        let runs_on = |id: &Arc<str>| {
+        let kept_running = |id: &Arc<str>| {
             let is_fresh = |command: &Command| matches!(command, Command::Restart { broker } if **broker == **id);
             live.contains(id) && !done.iter().any(is_fresh)
         };
-        let mut joined = Joining::default();
-        for (group, server) in self.kinds.active.iter().zip(&mut self.servers) {
+        let mut joined = Rejoins::default();
+        for (group, coordinator) in self.classes.active.iter().zip(&mut self.coordinators) {
             let view = self.cluster.reference();
             let owner = view.and_then(|view| view.owner(group).broker);
-            let owner = owner.and_then(|owner| live.get(place(&live, owner, |id| id).ok()?));
-            let was = std::mem::replace(server, owner.cloned());
+            let owner = owner.and_then(|owner| live.get(find_broker(&live, owner, |id| id).ok()?));
+            let previous = std::mem::replace(coordinator, owner.cloned());
             if owner.is_none_or(|id| self.cluster.group(group, Some(id)).is_some()) {
                 continue;
             }
@@ -162,11 +162,16 @@ impl Play<'_> {
                 group: group.to_string(),
                 broker: None,
             });
-            let many = self.kinds.played.get(group).copied().unwrap_or_default();
+            let size = self
+                .classes
+                .representatives
+                .get(group)
+                .copied()
+                .unwrap_or_default();
             for joined in [&mut joined, &mut self.joined] {
-                match &was {
-                    Some(id) if runs_on(id) => joined.left.add(many),
-                    _ => joined.died.add(many),
+                match &previous {
+                    Some(id) if kept_running(id) => joined.left.add(size),
+                    _ => joined.died.add(size),
                 }
             }
         }
@@ -176,12 +181,12 @@ impl Play<'_> {
 }
 
 /// Binary search by broker id.
-fn place<T>(sorted: &[T], id: &str, of: impl Fn(&T) -> &Arc<str>) -> Result<usize, usize> {
+fn find_broker<T>(sorted: &[T], id: &str, of: impl Fn(&T) -> &Arc<str>) -> Result<usize, usize> {
     sorted.binary_search_by(|one| (**of(one)).cmp(id))
 }
 
 /// The commands or rule change of one plan step.
-struct Act {
+struct StepAction {
     action: Message,
     brokers: Vec<String>,
     /// One for each broker.
@@ -190,7 +195,7 @@ struct Act {
     rules: Option<Rules>,
 }
 
-impl Act {
+impl StepAction {
     fn new(key: Key, broker: &str, command: fn(String) -> Command) -> Self {
         Self::of_all(key, &[broker.to_owned()], command)
     }
@@ -208,18 +213,20 @@ impl Act {
 }
 
 /// Expands a change into steps.
-fn acts(cluster: &Cluster, change: &Change) -> Vec<Act> {
-    let down =
-        |ids: &[String]| Act::of_all(keys::PLAN_DOWN, ids, |broker| Command::Kill { broker });
-    let drain =
-        |ids: &[String]| Act::of_all(keys::PLAN_DRAIN, ids, |broker| Command::Drain { broker });
+fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
+    let down = |ids: &[String]| {
+        StepAction::of_all(keys::PLAN_DOWN, ids, |broker| Command::Kill { broker })
+    };
+    let drain = |ids: &[String]| {
+        StepAction::of_all(keys::PLAN_DRAIN, ids, |broker| Command::Drain { broker })
+    };
     let restarts = |ids: &[String], how: How| {
-        let goes = match how {
+        let stop = match how {
             How::Crash => down(ids),
             How::Drain => drain(ids),
         };
-        let back = Act::of_all(keys::PLAN_BACK, ids, |broker| Command::Restart { broker });
-        [goes, back]
+        let back = StepAction::of_all(keys::PLAN_BACK, ids, |broker| Command::Restart { broker });
+        [stop, back]
     };
     match change {
         Change::Restart {
@@ -242,19 +249,19 @@ fn acts(cluster: &Cluster, change: &Change) -> Vec<Act> {
         Change::Down { down: id } => vec![down(std::slice::from_ref(id))],
         Change::Drain { drain: id } => vec![drain(std::slice::from_ref(id))],
         Change::Add { add: id } => {
-            vec![Act::new(keys::PLAN_ADD, id, |broker| Command::Add {
+            vec![StepAction::new(keys::PLAN_ADD, id, |broker| Command::Add {
                 broker,
             })]
         }
         Change::Remove { remove: id } => {
-            vec![Act::new(keys::PLAN_REMOVE, id, |broker| Command::Remove {
-                broker,
+            vec![StepAction::new(keys::PLAN_REMOVE, id, |broker| {
+                Command::Remove { broker }
             })]
         }
         Change::Rule { rule, variant } => {
             let mut rules = *cluster.rules();
             let known = rules.set(rule, variant);
-            vec![Act {
+            vec![StepAction {
                 action: Message::new(keys::PLAN_RULE)
                     .with("rule", *rule)
                     .with("variant", *variant),

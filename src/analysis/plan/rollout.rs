@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::kinds::{Groups, Kinds, cycle};
-use super::play::play;
-use super::{Active, Change, Load, Plan, Which, whole};
+use super::classes::{GroupClasses, Groups, hash_period};
+use super::play::simulate;
+use super::{Active, Change, Load, Plan, Which, full_plan};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
@@ -86,7 +86,7 @@ pub fn rollout(
 ) -> Result<Rollout, ModelError> {
     let groups = &Groups::of(known);
     Ok(Rollout {
-        order: order(groups, changes, setup)?,
+        order: search_orders(groups, changes, setup)?,
         ..as_given(groups, changes, setup)?
     })
 }
@@ -104,80 +104,80 @@ pub fn rollout_as_given(
 }
 
 fn as_given(groups: &Groups<'_>, changes: &[Change], setup: &Setup) -> Result<Rollout, ModelError> {
-    let kinds = Kinds::of(groups, cycle(groups.given, changes, &setup.rules));
-    let plan = whole(&kinds, changes, setup)?;
+    let classes = GroupClasses::of(groups, hash_period(groups.given, changes, &setup.rules));
+    let plan = full_plan(&classes, changes, setup)?;
     Ok(Rollout {
-        wrong: wrong(&kinds, changes, setup, &plan)?,
+        wrong: compare_variants(&classes, changes, setup, &plan)?,
         order: None,
         consumers: Message::new(keys::PLAN_CONSUMERS),
         plan,
     })
 }
 
-fn wrong(
-    own: &Kinds<'_>,
+fn compare_variants(
+    own: &GroupClasses<'_>,
     changes: &[Change],
     setup: &Setup,
     plan: &Plan,
 ) -> Result<Vec<Wrong>, ModelError> {
     let groups = own.groups;
-    let variants = (0..).zip(wrong_variants()).map(|(place, (rule, variant))| {
+    let variants = (0..).zip(wrong_variants()).map(|(index, (rule, variant))| {
         let mut setup = setup.clone();
         // Cannot fail: the variant comes from the rule table.
         let _ = setup.rules.set(rule, variant);
-        let cycle = cycle(groups.given, changes, &setup.rules);
-        (cycle, (place, rule, variant, setup))
+        let period = hash_period(groups.given, changes, &setup.rules);
+        (period, (index, rule, variant, setup))
     });
     let mut all = Vec::new();
-    for (cycle, alike) in grouped(variants) {
+    for (period, variants) in grouped(variants) {
         // Without a period each group is its own class, so check the limit before classifying.
-        let is_bearable = |kinds| work(kinds, plan, 1) <= JOINS_MAX;
+        let is_affordable = |classes| estimated_joins(classes, plan, 1) <= JOINS_MAX;
         let others;
-        let kinds = if cycle == own.cycle {
+        let classes = if period == own.period {
             Some(own)
-        } else if cycle.is_some() || is_bearable(groups.len()) {
-            others = Kinds::of(groups, cycle);
+        } else if period.is_some() || is_affordable(groups.len()) {
+            others = GroupClasses::of(groups, period);
             Some(&others)
         } else {
             None
         };
-        let kinds = kinds.filter(|kinds| is_bearable(kinds.played.len()));
-        for (place, rule, variant, setup) in alike {
-            let played = kinds.map(|kinds| play(kinds, changes, &setup));
-            let played = played.transpose()?;
-            let text = match &played {
-                Some(played) => {
-                    let [unserved, usual] = [played, plan].map(Plan::unserved);
-                    let is_same = played.moves == plan.moves;
+        let classes = classes.filter(|classes| is_affordable(classes.representatives.len()));
+        for (index, rule, variant, setup) in variants {
+            let simulated = classes.map(|classes| simulate(classes, changes, &setup));
+            let simulated = simulated.transpose()?;
+            let text = match &simulated {
+                Some(simulated) => {
+                    let [unserved, baseline] = [simulated, plan].map(Plan::unserved);
+                    let is_same = simulated.moves == plan.moves;
                     Message::new(keys::PLAN_WRONG)
-                        .with("moves", played.moves)
+                        .with("moves", simulated.moves)
                         .with("than", if is_same { "same" } else { "other" })
                         .with("unserved", unserved)
-                        .with("served", if unserved > usual { "some" } else { "all" })
+                        .with("served", if unserved > baseline { "some" } else { "all" })
                 }
                 None => Message::new(keys::PLAN_WRONG_UNKNOWN),
             };
             let wrong = Wrong {
                 rule,
                 variant,
-                moves: played.as_ref().map(|played| played.moves),
-                unserved: played.as_ref().map(Plan::unserved),
+                moves: simulated.as_ref().map(|simulated| simulated.moves),
+                unserved: simulated.as_ref().map(Plan::unserved),
                 text: text
                     .with("instead", plan.moves)
                     .with("rule", rule)
                     .with("variant", variant),
             };
-            all.push((place, wrong));
+            all.push((index, wrong));
         }
     }
-    all.sort_by_key(|(place, _)| *place);
+    all.sort_by_key(|(index, _)| *index);
     Ok(all.into_iter().map(|(_, wrong)| wrong).collect())
 }
 
 /// An upper bound on the joins needed to simulate a plan `times` times.
-fn work(kinds: usize, plan: &Plan, times: usize) -> u64 {
+fn estimated_joins(classes: usize, plan: &Plan, times: usize) -> u64 {
     let steps = u64_of(plan.steps.len());
-    u64_of(kinds)
+    u64_of(classes)
         .saturating_mul(steps)
         .saturating_mul(u64_of(times))
 }
@@ -191,10 +191,10 @@ pub fn cheapest_order(
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Option<Order>, ModelError> {
-    order(&Groups::of(known), changes, setup)
+    search_orders(&Groups::of(known), changes, setup)
 }
 
-fn order(
+fn search_orders(
     groups: &Groups<'_>,
     changes: &[Change],
     setup: &Setup,
@@ -211,21 +211,21 @@ fn order(
         return Ok(None);
     };
     let given = match restart {
-        Which::All(_) => running(groups.given),
+        Which::All(_) => running_brokers(groups.given),
         Which::These(ids) => ids.clone(),
     };
     if given.len() <= usize_of(batch.get()) {
         return Ok(None);
     }
-    let kinds = Kinds::of(groups, cycle(groups.given, changes, &setup.rules));
-    let plan = play(&kinds, changes, setup)?;
+    let classes = GroupClasses::of(groups, hash_period(groups.given, changes, &setup.rules));
+    let plan = simulate(&classes, changes, setup)?;
     let exhaustive = given.len() <= PERMUTED_MAX;
     let orders = if exhaustive {
         permutations(&given)
     } else {
-        simple(&given, &plan.load)
+        heuristic_orders(&given, &plan.load)
     };
-    if work(kinds.played.len(), &plan, orders.len()) > JOINS_MAX {
+    if estimated_joins(classes.representatives.len(), &plan, orders.len()) > JOINS_MAX {
         return Ok(None);
     }
     let (mut best, mut moves) = (&given, plan.moves);
@@ -236,9 +236,9 @@ fn order(
             batch: *batch,
         };
         let changes = [&[restart], later].concat();
-        let played = play(&kinds, &changes, setup)?;
-        if played.moves < moves {
-            (best, moves) = (order, played.moves);
+        let simulated = simulate(&classes, &changes, setup)?;
+        if simulated.moves < moves {
+            (best, moves) = (order, simulated.moves);
         }
     }
     let key = if moves < plan.moves {
@@ -261,7 +261,7 @@ fn order(
 
 /// Alive and draining brokers in slot order. If a broker is listed more than once, the last record
 /// wins.
-fn running(assignment: &Assignment) -> Vec<String> {
+fn running_brokers(assignment: &Assignment) -> Vec<String> {
     let mut running: BTreeMap<&String, bool> = BTreeMap::new();
     for row in &assignment.brokers {
         running.insert(&row.id, row.health != Health::Dead);
@@ -285,7 +285,7 @@ fn permutations(ids: &[String]) -> Vec<Vec<String>> {
 }
 
 /// The orders by slot and by load, descending and ascending.
-fn simple(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
+fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     let groups: BTreeMap<&str, u32> = load
         .iter()
         .map(|load| (&*load.broker, load.groups()))

@@ -12,12 +12,12 @@ pub(crate) struct Group<'a> {
     /// The offsets file that the coordinator opens.
     pub file: Option<&'a GroupFile>,
     /// The group's entries in `assignment.json`.
-    pub entries: Option<Entries>,
+    pub entries: Option<EntryIndexes>,
 }
 
 /// Indexes of a group's entries in `consumerGroups`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entries {
+pub(crate) struct EntryIndexes {
     /// The first entry, which brokers use.
     pub first: u32,
     /// The last entry, which the controller uses.
@@ -28,48 +28,48 @@ pub(crate) struct Entries {
 
 /// A [`Group`] stored as indexes into its volume, so that it holds no borrow.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Known {
+pub(crate) struct GroupRef {
     file: Option<u32>,
-    entries: Option<Entries>,
+    entries: Option<EntryIndexes>,
 }
 
-impl Known {
+impl GroupRef {
     /// Every group with an entry or a file, sorted by the bytes of its id.
     pub fn all(volume: &Volume) -> Vec<Self> {
         let rows = rows(volume);
         let mut files = (0..).zip(&volume.groups).peekable();
-        let mut all = Vec::with_capacity(Self::about(volume));
-        let alone = |(at, _): (u32, &GroupFile)| Self {
+        let mut all = Vec::with_capacity(Self::count_hint(volume));
+        let file_only = |(at, _): (u32, &GroupFile)| Self {
             file: Some(at),
             entries: None,
         };
         for entries in entries_by_group(rows) {
             let id = id(rows, entries.first);
             while let Some(file) = files.next_if(|(_, file)| *file.group_id < *id) {
-                all.push(alone(file));
+                all.push(file_only(file));
             }
             let file = files.next_if(|(_, file)| *file.group_id == *id);
             all.push(Self {
                 file: file
                     .map(|(at, _)| at)
-                    .or_else(|| volume.place_of_file(id).filter(|_| id.contains('/'))),
+                    .or_else(|| volume.file_index(id).filter(|_| id.contains('/'))),
                 entries: Some(entries),
             });
         }
-        all.extend(files.map(alone));
+        all.extend(files.map(file_only));
         all
     }
 
     /// An estimate of the number of groups, for preallocation.
-    pub fn about(volume: &Volume) -> usize {
+    pub fn count_hint(volume: &Volume) -> usize {
         volume.groups.len().max(rows(volume).len())
     }
 
     /// Looks up the group in the volume that this reference was made from.
-    pub fn of(self, volume: &Volume) -> Group<'_> {
+    pub fn resolve(self, volume: &Volume) -> Group<'_> {
         let rows = rows(volume);
         let named = self.entries.map(|entries| id(rows, entries.first));
-        let files = volume.files_like(named.unwrap_or_default());
+        let files = volume.files_for(named.unwrap_or_default());
         let file = self.file.and_then(|at| files.get(usize_of(at)));
         let id = named.or(file.map(|file| file.group_id.as_str()));
         Group {
@@ -81,16 +81,16 @@ impl Known {
 }
 
 /// The entries of each group, sorted by the bytes of its id.
-pub(crate) fn entries_by_group(rows: &[GroupEntry]) -> Vec<Entries> {
+pub(crate) fn entries_by_group(rows: &[GroupEntry]) -> Vec<EntryIndexes> {
     let id = |at: usize| id(rows, u32_of(at));
     let mut order: Vec<usize> = (0..rows.len()).collect();
     order.sort_by_key(|row| id(*row));
     let same = order.chunk_by(|left, right| id(*left) == id(*right));
-    let entries = same.filter_map(|places| {
-        Some(Entries {
-            first: u32_of(*places.first()?),
-            last: u32_of(*places.last()?),
-            count: u32_of(places.len()),
+    let entries = same.filter_map(|indexes| {
+        Some(EntryIndexes {
+            first: u32_of(*indexes.first()?),
+            last: u32_of(*indexes.last()?),
+            count: u32_of(indexes.len()),
         })
     });
     entries.collect()

@@ -4,18 +4,18 @@
 //! and [`diff::diff`] compares two snapshots. The input types are re-exported from
 //! [`crate::input`].
 
+mod counts;
 pub mod diff;
 mod findings;
+mod forecast;
 mod groups;
-mod next;
 pub mod report;
-mod tally;
 
 pub use findings::{Finding, Kind as FindingKind, Severity, kinds as finding_kinds, lint};
-pub use next::next_recompute;
+pub use forecast::next_recompute;
 
 pub use crate::input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
 pub use crate::input::volume::{
-    AssignmentFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, OfBroker, Reader,
+    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, Reader,
     SlotFile, Stray, StrayKind, Volume,
 };

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::analysis::volume::FindingKind;
-use crate::analysis::volume::findings::{Finding, Search, Severity};
-use crate::analysis::volume::groups::{Group, Known};
-use crate::analysis::volume::tally::Tally;
+use crate::analysis::volume::counts::GroupCounts;
+use crate::analysis::volume::findings::{Finding, Scanner, Severity};
+use crate::analysis::volume::groups::{Group, GroupRef};
 use crate::base::cast::u32_of;
 use crate::base::json;
 use crate::input::volume::{GroupFile, Volume};
@@ -172,11 +172,11 @@ pub struct Totals {
 pub fn analyze(volume: &Volume) -> Report {
     let mut analysis = Analysis::new(volume);
     while analysis.step(volume) {}
-    let known = analysis.finish(volume);
-    let groups = known.groups(volume, 0..known.len()).collect();
+    let analyzed = analysis.finish(volume);
+    let groups = analyzed.groups(volume, 0..analyzed.len()).collect();
     Report {
         groups,
-        ..known.report
+        ..analyzed.report
     }
 }
 
@@ -185,20 +185,20 @@ pub fn analyze(volume: &Volume) -> Report {
 /// Pass the same volume to every call.
 pub struct Analysis {
     view: Option<Arc<View>>,
-    groups: Vec<Known>,
+    groups: Vec<GroupRef>,
     /// Whether `groups` has been filled.
     is_listed: bool,
     /// Number of groups scanned.
-    done: usize,
+    scanned: usize,
     /// Whether all per-group and volume-wide checks have run.
-    is_whole: bool,
-    tally: Tally,
-    search: Search,
+    is_scanned: bool,
+    counts: GroupCounts,
+    scanner: Scanner,
     /// All findings, once sorted.
     findings: Option<Vec<Finding>>,
     /// Finding kinds per group, covering the first `indexed` findings.
     noted: Vec<Vec<&'static FindingKind>>,
-    read: usize,
+    indexed: usize,
 }
 
 impl Analysis {
@@ -209,13 +209,13 @@ impl Analysis {
         Self {
             groups: Vec::new(),
             is_listed: false,
-            done: 0,
-            is_whole: false,
-            tally: Tally::new(view.as_ref()),
-            search: Search::new(view.as_ref(), Known::about(volume)),
+            scanned: 0,
+            is_scanned: false,
+            counts: GroupCounts::new(view.as_ref()),
+            scanner: Scanner::new(view.as_ref(), GroupRef::count_hint(volume)),
             findings: None,
             noted: Vec::new(),
-            read: 0,
+            indexed: 0,
             view: view.map(Arc::new),
         }
     }
@@ -223,49 +223,49 @@ impl Analysis {
     /// Does the next batch of work and returns whether more remains.
     pub fn step(&mut self, volume: &Volume) -> bool {
         match &self.findings {
-            None => self.look(volume),
+            None => self.scan(volume),
             Some(findings) => {
-                let next = findings.iter().skip(self.read).take(STEP);
+                let next = findings.iter().skip(self.indexed).take(BATCH_SIZE);
                 for finding in next {
-                    note(volume, &self.groups, &mut self.noted, finding);
-                    self.read += 1;
+                    index_finding(volume, &self.groups, &mut self.noted, finding);
+                    self.indexed += 1;
                 }
-                return self.read < findings.len();
+                return self.indexed < findings.len();
             }
         }
         true
     }
 
-    fn look(&mut self, volume: &Volume) {
+    fn scan(&mut self, volume: &Volume) {
         if !self.is_listed {
-            self.groups = Known::all(volume);
+            self.groups = GroupRef::all(volume);
             self.noted = vec![Vec::new(); self.groups.len()];
             self.is_listed = true;
             return;
         }
-        if self.is_whole {
-            self.findings = self.search.found();
+        if self.is_scanned {
+            self.findings = self.scanner.merge_step();
             return;
         }
         let view = self.view.as_deref();
-        let next = self.groups.iter().skip(self.done).take(STEP);
-        for group in next.map(|group| group.of(volume)) {
-            self.tally.add(view, &group);
-            self.search.look(volume, view, &group);
-            self.done += 1;
+        let next = self.groups.iter().skip(self.scanned).take(BATCH_SIZE);
+        for group in next.map(|group| group.resolve(volume)) {
+            self.counts.add(view, &group);
+            self.scanner.check_group(volume, view, &group);
+            self.scanned += 1;
         }
-        self.is_whole = self.done == self.groups.len();
-        if self.is_whole {
-            let (groups, tally) = (&self.groups, &self.tally);
-            self.search.look_around(volume, view, groups, tally);
+        self.is_scanned = self.scanned == self.groups.len();
+        if self.is_scanned {
+            let (groups, counts) = (&self.groups, &self.counts);
+            self.scanner.check_volume(volume, view, groups, counts);
         }
-        self.search.sort();
+        self.scanner.sort();
     }
 
     /// Returns (groups scanned, total groups).
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
-        (self.done, self.groups.len())
+        (self.scanned, self.groups.len())
     }
 
     /// Builds the report. Call it after [`Self::step`] has returned `false`.
@@ -275,7 +275,7 @@ impl Analysis {
         let findings = self.findings.unwrap_or_default();
         let transactions = transaction_reports(volume, view);
         let assignment = volume.accepted();
-        let brokers = view.map(|view| broker_reports(view, &self.tally, &transactions));
+        let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
         Analyzed {
             report: Report {
                 assignment_accepted: assignment.is_some(),
@@ -285,7 +285,7 @@ impl Analysis {
                 generated_at: assignment.map(|assignment| assignment.generated_at.clone()),
                 brokers: brokers.unwrap_or_default(),
                 groups: Vec::new(),
-                totals: totals(self.tally.totals, &transactions, &findings),
+                totals: totals(self.counts.totals, &transactions, &findings),
                 transactions,
                 findings,
             },
@@ -304,7 +304,7 @@ pub struct Analyzed {
     /// The accepted assignment under the default rules.
     pub view: Option<Arc<View>>,
     /// Sorted by group id.
-    pub(crate) groups: Vec<Known>,
+    pub(crate) groups: Vec<GroupRef>,
     /// Finding kinds per group, sorted by code.
     pub noted: Vec<Vec<&'static FindingKind>>,
 }
@@ -333,7 +333,7 @@ impl Analyzed {
         groups.map(|(group, noted)| {
             let mut oddities: Vec<_> = noted.iter().map(|kind| kind.code()).collect();
             oddities.dedup();
-            group_report(self.view.as_deref(), &group.of(volume), oddities)
+            group_report(self.view.as_deref(), &group.resolve(volume), oddities)
         })
     }
 }
@@ -349,21 +349,21 @@ pub fn view_of(volume: &Volume) -> Option<View> {
 /// Ids of all groups with an entry or a file, sorted by their bytes, each once.
 #[must_use]
 pub fn group_ids(volume: &Volume) -> Vec<&str> {
-    let groups = Known::all(volume).into_iter();
-    groups.map(|group| group.of(volume).id).collect()
+    let groups = GroupRef::all(volume).into_iter();
+    groups.map(|group| group.resolve(volume).id).collect()
 }
 
 /// Records a finding's kind under its group, keeping the list sorted by code.
-fn note(
+fn index_finding(
     volume: &Volume,
-    groups: &[Known],
+    groups: &[GroupRef],
     noted: &mut [Vec<&'static FindingKind>],
     finding: &Finding,
 ) {
     let Some(id) = finding.group.as_deref() else {
         return;
     };
-    let at = groups.binary_search_by(|group| group.of(volume).id.cmp(id));
+    let at = groups.binary_search_by(|group| group.resolve(volume).id.cmp(id));
     if let Some(noted) = at.ok().and_then(|at| noted.get_mut(at)) {
         let at = noted.partition_point(|kind| kind.code() <= finding.code());
         noted.insert(at, finding.kind);
@@ -451,7 +451,7 @@ fn transaction_reports(volume: &Volume, view: Option<&View>) -> Vec<TransactionR
 
 fn broker_reports(
     view: &View,
-    tally: &Tally,
+    counts: &GroupCounts,
     transactions: &[TransactionReport],
 ) -> Vec<BrokerReport> {
     let coordinators = transactions
@@ -469,7 +469,7 @@ fn broker_reports(
         let Some(row) = rows.get(id.as_str()) else {
             continue;
         };
-        let load = tally.loads.get(id.as_str()).copied().unwrap_or_default();
+        let load = counts.loads.get(id.as_str()).copied().unwrap_or_default();
         let number = |of: &BTreeMap<&str, u32>| of.get(id.as_str()).copied().unwrap_or_default();
         reports.push(BrokerReport {
             id: id.clone(),
@@ -508,4 +508,4 @@ fn totals(groups: Totals, transactions: &[TransactionReport], findings: &[Findin
 }
 
 /// Groups or findings processed per step.
-const STEP: usize = 500;
+const BATCH_SIZE: usize = 500;

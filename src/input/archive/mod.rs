@@ -5,8 +5,8 @@
 //! decides which entries are decompressed. A bad entry (a link, an unsafe path, corrupt data) gets
 //! a [`Problem`] instead of its text, and reading continues.
 
-mod found;
-mod place;
+mod collector;
+mod location;
 mod tarball;
 mod zip;
 
@@ -18,7 +18,7 @@ use rawzip::RangeReader;
 pub use rawzip::ReaderAt;
 use serde::Serialize;
 
-use self::found::Found;
+use self::collector::Collector;
 pub use super::policy::{Limits, Problem};
 use crate::input::volume::FileKind;
 
@@ -27,37 +27,37 @@ use crate::input::volume::FileKind;
 /// # Errors
 /// The bytes are not a supported archive, or it does not contain exactly one volume.
 pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<Entry>, Refusal> {
-    let mut found = Found::new(*limits);
-    let all = || BufReader::with_capacity(PIECE, RangeReader::new(source, 0..length));
-    let ended = if starts(all(), &GZIP) {
+    let mut collector = Collector::new(*limits);
+    let all = || BufReader::with_capacity(BUFFER_BYTES, RangeReader::new(source, 0..length));
+    let outcome = if has_magic(all(), &GZIP) {
         let unpacked = MultiGzDecoder::new(all()).take(limits.unpacked_bytes.saturating_add(1));
-        let mut stream = BufReader::with_capacity(PIECE, unpacked);
-        let ended = tarball::read(&mut stream, &mut found);
-        match ended {
+        let mut stream = BufReader::with_capacity(BUFFER_BYTES, unpacked);
+        let outcome = tarball::read(&mut stream, &mut collector);
+        match outcome {
             // To the tar reader, reaching the limit between two entries looks like a normal end.
             _ if stream.get_ref().limit() == 0 => Err(Problem::Unpacked {
                 limit: limits.unpacked_bytes,
             }),
-            Err(Problem::Broken { at: 0 }) if !tarball::is_one(MultiGzDecoder::new(all())) => {
+            Err(Problem::Broken { at: 0 }) if !tarball::is_tar(MultiGzDecoder::new(all())) => {
                 return Err(Refusal::NoArchive);
             }
-            ended => ended,
+            outcome => outcome,
         }
-    } else if tarball::is_one(all()) {
-        tarball::read(&mut all(), &mut found)
+    } else if tarball::is_tar(all()) {
+        tarball::read(&mut all(), &mut collector)
     } else {
         let archive = zip::open(source, length).ok_or_else(|| {
             // A truncated zip archive has lost its central directory, which is stored last.
-            if starts(all(), &ZIP) {
+            if has_magic(all(), &ZIP) {
                 let problem = Problem::Broken { at: length };
                 Refusal::Unread { problem }
             } else {
                 Refusal::NoArchive
             }
         })?;
-        zip::read(&archive, &mut found)
+        zip::read(&archive, &mut collector)
     };
-    found.finish(ended.err())
+    collector.finish(outcome.err())
 }
 
 /// A file or directory of the volume: a [`File`](super::volume::File) with a typed problem.
@@ -93,11 +93,11 @@ pub enum Refusal {
     },
 }
 
-fn starts(mut stream: impl std::io::Read, magic: &[u8; 2]) -> bool {
+fn has_magic(mut stream: impl std::io::Read, magic: &[u8; 2]) -> bool {
     let mut first = [0; 2];
     stream.read_exact(&mut first).is_ok() && first == *magic
 }
 
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 const ZIP: [u8; 2] = *b"PK";
-const PIECE: usize = 1 << 16;
+const BUFFER_BYTES: usize = 1 << 16;

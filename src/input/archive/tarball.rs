@@ -9,7 +9,7 @@ use rawzip::{RangeReader, ReaderAt};
 use tar::{EntryType, Header};
 
 use super::Problem;
-use super::found::Found;
+use super::collector::Collector;
 use crate::base::cast::u64_of;
 use crate::input::volume::FileKind;
 
@@ -19,25 +19,25 @@ pub trait Stream: Read {
     fn skip(&mut self, bytes: u64) -> io::Result<()>;
 
     /// Verifies the gzip checksum, if any, which follows the end of the tar data.
-    fn check(&mut self) -> io::Result<()>;
+    fn verify_checksum(&mut self) -> io::Result<()>;
 }
 
 /// Whether the stream starts with a tar header or an end-of-archive block.
-pub fn is_one(mut stream: impl Read) -> bool {
+pub fn is_tar(mut stream: impl Read) -> bool {
     let mut block = BLOCK;
     stream.read_exact(&mut block).is_ok() && (block == BLOCK || is_header(&block))
 }
 
 /// Reads all entries. An error is the reason reading stopped early.
-pub fn read(stream: &mut impl Stream, found: &mut Found) -> Result<(), Problem> {
+pub fn read(stream: &mut impl Stream, collector: &mut Collector) -> Result<(), Problem> {
     let mut at = 0;
     loop {
         let broken = Problem::Broken { at };
-        match entry(stream, found) {
+        match read_entry(stream, collector) {
             Ok(Some(bytes)) => at = bytes.saturating_add(at),
-            Ok(None) => return stream.check().map_err(|_| broken),
+            Ok(None) => return stream.verify_checksum().map_err(|_| broken),
             Err(Stop::Broken) => return Err(broken),
-            Err(Stop::Full(problem)) => return Err(problem),
+            Err(Stop::LimitReached(problem)) => return Err(problem),
         }
     }
 }
@@ -45,7 +45,7 @@ pub fn read(stream: &mut impl Stream, found: &mut Found) -> Result<(), Problem> 
 /// Why reading stopped before the end of the archive.
 enum Stop {
     Broken,
-    Full(Problem),
+    LimitReached(Problem),
 }
 
 impl From<io::Error> for Stop {
@@ -56,12 +56,12 @@ impl From<io::Error> for Stop {
 
 /// Reads one entry and its extension headers. Returns the bytes consumed, or `None` at the end of
 /// the archive.
-fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Stop> {
+fn read_entry(stream: &mut impl Stream, collector: &mut Collector) -> Result<Option<u64>, Stop> {
     let mut extension = Extension::default();
     let mut bytes = 0;
     loop {
         let mut block = BLOCK;
-        if !filled(stream, &mut block)? || block == BLOCK {
+        if !read_block(stream, &mut block)? || block == BLOCK {
             return Ok(None);
         }
         if !is_header(&block) {
@@ -71,7 +71,7 @@ fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Sto
         let is_sparse = header.as_gnu().is_some_and(tar::GnuHeader::is_extended);
         let kind = header.entry_type();
         if kind.is_gnu_sparse() && is_sparse {
-            bytes += sparse_map(stream)?;
+            bytes += skip_sparse_map(stream)?;
         }
         let is_last = !matches!(
             kind,
@@ -91,21 +91,21 @@ fn entry(stream: &mut impl Stream, found: &mut Found) -> Result<Option<u64>, Sto
         bytes = padded.saturating_add(BLOCK_BYTES).saturating_add(bytes);
         let mut content = Read::take(&mut *stream, size);
         if kind.is_gnu_longname() {
-            let name = extension.text(&mut content)?;
+            let name = extension.read_body(&mut content)?;
             let name = name.split(|byte| *byte == 0).next();
             extension.name = name.filter(|name| !name.is_empty()).map(<[u8]>::to_vec);
         } else if kind.is_pax_local_extensions() {
-            let records = extension.text(&mut content)?;
-            extension.take(&records);
+            let records = extension.read_body(&mut content)?;
+            extension.apply_pax(&records);
         } else if is_last {
             let short = header.path_bytes();
             let name = extension.name.as_deref().unwrap_or(&short);
-            if let Some(place) = found.place(name) {
+            if let Some(location) = collector.locate(name) {
                 let problem = extension.problem.take();
                 let kind = problem.map_or_else(|| kind_of(kind, name), Err);
-                found
-                    .take(place, kind, size, &mut content)
-                    .map_err(Stop::Full)?;
+                collector
+                    .add(location, kind, size, &mut content)
+                    .map_err(Stop::LimitReached)?;
             }
         }
         let unread = content.limit();
@@ -127,7 +127,7 @@ struct Extension {
 impl Extension {
     /// Reads the body of an extension header. An oversized body is skipped, and the entry is
     /// reported under its short name.
-    fn text(&mut self, content: &mut io::Take<impl Read>) -> Result<Vec<u8>, Stop> {
+    fn read_body(&mut self, content: &mut io::Take<impl Read>) -> Result<Vec<u8>, Stop> {
         let size = content.limit();
         if size > EXTENSION_BYTES_MAX {
             self.problem = Some(Problem::LongName {
@@ -144,9 +144,9 @@ impl Extension {
     }
 
     /// Applies PAX records of the form `LENGTH KEY=VALUE\n`. Values may contain line feeds.
-    fn take(&mut self, mut records: &[u8]) {
+    fn apply_pax(&mut self, mut records: &[u8]) {
         while !records.is_empty() {
-            let Some((key, value, rest)) = record(records) else {
+            let Some((key, value, rest)) = pax_record(records) else {
                 self.problem = Some(Problem::Damaged);
                 return;
             };
@@ -163,7 +163,7 @@ impl Extension {
     }
 }
 
-fn record(records: &[u8]) -> Option<(&[u8], &[u8], &[u8])> {
+fn pax_record(records: &[u8]) -> Option<(&[u8], &[u8], &[u8])> {
     let blank = records.iter().position(|byte| *byte == b' ')?;
     let length = usize::try_from(number(records.get(..blank)?)?).ok()?;
     let record = records.get(blank + 1..length.checked_sub(1)?)?;
@@ -204,13 +204,13 @@ fn has_content(kind: EntryType) -> bool {
 }
 
 /// Skips the continuation blocks of a GNU sparse map and returns their size in bytes.
-fn sparse_map(stream: &mut impl Stream) -> Result<u64, Stop> {
+fn skip_sparse_map(stream: &mut impl Stream) -> Result<u64, Stop> {
     let mut bytes = 0;
     let mut block = BLOCK;
     loop {
         stream.read_exact(&mut block)?;
         bytes += BLOCK_BYTES;
-        if block.get(504).is_none_or(|goes_on| *goes_on == 0) {
+        if block.get(504).is_none_or(|is_extended| *is_extended == 0) {
             return Ok(bytes);
         }
     }
@@ -223,11 +223,11 @@ fn is_header(block: &[u8; 512]) -> bool {
     let expected = sum(block) - written + 8 * u32::from(b' ');
     Header::from_byte_slice(block)
         .cksum()
-        .is_ok_and(|found| found == expected)
+        .is_ok_and(|stored| stored == expected)
 }
 
 /// Reads one block. Returns `false` if the stream is already at its end.
-fn filled(stream: &mut impl Read, block: &mut [u8; 512]) -> Result<bool, Stop> {
+fn read_block(stream: &mut impl Read, block: &mut [u8; 512]) -> Result<bool, Stop> {
     let mut first = [0];
     if stream.read(&mut first)? == 0 {
         return Ok(false);
@@ -257,7 +257,7 @@ impl<S: ReaderAt> Stream for BufReader<RangeReader<&S>> {
         Ok(())
     }
 
-    fn check(&mut self) -> io::Result<()> {
+    fn verify_checksum(&mut self) -> io::Result<()> {
         Ok(())
     }
 }
@@ -271,7 +271,7 @@ impl<R: Read> Stream for BufReader<io::Take<R>> {
         Ok(())
     }
 
-    fn check(&mut self) -> io::Result<()> {
+    fn verify_checksum(&mut self) -> io::Result<()> {
         io::copy(self, &mut io::sink()).map(drop)
     }
 }

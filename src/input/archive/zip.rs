@@ -11,7 +11,7 @@ use rawzip::{
 };
 
 use super::Problem;
-use super::found::Found;
+use super::collector::Collector;
 use crate::input::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
@@ -23,18 +23,21 @@ pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
 }
 
 /// Reads all entries. An error is the reason reading stopped early.
-pub fn read<S: ReaderAt>(archive: &ZipArchive<&S>, found: &mut Found) -> Result<(), Problem> {
+pub fn read<S: ReaderAt>(
+    archive: &ZipArchive<&S>,
+    collector: &mut Collector,
+) -> Result<(), Problem> {
     let mut buffer = vec![0; MAX_CENTRAL_DIRECTORY_RECORD_SIZE];
     let mut entries = archive.entries(&mut buffer);
     let mut at = archive.directory_offset();
     while let Some(entry) = entries.next_entry().map_err(|_| Problem::Broken { at })? {
         at = entry.central_directory_offset();
-        let name = slashed(entry.file_path().as_bytes());
-        if let Some(place) = found.place(&name) {
+        let name = normalize_separators(entry.file_path().as_bytes());
+        if let Some(location) = collector.locate(&name) {
             let size = entry.uncompressed_size_hint();
-            match content(archive, &entry) {
-                Ok(mut content) => found.take(place, kind_of(&entry), size, &mut *content)?,
-                Err(problem) => found.take(place, Err(problem), size, &mut io::empty())?,
+            match open_entry(archive, &entry) {
+                Ok(mut content) => collector.add(location, kind_of(&entry), size, &mut *content)?,
+                Err(problem) => collector.add(location, Err(problem), size, &mut io::empty())?,
             }
         }
     }
@@ -43,7 +46,7 @@ pub fn read<S: ReaderAt>(archive: &ZipArchive<&S>, found: &mut Found) -> Result<
 
 /// Converts the backslash separators of old Windows tools. In a name that has slashes, a backslash
 /// is an ordinary character.
-fn slashed(name: &[u8]) -> Cow<'_, [u8]> {
+fn normalize_separators(name: &[u8]) -> Cow<'_, [u8]> {
     if name.contains(&b'/') || !name.contains(&b'\\') {
         return name.into();
     }
@@ -61,7 +64,7 @@ fn kind_of(entry: &ZipFileHeaderRecord) -> Result<FileKind, Problem> {
 }
 
 /// Opens an entry. The reader fails at its end if the CRC-32 does not match.
-fn content<'a, S: ReaderAt>(
+fn open_entry<'a, S: ReaderAt>(
     archive: &'a ZipArchive<&S>,
     entry: &ZipFileHeaderRecord,
 ) -> Result<Box<dyn Read + 'a>, Problem> {

@@ -2,7 +2,7 @@
 
 use super::paths::components;
 use super::{
-    AssignmentFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, OfBroker, SlotFile,
+    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, SlotFile,
     Stray, StrayKind, Volume,
 };
 use crate::base::json::JsonError;
@@ -33,28 +33,28 @@ impl Volume {
                     self.nested_groups.push(group_file(group_id, file.view()));
                 }
             }
-            ["txn_state", name] => self.take_slot(name, path, file),
+            ["txn_state", name] => self.add_slot(name, path, file),
             ["producer_ids", name] => {
                 let broker = name.strip_suffix(".json");
                 let files = &mut self.producer_ids;
-                take_of_broker(files, strays, broker, path, file, ProducerIds::parse);
+                add_broker_file(files, strays, broker, path, file, ProducerIds::parse);
             }
             ["producer_fences", name] => {
                 let broker = between("from-", name, ".json");
-                take_of_broker(&mut self.fences, strays, broker, path, file, Fences::parse);
+                add_broker_file(&mut self.fences, strays, broker, path, file, Fences::parse);
             }
             ["marker_queue", inbox, name] => {
                 let broker = inbox
                     .strip_prefix("to-")
                     .filter(|_| name.ends_with(".json"));
-                take_of_broker(&mut self.markers, strays, broker, path, file, Marker::parse);
+                add_broker_file(&mut self.markers, strays, broker, path, file, Marker::parse);
             }
             // Intermediate directories and other top-level files, including credentials and ACLs.
             _ => {}
         }
     }
 
-    fn take_slot(&mut self, name: &str, path: String, file: File) {
+    fn add_slot(&mut self, name: &str, path: String, file: File) {
         let number = between("slot-", name, ".json");
         let slot = number.and_then(|text| {
             text.parse::<u32>()
@@ -91,8 +91,8 @@ pub(super) fn group_file(group_id: &str, file: FileView<'_>) -> GroupFile {
     }
 }
 
-fn take_of_broker<T>(
-    list: &mut Vec<OfBroker<T>>,
+fn add_broker_file<T>(
+    list: &mut Vec<BrokerFile<T>>,
     strays: &mut Vec<Stray>,
     broker: Option<&str>,
     path: String,
@@ -100,7 +100,7 @@ fn take_of_broker<T>(
     parse: impl Fn(&str) -> Result<T, JsonError>,
 ) {
     match broker {
-        Some(broker) => list.push(OfBroker {
+        Some(broker) => list.push(BrokerFile {
             broker: broker.to_owned(),
             content: content(file.view(), parse),
             path,

@@ -8,18 +8,18 @@ use crate::kaas::assignment::{Assignment, GroupEntry};
 
 /// A partly decoded `assignment.json`.
 #[derive(Default)]
-pub(super) struct Decoder {
+pub(super) struct IncrementalDecoder {
     text: Members,
     /// The file with `consumerGroups` taken out of its JSON, and the elements of that array.
     parts: Option<(AssignmentFile, Vec<Json>)>,
     is_done: bool,
 }
 
-impl Decoder {
+impl IncrementalDecoder {
     /// Decodes the next batch of `text`, which must be the same on every call. Returns `false` when
     /// done, or when the text is invalid or unusual and needs [`AssignmentFile::parse`].
     pub fn step(&mut self, text: &str) -> bool {
-        self.go_on(text).unwrap_or(false)
+        self.try_step(text).unwrap_or(false)
     }
 
     /// Returns the file if it was decoded completely.
@@ -29,7 +29,7 @@ impl Decoder {
         Some(file)
     }
 
-    fn go_on(&mut self, text: &str) -> Option<bool> {
+    fn try_step(&mut self, text: &str) -> Option<bool> {
         let Some((file, rows)) = &mut self.parts else {
             if !self.text.step(text)? {
                 let mut json = std::mem::take(&mut self.text).finish();
@@ -42,7 +42,7 @@ impl Decoder {
         };
         let entries = &mut Arc::get_mut(&mut file.assignment)?.consumer_groups;
         let path = Path::root().member("consumerGroups");
-        for at in entries.len()..rows.len().min(entries.len() + STEP) {
+        for at in entries.len()..rows.len().min(entries.len() + BATCH_SIZE) {
             let entry = GroupEntry::of(rows.get(at)?, path.element(at));
             entries.push(entry.ok()?);
         }
@@ -67,4 +67,4 @@ fn entries_of(json: &mut Json) -> Option<&mut Vec<Json>> {
 }
 
 /// Entries decoded per step.
-const STEP: usize = 500;
+const BATCH_SIZE: usize = 500;

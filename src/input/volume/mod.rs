@@ -34,11 +34,11 @@ pub struct Volume {
     /// Transaction slots that kaas reads, sorted by number.
     pub slots: Vec<SlotFile>,
     /// Producer id blocks, sorted by path.
-    pub producer_ids: Vec<OfBroker<ProducerIds>>,
+    pub producer_ids: Vec<BrokerFile<ProducerIds>>,
     /// Producer fences, sorted by path; the broker is the writer.
-    pub fences: Vec<OfBroker<Fences>>,
+    pub fences: Vec<BrokerFile<Fences>>,
     /// Markers, sorted by path; the broker is the one that should apply them.
-    pub markers: Vec<OfBroker<Marker>>,
+    pub markers: Vec<BrokerFile<Marker>>,
     /// Everything else inside the known directories, sorted by path.
     pub strays: Vec<Stray>,
     /// Coordination directories that could not be listed completely, each with the reason (`None`:
@@ -96,7 +96,7 @@ pub struct SlotFile {
 
 /// A file that belongs to one broker.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OfBroker<T> {
+pub struct BrokerFile<T> {
     /// The broker id in the path.
     pub broker: String,
     /// Relative path.
@@ -170,20 +170,20 @@ impl Volume {
     /// The offsets file that a coordinator opens for this group. The id may contain slashes.
     #[must_use]
     pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {
-        let at = self.place_of_file(group_id)?;
-        self.files_like(group_id).get(usize_of(at))
+        let at = self.file_index(group_id)?;
+        self.files_for(group_id).get(usize_of(at))
     }
 
     /// The index of the group's file in [`Self::files_for`].
-    pub(crate) fn place_of_file(&self, group_id: &str) -> Option<u32> {
-        let files = self.files_like(group_id);
+    pub(crate) fn file_index(&self, group_id: &str) -> Option<u32> {
+        let files = self.files_for(group_id);
         let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
         at.ok().map(u32_of)
     }
 
     /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
     /// otherwise `groups`.
-    pub(crate) fn files_like(&self, group_id: &str) -> &[GroupFile] {
+    pub(crate) fn files_for(&self, group_id: &str) -> &[GroupFile] {
         if group_id.contains('/') {
             &self.nested_groups
         } else {
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn the_root_is_found_at_any_depth() {
+    fn finds_the_root_at_any_depth() {
         let cases: [(&[&str], &str, &[&str]); 8] = [
             (&["assignment.json", "__consumer_offsets/g.json"], "", &[]),
             (
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn files_are_told_apart_by_their_names() {
+    fn classifies_files_by_name() {
         let paths = [
             "assignment.json",
             "assignment.json.tmp",
@@ -335,7 +335,7 @@ mod tests {
         files.iter().map(|file| file.group_id.as_str()).collect()
     }
 
-    fn brokers<T>(files: &[OfBroker<T>]) -> Vec<&str> {
+    fn brokers<T>(files: &[BrokerFile<T>]) -> Vec<&str> {
         files.iter().map(|file| file.broker.as_str()).collect()
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::decode::group_file;
-use super::incremental::Decoder;
+use super::incremental::IncrementalDecoder;
 use super::paths::{components, find_root};
 use super::{Content, File, FileKind, FileView, Volume};
 use crate::input::policy::ROOT_DIR;
@@ -17,9 +17,9 @@ pub struct Reader {
     volume: Volume,
     /// Every file except group offsets files, by relative path.
     others: BTreeMap<String, File>,
-    entries: Decoder,
+    entries: IncrementalDecoder,
     /// Why the input ended early, if it did.
-    cut: Option<String>,
+    truncation: Option<String>,
 }
 
 impl Reader {
@@ -49,7 +49,7 @@ impl Reader {
         };
         let group_id = match relative {
             [] => {
-                self.cut = file.problem.map(str::to_owned).or(self.cut.take());
+                self.truncation = file.problem.map(str::to_owned).or(self.truncation.take());
                 return;
             }
             ["__consumer_offsets", name] => name.strip_suffix(".json"),
@@ -86,7 +86,7 @@ impl Reader {
         for (path, file) in self.others {
             volume.add_file(path, file);
         }
-        if let Some(reason) = self.cut {
+        if let Some(reason) = self.truncation {
             // A missing assignment.json may be in the part that was not read.
             match volume.assignment {
                 None => volume.assignment = Some(Content::Unreadable(reason)),

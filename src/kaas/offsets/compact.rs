@@ -10,8 +10,8 @@ use serde::Deserialize;
 use serde::de::{Deserializer, MapAccess, Visitor};
 
 use super::{
-    Committed, Fence, Oddity, OddityKind, OffsetsFile, SAFE_MAX, has_white_space, is_likely,
-    place_of,
+    Anomaly, AnomalyKind, Committed, Fence, MAX_SAFE_INTEGER, OffsetsFile, has_whitespace,
+    is_valid_partition, place_of,
 };
 use crate::base::cast::u32_of;
 use crate::base::json::{Path, Pos};
@@ -25,7 +25,7 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
     let mut offsets = Vec::with_capacity(stored.offsets.0.len());
     for (key, offset) in stored.offsets.0 {
         let (topic, partition) = place_of(key)?;
-        if !is_likely(topic, partition) || !(0..=SAFE_MAX).contains(&offset) {
+        if !is_valid_partition(topic, partition) || !(0..=MAX_SAFE_INTEGER).contains(&offset) {
             return None;
         }
         // The key borrows from `text`, and its opening quote is the byte before it.
@@ -56,8 +56,8 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
         ..OffsetsFile::default()
     };
     if !file.fence.is_set() {
-        file.oddities.push(Oddity::new(
-            OddityKind::NoFence,
+        file.anomalies.push(Anomaly::new(
+            AnomalyKind::NoFence,
             &Path::root(),
             position(0),
             Vec::new(),
@@ -68,7 +68,7 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
 
 /// Whether the text is an object on one line of ASCII, without escapes or padding.
 fn is_compact_object(text: &str) -> bool {
-    text.starts_with('{') && text.is_ascii() && !text.contains('\\') && !has_white_space(text)
+    text.starts_with('{') && text.is_ascii() && !text.contains('\\') && !has_whitespace(text)
 }
 
 /// The position of a byte offset in one line of ASCII.
@@ -127,14 +127,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_brokers_write_needs_no_parser() {
+    fn broker_output_takes_the_fast_path() {
         let texts = [
             r#"{"offsets":{"t/0":1}}"#,
             r#"{"offsets":{"t/1":1,"t/0":2},"fence":{"controller_epoch":3,"assignment_version":4}}"#,
             r#"{"offsets":{"t/0":0},"metadata":{"t/0":"host a"},"fence":{"controller_epoch":0,"assignment_version":4}}"#,
         ];
         for text in texts {
-            assert_eq!(parse(text), OffsetsFile::parse_any(text).ok(), "{text}");
+            assert_eq!(
+                parse(text),
+                OffsetsFile::parse_with_positions(text).ok(),
+                "{text}"
+            );
             assert!(parse(text).is_some(), "{text}");
         }
     }
@@ -156,7 +160,7 @@ mod tests {
         for text in texts {
             assert_eq!(
                 OffsetsFile::parse(text),
-                OffsetsFile::parse_any(text),
+                OffsetsFile::parse_with_positions(text),
                 "{text}"
             );
         }
@@ -188,9 +192,9 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(4_000))]
         #[test]
-        fn the_quick_way_says_what_the_parser_says(text in text()) {
+        fn fast_path_agrees_with_the_full_parser(text in text()) {
             if let Some(file) = parse(&text) {
-                prop_assert_eq!(Ok(file), OffsetsFile::parse_any(&text));
+                prop_assert_eq!(Ok(file), OffsetsFile::parse_with_positions(&text));
             }
         }
     }

@@ -26,7 +26,7 @@ pub struct OffsetsFile {
     /// Position of the `fence` value, if present.
     pub fence_at: Option<Pos>,
     /// Anomalies that do not prevent loading.
-    pub oddities: Vec<Oddity>,
+    pub anomalies: Vec<Anomaly>,
 }
 
 /// A committed offset.
@@ -54,9 +54,9 @@ pub struct Fence {
 
 /// Something unusual in a file that loads.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Oddity {
+pub struct Anomaly {
     /// The type of anomaly.
-    pub kind: OddityKind,
+    pub kind: AnomalyKind,
     /// JSON path of the first occurrence.
     pub path: String,
     /// Position of the first occurrence.
@@ -67,7 +67,7 @@ pub struct Oddity {
 
 /// Types of [`Anomaly`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum OddityKind {
+pub enum AnomalyKind {
     /// The flat map that old releases wrote. Current kaas loads no offsets from it.
     OldShape,
     /// An array, whose elements are read as the fields in order.
@@ -103,10 +103,10 @@ impl OffsetsFile {
     /// Where kaas fails to load the file. kaas swallows that error: the group starts without
     /// offsets and its next commit replaces the file.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
-        compact::parse(text).map_or_else(|| Self::parse_any(text), Ok)
+        compact::parse(text).map_or_else(|| Self::parse_with_positions(text), Ok)
     }
 
-    fn parse_any(text: &str) -> Result<Self, JsonError> {
+    fn parse_with_positions(text: &str) -> Result<Self, JsonError> {
         let json = json::parse_skipping(text)?;
         let fields = Fields::of(&json, Path::root(), &FIELDS)?;
         let offsets = |value, path: &Path| map(value, path, json::integer::<i64>);
@@ -114,19 +114,13 @@ impl OffsetsFile {
         let metadata = |value, path: &Path| map(value, path, json::string);
         let metadata = fields.optional("metadata", metadata)?.unwrap_or_default();
         let (fence, fence_extra) = fields.optional("fence", fence)?.unwrap_or_default();
-        let mut oddities = shape_oddities(&json, &fields);
-        oddities.extend(offset_oddities(&offsets));
-        oddities.extend(stray_metadata(&offsets, &metadata));
-        oddities.extend(fence_oddities(
-            &json,
-            &fields,
-            &fence_extra,
-            fence,
-            &offsets,
-        ));
-        if has_white_space(text) {
-            oddities.push(Oddity::new(
-                OddityKind::WhiteSpace,
+        let mut anomalies = shape_anomalies(&json, &fields);
+        anomalies.extend(offset_anomalies(&offsets));
+        anomalies.extend(stray_metadata(&offsets, &metadata));
+        anomalies.extend(fence_anomaly(&json, &fields, &fence_extra, fence, &offsets));
+        if has_whitespace(text) {
+            anomalies.push(Anomaly::new(
+                AnomalyKind::WhiteSpace,
                 &Path::root(),
                 json.at,
                 Vec::new(),
@@ -136,7 +130,7 @@ impl OffsetsFile {
         Ok(Self {
             fence,
             fence_at,
-            oddities,
+            anomalies,
             ..Self::of(offsets, metadata)
         })
     }
@@ -154,7 +148,7 @@ impl OffsetsFile {
         crate::base::cast::u32_of(self.offsets.iter().filter(found).count())
     }
 
-    fn of(offsets: Entries<i64>, metadata: Entries<String>) -> Self {
+    fn of(offsets: PositionedMap<i64>, metadata: PositionedMap<String>) -> Self {
         let mut metadata = metadata.last;
         let committed = offsets
             .last
@@ -194,8 +188,8 @@ impl Fence {
     }
 }
 
-impl Oddity {
-    fn new(kind: OddityKind, path: &Path, at: Pos, items: Vec<String>) -> Self {
+impl Anomaly {
+    fn new(kind: AnomalyKind, path: &Path, at: Pos, items: Vec<String>) -> Self {
         Self {
             kind,
             path: path.to_string(),
@@ -211,17 +205,17 @@ impl Oddity {
 pub fn place_of(key: &str) -> Option<(&str, i32)> {
     let (topic, digits) = key.rsplit_once('/')?;
     let partition = digits.parse().ok()?;
-    let is_written = digits == "0" || !digits.trim_start_matches('-').starts_with(['0', '+']);
-    is_written.then_some((topic, partition))
+    let is_canonical = digits == "0" || !digits.trim_start_matches('-').starts_with(['0', '+']);
+    is_canonical.then_some((topic, partition))
 }
 
 /// Whether Kafka could have this partition. Topic names are non-empty and contain no slash.
-pub(crate) fn is_likely(topic: &str, partition: i32) -> bool {
+pub(crate) fn is_valid_partition(topic: &str, partition: i32) -> bool {
     partition >= 0 && !topic.is_empty() && !topic.contains('/')
 }
 
 /// A JSON map with key positions. As in serde, the last duplicate wins.
-struct Entries<T> {
+struct PositionedMap<T> {
     /// Key -> value and position of its last occurrence.
     last: BTreeMap<String, (T, Pos)>,
     /// Every member in file order.
@@ -229,7 +223,7 @@ struct Entries<T> {
     path: Path,
 }
 
-impl<T> Default for Entries<T> {
+impl<T> Default for PositionedMap<T> {
     fn default() -> Self {
         Self {
             last: BTreeMap::new(),
@@ -239,13 +233,13 @@ impl<T> Default for Entries<T> {
     }
 }
 
-impl<T> Entries<T> {
+impl<T> PositionedMap<T> {
     /// Builds an anomaly from the keys for which `pick` returns an item, in file order.
-    fn oddity(
+    fn anomaly(
         &self,
-        kind: OddityKind,
+        kind: AnomalyKind,
         pick: impl Fn(&str, &T) -> Option<String>,
-    ) -> Option<Oddity> {
+    ) -> Option<Anomaly> {
         let mut place = None;
         let mut items = Vec::new();
         for (key, at) in &self.order {
@@ -260,7 +254,7 @@ impl<T> Entries<T> {
                 items.push(item);
             }
         }
-        place.map(|(path, at)| Oddity::new(kind, &path, at, items))
+        place.map(|(path, at)| Anomaly::new(kind, &path, at, items))
     }
 }
 
@@ -268,11 +262,11 @@ fn map<T>(
     json: &Json,
     path: &Path,
     read: impl Fn(&Json, &Path) -> Result<T, JsonError>,
-) -> Result<Entries<T>, JsonError> {
+) -> Result<PositionedMap<T>, JsonError> {
     let Some(members) = json.as_object() else {
         return Err(json::not_an_object(json, path));
     };
-    let mut entries = Entries {
+    let mut entries = PositionedMap {
         last: BTreeMap::new(),
         order: Vec::with_capacity(members.len()),
         path: path.clone(),
@@ -296,8 +290,8 @@ fn fence(json: &Json, path: &Path) -> Result<(Fence, Vec<(String, Json)>), JsonE
     Ok((fence, std::mem::take(&mut fields.extra)))
 }
 
-fn shape_oddities(json: &Json, fields: &Fields<'_>) -> Vec<Oddity> {
-    let mut oddities = Vec::new();
+fn shape_anomalies(json: &Json, fields: &Fields<'_>) -> Vec<Anomaly> {
+    let mut anomalies = Vec::new();
     let root = Path::root();
     let members = json.as_object().unwrap_or_default();
     let is_offset =
@@ -313,23 +307,23 @@ fn shape_oddities(json: &Json, fields: &Fields<'_>) -> Vec<Oddity> {
             .iter()
             .map(|member| format!("{}={}", member.key, member.value.to_text()));
         let path = root.member(&first.key);
-        oddities.push(Oddity::new(
-            OddityKind::OldShape,
+        anomalies.push(Anomaly::new(
+            AnomalyKind::OldShape,
             &path,
             first.at,
             items.collect(),
         ));
     }
     if matches!(&json.kind, Kind::Array(elements) if !elements.is_empty()) {
-        oddities.push(Oddity::new(
-            OddityKind::ByPosition,
+        anomalies.push(Anomaly::new(
+            AnomalyKind::ByPosition,
             &root,
             json.at,
             Vec::new(),
         ));
     } else if old.is_empty() && fields.get("offsets").is_none() {
-        oddities.push(Oddity::new(
-            OddityKind::NoOffsets,
+        anomalies.push(Anomaly::new(
+            AnomalyKind::NoOffsets,
             &root,
             json.at,
             Vec::new(),
@@ -338,41 +332,41 @@ fn shape_oddities(json: &Json, fields: &Fields<'_>) -> Vec<Oddity> {
     if let Some(first) = unknown.first() {
         let items = unknown.iter().map(|member| member.key.clone()).collect();
         let path = root.member(&first.key);
-        oddities.push(Oddity::new(
-            OddityKind::UnknownField,
+        anomalies.push(Anomaly::new(
+            AnomalyKind::UnknownField,
             &path,
             first.at,
             items,
         ));
     }
-    oddities
+    anomalies
 }
 
-fn offset_oddities(offsets: &Entries<i64>) -> Vec<Oddity> {
+fn offset_anomalies(offsets: &PositionedMap<i64>) -> Vec<Anomaly> {
     let named = |key: &str, offset: &i64| Some(format!("{key}={offset}"));
     let negative = |key: &str, offset: &i64| (*offset < 0).then(|| named(key, offset)).flatten();
     let beyond = |key: &str, offset: &i64| {
-        (*offset > SAFE_MAX || *offset < -SAFE_MAX)
+        (*offset > MAX_SAFE_INTEGER || *offset < -MAX_SAFE_INTEGER)
             .then(|| named(key, offset))
             .flatten()
     };
     let unreachable = |key: &str, _: &i64| place_of(key).is_none().then(|| key.to_owned());
     let unlikely = |key: &str, _: &i64| {
         let (topic, partition) = place_of(key)?;
-        (!is_likely(topic, partition)).then(|| key.to_owned())
+        (!is_valid_partition(topic, partition)).then(|| key.to_owned())
     };
     let found = [
-        offsets.oddity(OddityKind::Negative, negative),
-        offsets.oddity(OddityKind::Beyond53Bits, beyond),
-        offsets.oddity(OddityKind::Unreachable, unreachable),
-        offsets.oddity(OddityKind::UnlikelyKey, unlikely),
+        offsets.anomaly(AnomalyKind::Negative, negative),
+        offsets.anomaly(AnomalyKind::Beyond53Bits, beyond),
+        offsets.anomaly(AnomalyKind::Unreachable, unreachable),
+        offsets.anomaly(AnomalyKind::UnlikelyKey, unlikely),
         duplicates(offsets),
     ];
     found.into_iter().flatten().collect()
 }
 
 /// Reports duplicate keys at the first occurrence that is overridden.
-fn duplicates(offsets: &Entries<i64>) -> Option<Oddity> {
+fn duplicates(offsets: &PositionedMap<i64>) -> Option<Anomaly> {
     let mut place = None;
     let mut items = Vec::new();
     for (key, at) in &offsets.order {
@@ -385,29 +379,32 @@ fn duplicates(offsets: &Entries<i64>) -> Option<Oddity> {
         }
     }
     items.dedup();
-    place.map(|(path, at)| Oddity::new(OddityKind::DuplicateKey, &path, at, items))
+    place.map(|(path, at)| Anomaly::new(AnomalyKind::DuplicateKey, &path, at, items))
 }
 
-fn stray_metadata(offsets: &Entries<i64>, metadata: &Entries<String>) -> Option<Oddity> {
-    metadata.oddity(OddityKind::StrayMetadata, |key, _| {
+fn stray_metadata(
+    offsets: &PositionedMap<i64>,
+    metadata: &PositionedMap<String>,
+) -> Option<Anomaly> {
+    metadata.anomaly(AnomalyKind::StrayMetadata, |key, _| {
         (!offsets.last.contains_key(key)).then(|| key.to_owned())
     })
 }
 
-fn fence_oddities(
+fn fence_anomaly(
     json: &Json,
     fields: &Fields<'_>,
     extra: &[(String, Json)],
     fence: Fence,
-    offsets: &Entries<i64>,
-) -> Option<Oddity> {
+    offsets: &PositionedMap<i64>,
+) -> Option<Anomaly> {
     let camel = extra
         .iter()
         .any(|(name, _)| CAMEL_FENCE_FIELDS.contains(&name.as_str()));
     if camel && let Some(value) = fields.get("fence") {
         let items = extra.iter().map(|(name, _)| name.clone()).collect();
-        return Some(Oddity::new(
-            OddityKind::CamelFence,
+        return Some(Anomaly::new(
+            AnomalyKind::CamelFence,
             &fields.path_of("fence"),
             value.at,
             items,
@@ -415,11 +412,11 @@ fn fence_oddities(
     }
     // A file without offsets needs no fence, and the array form is already reported.
     let unprotected = !fence.is_set() && !offsets.last.is_empty() && json.as_object().is_some();
-    unprotected.then(|| Oddity::new(OddityKind::NoFence, &Path::root(), json.at, Vec::new()))
+    unprotected.then(|| Anomaly::new(AnomalyKind::NoFence, &Path::root(), json.at, Vec::new()))
 }
 
 /// Whether the text has whitespace outside strings.
-fn has_white_space(text: &str) -> bool {
+fn has_whitespace(text: &str) -> bool {
     let (mut inside, mut escaped) = (false, false);
     for byte in text.bytes() {
         match byte {
@@ -437,7 +434,7 @@ const FIELDS: [&str; 3] = ["offsets", "metadata", "fence"];
 const FENCE_FIELDS: [&str; 2] = ["controller_epoch", "assignment_version"];
 const CAMEL_FENCE_FIELDS: [&str; 2] = ["controllerEpoch", "assignmentVersion"];
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
-const SAFE_MAX: i64 = 9_007_199_254_740_991;
+const MAX_SAFE_INTEGER: i64 = 9_007_199_254_740_991;
 
 #[cfg(test)]
 mod tests {
@@ -486,7 +483,7 @@ mod tests {
     }
 
     #[test]
-    fn offsets_stay_exact_and_metadata_finds_its_offset() {
+    fn keeps_64_bit_offsets_and_attaches_metadata() {
         let text = r#"{"offsets":{"b/0":9223372036854775807,"a/1":-9223372036854775808},"metadata":{"b/0":"m","b/2":"alone"},"fence":{"controller_epoch":31,"assignment_version":2040}}"#;
         let file = OffsetsFile::parse(text).unwrap();
         let committed = |key: &str, offset, metadata: Option<&str>, column| Committed {
@@ -517,26 +514,26 @@ mod tests {
     }
 
     #[test]
-    fn oddities_name_the_first_place_and_all_keys() {
+    fn anomalies_report_the_first_position_and_all_keys() {
         let cases = [
             (
                 r#"{"t/0":881,"t/1":902}"#,
-                vec![(OddityKind::OldShape, r#"$["t/0"]"#, 2, "t/0=881 t/1=902")],
+                vec![(AnomalyKind::OldShape, r#"$["t/0"]"#, 2, "t/0=881 t/1=902")],
             ),
-            ("{}", vec![(OddityKind::NoOffsets, "$", 1, "")]),
-            ("[]", vec![(OddityKind::NoOffsets, "$", 1, "")]),
+            ("{}", vec![(AnomalyKind::NoOffsets, "$", 1, "")]),
+            ("[]", vec![(AnomalyKind::NoOffsets, "$", 1, "")]),
             (
                 r#"[{"t/0":21}]"#,
-                vec![(OddityKind::ByPosition, "$", 1, "")],
+                vec![(AnomalyKind::ByPosition, "$", 1, "")],
             ),
             (
                 r#"{"offsets":{"t/0":1}}"#,
-                vec![(OddityKind::NoFence, "$", 1, "")],
+                vec![(AnomalyKind::NoFence, "$", 1, "")],
             ),
             (
                 r#"{"offsets":{"t/0":1},"fence":{"controllerEpoch":3,"assignmentVersion":4}}"#,
                 vec![(
-                    OddityKind::CamelFence,
+                    AnomalyKind::CamelFence,
                     "$.fence",
                     30,
                     "controllerEpoch assignmentVersion",
@@ -545,37 +542,47 @@ mod tests {
             (
                 r#"{"offsets":{"t/0":1,"t/1":-5,"t/0":2},"x":1,"fence":{"controller_epoch":1}}"#,
                 vec![
-                    (OddityKind::UnknownField, "$.x", 39, "x"),
-                    (OddityKind::Negative, r#"$.offsets["t/1"]"#, 21, "t/1=-5"),
-                    (OddityKind::DuplicateKey, r#"$.offsets["t/0"]"#, 13, "t/0=2"),
+                    (AnomalyKind::UnknownField, "$.x", 39, "x"),
+                    (AnomalyKind::Negative, r#"$.offsets["t/1"]"#, 21, "t/1=-5"),
+                    (
+                        AnomalyKind::DuplicateKey,
+                        r#"$.offsets["t/0"]"#,
+                        13,
+                        "t/0=2",
+                    ),
                 ],
             ),
             (
                 r#"{"offsets":{"t/07":9007199254740993,"/0":1},"metadata":{"a b":""},"fence":[1]} "#,
                 vec![
                     (
-                        OddityKind::Beyond53Bits,
+                        AnomalyKind::Beyond53Bits,
                         r#"$.offsets["t/07"]"#,
                         13,
                         "t/07=9007199254740993",
                     ),
-                    (OddityKind::Unreachable, r#"$.offsets["t/07"]"#, 13, "t/07"),
-                    (OddityKind::UnlikelyKey, r#"$.offsets["/0"]"#, 37, "/0"),
-                    (OddityKind::StrayMetadata, r#"$.metadata["a b"]"#, 57, "a b"),
-                    (OddityKind::WhiteSpace, "$", 1, ""),
+                    (AnomalyKind::Unreachable, r#"$.offsets["t/07"]"#, 13, "t/07"),
+                    (AnomalyKind::UnlikelyKey, r#"$.offsets["/0"]"#, 37, "/0"),
+                    (
+                        AnomalyKind::StrayMetadata,
+                        r#"$.metadata["a b"]"#,
+                        57,
+                        "a b",
+                    ),
+                    (AnomalyKind::WhiteSpace, "$", 1, ""),
                 ],
             ),
         ];
         for (text, expected) in cases {
-            let oddities = OffsetsFile::parse(text).unwrap().oddities;
-            let found: Vec<_> = oddities
+            let anomalies = OffsetsFile::parse(text).unwrap().anomalies;
+            let found: Vec<_> = anomalies
                 .iter()
-                .map(|oddity| {
+                .map(|anomaly| {
                     (
-                        oddity.kind,
-                        oddity.path.as_str(),
-                        oddity.at.column,
-                        oddity.items.join(" "),
+                        anomaly.kind,
+                        anomaly.path.as_str(),
+                        anomaly.at.column,
+                        anomaly.items.join(" "),
                     )
                 })
                 .collect();

@@ -3,33 +3,33 @@
 use std::collections::BTreeMap;
 
 use super::*;
-use crate::analysis::volume::groups::{Entries, entries_by_group};
-use crate::analysis::volume::tally::{Return, distinct};
+use crate::analysis::volume::counts::{ProjectedLoad, distinct_brokers};
+use crate::analysis::volume::groups::{EntryIndexes, entries_by_group};
 use crate::base::cast::{u32_of, usize_of};
 use crate::input::volume::{AssignmentFile, StrayKind};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::rules::Rules;
 
-pub(super) fn findings(volume: &Volume, view: Option<&View>, tally: &Tally) -> Vec<Finding> {
+pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCounts) -> Vec<Finding> {
     let unread = volume.unread.iter().map(|(folder, reason)| {
         let finding = Finding::new(FOLDER_UNREADABLE, folder).with("folder", folder.as_str());
         match reason {
             Some(reason) => finding.with("reason", reason.as_str()),
-            None => finding.because(keys::FILE_IS_NO_DIRECTORY),
+            None => finding.with_reason(keys::FILE_IS_NO_DIRECTORY),
         }
     });
     let mut found: Vec<Finding> = unread.collect();
     match &volume.assignment {
         None => found.push(Finding::new(ASSIGNMENT_MISSING, ASSIGNMENT)),
         Some(Content::Refused(error)) => {
-            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).refused(error));
+            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_error(error));
         }
         Some(Content::Empty) => {
-            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).because(keys::JSON_EMPTY));
+            found.push(Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::JSON_EMPTY));
         }
         Some(Content::Directory) => {
             found.push(
-                Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).because(keys::FILE_IS_A_DIRECTORY),
+                Finding::new(ASSIGNMENT_REFUSED, ASSIGNMENT).with_reason(keys::FILE_IS_A_DIRECTORY),
             );
         }
         Some(Content::Unreadable(reason)) => {
@@ -39,12 +39,12 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, tally: &Tally) -> V
         }
         Some(Content::Loaded(file)) => {
             if let Some(view) = view {
-                found.extend(rows(file, view));
-                found.extend(summaries(view, file, tally));
+                found.extend(check_brokers_and_fields(file, view));
+                found.extend(summaries(view, file, counts));
             }
         }
     }
-    found.extend(leftover(volume));
+    found.extend(check_temporary_file(volume));
     if !volume.outside.is_empty() {
         let finding = Finding::new(PATHS_OUTSIDE, "").with("root", volume.root.as_str());
         found.push(finding.items(&volume.outside));
@@ -60,11 +60,11 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>, tally: &Tally) -> V
 pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
     let file = AssignmentFile::parse(text)?;
     let view = View::new(file.assignment.clone(), rules);
-    let mut found = rows(&file, &view);
+    let mut found = check_brokers_and_fields(&file, &view);
     let groups = &file.assignment.consumer_groups;
     for entries in entries_by_group(groups) {
         if let Some(entry) = groups.get(usize_of(entries.first)) {
-            found.extend(of_entries(&file, &view, &entry.group_id, entries));
+            found.extend(check_entries(&file, &view, &entry.group_id, entries));
         }
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
@@ -74,7 +74,7 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
 }
 
 /// Checks the broker list and looks for unknown fields.
-fn rows(file: &AssignmentFile, view: &View) -> Vec<Finding> {
+fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> {
     let mut found = Vec::new();
     let assignment = &file.assignment;
     let brokers = Path::root().member("brokers");
@@ -85,7 +85,7 @@ fn rows(file: &AssignmentFile, view: &View) -> Vec<Finding> {
     for (id, indexes) in seen {
         if let [_, second, ..] = indexes.as_slice() {
             let finding = Finding::new(BROKER_ROW_TWICE, ASSIGNMENT)
-                .within(&file.json, &brokers.element(*second))
+                .located_in(&file.json, &brokers.element(*second))
                 .with("broker", id)
                 .with("rows", u32_of(indexes.len()));
             found.push(finding);
@@ -93,14 +93,18 @@ fn rows(file: &AssignmentFile, view: &View) -> Vec<Finding> {
     }
     if view.brokers().alive().is_empty() {
         let finding = Finding::new(NO_BROKER_ALIVE, ASSIGNMENT)
-            .within(&file.json, &brokers)
+            .located_in(&file.json, &brokers)
             .with("rows", u32_of(assignment.brokers.len()));
         found.push(finding);
     }
     let unknown = unknown_fields(assignment);
     if !unknown.is_empty() {
         let finding = Finding::new(ASSIGNMENT_UNKNOWN_FIELD, ASSIGNMENT);
-        found.push(finding.within(&file.json, &Path::root()).items(&unknown));
+        found.push(
+            finding
+                .located_in(&file.json, &Path::root())
+                .items(&unknown),
+        );
     }
     found
 }
@@ -129,7 +133,7 @@ fn unknown_fields(assignment: &Assignment) -> Vec<String> {
 }
 
 /// Checks the entries of a group.
-pub(super) fn of_group(
+pub(super) fn check_group(
     volume: &Volume,
     file: &AssignmentFile,
     view: &View,
@@ -138,7 +142,7 @@ pub(super) fn of_group(
     let Some(entries) = group.entries else {
         return Vec::new();
     };
-    let mut found = of_entries(file, view, group.id, entries);
+    let mut found = check_entries(file, view, group.id, entries);
     if group.file.is_none() && volume.has_all_groups() {
         let index = entries.first;
         found.push(entry(
@@ -153,10 +157,15 @@ pub(super) fn of_group(
 }
 
 /// The entry checks that need no other file.
-fn of_entries(file: &AssignmentFile, view: &View, group: &str, entries: Entries) -> Vec<Finding> {
+fn check_entries(
+    file: &AssignmentFile,
+    view: &View,
+    group: &str,
+    entries: EntryIndexes,
+) -> Vec<Finding> {
     let mut found = Vec::new();
-    found.extend(broker(file, view, group, entries.first));
-    found.extend(twice(file, group, entries));
+    found.extend(check_entry_broker(file, view, group, entries.first));
+    found.extend(check_duplicate_entries(file, group, entries));
     if group.is_empty() {
         let field = Some("groupId");
         found.push(entry(
@@ -171,7 +180,12 @@ fn of_entries(file: &AssignmentFile, view: &View, group: &str, entries: Entries)
 }
 
 /// Checks the broker that an entry points to.
-fn broker(file: &AssignmentFile, view: &View, group: &str, index: u32) -> Option<Finding> {
+fn check_entry_broker(
+    file: &AssignmentFile,
+    view: &View,
+    group: &str,
+    index: u32,
+) -> Option<Finding> {
     let named = file.assignment.consumer_groups.get(usize_of(index))?;
     let next = view.hash_answer(group).unwrap_or("nobody");
     let home = view.home(group).unwrap_or("nobody");
@@ -191,7 +205,11 @@ fn broker(file: &AssignmentFile, view: &View, group: &str, index: u32) -> Option
     Some(finding.with("epoch", (u64::from(named.epoch) + 1).to_string()))
 }
 
-fn twice(file: &AssignmentFile, group: &str, entries: Entries) -> Option<Finding> {
+fn check_duplicate_entries(
+    file: &AssignmentFile,
+    group: &str,
+    entries: EntryIndexes,
+) -> Option<Finding> {
     if entries.count < 2 {
         return None;
     }
@@ -221,43 +239,43 @@ fn entry(
     let path = path.element(usize_of(index));
     let path = field.map_or_else(|| path.clone(), |field| path.member(field));
     Finding::new(kind, ASSIGNMENT)
-        .within(&file.json, &path)
+        .located_in(&file.json, &path)
         .group(group)
 }
 
 /// Summarizes group counts, fallback placement, and current and projected broker load.
-fn summaries(view: &View, file: &AssignmentFile, tally: &Tally) -> Vec<Finding> {
+fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Finding> {
     let groups_path = Path::root().member("consumerGroups");
     let brokers_path = Path::root().member("brokers");
     let mut found = vec![
         Finding::new(GROUPS_IN_ALL, ASSIGNMENT)
-            .within(&file.json, &groups_path)
-            .with("groups", tally.totals.groups)
-            .with("explicit", tally.totals.explicit)
-            .with("entries", tally.totals.entries)
-            .with("unserved", tally.unserved_entries)
-            .with("hash", tally.by_hash.count()),
+            .located_in(&file.json, &groups_path)
+            .with("groups", counts.totals.groups)
+            .with("explicit", counts.totals.explicit)
+            .with("entries", counts.totals.entries)
+            .with("unserved", counts.unserved_entries)
+            .with("hash", counts.by_hash.count()),
     ];
-    if tally.by_hash.count() > 0 {
+    if counts.by_hash.count() > 0 {
         found.push(
             Finding::new(GROUPS_BY_HASH, ASSIGNMENT)
-                .within(&file.json, &groups_path)
-                .naming(&tally.by_hash),
+                .located_in(&file.json, &groups_path)
+                .with_list(&counts.by_hash),
         );
     }
     let id = |at: u32| view.brokers().id(at).unwrap_or_default();
-    for ((home, broker), groups) in tally.on_fallback.iter() {
+    for ((home, broker), groups) in counts.on_fallback.iter() {
         let finding = Finding::new(GROUPS_ON_FALLBACK, ASSIGNMENT)
-            .within(&file.json, &brokers_path)
+            .located_in(&file.json, &brokers_path)
             .with("home", id(*home))
             .with("broker", id(*broker));
-        found.push(finding.naming(groups));
+        found.push(finding.with_list(groups));
     }
-    let loads = tally.loads.iter();
+    let loads = counts.loads.iter();
     let mut load: BTreeMap<&str, u32> = loads
         .map(|(broker, load)| (broker.as_str(), load.groups))
         .collect();
-    for id in distinct(view) {
+    for id in distinct_brokers(view) {
         load.entry(id).or_default();
     }
     let shown: Vec<String> = load
@@ -266,30 +284,35 @@ fn summaries(view: &View, file: &AssignmentFile, tally: &Tally) -> Vec<Finding> 
         .collect();
     found.push(
         Finding::new(LOAD_BY_BROKER, ASSIGNMENT)
-            .within(&file.json, &brokers_path)
+            .located_in(&file.json, &brokers_path)
             .items(&shown),
     );
-    found.extend(tally.returns.iter().map(|back| returning(file, back)));
+    found.extend(
+        counts
+            .projections
+            .iter()
+            .map(|projection| projected_load(file, projection)),
+    );
     found
 }
 
 /// Reports how many groups a broker would coordinate once it is alive again.
-fn returning(file: &AssignmentFile, back: &Return) -> Finding {
+fn projected_load(file: &AssignmentFile, projection: &ProjectedLoad) -> Finding {
     let mut rows = file.assignment.brokers.iter();
-    let row = rows.rposition(|row| row.id == back.broker);
+    let row = rows.rposition(|row| row.id == projection.broker);
     let row = Path::root()
         .member("brokers")
         .element(row.unwrap_or_default());
     Finding::new(RETURNING_BROKER_STAYS_LIGHT, ASSIGNMENT)
-        .within(&file.json, &row.member("health"))
-        .with("broker", back.broker.as_str())
-        .with("health", back.health.as_str())
-        .with("count", back.groups)
+        .located_in(&file.json, &row.member("health"))
+        .with("broker", projection.broker.as_str())
+        .with("health", projection.health.as_str())
+        .with("count", projection.groups)
 }
 
 /// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be
 /// truncated.
-fn leftover(volume: &Volume) -> Option<Finding> {
+fn check_temporary_file(volume: &Volume) -> Option<Finding> {
     let stray = volume
         .strays
         .iter()
@@ -318,7 +341,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_editor_marks_what_is_odd_at_its_place_and_nothing_that_needs_other_files() {
+    fn lint_locates_findings_and_needs_no_other_files() {
         let text = r#"{"controllerEpoch":1,"assignmentVersion":2,"generatedAt":"","controller":"a",
 "brokers":[{"id":"a","health":"alive","lastSeen":""},
 {"id":"b","health":"alive","lastSeen":""}],

@@ -12,8 +12,8 @@ use std::cmp::Ordering;
 pub use assignment::lint;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
-use crate::analysis::volume::groups::{Group, Known};
-use crate::analysis::volume::tally::Tally;
+use crate::analysis::volume::counts::GroupCounts;
+use crate::analysis::volume::groups::{Group, GroupRef};
 use crate::base::json::{Json, JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message, keys};
 use crate::input::volume::{Content, Volume};
@@ -70,35 +70,35 @@ pub fn kinds() -> &'static [&'static Kind] {
 }
 
 /// Runs the checks: first group by group, then for the volume as a whole.
-pub(crate) struct Search {
+pub(crate) struct Scanner {
     found: Vec<Finding>,
-    sorted: Sorted,
-    topics: Option<offsets::Topics>,
-    names: names::Names,
+    sorted: SortedRuns,
+    topics: Option<offsets::KnownPartitions>,
+    names: names::NameChecker,
 }
 
-impl Search {
+impl Scanner {
     /// Creates a scanner with capacity for `groups` groups.
     pub fn new(view: Option<&View>, groups: usize) -> Self {
         Self {
             found: Vec::new(),
-            sorted: Sorted::default(),
-            topics: view.map(offsets::Topics::of),
-            names: names::Names::with_capacity(groups),
+            sorted: SortedRuns::default(),
+            topics: view.map(offsets::KnownPartitions::of),
+            names: names::NameChecker::with_capacity(groups),
         }
     }
 
     /// Checks one group. Must be called for every group, in id order.
-    pub fn look(&mut self, volume: &Volume, view: Option<&View>, group: &Group<'_>) {
+    pub fn check_group(&mut self, volume: &Volume, view: Option<&View>, group: &Group<'_>) {
         let (found, topics) = (&mut self.found, self.topics.as_ref());
         if let (Some(Content::Loaded(file)), Some(view)) = (&volume.assignment, view) {
-            found.extend(assignment::of_group(volume, file, view, group));
+            found.extend(assignment::check_group(volume, file, view, group));
         }
         // `check_volume` handles nested files, because some belong to no listed group.
         if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
-            offsets::of_file(found, file, view, topics);
+            offsets::check_file(found, file, view, topics);
         }
-        found.extend(self.names.of_group(volume, group));
+        found.extend(self.names.check_group(volume, group));
     }
 
     /// Sorts the findings added since the last call.
@@ -107,17 +107,17 @@ impl Search {
     }
 
     /// Runs the volume-wide checks, after the last group.
-    pub fn look_around(
+    pub fn check_volume(
         &mut self,
         volume: &Volume,
         view: Option<&View>,
-        groups: &[Known],
-        tally: &Tally,
+        groups: &[GroupRef],
+        counts: &GroupCounts,
     ) {
         let found = &mut self.found;
-        found.extend(assignment::findings(volume, view, tally));
+        found.extend(assignment::findings(volume, view, counts));
         for file in &volume.nested_groups {
-            offsets::of_file(found, file, view, self.topics.as_ref());
+            offsets::check_file(found, file, view, self.topics.as_ref());
         }
         found.extend(view.and_then(|view| offsets::fences(volume, view)));
         found.extend(self.names.findings(volume, groups));
@@ -126,38 +126,38 @@ impl Search {
 
     /// Does one merge step. The last step returns all findings, sorted by file, line, column and
     /// code.
-    pub fn found(&mut self) -> Option<Vec<Finding>> {
-        self.sorted.all()
+    pub fn merge_step(&mut self) -> Option<Vec<Finding>> {
+        self.sorted.merge_step()
     }
 }
 
 /// An incremental merge sort: sorted runs of decreasing length. Sorting 100,000 findings in one
 /// call would block the page.
 #[derive(Default)]
-struct Sorted(Vec<Vec<Finding>>);
+struct SortedRuns(Vec<Vec<Finding>>);
 
-impl Sorted {
+impl SortedRuns {
     fn add(&mut self, mut more: Vec<Finding>) {
         more.sort_by(Finding::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
-            more = merged(last, more);
+            more = merge(last, more);
         }
         self.0.push(more);
     }
 
     /// Merges the last two runs, or returns the result if only one is left.
-    fn all(&mut self) -> Option<Vec<Finding>> {
+    fn merge_step(&mut self) -> Option<Vec<Finding>> {
         let last = self.0.pop().unwrap_or_default();
         let Some(before) = self.0.pop() else {
             return Some(last);
         };
-        self.0.push(merged(before, last));
+        self.0.push(merge(before, last));
         None
     }
 }
 
 /// A stable merge.
-fn merged(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
+fn merge(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
     let mut all = Vec::with_capacity(earlier.len() + later.len());
     let mut earlier = earlier.into_iter().peekable();
     for next in later {
@@ -172,12 +172,12 @@ fn merged(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
-pub(crate) struct Items {
+pub(crate) struct ItemList {
     count: u32,
     shown: Vec<String>,
 }
 
-impl Items {
+impl ItemList {
     /// Total number of items.
     pub fn count(&self) -> u32 {
         self.count
@@ -226,7 +226,7 @@ impl Finding {
     }
 
     /// Sets the JSON path and looks up its line and column in `json`.
-    pub(crate) fn within(self, json: &Json, path: &Path) -> Self {
+    pub(crate) fn located_in(self, json: &Json, path: &Path) -> Self {
         match json.at_path(path) {
             Some(value) if value.at.line > 0 => self.at(path, value.at),
             _ => Self {
@@ -237,7 +237,7 @@ impl Finding {
     }
 
     /// Takes the location and the reason from a parse error.
-    pub(crate) fn refused(mut self, error: &JsonError) -> Self {
+    pub(crate) fn with_error(mut self, error: &JsonError) -> Self {
         self.path = Some(error.path.clone());
         let at = Pos {
             line: error.line,
@@ -258,20 +258,20 @@ impl Finding {
     }
 
     /// Sets the `reason` argument to the message with this key.
-    pub(crate) fn because(self, key: Key) -> Self {
+    pub(crate) fn with_reason(self, key: Key) -> Self {
         self.with("reason", vec![Message::new(key)])
     }
 
     /// Sets the `items` and `count` arguments.
     pub(crate) fn items<T: AsRef<str>>(self, items: &[T]) -> Self {
-        let mut named = Items::default();
+        let mut named = ItemList::default();
         for item in items {
             named.add(|| item.as_ref().to_owned());
         }
-        self.naming(&named)
+        self.with_list(&named)
     }
 
-    fn naming(self, items: &Items) -> Self {
+    fn with_list(self, items: &ItemList) -> Self {
         self.with("count", items.count)
             .with("items", items.shown.join(", "))
     }
@@ -439,7 +439,7 @@ mod tests {
     use crate::input::volume::{File, FileKind};
 
     #[test]
-    fn a_repair_is_offered_where_the_text_alone_says_how() {
+    fn repairs_only_unambiguous_defects() {
         let repairs = |text: &str| {
             let report = analyze(&Volume::read(vec![File {
                 path: "__consumer_offsets/g.json".to_owned(),

@@ -11,14 +11,14 @@ use crate::input::volume::{Stray, StrayKind};
 use crate::kaas::files::NAME_MAX;
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.
-pub(super) struct Names {
+pub(super) struct NameChecker {
     /// Hash of each normalized, case-folded id, in group order.
     forms: Vec<u32>,
     /// Whether more than one id has this hash.
     seen: Lookup<u32, bool>,
 }
 
-impl Names {
+impl NameChecker {
     pub fn with_capacity(groups: usize) -> Self {
         Self {
             forms: Vec::with_capacity(groups),
@@ -26,30 +26,31 @@ impl Names {
         }
     }
 
-    pub fn of_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+    pub fn check_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
         let form = fnv1a_32(folded(&decomposed(group.id)).as_bytes());
         self.forms.push(form);
         let again = self.seen.get(&form).is_some();
         self.seen.insert(form, again);
-        of_group(volume, group)
+        check_group(volume, group)
     }
 
     /// Reports colliding ids, nested offsets files and stray files.
-    pub fn findings(&self, volume: &Volume, groups: &[Known]) -> Vec<Finding> {
-        let alike = groups.iter().zip(&self.forms);
-        let alike = alike.filter(|(_, form)| self.seen.get(*form) == Some(&true));
-        let alike: Vec<Group<'_>> = alike.map(|(group, _)| group.of(volume)).collect();
-        let mut found = collisions(volume, &alike);
+    pub fn findings(&self, volume: &Volume, groups: &[GroupRef]) -> Vec<Finding> {
+        let candidates = groups.iter().zip(&self.forms);
+        let candidates = candidates.filter(|(_, form)| self.seen.get(*form) == Some(&true));
+        let candidates: Vec<Group<'_>> =
+            candidates.map(|(group, _)| group.resolve(volume)).collect();
+        let mut found = collisions(volume, &candidates);
         for file in &volume.nested_groups {
             found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).group(&file.group_id));
         }
-        found.extend(volume.strays.iter().filter_map(of_stray));
+        found.extend(volume.strays.iter().filter_map(check_stray));
         found
     }
 }
 
 /// Creates a finding located at the group's offsets file, or else at its entry.
-fn about(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
+fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
     if let Some(file) = group.file {
         return Finding::new(kind, &file.path).group(group.id);
     }
@@ -58,15 +59,15 @@ fn about(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
         (Some(entries), Some(Content::Loaded(file))) => {
             let entry = Path::root().member("consumerGroups");
             let entry = entry.element(usize_of(entries.first));
-            finding.within(&file.json, &entry.member("groupId"))
+            finding.located_in(&file.json, &entry.member("groupId"))
         }
         _ => finding,
     }
 }
 
-fn of_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
+fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
     let (id, mut found) = (group.id, Vec::new());
-    let mut add = |kind: &'static Kind| found.push(about(volume, kind, group));
+    let mut add = |kind: &'static Kind| found.push(new_finding(volume, kind, group));
     if (id.is_empty() || id.starts_with('.')) && group.file.is_some() {
         add(DOT_FILE_GROUP);
     }
@@ -86,7 +87,7 @@ fn of_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
         } else {
             (GROUP_ID_TOO_LONG, u32_of(NAME_MAX))
         };
-        let finding = about(volume, kind, group);
+        let finding = new_finding(volume, kind, group);
         found.push(finding.with("bytes", u32_of(bytes)).with("limit", limit));
     }
     found
@@ -105,7 +106,7 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
         let first = groups.iter().find(|group| same.contains(group.id))?;
         let names: Vec<String> = same.iter().map(|group| format!("\"{group}\"")).collect();
         let codes: Vec<String> = same.iter().map(|group| code_points(group)).collect();
-        let finding = about(volume, kind, first).items(&names);
+        let finding = new_finding(volume, kind, first).items(&names);
         Some(finding.with("codes", codes.join(" / ")))
     };
     let forms = by_form.values().filter(|same| same.len() > 1);
@@ -131,13 +132,13 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
 fn code_points(text: &str) -> String {
     let codes: Vec<String> = text
         .chars()
-        .filter(|sign| !sign.is_ascii())
-        .map(|sign| format!("U+{:04X}", u32::from(sign)))
+        .filter(|ch| !ch.is_ascii())
+        .map(|ch| format!("U+{:04X}", u32::from(ch)))
         .collect();
     codes.join(" ")
 }
 
-fn of_stray(stray: &Stray) -> Option<Finding> {
+fn check_stray(stray: &Stray) -> Option<Finding> {
     let path = stray.path.as_str();
     let offsets = path.starts_with("__consumer_offsets/");
     if let Some(reason) = &stray.problem {

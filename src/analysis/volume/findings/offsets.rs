@@ -3,29 +3,35 @@
 use super::*;
 use crate::base::lookup::Lookup;
 use crate::input::volume::GroupFile;
-use crate::kaas::offsets::{Committed, Fence, Oddity, OddityKind, OffsetsFile, is_likely};
+use crate::kaas::offsets::{
+    Anomaly, AnomalyKind, Committed, Fence, OffsetsFile, is_valid_partition,
+};
 
-pub(super) fn of_file(
+pub(super) fn check_file(
     found: &mut Vec<Finding>,
     file: &GroupFile,
     view: Option<&View>,
-    topics: Option<&Topics>,
+    topics: Option<&KnownPartitions>,
 ) {
     match &file.content {
         Content::Loaded(offsets) => {
-            let oddities = offsets.oddities.iter();
-            found.extend(oddities.map(|oddity| of_oddity(file, oddity)));
+            let anomalies = offsets.anomalies.iter();
+            found.extend(anomalies.map(|anomaly| anomaly_finding(file, anomaly)));
             if let (Some(view), Some(topics)) = (view, topics) {
-                found.extend(fence(file, offsets, view));
-                found.extend(topics.unknown(file, offsets));
+                found.extend(check_fence(file, offsets, view));
+                found.extend(topics.check_partitions(file, offsets));
             }
         }
-        Content::Refused(error) => found.push(about(OFFSETS_FILE_REFUSED, file).refused(error)),
-        Content::Empty => found.push(about(OFFSETS_FILE_REFUSED, file).because(keys::JSON_EMPTY)),
-        Content::Unreadable(reason) => {
-            found.push(about(FILE_UNREADABLE, file).with("reason", reason.as_str()));
+        Content::Refused(error) => {
+            found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_error(error))
         }
-        Content::Directory => found.push(about(DIRECTORY_NAMED_LIKE_GROUP, file)),
+        Content::Empty => {
+            found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_reason(keys::JSON_EMPTY))
+        }
+        Content::Unreadable(reason) => {
+            found.push(new_finding(FILE_UNREADABLE, file).with("reason", reason.as_str()));
+        }
+        Content::Directory => found.push(new_finding(DIRECTORY_NAMED_LIKE_GROUP, file)),
     }
 }
 
@@ -37,19 +43,19 @@ pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
         .iter()
         .filter_map(|file| Some(file.content.loaded()?.fence))
         .collect();
-    let stamped = || loaded.iter().filter(|fence| fence.is_set());
-    let (low, high) = (stamped().min()?, stamped().max()?);
+    let fenced = || loaded.iter().filter(|fence| fence.is_set());
+    let (low, high) = (fenced().min()?, fenced().max()?);
     let finding = Finding::new(FENCES_IN_ALL, "__consumer_offsets")
-        .with("stamped", crate::base::cast::u32_of(stamped().count()))
+        .with("stamped", crate::base::cast::u32_of(fenced().count()))
         .with("files", crate::base::cast::u32_of(loaded.len()))
-        .with("low", shown(*low))
-        .with("high", shown(*high))
-        .with("assignment", shown(present(view)));
+        .with("low", format_fence(*low))
+        .with("high", format_fence(*high))
+        .with("assignment", format_fence(current_fence(view)));
     Some(finding)
 }
 
 /// The fence that a broker on the accepted assignment writes.
-fn present(view: &View) -> Fence {
+fn current_fence(view: &View) -> Fence {
     let assignment = view.assignment();
     Fence {
         controller_epoch: assignment.controller_epoch,
@@ -57,41 +63,41 @@ fn present(view: &View) -> Fence {
     }
 }
 
-fn shown(fence: Fence) -> String {
+fn format_fence(fence: Fence) -> String {
     format!("{}/{}", fence.controller_epoch, fence.assignment_version)
 }
 
-fn of_oddity(file: &GroupFile, oddity: &Oddity) -> Finding {
-    let kind = match oddity.kind {
-        OddityKind::OldShape => OFFSETS_IN_OLD_SHAPE,
-        OddityKind::ByPosition => OFFSETS_BY_POSITION,
-        OddityKind::NoOffsets => OFFSETS_FILE_WITHOUT_OFFSETS,
-        OddityKind::NoFence => OFFSETS_WITHOUT_FENCE,
-        OddityKind::CamelFence => FENCE_IN_CAMEL_CASE,
-        OddityKind::StrayMetadata => METADATA_WITHOUT_OFFSET,
-        OddityKind::Negative => OFFSET_BELOW_ZERO,
-        OddityKind::Beyond53Bits => OFFSET_BEYOND_53_BITS,
-        OddityKind::Unreachable => OFFSET_KEY_UNREACHABLE,
-        OddityKind::UnlikelyKey => OFFSET_KEY_UNLIKELY,
-        OddityKind::DuplicateKey => OFFSET_KEY_TWICE,
-        OddityKind::UnknownField => OFFSETS_UNKNOWN_FIELD,
-        OddityKind::WhiteSpace => OFFSETS_WHITE_SPACE,
+fn anomaly_finding(file: &GroupFile, anomaly: &Anomaly) -> Finding {
+    let kind = match anomaly.kind {
+        AnomalyKind::OldShape => OFFSETS_IN_OLD_SHAPE,
+        AnomalyKind::ByPosition => OFFSETS_BY_POSITION,
+        AnomalyKind::NoOffsets => OFFSETS_FILE_WITHOUT_OFFSETS,
+        AnomalyKind::NoFence => OFFSETS_WITHOUT_FENCE,
+        AnomalyKind::CamelFence => FENCE_IN_CAMEL_CASE,
+        AnomalyKind::StrayMetadata => METADATA_WITHOUT_OFFSET,
+        AnomalyKind::Negative => OFFSET_BELOW_ZERO,
+        AnomalyKind::Beyond53Bits => OFFSET_BEYOND_53_BITS,
+        AnomalyKind::Unreachable => OFFSET_KEY_UNREACHABLE,
+        AnomalyKind::UnlikelyKey => OFFSET_KEY_UNLIKELY,
+        AnomalyKind::DuplicateKey => OFFSET_KEY_TWICE,
+        AnomalyKind::UnknownField => OFFSETS_UNKNOWN_FIELD,
+        AnomalyKind::WhiteSpace => OFFSETS_WHITE_SPACE,
     };
-    let mut finding = about(kind, file).items(&oddity.items);
-    finding.path = Some(oddity.path.clone());
-    finding.at = Some(oddity.at);
+    let mut finding = new_finding(kind, file).items(&anomaly.items);
+    finding.path = Some(anomaly.path.clone());
+    finding.at = Some(anomaly.at);
     finding
 }
 
 /// Reports a fence newer than the assignment, which makes every commit fail.
-fn fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding> {
-    let present = present(view);
-    if offsets.fence <= present {
+fn check_fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding> {
+    let current = current_fence(view);
+    if offsets.fence <= current {
         return None;
     }
-    let finding = about(FENCE_NEWER_THAN_ASSIGNMENT, file)
-        .with("stamp", shown(offsets.fence))
-        .with("assignment", shown(present))
+    let finding = new_finding(FENCE_NEWER_THAN_ASSIGNMENT, file)
+        .with("stamp", format_fence(offsets.fence))
+        .with("assignment", format_fence(current))
         .with(
             "broker",
             view.owner(&file.group_id).broker.unwrap_or("nobody"),
@@ -103,9 +109,9 @@ fn fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding
 }
 
 /// The assignment's partitions as `topic/partition` keys.
-pub(super) struct Topics(Lookup<String, ()>);
+pub(super) struct KnownPartitions(Lookup<String, ()>);
 
-impl Topics {
+impl KnownPartitions {
     pub fn of(view: &View) -> Self {
         let rows = &view.assignment().partitions;
         let mut keys = Lookup::with_capacity(rows.len());
@@ -116,12 +122,12 @@ impl Topics {
     }
 
     /// Reports well-formed keys whose partition is not in the assignment.
-    fn unknown(&self, file: &GroupFile, offsets: &OffsetsFile) -> Option<Finding> {
+    fn check_partitions(&self, file: &GroupFile, offsets: &OffsetsFile) -> Option<Finding> {
         let is_unknown = |committed: &&Committed| {
             self.0.get(committed.key.as_str()).is_none()
                 && committed
                     .place()
-                    .is_some_and(|(topic, partition)| is_likely(topic, partition))
+                    .is_some_and(|(topic, partition)| is_valid_partition(topic, partition))
         };
         let unknown: Vec<&Committed> = offsets.offsets.iter().filter(is_unknown).collect();
         let first = unknown.iter().min_by_key(|committed| committed.at)?;
@@ -131,13 +137,13 @@ impl Topics {
             .collect();
         let path = Path::root().member("offsets").member(&first.key);
         Some(
-            about(OFFSET_OF_UNKNOWN_PARTITION, file)
+            new_finding(OFFSET_OF_UNKNOWN_PARTITION, file)
                 .at(&path, first.at)
                 .items(&items),
         )
     }
 }
 
-fn about(kind: &'static Kind, file: &GroupFile) -> Finding {
+fn new_finding(kind: &'static Kind, file: &GroupFile) -> Finding {
     Finding::new(kind, &file.path).group(&file.group_id)
 }

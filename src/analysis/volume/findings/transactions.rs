@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
 use crate::base::time::WallTime;
-use crate::input::volume::{Content, OfBroker, SlotFile};
+use crate::input::volume::{BrokerFile, Content, SlotFile};
 use crate::kaas::assignment::Health;
 use crate::kaas::command::Config;
 use crate::kaas::routing::{TXN_SLOTS, txn_slot};
@@ -15,13 +15,13 @@ use crate::kaas::transactions::BLOCK;
 use crate::protocol::api::node_id;
 
 pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
-    let seen = transactions(volume);
+    let txn = transactions(volume);
     let context = Context {
         volume,
         view,
         now_ms: view.and_then(written_at),
-        epochs: seen
-            .map(|seen| ((seen.id, seen.state.producer_id), seen.state.epoch))
+        epochs: txn
+            .map(|txn| ((txn.id, txn.state.producer_id), txn.state.epoch))
             .collect(),
         ordinals: ordinals(volume, view),
         blocks: volume
@@ -32,16 +32,16 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
     };
     let mut found = Vec::new();
     for slot in &volume.slots {
-        found.extend(context.slot(slot));
+        found.extend(context.check_slot(slot));
     }
-    found.extend(context.shared_ids());
-    found.extend(context.missing_blocks());
+    found.extend(context.check_shared_ids());
+    found.extend(context.check_missing_blocks());
     found.extend(volume.producer_ids.iter().filter_map(block));
     for fences in &volume.fences {
-        found.extend(context.fences(fences));
+        found.extend(context.check_fences(fences));
     }
     for marker in &volume.markers {
-        found.extend(context.marker(marker));
+        found.extend(context.check_marker(marker));
     }
     found
 }
@@ -56,67 +56,75 @@ struct Context<'a> {
     /// Node id -> broker id.
     ordinals: BTreeMap<i64, &'a str>,
     /// Broker id -> its block file.
-    blocks: BTreeMap<&'a str, &'a OfBroker<ProducerIds>>,
+    blocks: BTreeMap<&'a str, &'a BrokerFile<ProducerIds>>,
 }
 
 /// A transaction and the slot file that stores it.
 #[derive(Clone, Copy)]
-struct Seen<'a> {
+struct SlotEntry<'a> {
     file: &'a SlotFile,
     id: &'a str,
     state: &'a Transaction,
 }
 
 impl<'a> Context<'a> {
-    fn slot(&self, file: &'a SlotFile) -> Vec<Finding> {
-        let about = |kind: &'static Kind| Finding::new(kind, &file.path).with("slot", file.slot);
+    fn check_slot(&self, file: &'a SlotFile) -> Vec<Finding> {
+        let new_finding =
+            |kind: &'static Kind| Finding::new(kind, &file.path).with("slot", file.slot);
         match &file.content {
             Content::Loaded(slot) => slot
                 .entries
                 .iter()
-                .flat_map(|(id, state)| self.transaction(Seen { file, id, state }))
+                .flat_map(|(id, state)| self.check_transaction(SlotEntry { file, id, state }))
                 .collect(),
-            Content::Empty => vec![about(SLOT_EMPTY)],
-            Content::Refused(error) => vec![about(SLOT_REFUSED).refused(error)],
+            Content::Empty => vec![new_finding(SLOT_EMPTY)],
+            Content::Refused(error) => vec![new_finding(SLOT_REFUSED).with_error(error)],
             Content::Unreadable(reason) => {
-                vec![about(FILE_UNREADABLE).with("reason", reason.as_str())]
+                vec![new_finding(FILE_UNREADABLE).with("reason", reason.as_str())]
             }
-            Content::Directory => vec![about(SLOT_REFUSED).because(keys::FILE_IS_A_DIRECTORY)],
+            Content::Directory => {
+                vec![new_finding(SLOT_REFUSED).with_reason(keys::FILE_IS_A_DIRECTORY)]
+            }
         }
     }
 
-    fn transaction(&self, seen: Seen<'_>) -> Vec<Finding> {
+    fn check_transaction(&self, txn: SlotEntry<'_>) -> Vec<Finding> {
         let mut found = Vec::new();
-        let right = txn_slot(seen.id, TXN_SLOTS);
-        if right != seen.file.slot {
-            let finding = about(TRANSACTION_IN_WRONG_SLOT, seen);
-            found.push(finding.with("slot", seen.file.slot).with("right", right));
-        }
-        found.extend(self.ongoing(seen));
-        found.extend(self.prepared(seen));
-        found.extend(self.groups_elsewhere(seen));
-        found.extend(self.beyond_block(seen));
-        if seen.state.epoch == i16::MAX {
+        let expected_slot = txn_slot(txn.id, TXN_SLOTS);
+        if expected_slot != txn.file.slot {
+            let finding = new_finding(TRANSACTION_IN_WRONG_SLOT, txn);
             found.push(
-                about(PRODUCER_EPOCH_AT_LIMIT, seen).with("epoch", seen.state.epoch.to_string()),
+                finding
+                    .with("slot", txn.file.slot)
+                    .with("right", expected_slot),
+            );
+        }
+        found.extend(self.check_ongoing(txn));
+        found.extend(self.check_prepared(txn));
+        found.extend(self.check_group_coordinators(txn));
+        found.extend(self.check_allocation(txn));
+        if txn.state.epoch == i16::MAX {
+            found.push(
+                new_finding(PRODUCER_EPOCH_AT_LIMIT, txn)
+                    .with("epoch", txn.state.epoch.to_string()),
             );
         }
         found
     }
 
-    fn ongoing(&self, seen: Seen<'_>) -> Option<Finding> {
+    fn check_ongoing(&self, txn: SlotEntry<'_>) -> Option<Finding> {
         let Transaction {
             state,
             ongoing_since_ms: since_ms,
             timeout_ms,
             ..
-        } = *seen.state;
+        } = *txn.state;
         if state != TransactionState::Ongoing {
             return None;
         }
         if timeout_ms == 0 || since_ms == 0 {
             let missing = if timeout_ms == 0 { "timeout" } else { "start" };
-            return Some(about(TRANSACTION_WITHOUT_TIMEOUT, seen).with("missing", missing));
+            return Some(new_finding(TRANSACTION_WITHOUT_TIMEOUT, txn).with("missing", missing));
         }
         let age_ms = self.now_ms?.saturating_sub(since_ms);
         let reaper_ms = i64::try_from(Config::default().reaper_ms).unwrap_or(i64::MAX);
@@ -126,42 +134,43 @@ impl<'a> Context<'a> {
         } else {
             TRANSACTION_ONGOING
         };
-        let finding = about(kind, seen)
+        let finding = new_finding(kind, txn)
             .with("age", seconds(age_ms))
             .with("timeout", seconds(i64::from(timeout_ms)))
-            .with("coordinator", self.coordinator(seen.id));
-        let together = !seen.state.groups.is_empty() && self.groups_elsewhere(seen).is_empty();
+            .with("coordinator", self.coordinator(txn.id));
+        let together =
+            !txn.state.groups.is_empty() && self.check_group_coordinators(txn).is_empty();
         Some(finding.with("groups", if together { "same" } else { "none" }))
     }
 
-    fn prepared(&self, seen: Seen<'_>) -> Option<Finding> {
-        if !seen.state.is_prepared() {
+    fn check_prepared(&self, txn: SlotEntry<'_>) -> Option<Finding> {
+        if !txn.state.is_prepared() {
             return None;
         }
-        let owed = partitions(seen.state);
-        let kind = if owed.is_empty() {
+        let pending = partitions(txn.state);
+        let kind = if pending.is_empty() {
             TRANSACTION_STUCK_PREPARED
         } else {
             TRANSACTION_OWES_MARKERS
         };
-        let finding = about(kind, seen)
-            .with("state", seen.state.state.as_str())
-            .with("coordinator", self.coordinator(seen.id));
-        Some(finding.items(&owed))
+        let finding = new_finding(kind, txn)
+            .with("state", txn.state.state.as_str())
+            .with("coordinator", self.coordinator(txn.id));
+        Some(finding.items(&pending))
     }
 
     /// Reports groups whose pending offsets are on a broker other than the transaction coordinator.
-    fn groups_elsewhere(&self, seen: Seen<'_>) -> Vec<Finding> {
-        let is_open = seen.state.state == TransactionState::Ongoing || seen.state.is_prepared();
+    fn check_group_coordinators(&self, txn: SlotEntry<'_>) -> Vec<Finding> {
+        let is_open = txn.state.state == TransactionState::Ongoing || txn.state.is_prepared();
         let Some(view) = self.view.filter(|_| is_open) else {
             return Vec::new();
         };
-        let coordinator = view.transaction_owner(seen.id).broker;
+        let coordinator = view.transaction_owner(txn.id).broker;
         let elsewhere = |group: &&String| view.owner(group).broker != coordinator;
-        let groups = seen.state.groups.iter().filter(elsewhere);
+        let groups = txn.state.groups.iter().filter(elsewhere);
         groups
             .map(|group| {
-                about(TRANSACTION_GROUP_ELSEWHERE, seen)
+                new_finding(TRANSACTION_GROUP_ELSEWHERE, txn)
                     .group(group)
                     .with("coordinator", coordinator.unwrap_or("nobody"))
                     .with("owner", view.owner(group).broker.unwrap_or("nobody"))
@@ -170,13 +179,13 @@ impl<'a> Context<'a> {
     }
 
     /// Reports a producer id that its broker's block file shows as not yet allocated.
-    fn beyond_block(&self, seen: Seen<'_>) -> Option<Finding> {
-        let (ordinal, number) = slice_of(seen.state.producer_id)?;
+    fn check_allocation(&self, txn: SlotEntry<'_>) -> Option<Finding> {
+        let (ordinal, number) = slice_of(txn.state.producer_id)?;
         let broker = self.broker_of(ordinal);
         let file = self.blocks.get(broker.as_str())?;
         let block = file.content.loaded()?;
         (number >= block.next_block).then(|| {
-            about(PRODUCER_ID_BEYOND_BLOCK, seen)
+            new_finding(PRODUCER_ID_BEYOND_BLOCK, txn)
                 .with("number", number.to_string())
                 .with("broker", broker.as_str())
                 .with("blockfile", file.path.as_str())
@@ -184,18 +193,18 @@ impl<'a> Context<'a> {
         })
     }
 
-    fn shared_ids(&self) -> Vec<Finding> {
-        let mut by_id: BTreeMap<i64, Vec<Seen<'_>>> = BTreeMap::new();
-        for seen in transactions(self.volume) {
-            by_id.entry(seen.state.producer_id).or_default().push(seen);
+    fn check_shared_ids(&self) -> Vec<Finding> {
+        let mut by_id: BTreeMap<i64, Vec<SlotEntry<'_>>> = BTreeMap::new();
+        for txn in transactions(self.volume) {
+            by_id.entry(txn.state.producer_id).or_default().push(txn);
         }
         let mut found = Vec::new();
-        for (producer_id, seen) in by_id {
-            let names: BTreeSet<&str> = seen.iter().map(|seen| seen.id).collect();
-            if let (true, Some(last)) = (names.len() > 1, seen.last()) {
+        for (producer_id, txn) in by_id {
+            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect();
+            if let (true, Some(last)) = (names.len() > 1, txn.last()) {
                 let names: Vec<String> = names.into_iter().map(|id| format!("\"{id}\"")).collect();
-                let finding =
-                    about(PRODUCER_ID_SHARED, *last).with("producer", producer_id.to_string());
+                let finding = new_finding(PRODUCER_ID_SHARED, *last)
+                    .with("producer", producer_id.to_string());
                 found.push(finding.items(&names));
             }
         }
@@ -203,15 +212,15 @@ impl<'a> Context<'a> {
     }
 
     /// Reports each broker that has no block file although a producer id from its range is in use.
-    fn missing_blocks(&self) -> Vec<Finding> {
+    fn check_missing_blocks(&self) -> Vec<Finding> {
         let mut missing: BTreeMap<String, &str> = BTreeMap::new();
-        for seen in transactions(self.volume) {
-            let Some((ordinal, _)) = slice_of(seen.state.producer_id) else {
+        for txn in transactions(self.volume) {
+            let Some((ordinal, _)) = slice_of(txn.state.producer_id) else {
                 continue;
             };
             let broker = self.broker_of(ordinal);
             if !self.blocks.contains_key(broker.as_str()) {
-                missing.entry(broker).or_insert(seen.id);
+                missing.entry(broker).or_insert(txn.id);
             }
         }
         let finding = |(broker, transaction): (String, &str)| {
@@ -224,32 +233,37 @@ impl<'a> Context<'a> {
         missing.into_iter().map(finding).collect()
     }
 
-    fn fences(&self, file: &OfBroker<Fences>) -> Vec<Finding> {
+    fn check_fences(&self, file: &BrokerFile<Fences>) -> Vec<Finding> {
         let mut found = Vec::new();
-        let about = |kind: &'static Kind| {
+        let new_finding = |kind: &'static Kind| {
             Finding::new(kind, &file.path).with("broker", file.broker.as_str())
         };
         if self
             .view
             .is_some_and(|view| view.health(&file.broker).is_none())
         {
-            found.push(about(FENCES_OF_UNKNOWN_BROKER));
+            found.push(new_finding(FENCES_OF_UNKNOWN_BROKER));
         }
         match &file.content {
-            Content::Refused(error) => found.push(about(FENCES_REFUSED).refused(error)),
+            Content::Refused(error) => found.push(new_finding(FENCES_REFUSED).with_error(error)),
             Content::Unreadable(reason) => {
-                found.push(about(FILE_UNREADABLE).with("reason", reason.as_str()));
+                found.push(new_finding(FILE_UNREADABLE).with("reason", reason.as_str()));
             }
             Content::Loaded(fences) => {
-                let odd = fences
+                let invalid = fences
                     .epochs
                     .iter()
                     .filter(|(key, _)| key.parse::<i64>().is_err());
-                let odd: Vec<(&str, Pos)> = odd.map(|(key, (_, at))| (key.as_str(), *at)).collect();
-                if let Some((first, at)) = odd.iter().min_by_key(|(_, at)| *at) {
-                    let keys: Vec<&str> = odd.iter().map(|(key, _)| *key).collect();
+                let invalid: Vec<(&str, Pos)> =
+                    invalid.map(|(key, (_, at))| (key.as_str(), *at)).collect();
+                if let Some((first, at)) = invalid.iter().min_by_key(|(_, at)| *at) {
+                    let keys: Vec<&str> = invalid.iter().map(|(key, _)| *key).collect();
                     let path = Path::root().member(first);
-                    found.push(about(FENCE_KEY_NOT_A_NUMBER).at(&path, *at).items(&keys));
+                    found.push(
+                        new_finding(FENCE_KEY_NOT_A_NUMBER)
+                            .at(&path, *at)
+                            .items(&keys),
+                    );
                 }
             }
             Content::Empty | Content::Directory => {}
@@ -257,22 +271,23 @@ impl<'a> Context<'a> {
         found
     }
 
-    fn marker(&self, file: &OfBroker<Marker>) -> Vec<Finding> {
-        let about = |kind: &'static Kind| {
+    fn check_marker(&self, file: &BrokerFile<Marker>) -> Vec<Finding> {
+        let new_finding = |kind: &'static Kind| {
             Finding::new(kind, &file.path).with("broker", file.broker.as_str())
         };
         let marker = match &file.content {
             Content::Loaded(marker) => marker,
-            Content::Empty => return vec![about(MARKER_EMPTY)],
-            Content::Refused(error) => return vec![about(MARKER_REFUSED).refused(error)],
+            Content::Empty => return vec![new_finding(MARKER_EMPTY)],
+            Content::Refused(error) => return vec![new_finding(MARKER_REFUSED).with_error(error)],
             Content::Unreadable(reason) => {
-                return vec![about(FILE_UNREADABLE).with("reason", reason.as_str())];
+                return vec![new_finding(FILE_UNREADABLE).with("reason", reason.as_str())];
             }
             Content::Directory => return Vec::new(),
         };
         let mut found = Vec::new();
-        let named =
-            |kind: &'static Kind| about(kind).with("transaction", marker.transactional_id.as_str());
+        let named = |kind: &'static Kind| {
+            new_finding(kind).with("transaction", marker.transactional_id.as_str())
+        };
         match self.view.map(|view| view.health(&file.broker)) {
             None | Some(Some(Health::Alive)) => {}
             Some(None) => found.push(named(MARKER_FOR_UNKNOWN_BROKER)),
@@ -306,7 +321,7 @@ impl<'a> Context<'a> {
             None => {
                 let first = self.ordinals.first_key_value();
                 let stem = first.map_or("broker-", |(_, id)| {
-                    id.trim_end_matches(|sign: char| sign.is_ascii_digit())
+                    id.trim_end_matches(|ch: char| ch.is_ascii_digit())
                 });
                 format!("{stem}{ordinal}")
             }
@@ -328,29 +343,33 @@ fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a
     ordinals
 }
 
-fn block(file: &OfBroker<ProducerIds>) -> Option<Finding> {
-    let about =
+fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
+    let new_finding =
         |kind: &'static Kind| Finding::new(kind, &file.path).with("broker", file.broker.as_str());
     match &file.content {
         Content::Loaded(block) if block.next_block % BLOCK != 0 => {
-            let finding = about(PRODUCER_IDS_UNEVEN)
+            let finding = new_finding(PRODUCER_IDS_UNEVEN)
                 .at(&Path::root().member("nextBlock"), block.at)
                 .with("comes", block.next_block.to_string())
                 .with("block", BLOCK.to_string());
             Some(finding)
         }
         Content::Loaded(_) => None,
-        Content::Refused(error) => Some(about(PRODUCER_IDS_REFUSED).refused(error)),
-        Content::Empty => Some(about(PRODUCER_IDS_REFUSED).because(keys::JSON_EMPTY)),
-        Content::Directory => Some(about(PRODUCER_IDS_REFUSED).because(keys::FILE_IS_A_DIRECTORY)),
-        Content::Unreadable(reason) => Some(about(FILE_UNREADABLE).with("reason", reason.as_str())),
+        Content::Refused(error) => Some(new_finding(PRODUCER_IDS_REFUSED).with_error(error)),
+        Content::Empty => Some(new_finding(PRODUCER_IDS_REFUSED).with_reason(keys::JSON_EMPTY)),
+        Content::Directory => {
+            Some(new_finding(PRODUCER_IDS_REFUSED).with_reason(keys::FILE_IS_A_DIRECTORY))
+        }
+        Content::Unreadable(reason) => {
+            Some(new_finding(FILE_UNREADABLE).with("reason", reason.as_str()))
+        }
     }
 }
 
-fn about(kind: &'static Kind, seen: Seen<'_>) -> Finding {
-    Finding::new(kind, &seen.file.path)
-        .at(&Path::root().member(seen.id), seen.state.at)
-        .with("transaction", seen.id)
+fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Finding {
+    Finding::new(kind, &txn.file.path)
+        .at(&Path::root().member(txn.id), txn.state.at)
+        .with("transaction", txn.id)
 }
 
 fn partitions(transaction: &Transaction) -> Vec<String> {
@@ -366,11 +385,11 @@ fn partitions(transaction: &Transaction) -> Vec<String> {
 }
 
 /// Every transaction in a slot that kaas reads.
-fn transactions(volume: &Volume) -> impl Iterator<Item = Seen<'_>> {
+fn transactions(volume: &Volume) -> impl Iterator<Item = SlotEntry<'_>> {
     volume.slots.iter().flat_map(|file| {
         let slot = file.content.loaded();
         let entries = slot.into_iter().flat_map(|slot| slot.entries.iter());
-        entries.map(move |(id, state)| Seen { file, id, state })
+        entries.map(move |(id, state)| SlotEntry { file, id, state })
     })
 }
 

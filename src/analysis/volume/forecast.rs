@@ -24,7 +24,7 @@ pub fn next_recompute(volume: &Volume, analyzed: &Analyzed, range: Range<usize>)
     let (Some(view), Some(known)) = (analyzed.view.as_deref(), analyzed.groups.get(range)) else {
         return Vec::new();
     };
-    let groups: Vec<Group<'_>> = known.iter().map(|group| group.of(volume)).collect();
+    let groups: Vec<Group<'_>> = known.iter().map(|group| group.resolve(volume)).collect();
     let next = recomputed(view, &groups);
     let ids: Vec<Arc<str>> = groups.iter().map(|group| Arc::from(group.id)).collect();
     moves(Some(view), Some(&next), &ids)
@@ -76,18 +76,18 @@ mod tests {
     use crate::input::volume::{File, FileKind};
 
     /// The moves of all groups, computed `batch` groups at a time.
-    fn all(volume: &Volume, piece: usize) -> Vec<Move> {
+    fn all_moves(volume: &Volume, batch: usize) -> Vec<Move> {
         let mut analysis = Analysis::new(volume);
         while analysis.step(volume) {}
         let analyzed = analysis.finish(volume);
-        let starts = (0..analyzed.len()).step_by(piece);
-        let ranges = starts.map(|start| start..analyzed.len().min(start + piece));
+        let starts = (0..analyzed.len()).step_by(batch);
+        let ranges = starts.map(|start| start..analyzed.len().min(start + batch));
         let moves = ranges.flat_map(|range| next_recompute(volume, &analyzed, range));
         moves.collect()
     }
 
     #[test]
-    fn groups_leave_brokers_that_do_not_stay_and_follow_their_last_entry() {
+    fn groups_leave_unavailable_brokers_and_follow_their_last_entry() {
         let text = r#"{"controllerEpoch":1,"assignmentVersion":1,"generatedAt":"t","controller":"b-0",
             "brokers":[{"id":"b-0","health":"alive","lastSeen":"t"},{"id":"b-1","health":"draining","lastSeen":"t"},
                 {"id":"b-2","health":"dead","lastSeen":"t"}],
@@ -105,12 +105,12 @@ mod tests {
             file("assignment.json", text),
             file("__consumer_offsets/quiet.json", "{}"),
         ]);
-        assert_eq!(all(&volume, 2), all(&volume, 100));
-        let moved: Vec<_> = all(&volume, 100)
+        assert_eq!(all_moves(&volume, 2), all_moves(&volume, 100));
+        let moved: Vec<_> = all_moves(&volume, 100)
             .iter()
             .map(|one| (one.group_id.to_string(), one.from.clone(), one.to.clone()))
             .collect();
-        let to_the_living = |group: &str, from: &str| {
+        let to_alive = |group: &str, from: &str| {
             (
                 group.to_owned(),
                 Some(Arc::from(from)),
@@ -120,12 +120,12 @@ mod tests {
         assert_eq!(
             moved,
             [
-                to_the_living("dead", "b-2"),
-                to_the_living("drains", "b-1"),
-                to_the_living("no-row", "b-9"),
-                to_the_living("twice", "b-1"),
+                to_alive("dead", "b-2"),
+                to_alive("drains", "b-1"),
+                to_alive("no-row", "b-9"),
+                to_alive("twice", "b-1"),
             ]
         );
-        assert_eq!(all(&Volume::default(), 1), []);
+        assert_eq!(all_moves(&Volume::default(), 1), []);
     }
 }

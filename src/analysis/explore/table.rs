@@ -20,14 +20,14 @@ use crate::protocol::rules::Rules;
 ///
 /// An encoded assignment has two health bits per broker. Above them is one digit per group in base
 /// `brokers + 2`: no entry, an entry with an empty broker id, or an entry for a broker.
-pub(crate) struct Answers {
+pub(crate) struct RuleTable {
     brokers: Vec<Arc<str>>,
     groups: Vec<Arc<str>>,
     pub(super) rules: Rules,
     /// By assignment, then by group.
-    places: Vec<Place>,
+    ownerships: Vec<GroupOwnership>,
     /// By assignment, then by broker.
-    duties: Vec<Duties>,
+    behavior: Vec<BrokerBehavior>,
     /// The result of a recompute, by previous assignment with current health, then by reported
     /// groups.
     recomputed: Vec<u32>,
@@ -35,7 +35,7 @@ pub(crate) struct Answers {
 
 /// The ownership of one group under an assignment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct GroupOwnership {
     /// The coordinator, by entry or else by hash.
     pub(crate) coordinator: Option<u32>,
     /// The broker that the hash selects.
@@ -46,61 +46,61 @@ pub(crate) struct Place {
 
 /// How a broker treats each group under an assignment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Duties {
+pub(crate) struct BrokerBehavior {
     /// Groups whose requests it accepts.
-    pub(crate) accepts: Groups,
+    pub(crate) accepts: GroupSet,
     /// Groups that it lists if they are in memory.
-    pub(crate) lists: Groups,
+    pub(crate) lists: GroupSet,
     /// Groups that it reports if they are in memory.
-    pub(crate) reports: Groups,
+    pub(crate) reports: GroupSet,
     /// Groups that its sweep drops if the previous assignment did not pin them to it.
-    pub(crate) drops: Groups,
+    pub(crate) drops: GroupSet,
     /// Groups that its sweep drops if the previous assignment pinned them to it.
-    pub(crate) drops_entered: Groups,
+    pub(crate) drops_pinned: GroupSet,
 }
 
 /// A bit set of group indexes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Groups(u8);
+pub(crate) struct GroupSet(u8);
 
-impl Answers {
+impl RuleTable {
     /// # Errors
     /// More than [`BROKERS_MAX`] brokers or [`GROUPS_MAX`] groups.
     pub(crate) fn new(brokers: u32, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
         within("brokers", brokers.into(), BROKERS_MAX.into())?;
         within("groups", u64_of(groups.len()), GROUPS_MAX.into())?;
         let ids = (0..brokers).map(|number| Arc::from(format!("kaas-{number}")));
-        let mut answers = Self {
+        let mut table = Self {
             brokers: ids.collect(),
             groups: groups.iter().map(|id| Arc::from(*id)).collect(),
             rules,
-            places: Vec::new(),
-            duties: Vec::new(),
+            ownerships: Vec::new(),
+            behavior: Vec::new(),
             recomputed: Vec::new(),
         };
-        for number in 0..(brokers + 2).pow(u32_of(groups.len())) << answers.health_bits() {
-            answers.ask(number);
+        for number in 0..(brokers + 2).pow(u32_of(groups.len())) << table.health_bits() {
+            table.tabulate(number);
         }
-        Ok(answers)
+        Ok(table)
     }
 
     /// Whether swapping the two groups leaves every table unchanged, as when both hash to the same
     /// broker.
     ///
     /// Brokers are never symmetric, because the hash distinguishes them.
-    pub(crate) fn are_groups_alike(&self) -> bool {
+    pub(crate) fn are_groups_symmetric(&self) -> bool {
         let is_alike = |number: &u32| {
-            let (number, other) = (*number, self.exchanged(*number));
-            let places = self.place(number, 0) == self.place(other, 1)
-                && self.place(number, 1) == self.place(other, 0);
-            let mut reports = (0..1 << GROUPS_MAX).map(Groups);
-            places
+            let (number, other) = (*number, self.swapped(*number));
+            let ownerships = self.ownership(number, 0) == self.ownership(other, 1)
+                && self.ownership(number, 1) == self.ownership(other, 0);
+            let mut reports = (0..1 << GROUPS_MAX).map(GroupSet);
+            ownerships
                 && reports.all(|reported| {
-                    let written = self.exchanged(self.recomputed(number, reported));
-                    written == self.recomputed(other, reported.exchanged())
+                    let written = self.swapped(self.recomputed(number, reported));
+                    written == self.recomputed(other, reported.swapped())
                 })
                 && self.each_broker().all(|broker| {
-                    self.duties(number, broker).exchanged() == self.duties(other, broker)
+                    self.behavior(number, broker).swapped() == self.behavior(other, broker)
                 })
         };
         self.groups.len() == 2
@@ -108,7 +108,7 @@ impl Answers {
     }
 
     /// The assignment with the entries of the two groups swapped.
-    pub(crate) fn exchanged(&self, assignment: u32) -> u32 {
+    pub(crate) fn swapped(&self, assignment: u32) -> u32 {
         let (entries, choices) = (
             assignment >> self.health_bits(),
             u32_of(self.brokers.len()) + 2,
@@ -118,13 +118,13 @@ impl Answers {
     }
 
     /// The assignment that the controller writes next.
-    pub(crate) fn recomputed(&self, assignment: u32, reported: Groups) -> u32 {
+    pub(crate) fn recomputed(&self, assignment: u32, reported: GroupSet) -> u32 {
         let case = usize_of(assignment) << self.groups.len() | usize::from(reported.0);
         self.recomputed.get(case).copied().unwrap_or_default()
     }
 
     /// The assignment with one broker's health replaced.
-    pub(crate) const fn turned(assignment: u32, broker: u32, health: Health) -> u32 {
+    pub(crate) const fn with_health(assignment: u32, broker: u32, health: Health) -> u32 {
         let bits = match health {
             Health::Alive => 0,
             Health::Draining => 1,
@@ -142,19 +142,19 @@ impl Answers {
         }
     }
 
-    pub(crate) fn place(&self, assignment: u32, group: u32) -> Place {
+    pub(crate) fn ownership(&self, assignment: u32, group: u32) -> GroupOwnership {
         let at = usize_of(assignment) * self.groups.len() + usize_of(group);
-        self.places.get(at).copied().unwrap_or_default()
+        self.ownerships.get(at).copied().unwrap_or_default()
     }
 
-    pub(crate) fn duties(&self, assignment: u32, broker: u32) -> Duties {
+    pub(crate) fn behavior(&self, assignment: u32, broker: u32) -> BrokerBehavior {
         let at = usize_of(assignment) * self.brokers.len() + usize_of(broker);
-        self.duties.get(at).copied().unwrap_or_default()
+        self.behavior.get(at).copied().unwrap_or_default()
     }
 
     /// The broker that the hash selects when all brokers are alive.
     pub(crate) fn home(&self, group: u32) -> Option<u32> {
-        self.place(0, group).by_hash
+        self.ownership(0, group).by_hash
     }
 
     /// The id of a broker.
@@ -168,9 +168,9 @@ impl Answers {
     }
 
     /// The ids of these groups.
-    pub(crate) fn ids(&self, groups: Groups) -> BTreeSet<Arc<str>> {
+    pub(crate) fn ids(&self, groups: GroupSet) -> BTreeSet<Arc<str>> {
         let ids = self.each_group().zip(&self.groups);
-        ids.filter(|(group, _)| groups.has(*group))
+        ids.filter(|(group, _)| groups.contains(*group))
             .map(|(_, id)| id.clone())
             .collect()
     }
@@ -190,8 +190,8 @@ impl Answers {
     fn assignment(&self, number: u32) -> Assignment {
         let of = |health| -> BTreeSet<Arc<str>> {
             let brokers = self.each_broker().zip(&self.brokers);
-            let those = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
-            those.map(|(_, id)| id.clone()).collect()
+            let other = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
+            other.map(|(_, id)| id.clone()).collect()
         };
         let (alive, draining) = (of(Health::Alive), of(Health::Draining));
         let registered = self.brokers.iter().cloned().collect();
@@ -214,7 +214,7 @@ impl Answers {
     }
 
     /// Runs the controller and returns the encoded entries of its result.
-    fn recompute(&self, before: &Assignment, reported: Groups) -> u32 {
+    fn recompute(&self, before: &Assignment, reported: GroupSet) -> u32 {
         let inputs = Inputs {
             previous: Some(before),
             rows: before.brokers.clone(),
@@ -241,17 +241,17 @@ impl Answers {
     }
 
     /// Appends the results for one assignment to the tables.
-    fn ask(&mut self, number: u32) {
+    fn tabulate(&mut self, number: u32) {
         let assignment = self.assignment(number);
         for reported in 0..1 << self.groups.len() {
-            let entries = self.recompute(&assignment, Groups(reported));
+            let entries = self.recompute(&assignment, GroupSet(reported));
             let health = number & ((1 << self.health_bits()) - 1);
             self.recomputed.push(entries << self.health_bits() | health);
         }
         let view = &View::new(Arc::new(assignment), &self.rules);
         for id in &self.groups {
             let owner = view.owner(id);
-            self.places.push(Place {
+            self.ownerships.push(GroupOwnership {
                 coordinator: owner.broker.and_then(|broker| self.number_of(broker)),
                 by_hash: owner.hash_broker.and_then(|broker| self.number_of(broker)),
                 entry: view.entry(id).map(|broker| self.number_of(broker)),
@@ -262,24 +262,24 @@ impl Answers {
             broker.swap(Arc::new(view.clone()));
             let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
             broker.resident = Arc::new(memory.collect());
-            let entered = self.groups.iter().map(|group| entry_of(group, id.clone()));
-            let entered = Assignment {
-                consumer_groups: entered.collect(),
+            let pinned = self.groups.iter().map(|group| entry_of(group, id.clone()));
+            let pinned = Assignment {
+                consumer_groups: pinned.collect(),
                 ..Assignment::default()
             };
-            let entered = View::new(Arc::new(entered), &self.rules);
+            let pinned = View::new(Arc::new(pinned), &self.rules);
             let drops = |previous| {
                 let taken =
                     takeover::sweep(id, broker.resident.keys(), previous, view, &self.rules);
                 self.set(|group| taken.lost.iter().any(|(lost, _)| lost == group))
             };
             let (lists, reports) = (broker.list(self.rules.read_filter), broker.report());
-            self.duties.push(Duties {
+            self.behavior.push(BrokerBehavior {
                 accepts: self.set(|group| broker.accepts(group)),
                 lists: self.set(|group| lists.contains(group)),
                 reports: self.set(|group| reports.contains(group)),
                 drops: drops(None),
-                drops_entered: drops(Some(&entered)),
+                drops_pinned: drops(Some(&pinned)),
             });
         }
     }
@@ -289,11 +289,11 @@ impl Answers {
         Some(u32_of(number))
     }
 
-    fn set(&self, holds: impl Fn(&Arc<str>) -> bool) -> Groups {
+    fn set(&self, holds: impl Fn(&Arc<str>) -> bool) -> GroupSet {
         let groups = self.each_group().zip(&self.groups);
-        let those = groups.filter(|(_, id)| holds(id));
-        those.fold(Groups::default(), |set, (group, _)| {
-            set.and(Groups::only(group))
+        let other = groups.filter(|(_, id)| holds(id));
+        other.fold(GroupSet::default(), |set, (group, _)| {
+            set.union(GroupSet::only(group))
         })
     }
 }
@@ -308,21 +308,21 @@ fn entry_of(group: &Arc<str>, broker: Arc<str>) -> GroupEntry {
     }
 }
 
-impl Duties {
-    fn exchanged(self) -> Self {
+impl BrokerBehavior {
+    fn swapped(self) -> Self {
         Self {
-            accepts: self.accepts.exchanged(),
-            lists: self.lists.exchanged(),
-            reports: self.reports.exchanged(),
-            drops: self.drops.exchanged(),
-            drops_entered: self.drops_entered.exchanged(),
+            accepts: self.accepts.swapped(),
+            lists: self.lists.swapped(),
+            reports: self.reports.swapped(),
+            drops: self.drops.swapped(),
+            drops_pinned: self.drops_pinned.swapped(),
         }
     }
 }
 
-impl Groups {
+impl GroupSet {
     /// The set with the two groups swapped.
-    pub(crate) const fn exchanged(self) -> Self {
+    pub(crate) const fn swapped(self) -> Self {
         Self((self.0 & 1) << 1 | self.0 >> 1)
     }
 
@@ -341,7 +341,7 @@ impl Groups {
         Self(u8::try_from(bits).unwrap_or_default())
     }
 
-    pub(crate) const fn has(self, group: u32) -> bool {
+    pub(crate) const fn contains(self, group: u32) -> bool {
         self.0 >> group & 1 == 1
     }
 
@@ -349,16 +349,16 @@ impl Groups {
         self.0 == 0
     }
 
-    pub(crate) const fn and(self, those: Self) -> Self {
-        Self(self.0 | those.0)
+    pub(crate) const fn union(self, other: Self) -> Self {
+        Self(self.0 | other.0)
     }
 
-    pub(crate) const fn among(self, those: Self) -> Self {
-        Self(self.0 & those.0)
+    pub(crate) const fn intersection(self, other: Self) -> Self {
+        Self(self.0 & other.0)
     }
 
-    pub(crate) const fn less(self, those: Self) -> Self {
-        Self(self.0 & !those.0)
+    pub(crate) const fn difference(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
     }
 }
 

@@ -6,20 +6,20 @@
 use std::collections::BTreeMap;
 use std::io::Read;
 
-use super::place::Place;
+use super::location::EntryLocation;
 use super::{Entry, Limits, Problem, Refusal};
 use crate::base::cast::u64_of;
 use crate::input::policy::{Budget, may_open};
 use crate::input::volume::FileKind;
 
 /// The entries read so far, grouped by the root directory of their volume.
-pub struct Found {
+pub struct Collector {
     budget: Budget,
     volumes: BTreeMap<String, BTreeMap<String, Entry>>,
     has_cluster: bool,
 }
 
-impl Found {
+impl Collector {
     pub const fn new(limits: Limits) -> Self {
         Self {
             budget: Budget::new(limits),
@@ -29,36 +29,36 @@ impl Found {
     }
 
     /// Locates an entry by name. Returns `None` if the entry should be skipped.
-    pub fn place(&self, name: &[u8]) -> Option<Place> {
-        Place::of(name).filter(|place| place.is_cluster || !self.has_cluster)
+    pub fn locate(&self, name: &[u8]) -> Option<EntryLocation> {
+        EntryLocation::of(name).filter(|location| location.is_cluster || !self.has_cluster)
     }
 
     /// Adds an entry. An error means that a limit was reached and reading must stop.
-    pub fn take(
+    pub fn add(
         &mut self,
-        place: Place,
+        location: EntryLocation,
         kind: Result<FileKind, Problem>,
         size: u64,
         content: &mut dyn Read,
     ) -> Result<(), Problem> {
-        if place.is_cluster && !self.has_cluster {
+        if location.is_cluster && !self.has_cluster {
             *self = Self {
                 has_cluster: true,
                 ..Self::new(self.budget.limits())
             };
         }
-        let is_refused = place.problem.is_some();
-        let kind = place.problem.map_or(kind, Err);
-        if place.path.is_empty() {
-            if kind == Ok(FileKind::Dir) && !self.volumes.contains_key(&place.root) {
-                self.budget.admit_name(u64_of(place.root.len()))?;
-                self.volumes.insert(place.root, BTreeMap::new());
+        let has_bad_name = location.problem.is_some();
+        let kind = location.problem.map_or(kind, Err);
+        if location.path.is_empty() {
+            if kind == Ok(FileKind::Dir) && !self.volumes.contains_key(&location.root) {
+                self.budget.admit_name(u64_of(location.root.len()))?;
+                self.volumes.insert(location.root, BTreeMap::new());
             }
             return Ok(());
         }
-        if let Some(known) = self.entry(&place.root, &place.path) {
+        if let Some(known) = self.entry(&location.root, &location.path) {
             let is_dir = kind == Ok(FileKind::Dir) && known.kind == FileKind::Dir;
-            if is_dir || is_refused {
+            if is_dir || has_bad_name {
                 return Ok(());
             }
             // An entry with an unsafe path must not shadow the regular entry of the same name.
@@ -69,36 +69,37 @@ impl Found {
             }
         }
         let (kind, text) = match kind {
-            Ok(FileKind::File) if may_open(&place.path) => {
-                (FileKind::File, self.text(size, content).map(Some))
+            Ok(FileKind::File) if may_open(&location.path) => {
+                (FileKind::File, self.read_text(size, content).map(Some))
             }
             Ok(kind) => (kind, Ok(None)),
             Err(problem) => (FileKind::File, Err(problem)),
         };
-        if !is_refused {
-            self.folders_above(&place.root, &place.path)?;
+        if !has_bad_name {
+            self.add_parents(&location.root, &location.path)?;
         }
-        self.list(&place.root, place.path, kind, text)
+        self.insert(&location.root, location.path, kind, text)
     }
 
     /// Returns the entries of the single volume. `truncation` is the reason reading stopped early,
     /// if it did.
-    pub fn finish(self, ended: Option<Problem>) -> Result<Vec<Entry>, Refusal> {
+    pub fn finish(self, truncation: Option<Problem>) -> Result<Vec<Entry>, Refusal> {
         if self.volumes.len() > 1 {
             let folders = self.volumes.into_keys();
             return Err(Refusal::Several {
-                folders: folders.take(FOLDERS_NAMED).collect(),
+                folders: folders.take(ROOTS_REPORTED_MAX).collect(),
             });
         }
         let Some((_, entries)) = self.volumes.into_iter().next() else {
-            return Err(ended.map_or(Refusal::NoVolume, |problem| Refusal::Unread { problem }));
+            return Err(truncation.map_or(Refusal::NoVolume, |problem| Refusal::Unread { problem }));
         };
-        let about_all = ended.map(|problem| entry(".".to_owned(), FileKind::Dir, Err(problem)));
+        let root_entry =
+            truncation.map(|problem| entry(".".to_owned(), FileKind::Dir, Err(problem)));
         let entries = entries.into_values();
-        Ok(about_all.into_iter().chain(entries).collect())
+        Ok(root_entry.into_iter().chain(entries).collect())
     }
 
-    fn text(&mut self, size: u64, content: &mut dyn Read) -> Result<String, Problem> {
+    fn read_text(&mut self, size: u64, content: &mut dyn Read) -> Result<String, Problem> {
         self.budget.check_file(size)?;
         let mut bytes = Vec::new();
         // The declared size is untrusted.
@@ -112,19 +113,19 @@ impl Found {
     }
 
     /// Adds the parent directories of `path`, which archives may omit.
-    fn folders_above(&mut self, root: &str, path: &str) -> Result<(), Problem> {
+    fn add_parents(&mut self, root: &str, path: &str) -> Result<(), Problem> {
         let mut rest = path;
         while let Some((folder, _)) = rest.rsplit_once('/') {
             if self.entry(root, folder).is_some() {
                 break;
             }
-            self.list(root, folder.to_owned(), FileKind::Dir, Ok(None))?;
+            self.insert(root, folder.to_owned(), FileKind::Dir, Ok(None))?;
             rest = folder;
         }
         Ok(())
     }
 
-    fn list(
+    fn insert(
         &mut self,
         root: &str,
         path: String,
@@ -155,4 +156,4 @@ fn entry(path: String, kind: FileKind, text: Result<Option<String>, Problem>) ->
     }
 }
 
-const FOLDERS_NAMED: usize = 10;
+const ROOTS_REPORTED_MAX: usize = 10;

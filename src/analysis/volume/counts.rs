@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::volume::findings::Items;
+use crate::analysis::volume::findings::ItemList;
 use crate::analysis::volume::groups::Group;
 use crate::analysis::volume::report::{Totals, file_report};
 use crate::base::cast::usize_of;
@@ -13,7 +13,7 @@ use crate::kaas::routing::Brokers;
 
 /// Running counts over the groups added so far.
 #[derive(Default)]
-pub(crate) struct Tally {
+pub(crate) struct GroupCounts {
     /// Group totals. The transaction and finding counts stay 0.
     pub totals: Totals,
     /// Load per coordinator, including brokers that appear only in entries.
@@ -21,11 +21,11 @@ pub(crate) struct Tally {
     /// Groups pinned to a dead or unlisted broker.
     pub unserved_entries: u32,
     /// Groups placed by hash.
-    pub by_hash: Items,
+    pub by_hash: ItemList,
     /// Groups placed by hash on a fallback broker, keyed by the slots of (home, fallback).
-    pub on_fallback: BTreeMap<(u32, u32), Items>,
+    pub on_fallback: BTreeMap<(u32, u32), ItemList>,
     /// The projected load of each dead or draining broker once it is alive again.
-    pub returns: Vec<Return>,
+    pub projections: Vec<ProjectedLoad>,
 }
 
 /// The number of groups that one broker coordinates.
@@ -38,7 +38,7 @@ pub(crate) struct Load {
 }
 
 /// The projected load of a dead or draining broker once it is alive again.
-pub(crate) struct Return {
+pub(crate) struct ProjectedLoad {
     /// Broker id.
     pub broker: String,
     /// Current health.
@@ -49,16 +49,16 @@ pub(crate) struct Return {
     pub groups: u32,
 }
 
-impl Tally {
+impl GroupCounts {
     /// Starts with no groups.
     pub fn new(view: Option<&View>) -> Self {
-        let ids = view.map(distinct).unwrap_or_default();
+        let ids = view.map(distinct_brokers).unwrap_or_default();
         // Bounded because each projection hashes every group.
         let ids = ids.into_iter().take(usize_of(BROKERS_MAX));
-        let back = ids.filter_map(|id| {
+        let projection = ids.filter_map(|id| {
             let view = view?;
             let health = view.health(id).filter(|health| *health != Health::Alive)?;
-            Some(Return {
+            Some(ProjectedLoad {
                 broker: id.to_owned(),
                 health,
                 brokers: view.brokers().clone().with_alive(id, true),
@@ -66,7 +66,7 @@ impl Tally {
             })
         });
         Self {
-            returns: back.collect(),
+            projections: projection.collect(),
             ..Self::default()
         }
     }
@@ -98,14 +98,15 @@ impl Tally {
             load.groups += 1;
             load.explicit += u32::from(is_explicit);
         }
-        for back in &mut self.returns {
+        for projection in &mut self.projections {
             let coordinates = if is_explicit {
-                owner.broker == Some(&back.broker)
+                owner.broker == Some(&projection.broker)
             } else {
-                let route = back.brokers.route(group.id);
-                route.coordinator.and_then(|at| back.brokers.id(at)) == Some(&back.broker)
+                let route = projection.brokers.route(group.id);
+                route.coordinator.and_then(|at| projection.brokers.id(at))
+                    == Some(&projection.broker)
             };
-            back.groups += u32::from(coordinates);
+            projection.groups += u32::from(coordinates);
         }
         if is_explicit {
             self.unserved_entries += u32::from(!is_served);
@@ -124,7 +125,7 @@ impl Tally {
 }
 
 /// Broker ids in slot order, without duplicates.
-pub(crate) fn distinct(view: &View) -> Vec<&str> {
+pub(crate) fn distinct_brokers(view: &View) -> Vec<&str> {
     let mut ids: Vec<&str> = view.brokers().ids().iter().map(String::as_str).collect();
     ids.dedup();
     ids

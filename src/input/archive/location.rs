@@ -7,7 +7,7 @@ use crate::base::cast::u64_of;
 use crate::input::policy::{PATH_BYTES_MAX, ROOT_DIR, is_at_top};
 
 /// The position of an archive entry in a volume.
-pub struct Place {
+pub struct EntryLocation {
     /// The volume's root directory in the archive.
     pub root: String,
     /// Whether the root is named `__cluster`. Other roots are used only if the archive has no such
@@ -19,7 +19,7 @@ pub struct Place {
     pub problem: Option<Problem>,
 }
 
-impl Place {
+impl EntryLocation {
     /// Returns `None` for entries outside any volume and for files unrelated to coordination, such
     /// as credentials.
     pub fn of(name: &[u8]) -> Option<Self> {
@@ -36,7 +36,7 @@ impl Place {
                 Ok(part) => parts.push(part.to_owned()),
                 Err(_) => {
                     problem = Some(Problem::Name);
-                    parts.push(with_bytes(part));
+                    parts.push(lossy_with_hex(part));
                 }
             }
         }
@@ -72,7 +72,7 @@ impl Place {
 }
 
 /// Renders a name that is not UTF-8. The hex bytes keep distinct names distinct.
-fn with_bytes(name: &[u8]) -> String {
+fn lossy_with_hex(name: &[u8]) -> String {
     let mut shown = String::from_utf8_lossy(name).into_owned();
     shown.push_str(" (");
     for byte in name {
@@ -88,10 +88,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_volume_is_found_wherever_it_lies() {
+    fn locates_the_volume_at_any_depth() {
         let cluster = |root, path| Some((root, true, path));
         let other = |root, path| Some((root, false, path));
-        let places = [
+        let cases = [
             ("__cluster", cluster("__cluster", "")),
             (
                 "./__cluster/assignment.json",
@@ -123,17 +123,21 @@ mod tests {
             ("", None),
             ("/", None),
         ];
-        for (name, expected) in places {
-            let place = Place::of(name.as_bytes());
-            let found = place
-                .as_ref()
-                .map(|place| (place.root.as_str(), place.is_cluster, place.path.as_str()));
-            assert_eq!(found, expected, "{name}");
+        for (name, expected) in cases {
+            let location = EntryLocation::of(name.as_bytes());
+            let actual = location.as_ref().map(|location| {
+                (
+                    location.root.as_str(),
+                    location.is_cluster,
+                    location.path.as_str(),
+                )
+            });
+            assert_eq!(actual, expected, "{name}");
         }
     }
 
     #[test]
-    fn a_name_that_leads_elsewhere_is_refused() {
+    fn rejects_unsafe_names() {
         let long = format!(
             "__cluster/__consumer_offsets/{}.json",
             "x".repeat(PATH_BYTES_MAX)
@@ -150,7 +154,7 @@ mod tests {
             (long.as_bytes(), Problem::LongName { limit }),
         ];
         for (name, problem) in names {
-            assert_eq!(Place::of(name).unwrap().problem, Some(problem));
+            assert_eq!(EntryLocation::of(name).unwrap().problem, Some(problem));
         }
     }
 }

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::bill::Many;
+use super::bill::GroupCount;
 use super::{Active, Change, Known};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::hash::fnv1a_32;
@@ -32,7 +32,7 @@ struct Group<'g> {
     has_members: bool,
     hash: u64,
     /// Identifies the sequence of brokers in the group's entries.
-    named: usize,
+    pinned_to: usize,
     partitions: u64,
 }
 
@@ -47,13 +47,16 @@ impl<'g> Groups<'g> {
 
         let mut all = Vec::new();
         let mut numbers: BTreeMap<Vec<&str>, usize> = BTreeMap::new();
-        for alike in ids.chunk_by(|left, right| left.0 == right.0) {
-            let Some((id, _)) = alike.first() else {
+        for occurrences in ids.chunk_by(|left, right| left.0 == right.0) {
+            let Some((id, _)) = occurrences.first() else {
                 continue;
             };
-            let named: Vec<&str> = alike.iter().filter_map(|(_, broker)| *broker).collect();
+            let pinned_to: Vec<&str> = occurrences
+                .iter()
+                .filter_map(|(_, broker)| *broker)
+                .collect();
             let has_members = match known.active {
-                Active::Entries => !named.is_empty(),
+                Active::Entries => !pinned_to.is_empty(),
                 Active::All => true,
                 Active::These(these) => these.contains(&***id),
             };
@@ -62,7 +65,7 @@ impl<'g> Groups<'g> {
                 id,
                 has_members,
                 hash: u64::from(fnv1a_32(id.as_bytes())),
-                named: *numbers.entry(named).or_insert(next),
+                pinned_to: *numbers.entry(pinned_to).or_insert(next),
                 partitions: known
                     .partitions
                     .get(&***id)
@@ -88,50 +91,52 @@ impl<'g> Groups<'g> {
 }
 
 /// The equivalence classes of a plan's groups.
-pub(super) struct Kinds<'g> {
+pub(super) struct GroupClasses<'g> {
     pub(super) groups: &'g Groups<'g>,
     /// See [`hash_period`].
-    pub(super) cycle: Option<u64>,
+    pub(super) period: Option<u64>,
     /// The first group of each class, with the size of the class.
-    pub(super) played: BTreeMap<Arc<str>, Many>,
+    pub(super) representatives: BTreeMap<Arc<str>, GroupCount>,
     /// The representatives that have members.
     pub(super) active: Vec<Arc<str>>,
     /// The initial assignment, reduced to the entries of representatives.
     pub(super) start: Assignment,
     /// The class index of each group.
-    like: Vec<usize>,
+    class_of: Vec<usize>,
 }
 
-impl<'g> Kinds<'g> {
-    pub(super) fn of(groups: &'g Groups<'g>, cycle: Option<u64>) -> Self {
-        let mut firsts: Vec<(&Group<'_>, Many)> = Vec::new();
-        let mut places: BTreeMap<(bool, u64, usize), usize> = BTreeMap::new();
-        let place = |(at, group): (u64, &'g Group<'_>)| {
-            let falls = cycle.map_or(at, |cycle| group.hash % cycle);
-            let next = firsts.len();
-            let kind = (group.has_members, falls, group.named);
-            let place = *places.entry(kind).or_insert(next);
-            if place == next {
-                firsts.push((group, Many::default()));
+impl<'g> GroupClasses<'g> {
+    pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
+        let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
+        let mut class_indexes: BTreeMap<(bool, u64, usize), usize> = BTreeMap::new();
+        let class = |(at, group): (u64, &'g Group<'_>)| {
+            let residue = period.map_or(at, |period| group.hash % period);
+            let next = members.len();
+            let key = (group.has_members, residue, group.pinned_to);
+            let class = *class_indexes.entry(key).or_insert(next);
+            if class == next {
+                members.push((group, GroupCount::default()));
             }
-            if let Some((_, many)) = firsts.get_mut(place) {
-                many.add(Many {
+            if let Some((_, size)) = members.get_mut(class) {
+                size.add(GroupCount {
                     groups: 1,
                     partitions: group.partitions,
                 });
             }
-            place
+            class
         };
-        let like: Vec<usize> = (0..).zip(&groups.all).map(place).collect();
+        let class_of: Vec<usize> = (0..).zip(&groups.all).map(class).collect();
         let given = groups.given;
-        let played = firsts.iter().map(|(group, many)| (group.id.clone(), *many));
-        let active = firsts.iter().filter(|(group, _)| group.has_members);
-        let played: BTreeMap<Arc<str>, Many> = played.collect();
+        let representatives = members
+            .iter()
+            .map(|(group, size)| (group.id.clone(), *size));
+        let active = members.iter().filter(|(group, _)| group.has_members);
+        let representatives: BTreeMap<Arc<str>, GroupCount> = representatives.collect();
         let entries = given.consumer_groups.iter();
-        let entries = entries.filter(|entry| played.contains_key(&entry.group_id));
+        let entries = entries.filter(|entry| representatives.contains_key(&entry.group_id));
         let entries = entries.cloned().collect();
         Self {
-            played,
+            representatives,
             active: active.map(|(group, _)| group.id.clone()).collect(),
             start: Assignment {
                 controller_epoch: given.controller_epoch,
@@ -143,8 +148,8 @@ impl<'g> Kinds<'g> {
                 ..Assignment::default()
             },
             groups,
-            cycle,
-            like,
+            period,
+            class_of,
         }
     }
 
@@ -153,25 +158,25 @@ impl<'g> Kinds<'g> {
     }
 
     /// The total number of groups in the classes of these representatives.
-    pub(super) fn like<'i>(&self, groups: impl IntoIterator<Item = &'i Arc<str>>) -> u32 {
+    pub(super) fn group_count<'i>(&self, groups: impl IntoIterator<Item = &'i Arc<str>>) -> u32 {
         let counts = groups
             .into_iter()
-            .filter_map(|group| self.played.get(group));
-        counts.map(|many| many.groups).sum()
+            .filter_map(|group| self.representatives.get(group));
+        counts.map(|size| size.groups).sum()
     }
 
     /// Expands the moves of representatives, sorted by id, to the moves of all groups.
-    pub(super) fn each(&self, played: &[Move]) -> Vec<Move> {
+    pub(super) fn expand_moves(&self, representatives: &[Move]) -> Vec<Move> {
         // Id order equals class order, because each representative is the first group of its class.
-        let mut moves = played.iter().peekable();
-        let handovers = self.played.keys().map(|group| {
+        let mut moves = representatives.iter().peekable();
+        let handovers = self.representatives.keys().map(|group| {
             let moved = moves.next_if(|moved| moved.group_id == *group)?;
             Some(&moved.handover)
         });
         let handovers: Vec<_> = handovers.collect();
-        let all = self.groups.all.iter().zip(&self.like);
-        let all = all.filter_map(|(group, place)| {
-            let handover = (*handovers.get(*place)?)?;
+        let all = self.groups.all.iter().zip(&self.class_of);
+        let all = all.filter_map(|(group, class)| {
+            let handover = (*handovers.get(*class)?)?;
             Some(Move {
                 group_id: group.id.clone(),
                 handover: handover.clone(),
@@ -185,8 +190,8 @@ impl<'g> Kinds<'g> {
 /// congruent modulo this value always share a slot.
 ///
 /// Returns `None` if the rules use more of the group id than its hash.
-pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Option<u64> {
-    let mut followed = vec![*rules];
+pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules) -> Option<u64> {
+    let mut rule_sets = vec![*rules];
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
     for change in changes {
         match change {
@@ -198,13 +203,13 @@ pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Op
             Change::Remove { .. } => gone += 1,
             Change::Add { .. } => added += 1,
             Change::Rule { rule, variant } => {
-                let mut next = *followed.last()?;
+                let mut next = *rule_sets.last()?;
                 next.set(rule, variant)?;
-                followed.push(next);
+                rule_sets.push(next);
             }
         }
     }
-    let any = |is: fn(&Rules) -> bool| followed.iter().any(is);
+    let any = |is: fn(&Rules) -> bool| rule_sets.iter().any(is);
     if any(|rules| rules.first_entry != FirstEntry::default()) {
         return None;
     }
@@ -225,11 +230,11 @@ pub(super) fn cycle(given: &Assignment, changes: &[Change], rules: &Rules) -> Op
     }
     let divisors = u64_of(least.saturating_sub(gone).max(1))..=u64_of(most + added);
     let divisors = divisors.take(usize_of(BROKERS_MAX));
-    Some(divisors.fold(1, |cycle: u64, divisor| {
-        let multiples = (1..=divisor).map(|times| cycle * times);
+    Some(divisors.fold(1, |period: u64, divisor| {
+        let multiples = (1..=divisor).map(|times| period * times);
         let common = multiples.filter(|multiple| multiple % divisor == 0).min();
         // Hashes have 32 bits.
-        common.unwrap_or(cycle).min(1 << 32)
+        common.unwrap_or(period).min(1 << 32)
     }))
 }
 
@@ -239,7 +244,7 @@ mod tests {
     use crate::kaas::assignment::BrokerRow;
 
     #[test]
-    fn a_broker_with_several_rows_is_one_of_those_alive() {
+    fn duplicated_broker_counts_once_among_the_alive() {
         let row = |id: &str| BrokerRow {
             id: id.to_owned(),
             health: Health::Alive,
@@ -251,8 +256,8 @@ mod tests {
             ..Assignment::default()
         };
         let mut rules = Rules::default();
-        assert_eq!(cycle(&given, &[], &rules), Some(60));
+        assert_eq!(hash_period(&given, &[], &rules), Some(60));
         rules.divisor = Divisor::AliveCount;
-        assert_eq!(cycle(&given, &[], &rules), Some(60));
+        assert_eq!(hash_period(&given, &[], &rules), Some(60));
     }
 }
