@@ -1,6 +1,6 @@
 //! Evaluates every single change to the brokers or to a group's entry.
 
-use super::{Change, candidates, coordinator_after, coordinator_under};
+use super::counterfactuals::{Change, candidates, coordinator_after, coordinator_under};
 use crate::kaas::assignment::{BrokerRow, GroupEntry, Health};
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;

@@ -10,13 +10,16 @@
 mod event;
 mod model;
 mod replay;
+mod state;
 mod table;
 mod walk;
 
 pub use event::Event;
-pub(crate) use model::{BrokerState, Transition};
-pub use model::{Model, State};
+pub use model::Model;
+pub(crate) use model::Transition;
 use serde::{Serialize, Serializer};
+pub(crate) use state::BrokerState;
+pub use state::State;
 pub(crate) use table::{GroupSet, RuleTable};
 pub use walk::Walk;
 

@@ -1,7 +1,7 @@
 //! Converts a trace of the abstract model into a scenario for the full simulation.
 
 use super::event::Event;
-use super::model::State;
+use super::state::State;
 use super::table::RuleTable;
 use crate::base::json::Json;
 use crate::kaas::assignment::Health;

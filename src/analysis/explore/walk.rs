@@ -1,7 +1,8 @@
 //! Random walks through models too large to search, with shrinking of counterexamples.
 
 use super::event::Event;
-use super::model::{Model, State, Transition};
+use super::model::{Model, Transition};
+use super::state::State;
 use super::{Verdict, replay};
 use crate::analysis::invariant::{INVARIANTS, Invariant};
 use crate::base::cast::{u32_of, usize_of};

@@ -2,6 +2,7 @@
 
 pub mod bill;
 mod classes;
+mod order;
 mod play;
 mod rollout;
 
@@ -13,8 +14,9 @@ use serde::Serialize;
 
 use self::bill::Impact;
 use self::classes::{GroupClasses, Groups, hash_period};
+pub use self::order::{Order, cheapest_order};
 use self::play::simulate;
-pub use self::rollout::{Known, Order, Rollout, Wrong, cheapest_order, rollout, rollout_as_given};
+pub use self::rollout::{Known, Rollout, Wrong, rollout, rollout_as_given};
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::kaas::assignment::Assignment;

@@ -6,13 +6,14 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups, hash_period};
+use super::order::{Order, search_orders};
 use super::play::simulate;
-use super::{Active, Change, Load, Plan, Which, full_plan};
-use crate::base::cast::{u32_of, u64_of, usize_of};
+use super::{Active, Change, Plan, full_plan};
+use crate::base::cast::u64_of;
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
-use crate::kaas::assignment::{Assignment, Health};
+use crate::kaas::assignment::Assignment;
 use crate::kaas::command::Setup;
 use crate::protocol::rules::wrong_variants;
 
@@ -56,20 +57,6 @@ pub struct Wrong {
     pub moves: Option<u32>,
     /// The peak number of groups without a running coordinator.
     pub unserved: Option<u32>,
-    /// A one-sentence summary.
-    #[serde(serialize_with = "Message::as_text")]
-    pub text: Message,
-}
-
-/// The restart order with the fewest moves.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Order {
-    /// The brokers in restart order. The requested order wins ties.
-    pub brokers: Vec<String>,
-    /// Total moves over all steps.
-    pub moves: u32,
-    /// Whether all permutations were tried, rather than only the orders by slot and by load.
-    pub exhaustive: bool,
     /// A one-sentence summary.
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
@@ -175,129 +162,12 @@ fn compare_variants(
 }
 
 /// An upper bound on the joins needed to simulate a plan `times` times.
-fn estimated_joins(classes: usize, plan: &Plan, times: usize) -> u64 {
+pub(super) fn estimated_joins(classes: usize, plan: &Plan, times: usize) -> u64 {
     let steps = u64_of(plan.steps.len());
     u64_of(classes)
         .saturating_mul(steps)
         .saturating_mul(u64_of(times))
 }
 
-/// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
-///
-/// # Errors
-/// See [`plan`](super::plan).
-pub fn cheapest_order(
-    known: &Known<'_>,
-    changes: &[Change],
-    setup: &Setup,
-) -> Result<Option<Order>, ModelError> {
-    search_orders(&Groups::of(known), changes, setup)
-}
-
-fn search_orders(
-    groups: &Groups<'_>,
-    changes: &[Change],
-    setup: &Setup,
-) -> Result<Option<Order>, ModelError> {
-    let Some((
-        Change::Restart {
-            restart,
-            how,
-            batch,
-        },
-        later,
-    )) = changes.split_first()
-    else {
-        return Ok(None);
-    };
-    let given = match restart {
-        Which::All(_) => running_brokers(groups.given),
-        Which::These(ids) => ids.clone(),
-    };
-    if given.len() <= usize_of(batch.get()) {
-        return Ok(None);
-    }
-    let classes = GroupClasses::of(groups, hash_period(groups.given, changes, &setup.rules));
-    let plan = simulate(&classes, changes, setup)?;
-    let exhaustive = given.len() <= PERMUTED_MAX;
-    let orders = if exhaustive {
-        permutations(&given)
-    } else {
-        heuristic_orders(&given, &plan.load)
-    };
-    if estimated_joins(classes.representatives.len(), &plan, orders.len()) > JOINS_MAX {
-        return Ok(None);
-    }
-    let (mut best, mut moves) = (&given, plan.moves);
-    for order in &orders {
-        let restart = Change::Restart {
-            restart: Which::These(order.clone()),
-            how: *how,
-            batch: *batch,
-        };
-        let changes = [&[restart], later].concat();
-        let simulated = simulate(&classes, &changes, setup)?;
-        if simulated.moves < moves {
-            (best, moves) = (order, simulated.moves);
-        }
-    }
-    let key = if moves < plan.moves {
-        keys::PLAN_ORDER_BETTER
-    } else {
-        keys::PLAN_ORDER_BEST
-    };
-    Ok(Some(Order {
-        text: Message::new(key)
-            .with("order", best.join(", "))
-            .with("moves", moves)
-            .with("instead", plan.moves)
-            .with("orders", u32_of(orders.len()))
-            .with("which", if exhaustive { "all" } else { "simple" }),
-        brokers: best.clone(),
-        moves,
-        exhaustive,
-    }))
-}
-
-/// Alive and draining brokers in slot order. If a broker is listed more than once, the last record
-/// wins.
-fn running_brokers(assignment: &Assignment) -> Vec<String> {
-    let mut running: BTreeMap<&String, bool> = BTreeMap::new();
-    for row in &assignment.brokers {
-        running.insert(&row.id, row.health != Health::Dead);
-    }
-    let running = running.iter().filter(|(_, runs)| **runs);
-    running.map(|(id, _)| (*id).clone()).collect()
-}
-
-fn permutations(ids: &[String]) -> Vec<Vec<String>> {
-    if ids.is_empty() {
-        return vec![Vec::new()];
-    }
-    let firsts = ids.iter().enumerate();
-    let orders = firsts.flat_map(|(at, first)| {
-        let mut others = ids.to_vec();
-        others.remove(at);
-        let later = permutations(&others).into_iter();
-        later.map(move |later| [std::slice::from_ref(first), &later].concat())
-    });
-    orders.collect()
-}
-
-/// The orders by slot and by load, descending and ascending.
-fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
-    let groups: BTreeMap<&str, u32> = load
-        .iter()
-        .map(|load| (&*load.broker, load.groups()))
-        .collect();
-    let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
-    by_slot.sort();
-    by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
-    let reversed = |ids: &Vec<String>| ids.iter().rev().cloned().collect();
-    vec![reversed(&by_slot), reversed(&by_load), by_slot, by_load]
-}
-
-/// Up to this many brokers, all permutations (120) are tried.
-const PERMUTED_MAX: usize = 5;
 /// Limit on classes × steps simulated for one rule variant, or for all restart orders together.
-const JOINS_MAX: u64 = 100_000;
+pub(super) const JOINS_MAX: u64 = 100_000;

@@ -2,12 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use super::*;
-use crate::analysis::volume::counts::{ProjectedLoad, distinct_brokers};
-use crate::analysis::volume::groups::{EntryIndexes, entries_by_group};
+use super::Finding;
+use super::catalog::*;
+use crate::analysis::volume::counts::{GroupCounts, ProjectedLoad, distinct_brokers};
+use crate::analysis::volume::groups::{EntryIndexes, Group, entries_by_group};
 use crate::base::cast::{u32_of, usize_of};
-use crate::input::volume::{AssignmentFile, StrayKind};
+use crate::base::json::{Json, JsonError, Path};
+use crate::base::messages::keys;
+use crate::input::volume::{AssignmentFile, Content, StrayKind, Volume};
 use crate::kaas::assignment::{Assignment, Health};
+use crate::kaas::files::ASSIGNMENT;
+use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
 
 pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCounts) -> Vec<Finding> {

@@ -2,13 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Finding;
+use super::catalog::*;
 use super::unicode::{decomposed, folded};
-use super::*;
+use crate::analysis::volume::groups::{Group, GroupRef};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::fnv1a_32;
+use crate::base::json::Path;
 use crate::base::lookup::Lookup;
-use crate::input::volume::{Stray, StrayKind};
-use crate::kaas::files::NAME_MAX;
+use crate::input::volume::{Content, Stray, StrayKind, Volume};
+use crate::kaas::files::{ASSIGNMENT, NAME_MAX};
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.
 pub(super) struct NameChecker {

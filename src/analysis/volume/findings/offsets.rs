@@ -1,11 +1,15 @@
 //! Checks of group offsets files.
 
-use super::*;
+use super::Finding;
+use super::catalog::*;
+use crate::base::json::Path;
 use crate::base::lookup::Lookup;
-use crate::input::volume::GroupFile;
+use crate::base::messages::keys;
+use crate::input::volume::{Content, GroupFile, Volume};
 use crate::kaas::offsets::{
     Anomaly, AnomalyKind, Committed, Fence, OffsetsFile, is_valid_partition,
 };
+use crate::kaas::ownership::View;
 
 pub(super) fn check_file(
     found: &mut Vec<Finding>,

@@ -2,11 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::*;
+use super::Finding;
+use super::catalog::*;
+use crate::base::json::{Path, Pos};
+use crate::base::messages::keys;
 use crate::base::time::WallTime;
-use crate::input::volume::{BrokerFile, Content, SlotFile};
+use crate::input::volume::{BrokerFile, Content, SlotFile, Volume};
 use crate::kaas::assignment::Health;
 use crate::kaas::command::Config;
+use crate::kaas::ownership::View;
 use crate::kaas::routing::{TXN_SLOTS, txn_slot};
 use crate::kaas::transaction_files::{
     Fences, Marker, ProducerIds, Transaction, TransactionState, slice_of,
@@ -36,7 +40,7 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
     }
     found.extend(context.check_shared_ids());
     found.extend(context.check_missing_blocks());
-    found.extend(volume.producer_ids.iter().filter_map(block));
+    found.extend(volume.producer_ids.iter().filter_map(check_block));
     for fences in &volume.fences {
         found.extend(context.check_fences(fences));
     }

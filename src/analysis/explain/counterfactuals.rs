@@ -1,0 +1,259 @@
+//! Searches for the smallest changes that give a group another coordinator.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use crate::base::messages::{Message, keys};
+use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
+use crate::kaas::controller::{Inputs, recompute};
+use crate::kaas::ownership::View;
+use crate::protocol::rules::{ListedBrokers, Rules};
+
+/// A minimal set of changes that gives the group another coordinator.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Counterfactual {
+    /// The changes, all of them needed.
+    pub changes: Vec<Change>,
+    /// The resulting coordinator, if any.
+    pub coordinator: Option<String>,
+    /// A one-sentence summary.
+    #[serde(serialize_with = "Message::as_text")]
+    pub text: Message,
+}
+
+/// One change to the health of a broker or to the group's entry.
+///
+/// A health change takes effect through a recompute. The group counts as reported if it is pinned
+/// to a running broker.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantNames)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+pub enum Change {
+    /// Sets a broker's health.
+    Health {
+        /// The broker.
+        broker: String,
+        /// The new health.
+        health: Health,
+    },
+    /// Removes the group's entries.
+    DropEntry,
+    /// Pins the group to a broker.
+    AddEntry {
+        /// The broker.
+        broker: String,
+    },
+    /// Points the group's entry to another broker.
+    RetargetEntry {
+        /// The new broker.
+        broker: String,
+    },
+}
+
+/// Finds the minimal changes that give the group another coordinator: single changes, then pairs in
+/// which neither suffices alone. Sorted by number of changes, kind and broker.
+#[must_use]
+pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfactual> {
+    let now = view.owner(group).broker.map(ToOwned::to_owned);
+    // Looked up once: a file may have a million entries.
+    let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
+    let outcome = |changes: Vec<Change>| {
+        let coordinator = coordinator_after(view, group, &entries, &changes, rules);
+        if coordinator == now {
+            return Err(changes);
+        }
+        Ok(Counterfactual {
+            text: describe(view, &changes, coordinator.as_deref()),
+            changes,
+            coordinator,
+        })
+    };
+    let mut found = Vec::new();
+    let mut without_effect = Vec::new();
+    for change in candidates(view, group) {
+        match outcome(vec![change]) {
+            Ok(counterfactual) => found.push(counterfactual),
+            Err(changes) => without_effect.extend(changes),
+        }
+    }
+    for (at, first) in without_effect.iter().enumerate() {
+        for second in without_effect
+            .iter()
+            .skip(at + 1)
+            .filter(|second| compatible(first, second))
+        {
+            found.extend(outcome(vec![first.clone(), second.clone()]));
+        }
+    }
+    found
+}
+
+pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
+    let rows: BTreeSet<(&str, Option<Health>)> = view
+        .brokers()
+        .ids()
+        .iter()
+        .map(|id| (id.as_str(), view.health(id)))
+        .collect();
+    let mut changes = Vec::new();
+    for (id, now) in &rows {
+        for health in [Health::Alive, Health::Draining, Health::Dead] {
+            if Some(health) != *now {
+                changes.push(Change::Health {
+                    broker: (*id).to_owned(),
+                    health,
+                });
+            }
+        }
+    }
+    let entry = view.entry(group);
+    if entry.is_some() {
+        changes.push(Change::DropEntry);
+    }
+    for (id, _) in rows.iter().filter(|(id, _)| Some(*id) != entry) {
+        let broker = (*id).to_owned();
+        changes.push(match entry {
+            None => Change::AddEntry { broker },
+            Some(_) => Change::RetargetEntry { broker },
+        });
+    }
+    changes
+}
+
+/// Whether two changes can be combined: they must not modify the same broker or both modify the
+/// entry.
+fn compatible(first: &Change, second: &Change) -> bool {
+    match (first, second) {
+        (Change::Health { broker: a, .. }, Change::Health { broker: b, .. }) => a != b,
+        (Change::Health { .. }, _) | (_, Change::Health { .. }) => true,
+        _ => false,
+    }
+}
+
+/// Applies the changes to a copy of the assignment and returns the group's coordinator.
+pub(super) fn coordinator_after(
+    view: &View,
+    group: &str,
+    entries: &[GroupEntry],
+    changes: &[Change],
+    rules: &Rules,
+) -> Option<String> {
+    let mut rows = view.assignment().brokers.clone();
+    let mut entries = entries.to_vec();
+    let mut health_changed = false;
+    for change in changes {
+        match change {
+            Change::Health { broker, health } => {
+                health_changed = true;
+                rows.iter_mut()
+                    .filter(|row| row.id == *broker)
+                    .for_each(|row| row.health = *health);
+            }
+            Change::DropEntry => entries.clear(),
+            Change::AddEntry { broker } | Change::RetargetEntry { broker } => {
+                let epoch = entries.first().map_or(1, |entry| entry.epoch);
+                entries = vec![GroupEntry {
+                    group_id: Arc::from(group),
+                    broker: Arc::from(broker.as_str()),
+                    epoch,
+                    extra: Vec::new(),
+                }];
+            }
+        }
+    }
+    coordinator_under(rows, entries, health_changed, group, rules)
+}
+
+/// The group's coordinator under these brokers and entries, optionally after a recompute.
+pub(super) fn coordinator_under(
+    brokers: Vec<BrokerRow>,
+    consumer_groups: Vec<GroupEntry>,
+    is_recomputed: bool,
+    group: &str,
+    rules: &Rules,
+) -> Option<String> {
+    let edited = Assignment {
+        brokers,
+        consumer_groups,
+        ..Assignment::default()
+    };
+    let next = if is_recomputed {
+        next_version(edited, group, rules)
+    } else {
+        edited
+    };
+    View::new(Arc::new(next), rules)
+        .owner(group)
+        .broker
+        .map(ToOwned::to_owned)
+}
+
+/// Runs the controller's recompute on an edited assignment.
+fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
+    // Brokers use the first entry, so its broker holds and reports the group while running.
+    let holder = edited.consumer_groups.first().map(|entry| &*entry.broker);
+    let runs = edited
+        .brokers
+        .iter()
+        .any(|row| Some(row.id.as_str()) == holder && row.health != Health::Dead);
+    let rows = match rules.listed_brokers {
+        ListedBrokers::All => edited.brokers.clone(),
+        ListedBrokers::AliveOnly => edited
+            .brokers
+            .iter()
+            .filter(|row| row.health == Health::Alive)
+            .cloned()
+            .collect(),
+    };
+    recompute(
+        Inputs {
+            previous: Some(&edited),
+            rows,
+            reported: runs.then(|| Arc::from(group)).into_iter().collect(),
+            partitions: Vec::new(),
+            controller_epoch: 0,
+            version: 0,
+            generated_at: String::new(),
+            controller: String::new(),
+        },
+        rules,
+    )
+    .assignment
+}
+
+fn describe(view: &View, changes: &[Change], coordinator: Option<&str>) -> Message {
+    let is_dead = |broker: &str| {
+        let changed = changes.iter().find_map(|change| match change {
+            Change::Health { broker: id, health } if id == broker => Some(*health),
+            _ => None,
+        });
+        changed.or_else(|| view.health(broker)) == Some(Health::Dead)
+    };
+    let parts = changes.iter().map(|change| match change {
+        Change::Health { broker, health } => Message::new(keys::CHANGE_HEALTH)
+            .with("broker", broker.as_str())
+            .with("health", health.as_str()),
+        Change::DropEntry => Message::new(keys::CHANGE_DROP_ENTRY),
+        Change::AddEntry { broker } => {
+            Message::new(keys::CHANGE_ADD_ENTRY).with("broker", broker.as_str())
+        }
+        Change::RetargetEntry { broker } => {
+            Message::new(keys::CHANGE_RETARGET_ENTRY).with("broker", broker.as_str())
+        }
+    });
+    let changes: Vec<Message> = parts.collect();
+    let Some(broker) = coordinator else {
+        return Message::new(keys::COUNTERFACTUAL_NOBODY).with("changes", changes);
+    };
+    let key = if is_dead(broker) {
+        keys::COUNTERFACTUAL_DEAD
+    } else {
+        keys::COUNTERFACTUAL
+    };
+    Message::new(key)
+        .with("changes", changes)
+        .with("coordinator", broker)
+}

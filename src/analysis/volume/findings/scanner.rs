@@ -1,0 +1,108 @@
+//! Runs all checks in batches and sorts their findings.
+
+use super::{Finding, assignment, names, offsets, transactions};
+use crate::analysis::volume::counts::GroupCounts;
+use crate::analysis::volume::groups::{Group, GroupRef};
+use crate::input::volume::{Content, Volume};
+use crate::kaas::ownership::View;
+
+/// Runs the checks: first group by group, then for the volume as a whole.
+pub(crate) struct Scanner {
+    found: Vec<Finding>,
+    sorted: SortedRuns,
+    topics: Option<offsets::KnownPartitions>,
+    names: names::NameChecker,
+}
+
+impl Scanner {
+    /// Creates a scanner with capacity for `groups` groups.
+    pub fn new(view: Option<&View>, groups: usize) -> Self {
+        Self {
+            found: Vec::new(),
+            sorted: SortedRuns::default(),
+            topics: view.map(offsets::KnownPartitions::of),
+            names: names::NameChecker::with_capacity(groups),
+        }
+    }
+
+    /// Checks one group. Must be called for every group, in id order.
+    pub fn check_group(&mut self, volume: &Volume, view: Option<&View>, group: &Group<'_>) {
+        let (found, topics) = (&mut self.found, self.topics.as_ref());
+        if let (Some(Content::Loaded(file)), Some(view)) = (&volume.assignment, view) {
+            found.extend(assignment::check_group(volume, file, view, group));
+        }
+        // `check_volume` handles nested files, because some belong to no listed group.
+        if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
+            offsets::check_file(found, file, view, topics);
+        }
+        found.extend(self.names.check_group(volume, group));
+    }
+
+    /// Sorts the findings added since the last call.
+    pub fn sort(&mut self) {
+        self.sorted.add(std::mem::take(&mut self.found));
+    }
+
+    /// Runs the volume-wide checks, after the last group.
+    pub fn check_volume(
+        &mut self,
+        volume: &Volume,
+        view: Option<&View>,
+        groups: &[GroupRef],
+        counts: &GroupCounts,
+    ) {
+        let found = &mut self.found;
+        found.extend(assignment::findings(volume, view, counts));
+        for file in &volume.nested_groups {
+            offsets::check_file(found, file, view, self.topics.as_ref());
+        }
+        found.extend(view.and_then(|view| offsets::fences(volume, view)));
+        found.extend(self.names.findings(volume, groups));
+        found.extend(transactions::findings(volume, view));
+    }
+
+    /// Does one merge step. The last step returns all findings, sorted by file, line, column and
+    /// code.
+    pub fn merge_step(&mut self) -> Option<Vec<Finding>> {
+        self.sorted.merge_step()
+    }
+}
+
+/// An incremental merge sort: sorted runs of decreasing length. Sorting 100,000 findings in one
+/// call would block the page.
+#[derive(Default)]
+struct SortedRuns(Vec<Vec<Finding>>);
+
+impl SortedRuns {
+    fn add(&mut self, mut more: Vec<Finding>) {
+        more.sort_by(Finding::order);
+        while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
+            more = merge(last, more);
+        }
+        self.0.push(more);
+    }
+
+    /// Merges the last two runs, or returns the result if only one is left.
+    fn merge_step(&mut self) -> Option<Vec<Finding>> {
+        let last = self.0.pop().unwrap_or_default();
+        let Some(before) = self.0.pop() else {
+            return Some(last);
+        };
+        self.0.push(merge(before, last));
+        None
+    }
+}
+
+/// A stable merge.
+fn merge(earlier: Vec<Finding>, later: Vec<Finding>) -> Vec<Finding> {
+    let mut all = Vec::with_capacity(earlier.len() + later.len());
+    let mut earlier = earlier.into_iter().peekable();
+    for next in later {
+        while let Some(first) = earlier.next_if(|first| first.order(&next).is_le()) {
+            all.push(first);
+        }
+        all.push(next);
+    }
+    all.extend(earlier);
+    all
+}

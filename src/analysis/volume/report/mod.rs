@@ -1,0 +1,193 @@
+//! The report on a volume: brokers, groups, transactions and findings.
+
+mod incremental;
+mod sections;
+
+use serde::Serialize;
+
+pub use self::incremental::{Analysis, Analyzed};
+pub(crate) use self::sections::file_report;
+use crate::analysis::volume::findings::Finding;
+use crate::analysis::volume::groups::GroupRef;
+use crate::base::json;
+use crate::input::volume::Volume;
+use crate::kaas::assignment::Health;
+use crate::kaas::ownership::{Tier, View};
+use crate::protocol::rules::Rules;
+
+/// The result of [`analyze`].
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    /// Whether brokers accept `assignment.json`. If not, no group has a coordinator.
+    pub assignment_accepted: bool,
+    /// Assignment version; serialized as a decimal string from 2^53.
+    #[serde(serialize_with = "json::safe_or_null")]
+    pub assignment_version: Option<i64>,
+    /// Controller epoch; serialized as a decimal string from 2^53.
+    #[serde(serialize_with = "json::safe_or_null")]
+    pub controller_epoch: Option<i64>,
+    /// The controller that wrote the assignment.
+    pub controller: Option<String>,
+    /// The assignment's `generatedAt`, verbatim.
+    pub generated_at: Option<String>,
+    /// Brokers in slot order, duplicates included.
+    pub brokers: Vec<BrokerReport>,
+    /// Every group that has an entry or a file in `__consumer_offsets`, sorted by the bytes of its id.
+    pub groups: Vec<GroupReport>,
+    /// Every transaction in a slot that kaas reads, sorted by the bytes of its id, then by slot.
+    pub transactions: Vec<TransactionReport>,
+    /// Findings, sorted by file, line, column and code.
+    pub findings: Vec<Finding>,
+    /// Counts.
+    pub totals: Totals,
+}
+
+/// A broker listed in `assignment.json`, with its load.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BrokerReport {
+    /// Broker id.
+    pub id: String,
+    /// The value of `hash % broker count` that selects this broker.
+    pub slot: u32,
+    /// Health. If the broker is listed more than once, the last record wins.
+    pub health: Health,
+    /// The broker's `lastSeen`, verbatim.
+    pub last_seen: String,
+    /// Groups that it coordinates.
+    pub groups: u32,
+    /// How many of those groups are pinned by an entry.
+    pub explicit: u32,
+    /// Transactions that it coordinates.
+    pub transactions: u32,
+    /// Partitions that it leads.
+    pub partitions: u32,
+}
+
+/// A consumer group with its coordinator and committed offsets.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct GroupReport {
+    /// Group id.
+    pub group_id: String,
+    /// The coordinator, regardless of its health.
+    pub owner: Option<String>,
+    /// Whether the coordinator is listed as alive or draining.
+    pub served: bool,
+    /// Whether an entry or the hash selected the coordinator.
+    pub tier: Tier,
+    /// Number of entries for this group in `assignment.json`.
+    pub entries: u32,
+    /// The coordinator that the group would have without an entry.
+    pub hash_answer: Option<String>,
+    /// The broker that the hash selects when all brokers are alive.
+    pub home_broker: Option<String>,
+    /// The group's offsets file, if any.
+    pub file: Option<FileReport>,
+    /// The offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`.
+    pub offsets: Vec<OffsetReport>,
+    /// Codes of the findings about this group, sorted, each once.
+    pub oddities: Vec<&'static str>,
+}
+
+/// A summary of an offsets file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FileReport {
+    /// Whether kaas loads the file. If not, both counts are 0.
+    pub loads: bool,
+    /// Number of distinct keys.
+    pub keys_in_file: u32,
+    /// Keys under which OffsetFetch finds an offset.
+    pub reachable_offsets: u32,
+}
+
+/// A committed offset.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct OffsetReport {
+    /// Topic.
+    pub topic: String,
+    /// Partition.
+    pub partition: i32,
+    /// The offset, decimal.
+    pub offset: String,
+    /// Metadata committed with it.
+    pub metadata: Option<String>,
+}
+
+/// A transaction.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TransactionReport {
+    /// Transactional id.
+    pub transactional_id: String,
+    /// The transaction coordinator, selected by hash.
+    pub coordinator: Option<String>,
+    /// The slot file that stores the transaction.
+    pub slot: u32,
+    /// The state, by its Kafka name.
+    pub state: &'static str,
+    /// Producer id, decimal.
+    pub producer_id: String,
+    /// Producer epoch.
+    pub epoch: i16,
+    /// Groups whose offsets are part of it.
+    pub groups: Vec<String>,
+}
+
+/// Counts of a report.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Totals {
+    /// Groups.
+    pub groups: u32,
+    /// Groups pinned by an entry.
+    pub explicit: u32,
+    /// Groups placed by hash.
+    pub hash: u32,
+    /// Groups without a running coordinator.
+    pub unserved: u32,
+    /// Entries in the file, duplicates included.
+    pub entries: u32,
+    /// Groups with an offsets file.
+    pub files: u32,
+    /// Offsets that OffsetFetch finds.
+    pub offsets: u32,
+    /// Transactions.
+    pub transactions: u32,
+    /// Findings that are errors.
+    pub errors: u32,
+    /// Findings that are warnings.
+    pub warnings: u32,
+    /// Informational findings.
+    pub infos: u32,
+}
+
+/// Analyzes a volume. Never fails: invalid content becomes findings.
+#[must_use]
+pub fn analyze(volume: &Volume) -> Report {
+    let mut analysis = Analysis::new(volume);
+    while analysis.step(volume) {}
+    let analyzed = analysis.finish(volume);
+    let groups = analyzed.groups(volume, 0..analyzed.len()).collect();
+    Report {
+        groups,
+        ..analyzed.report
+    }
+}
+
+/// The routing view of the accepted assignment under the default rules.
+#[must_use]
+pub fn view_of(volume: &Volume) -> Option<View> {
+    volume
+        .accepted()
+        .map(|assignment| View::new(assignment.clone(), &Rules::default()))
+}
+
+/// Ids of all groups with an entry or a file, sorted by their bytes, each once.
+#[must_use]
+pub fn group_ids(volume: &Volume) -> Vec<&str> {
+    let groups = GroupRef::all(volume).into_iter();
+    groups.map(|group| group.resolve(volume).id).collect()
+}
