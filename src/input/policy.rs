@@ -192,8 +192,9 @@ impl Budget {
 }
 
 /// Why a file or part of a volume was not read. Front ends supply the message.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(tag = "key", rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Problem {
     /// A symbolic or hard link.
     Link,

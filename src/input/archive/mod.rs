@@ -74,8 +74,9 @@ pub struct Entry {
 }
 
 /// Why no volume could be read from an archive.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(tag = "key", rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Refusal {
     /// The bytes are not tar, gzip-compressed tar or zip.
     NoArchive,
