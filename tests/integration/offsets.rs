@@ -18,7 +18,7 @@ fn shortest_counterexamples_match_golden_files() {
     for (name, title, check) in PROPERTIES {
         let (trace, expected) = shortest("{}", *check).unwrap();
         let steps = [trace.steps.join(",\n  "), expected].join(",\n  ");
-        let head = format!(r#""name": "{name}", "title": "{says}", "flavor": "kaas", {BROKERS}"#);
+        let head = format!(r#""name": "{name}", "title": "{title}", "flavor": "kaas", {BROKERS}"#);
         let file = format!("{{\"scenario\": 1, {head}, \"steps\": [\n  {steps}\n ]}}");
         let parsed = scenario::parse(&file).unwrap();
         golden(&format!("scenarios/offsets/{name}.json"), &parsed.to_text());
