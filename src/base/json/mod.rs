@@ -18,7 +18,6 @@
 mod fields;
 mod parser;
 mod path;
-mod range;
 mod value;
 mod writer;
 

@@ -1,6 +1,5 @@
 //! The parser: serde_json's grammar and limits, with the place of every value and fault.
 
-use super::range;
 use super::{Json, JsonError, Kind, Member, Path, Pos, Step, shortened};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Key, Message, keys};
@@ -299,7 +298,7 @@ impl<'a> Parser<'a> {
                 Message::new(keys::JSON_NUMBER_MALFORMED).with("number", shortened(&text));
             return Err(Fault::new(message, at));
         }
-        if range::holds(&text) {
+        if fits_f64(&text) {
             Ok(Kind::Number(text))
         } else if self.skipping {
             Ok(Kind::Raw(text))
@@ -574,6 +573,11 @@ impl Fault {
             column: at.column,
         }
     }
+}
+
+/// Whether serde_json accepts this well-formed number. Its rounding near `f64::MAX` differs from std's.
+fn fits_f64(number: &str) -> bool {
+    number.parse::<i64>().is_ok() || serde_json::from_str::<f64>(number).is_ok()
 }
 
 fn joined(first: u32, second: u32) -> Option<char> {

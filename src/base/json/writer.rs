@@ -102,23 +102,14 @@ fn new_line(out: &mut String, indent: Option<usize>) {
 }
 
 fn write_string(out: &mut String, text: &str) {
-    out.push('"');
-    for sign in text.chars() {
-        match sign {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\u{8}' => out.push_str("\\b"),
-            '\u{c}' => out.push_str("\\f"),
-            '\n' => out.push_str("\\n"),
-            '\r' => out.push_str("\\r"),
-            '\t' => out.push_str("\\t"),
-            sign if u32::from(sign) < 0x20 => {
-                out.push_str(&format!("\\u{:04x}", u32::from(sign)));
-            }
-            sign => out.push(sign),
-        }
+    if text
+        .bytes()
+        .any(|byte| matches!(byte, b'"' | b'\\' | ..0x20))
+    {
+        out.push_str(&serde_json::Value::from(text).to_string());
+    } else {
+        out.extend(["\"", text, "\""]);
     }
-    out.push('"');
 }
 
 const EXCERPT_MAX: usize = 60;
