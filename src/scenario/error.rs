@@ -2,8 +2,8 @@
 
 use std::fmt::{self, Display};
 
-use crate::base::cast::u32_of;
-use crate::base::json::{Json, Pos};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::json::{Json, Pos, Step};
 use crate::base::messages::Message;
 
 /// Why a text is no scenario: every problem found, in file order.
@@ -32,6 +32,24 @@ impl ScenarioError {
         Self {
             problems: vec![problem],
         }
+    }
+}
+
+impl From<Problem> for ScenarioError {
+    fn from(problem: Problem) -> Self {
+        Self::of(problem)
+    }
+}
+
+impl From<Vec<Problem>> for ScenarioError {
+    fn from(problems: Vec<Problem>) -> Self {
+        Self { problems }
+    }
+}
+
+impl From<Problem> for Vec<Problem> {
+    fn from(problem: Problem) -> Self {
+        vec![problem]
     }
 }
 
@@ -95,6 +113,16 @@ impl<'p> Path<'p> {
             at,
             message,
         }
+    }
+
+    /// A problem at a path relative to this one.
+    pub(super) fn problem_below(&self, steps: &[Step], at: Pos, message: Message) -> Problem {
+        let (path, rest) = match steps {
+            [] => return self.problem_at(at, message),
+            [Step::Member(key), rest @ ..] => (self.key(key), rest),
+            [Step::Element(index), rest @ ..] => (self.index(usize_of(*index)), rest),
+        };
+        path.problem_below(rest, at, message)
     }
 
     fn step(&self) -> Option<u32> {

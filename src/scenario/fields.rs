@@ -2,56 +2,72 @@
 //!
 //! Source: `kafka-fields.json`, taken from the message definitions of apache/kafka 1eb7644.
 
-use std::sync::OnceLock;
+use std::ops::RangeInclusive;
+use std::sync::LazyLock;
 
-use super::Flavor;
+use indexmap::IndexMap;
+use serde::{Deserialize, Deserializer};
+
 use super::error::{Path, Problem};
-use super::schema::{Part, is_matcher_name, is_reference, matcher_names, path_parts};
+use super::pattern::escaped;
+use super::reference::{Part, is_reference, path_parts};
+use super::syntax::MATCHERS;
 use super::value::{
-    SAFE_INTEGER, array, brief, brief_text, integer, is_object, is_true, list, member, members,
-    text, text_of, unsigned,
+    SAFE_INTEGER, array, brief, brief_text, for_javascript, integer, is_object, is_true, list,
+    member, members, text,
 };
-use super::wire::BYTES;
+use super::wire::{BYTES, decode_base64};
+use super::{Flavor, Request};
+use crate::base::cast::u64_of;
 use crate::base::json::{self, Json, Kind, Member};
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Key, Message, keys};
 
 /// A request of the group or transaction protocol, as Kafka's message definitions describe it.
-#[derive(Debug)]
+#[derive(Debug, Deserialize)]
 pub struct Api {
     /// Kafka's name of the request.
+    #[serde(skip)]
     pub name: String,
     /// First and last version.
     pub versions: (u64, u64),
     /// Version that a scenario means when it names none.
     pub default: u64,
     /// Fields of the request.
+    #[serde(deserialize_with = "named_fields")]
     pub request: Vec<Field>,
     /// Fields of the answer.
+    #[serde(deserialize_with = "named_fields")]
     pub response: Vec<Field>,
 }
 
 /// A field of a message.
-#[derive(Debug)]
+#[derive(Debug, Deserialize)]
 pub struct Field {
     /// Kafka's name of it.
+    #[serde(skip)]
     pub name: String,
     /// First and last version that has it.
+    #[serde(rename = "v")]
     pub versions: (u64, u64),
     /// First and last version in which it may be null.
     pub nullable: Option<(u64, u64)>,
     /// Whether it is a list of such values.
+    #[serde(default)]
     pub array: bool,
     /// Type of its value, or of each element.
+    #[serde(rename = "type")]
     pub kind: Type,
     /// What a request carries that leaves it out.
+    #[serde(default = "empty_array")]
     pub default: Json,
     /// The fields of a [`Type::Struct`].
+    #[serde(default, deserialize_with = "named_fields")]
     pub fields: Vec<Field>,
 }
 
 /// The requests that brokers of one of the two systems take, in the order of the format.
 pub fn requests(flavor: Flavor) -> impl Iterator<Item = &'static Api> {
-    let apis = tables().apis.iter();
+    let apis = TABLES.apis.iter();
     apis.filter(move |api| !is_foreign(&api.name, flavor))
 }
 
@@ -65,17 +81,24 @@ pub(crate) fn is_foreign(request: &str, flavor: Flavor) -> bool {
 
 /// The request of that name.
 pub(crate) fn api(name: &str) -> Option<&'static Api> {
-    tables().apis.iter().find(|api| api.name == name)
+    TABLES.apis.iter().find(|api| api.name == name)
+}
+
+/// The names of all APIs.
+pub(super) fn api_names() -> &'static [&'static str] {
+    static NAMES: LazyLock<Vec<&str>> =
+        LazyLock::new(|| TABLES.apis.iter().map(|api| api.name.as_str()).collect());
+    &NAMES
 }
 
 /// Whether Kafka has an error of that name.
 pub(crate) fn is_error_name(name: &str) -> bool {
-    tables().errors.iter().any(|error| error == name)
+    TABLES.errors.contains_key(name)
 }
 
 impl Api {
     /// Whether a request of this version carries the field.
-    pub(crate) fn asks(&self, field: &str, version: u64) -> bool {
+    pub(crate) fn has_request_field(&self, field: &str, version: u64) -> bool {
         self.request
             .iter()
             .any(|known| known.name == field && known.is_in(version))
@@ -87,7 +110,7 @@ impl Api {
     }
 
     /// Whether an answer of this version has the value that a reference names.
-    pub(crate) fn answers(&self, path: &str, version: u64) -> bool {
+    pub(crate) fn has_response_path(&self, path: &str, version: u64) -> bool {
         let mut fields = Some(&self.response);
         let mut in_array = false;
         for part in path_parts(path).unwrap_or_default() {
@@ -133,6 +156,32 @@ impl Field {
     }
 }
 
+/// Checks the body of a request after its references were resolved, because a referenced value can
+/// have the wrong type.
+///
+/// # Errors
+/// The first problem of the body.
+pub fn check_resolved(request: &Request, resolved: &Json) -> Result<(), Message> {
+    let Some(api) = api(&request.rpc).filter(|_| *resolved != request.body) else {
+        return Ok(());
+    };
+    let rewritten = needs_escaping(resolved).then(|| escaped(&for_javascript(resolved)));
+    let body = rewritten.as_ref().unwrap_or(resolved);
+    Body::request(request.version)
+        .check(body, &api.request, &Path::Root)
+        .map_err(|problem| problem.message)
+}
+
+/// Whether a file would have to write the value differently.
+fn needs_escaping(value: &Json) -> bool {
+    match &value.kind {
+        Kind::String(text) => text.starts_with('$'),
+        Kind::Array(items) => items.iter().any(needs_escaping),
+        Kind::Object(fields) => fields.iter().any(|field| needs_escaping(&field.value)),
+        _ => integer(value).is_some_and(|number| number.unsigned_abs() > SAFE_INTEGER),
+    }
+}
+
 /// What a message body is checked against.
 #[derive(Clone, Copy)]
 pub(crate) struct Body {
@@ -143,6 +192,20 @@ pub(crate) struct Body {
 }
 
 impl Body {
+    pub(super) const fn request(version: u64) -> Self {
+        Self {
+            version,
+            is_pattern: false,
+        }
+    }
+
+    pub(super) const fn pattern(version: u64) -> Self {
+        Self {
+            version,
+            is_pattern: true,
+        }
+    }
+
     /// Checks the fields of a message.
     pub(crate) fn check(
         self,
@@ -257,13 +320,9 @@ impl Body {
         match (kind, &value.kind) {
             (Type::Bool, Kind::Bool(_)) | (Type::Struct, _) => Ok(()),
             (Type::Text, Kind::String(text)) => {
-                let length = text.encode_utf16().count();
+                let length = i128::from(u64_of(text.encode_utf16().count()));
                 need(length <= STRING_MAX, path, value, || {
-                    let message =
-                        Message::new(keys::SCENARIO_LENGTH).with("value", length.to_string());
-                    message
-                        .with("side", "most")
-                        .with("limit", STRING_MAX.to_string())
+                    out_of_range(keys::SCENARIO_LENGTH, length, &(0..=STRING_MAX))
                 })
             }
             (Type::Bytes, Kind::String(text)) => base64_or_text(text, value, path),
@@ -282,14 +341,7 @@ impl Body {
                     || Message::new(keys::SCENARIO_UNSAFE_INTEGER).with("value", brief(value)),
                 )?;
                 need((low..=high).contains(&number), path, value, || {
-                    let (side, limit) = if number < low {
-                        ("least", low)
-                    } else {
-                        ("most", high)
-                    };
-                    let message =
-                        Message::new(keys::SCENARIO_RANGE).with("value", number.to_string());
-                    message.with("side", side).with("limit", limit.to_string())
+                    out_of_range(keys::SCENARIO_RANGE, number, &(low..=high))
                 })
             }
             (kind, _) => Err(path.problem(value, wrong_type(value, kind.word()))),
@@ -396,6 +448,19 @@ pub(crate) fn wrong_type(value: &Json, expected: &str) -> Message {
         .with("expected", expected)
 }
 
+/// The message for a number, length or count outside `range`.
+pub(super) fn out_of_range(key: Key, value: i128, range: &RangeInclusive<i128>) -> Message {
+    let (side, limit) = if value < *range.start() {
+        ("least", range.start())
+    } else {
+        ("most", range.end())
+    };
+    Message::new(key)
+        .with("value", value.to_string())
+        .with("side", side)
+        .with("limit", limit.to_string())
+}
+
 /// A problem unless something holds.
 pub(crate) fn need(
     holds: bool,
@@ -421,19 +486,20 @@ fn matcher(
     path: &Path<'_>,
     each: &dyn Fn(&Json, &Path<'_>, &str) -> Result<(), Problem>,
 ) -> Result<(), Problem> {
+    let names = || MATCHERS.iter().map(|(name, _)| *name);
     let refuse = || {
         Err(path.problem(
             value,
             Message::new(keys::SCENARIO_MATCHER)
                 .with("value", brief(value))
-                .with("known", matcher_names()),
+                .with("known", names().collect::<Vec<_>>().join(", ")),
         ))
     };
     let [field] = members(value) else {
         return refuse();
     };
     let (key, operand) = (field.key.as_str(), &field.value);
-    if !is_matcher_name(key) {
+    if names().all(|name| name != key) {
         return refuse();
     }
     let path = path.key(key);
@@ -483,14 +549,7 @@ fn base64_or_text(string: &str, value: &Json, path: &Path<'_>) -> Result<(), Pro
     let Some(code) = string.strip_prefix("base64:") else {
         return Ok(());
     };
-    let digits = code
-        .strip_suffix("==")
-        .or_else(|| code.strip_suffix('='))
-        .unwrap_or(code);
-    let is_base64 = code.len().is_multiple_of(4)
-        && digits
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || c == '+' || c == '/');
+    let is_base64 = code.len().is_multiple_of(4) && decode_base64(code).is_some();
     need(is_base64, path, value, || {
         Message::new(keys::SCENARIO_BASE64).with("value", brief_text(code))
     })
@@ -514,7 +573,8 @@ fn within((from, to): (u64, u64), version: u64) -> bool {
 }
 
 /// Types of Kafka's message definitions, as far as these messages use them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "String")]
 pub enum Type {
     /// Text.
     Text,
@@ -535,14 +595,16 @@ pub enum Type {
     },
 }
 
-impl Type {
-    fn of(word: &str) -> Option<Self> {
+impl TryFrom<String> for Type {
+    type Error = String;
+
+    fn try_from(name: String) -> Result<Self, String> {
         let signed = |bits: u32| Self::Int {
             low: -(1 << (bits - 1)),
             high: (1 << (bits - 1)) - 1,
             is_64: bits == 64,
         };
-        Some(match word {
+        Ok(match name.as_str() {
             "string" | "uuid" => Self::Text,
             "bytes" => Self::Bytes,
             "bool" => Self::Bool,
@@ -556,10 +618,12 @@ impl Type {
                 high: 0xffff,
                 is_64: false,
             },
-            _ => return None,
+            _ => return Err(format!("unknown type {name}")),
         })
     }
+}
 
+impl Type {
     /// What JSON calls its values.
     #[must_use]
     pub const fn word(self) -> &'static str {
@@ -572,73 +636,31 @@ impl Type {
     }
 }
 
+#[derive(Default, Deserialize)]
 struct Tables {
-    errors: Vec<String>,
+    errors: IndexMap<String, i16>,
+    #[serde(deserialize_with = "named_apis")]
     apis: Vec<Api>,
 }
 
-fn tables() -> &'static Tables {
-    static TABLES: OnceLock<Tables> = OnceLock::new();
-    TABLES.get_or_init(|| {
-        read_tables().unwrap_or(Tables {
-            errors: Vec::new(),
-            apis: Vec::new(),
-        })
-    })
+/// A unit test ensures that the embedded file parses.
+static TABLES: LazyLock<Tables> =
+    LazyLock::new(|| serde_json::from_str(include_str!("kafka-fields.json")).unwrap_or_default());
+
+fn named_apis<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Api>, D::Error> {
+    let apis = IndexMap::<String, Api>::deserialize(deserializer)?.into_iter();
+    Ok(apis.map(|(name, api)| Api { name, ..api }).collect())
 }
 
-fn read_tables() -> Option<Tables> {
-    let root = json::parse(include_str!("kafka-fields.json")).ok()?;
-    let errors = members(member(&root, "errors")?)
-        .iter()
-        .map(|error| error.key.clone())
-        .collect();
-    let apis = members(member(&root, "apis")?)
-        .iter()
-        .map(|api| {
-            Some(Api {
-                name: api.key.clone(),
-                versions: range(member(&api.value, "versions")?)?,
-                default: member(&api.value, "default").and_then(unsigned)?,
-                request: read_fields(member(&api.value, "request")?)?,
-                response: read_fields(member(&api.value, "response")?)?,
-            })
-        })
-        .collect::<Option<_>>()?;
-    Some(Tables { errors, apis })
+fn named_fields<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Field>, D::Error> {
+    let fields = IndexMap::<String, Field>::deserialize(deserializer)?.into_iter();
+    Ok(fields
+        .map(|(name, field)| Field { name, ..field })
+        .collect())
 }
 
-fn read_fields(json: &Json) -> Option<Vec<Field>> {
-    members(json)
-        .iter()
-        .map(|field| {
-            Some(Field {
-                name: field.key.clone(),
-                versions: range(member(&field.value, "v")?)?,
-                nullable: match member(&field.value, "nullable") {
-                    Some(versions) => Some(range(versions)?),
-                    None => None,
-                },
-                array: member(&field.value, "array").is_some_and(is_true),
-                kind: Type::of(text_of(&field.value, "type")?)?,
-                default: match member(&field.value, "default") {
-                    Some(default) => default.clone(),
-                    None => array([]),
-                },
-                fields: match member(&field.value, "fields") {
-                    Some(fields) => read_fields(fields)?,
-                    None => Vec::new(),
-                },
-            })
-        })
-        .collect()
-}
-
-fn range(json: &Json) -> Option<(u64, u64)> {
-    match list(json)? {
-        [from, to] => Some((unsigned(from)?, unsigned(to)?)),
-        _ => None,
-    }
+fn empty_array() -> Json {
+    array([])
 }
 
 const KAFKA_ONLY: &[&str] = &["WriteTxnMarkers"];
@@ -650,7 +672,7 @@ const KAAS_ONLY: &[&str] = &[
 ];
 const SUBSCRIPTION: &str = "topics, ownedPartitions, userData, generationId, rackId, version";
 /// docs/SCENARIO.md, Limits.
-const STRING_MAX: usize = 32_768;
+pub(super) const STRING_MAX: i128 = 32_768;
 
 #[cfg(test)]
 mod tests {
@@ -658,10 +680,21 @@ mod tests {
 
     #[test]
     fn the_tables_are_read_completely() {
-        let tables = read_tables().unwrap();
-        assert_eq!((tables.errors.len(), tables.apis.len()), (129, 17));
-        assert!(api("JoinGroup").unwrap().answers(".members[0].memberId", 9));
-        assert!(!api("JoinGroup").unwrap().answers(".members.memberId", 9));
-        assert!(!api("JoinGroup").unwrap().answers(".skipAssignment", 8));
+        assert_eq!((TABLES.errors.len(), TABLES.apis.len()), (129, 17));
+        assert!(
+            api("JoinGroup")
+                .unwrap()
+                .has_response_path(".members[0].memberId", 9)
+        );
+        assert!(
+            !api("JoinGroup")
+                .unwrap()
+                .has_response_path(".members.memberId", 9)
+        );
+        assert!(
+            !api("JoinGroup")
+                .unwrap()
+                .has_response_path(".skipAssignment", 8)
+        );
     }
 }

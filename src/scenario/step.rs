@@ -1,5 +1,7 @@
 //! Steps of a scenario.
 
+use serde::Deserialize;
+
 use crate::assignor::Assignor;
 use crate::base::json::Json;
 use crate::base::time::Millis;
@@ -83,7 +85,8 @@ pub struct Request {
 }
 
 /// What gets lost on the way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Lost {
     /// The request.
     Request,
@@ -257,7 +260,8 @@ pub struct Asked {
 }
 
 /// Kinds of events that are counted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum EventFilter {
     /// A group calls its members to join.
     Rebalance,

@@ -2,39 +2,28 @@
 
 use std::fmt::{self, Display};
 
+use indexmap::IndexMap;
+
 use crate::base::json::{Json, Kind, Member, Pos, quoted};
 
 /// The last member of that name: of duplicates the last one counts, as everywhere in JSON's world.
 pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
-    members(json)
-        .iter()
-        .rev()
-        .find(|member| member.key == key)
-        .map(|member| &member.value)
+    json.get(key)
 }
 
 /// The members of an object, none for anything else.
 pub(crate) fn members(json: &Json) -> &[Member] {
-    match &json.kind {
-        Kind::Object(members) => members,
-        _ => &[],
-    }
+    json.as_object().unwrap_or_default()
 }
 
 /// The elements of an array, `None` for anything else.
 pub(crate) fn list(json: &Json) -> Option<&[Json]> {
-    match &json.kind {
-        Kind::Array(items) => Some(items),
-        _ => None,
-    }
+    json.as_array()
 }
 
 /// The text of a string, `None` for anything else.
 pub(crate) fn text(json: &Json) -> Option<&str> {
-    match &json.kind {
-        Kind::String(text) => Some(text),
-        _ => None,
-    }
+    json.as_str()
 }
 
 /// Whether the value is an object.
@@ -95,27 +84,36 @@ pub(crate) fn same_number(left: &str, right: &str) -> bool {
 }
 
 /// The value with every duplicate member dropped but the last.
-pub(crate) fn without_duplicates(json: Json) -> Json {
-    let kind = match json.kind {
-        Kind::Array(items) => Kind::Array(items.into_iter().map(without_duplicates).collect()),
+pub(crate) fn without_duplicates(mut json: Json) -> Json {
+    remove_duplicates(&mut json);
+    json
+}
+
+fn remove_duplicates(json: &mut Json) {
+    match &mut json.kind {
+        Kind::Array(items) => items.iter_mut().for_each(remove_duplicates),
         Kind::Object(fields) => {
-            let mut kept: std::collections::BTreeMap<String, usize> =
-                std::collections::BTreeMap::new();
-            let mut out: Vec<Member> = Vec::new();
-            for Member { key, at, value } in fields {
-                let value = without_duplicates(value);
-                if let Some(earlier) = kept.get(&key).and_then(|index| out.get_mut(*index)) {
-                    earlier.value = value;
+            for field in fields.iter_mut() {
+                remove_duplicates(&mut field.value);
+            }
+            let mut keys: Vec<_> = fields.iter().map(|field| &field.key).collect();
+            keys.sort_unstable();
+            keys.dedup();
+            if keys.len() == fields.len() {
+                return;
+            }
+            let mut unique: IndexMap<String, Member> = IndexMap::new();
+            for field in fields.drain(..) {
+                if let Some(first) = unique.get_mut(&field.key) {
+                    first.value = field.value;
                 } else {
-                    kept.insert(key.clone(), out.len());
-                    out.push(Member { key, at, value });
+                    unique.insert(field.key.clone(), field);
                 }
             }
-            Kind::Object(out)
+            fields.extend(unique.into_values());
         }
-        other => other,
-    };
-    Json { kind, at: json.at }
+        _ => {}
+    }
 }
 
 /// The `null` that stands nowhere.

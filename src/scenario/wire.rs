@@ -180,9 +180,13 @@ pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json
 /// The bytes that a string stands for.
 pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     match text.strip_prefix("base64:") {
-        Some(code) => BASE64.decode(code).unwrap_or_default(),
+        Some(code) => decode_base64(code).unwrap_or_default(),
         None => text.as_bytes().to_vec(),
     }
+}
+
+pub(super) fn decode_base64(code: &str) -> Option<Vec<u8>> {
+    BASE64.decode(code).ok()
 }
 
 /// Bytes as text where that is readable, else in base64.

@@ -1,75 +1,117 @@
 //! From types to a file: what [`super::read`] reads back.
 
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use serde::Serialize;
+use serde_json::{Map, Value, json};
+
 use super::pattern::escaped;
 use super::step::{Action, Request, Step};
-use super::value::{self, array, is_object, number, object, string, truth, without_duplicates};
+use super::value::{self, OneLine, array, is_object, number, object, string, without_duplicates};
 use super::{Head, TOUCH};
 use crate::base::json::{self, Json, Kind};
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
-use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Setup, Start};
+use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Start};
 use crate::protocol::rules::{RULES, Rules};
 
-/// The head as a file writes it: what equals the default is left out.
-pub(crate) fn head_json(head: &Head) -> Json {
-    let setup = &head.setup;
-    let flavor = head.flavor.as_str();
-    let topics = setup.topics.as_ref().map(|topics| {
-        let counts = topics.iter();
-        object(counts.map(|(topic, count)| (&**topic, number(count))))
-    });
-    let volume = setup.volume.iter();
-    let volume = object(volume.map(|(path, text)| (&**path, file_value(text))));
-    let fields = Fields::default()
-        .with("scenario", number(1))
-        .text("name", &head.name)
-        .text("title", &head.title)
-        .given("about", unless_empty(string(&*head.about)))
-        .text("flavor", flavor)
-        .given("brokers", unless_empty(strings(&setup.brokers)))
-        .given("topics", topics)
-        .given("config", unless_empty(config_json(setup.config)))
-        .given(
-            "clock",
-            (setup.clock == Clock::Auto).then(|| string("auto")),
-        )
-        .given("controller", setup.controller.as_deref().map(string))
-        .given(
-            "start",
-            (setup.start == Start::Bootstrap).then(|| string("bootstrap")),
-        )
-        .given("volume", unless_empty(volume))
-        .given("startedAt", setup.started_at.as_deref().map(string))
-        .given("rules", unless_empty(rules_json(&setup.rules)))
-        .given("seed", head.seed.map(number));
-    object(fields.0)
+/// Writes a file with one head field or step on each line.
+pub(crate) fn to_text(head: &Json, steps: &[Step]) -> String {
+    let mut out = String::from("{\n");
+    for field in value::members(head) {
+        // Writing to a string cannot fail.
+        let _ = writeln!(
+            out,
+            " {}: {},",
+            json::quoted(&field.key),
+            OneLine(&field.value)
+        );
+    }
+    out.push_str(" \"steps\": [\n");
+    for (at, step) in steps.iter().enumerate() {
+        let end = if at + 1 < steps.len() { "," } else { "" };
+        let _ = writeln!(out, "  {}{end}", OneLine(&step.source));
+    }
+    out.push_str(" ]\n}\n");
+    out
 }
 
-fn config_json(config: Config) -> Json {
-    let usual = Setup::default().config;
-    let settings = [
-        ("statusMs", config.status_ms, usual.status_ms),
-        ("aliveCheckMs", config.alive_check_ms, usual.alive_check_ms),
-        ("filePollMs", config.file_poll_ms, usual.file_poll_ms),
-        ("reaperMs", config.reaper_ms, usual.reaper_ms),
-        (
-            "txnNumSlots",
-            config.txn_slots.get().into(),
-            usual.txn_slots.get().into(),
-        ),
-    ];
-    let changed = settings.into_iter().filter(|(_, own, usual)| own != usual);
-    object(changed.map(|(key, own, _)| (key, number(own))))
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct HeadFields<'h> {
+    scenario: u32,
+    name: &'h str,
+    title: &'h str,
+    about: Option<&'h String>,
+    flavor: &'h str,
+    brokers: Option<&'h Vec<String>>,
+    topics: Option<&'h BTreeMap<String, u32>>,
+    config: Option<Map<String, Value>>,
+    clock: Option<&'h Clock>,
+    controller: Option<&'h String>,
+    start: Option<&'h Start>,
+    volume: Option<&'h BTreeMap<String, String>>,
+    started_at: Option<&'h String>,
+    rules: Option<Value>,
+    seed: Option<u64>,
+}
+
+/// The head as JSON, without the fields that have their default.
+pub(crate) fn head_json(head: &Head) -> Json {
+    let setup = &head.setup;
+    let mut json = without_nulls(json!(HeadFields {
+        scenario: 1,
+        name: &head.name,
+        title: &head.title,
+        about: unless_default(&head.about),
+        flavor: head.flavor.as_str(),
+        brokers: unless_default(&setup.brokers),
+        topics: setup.topics.as_ref(),
+        config: unless_default(&setup.config).map(changed_settings),
+        clock: unless_default(&setup.clock),
+        controller: setup.controller.as_ref(),
+        start: unless_default(&setup.start),
+        volume: unless_default(&setup.volume),
+        started_at: setup.started_at.as_ref(),
+        rules: unless_default(&setup.rules).map(changed_rules),
+        seed: head.seed,
+    }));
+    if let Some(volume) = json.get_mut("volume") {
+        let files = setup.volume.iter();
+        *volume = object(files.map(|(path, text)| (path, file_value(text))));
+    }
+    json
+}
+
+fn unless_default<T: Default + PartialEq>(value: &T) -> Option<&T> {
+    (*value != T::default()).then_some(value)
+}
+
+fn without_nulls(mut value: Value) -> Json {
+    if let Value::Object(fields) = &mut value {
+        fields.retain(|_, field| !field.is_null());
+    }
+    value.into()
+}
+
+fn changed_settings(config: &Config) -> Map<String, Value> {
+    let defaults = json!(Config::default());
+    let mut settings = json!(config).as_object().cloned().unwrap_or_default();
+    settings.retain(|key, value| defaults.get(key) != Some(value));
+    settings
 }
 
 /// The rules that are not the real ones.
 pub(crate) fn rules_json(rules: &Rules) -> Json {
-    let usual = Setup::default().rules;
-    let variants = RULES.iter().filter_map(|rule| {
-        let variant = rules.get(rule.id)?;
-        (usual.get(rule.id) != Some(variant)).then(|| (rule.id, string(variant)))
-    });
-    object(variants)
+    changed_rules(rules).into()
+}
+
+fn changed_rules(rules: &Rules) -> Value {
+    let ids = RULES.iter().map(|rule| rule.id);
+    ids.filter(|id| rules.get(id) != Rules::default().get(id))
+        .map(|id| (id, rules.get(id)))
+        .collect()
 }
 
 /// A file of the volume: as JSON where that gives the same bytes back, else as text.
@@ -90,13 +132,10 @@ impl Step {
     /// The same step at another time.
     #[must_use]
     pub fn moved_to(&self, at: Millis) -> Self {
-        let fields = value::members(&self.source).iter();
-        let others = fields.filter(|field| field.key != "at");
-        let others = others.map(|field| (field.key.clone(), field.value.clone()));
         Self {
             at,
-            source: object([("at".to_owned(), number(at))].into_iter().chain(others)),
-            ..self.clone()
+            action: self.action.clone(),
+            source: with_at(at, &self.source),
         }
     }
 
@@ -146,7 +185,7 @@ impl Step {
     }
 
     fn command(at: Millis, command: Command) -> Option<Self> {
-        let source = with_at(at, command_fields(&command)?);
+        let source = with_at(at, &command_json(&command)?);
         Some(Self {
             at,
             action: Action::Cluster(command),
@@ -155,13 +194,14 @@ impl Step {
     }
 
     fn touch(at: Millis, broker: &str, group: &str, number: u64) -> [Self; 2] {
-        let id = format!("{}{number}", TOUCH);
+        let id = format!("{TOUCH}{number}");
         let request = |rpc: &str, version: u64, body: Vec<(&str, Json)>| {
             let body = object(body);
-            let fields = Fields::default()
-                .text("request", rpc)
-                .text("broker", broker)
-                .with("body", body.clone());
+            let fields = object([
+                ("request", string(rpc)),
+                ("broker", string(broker)),
+                ("body", body.clone()),
+            ]);
             let request = Request {
                 rpc: rpc.to_owned(),
                 name: None,
@@ -178,7 +218,7 @@ impl Step {
             Self {
                 at,
                 action: Action::Request(Box::new(request)),
-                source: with_at(at, fields),
+                source: with_at(at, &fields),
             }
         };
         let leaver = object([("memberId", string(&*id))]);
@@ -199,120 +239,30 @@ fn has_no_duplicates(value: &Json) -> bool {
     without_duplicates(value.clone()) == *value
 }
 
-fn with_at(at: Millis, fields: Fields) -> Json {
-    object(std::iter::once(("at", number(at))).chain(fields.0))
+/// The step with `at` as its first field.
+fn with_at(at: Millis, step: &Json) -> Json {
+    let others = value::members(step)
+        .iter()
+        .filter(|field| field.key != "at")
+        .map(|field| (field.key.as_str(), field.value.clone()));
+    object(std::iter::once(("at", number(at))).chain(others))
 }
 
-/// A command as a cluster step writes it; `None` for what only a session has.
-fn command_fields(command: &Command) -> Option<Fields> {
-    let step = |word: &str| Fields::default().text("cluster", word);
-    let on = |word: &str, broker: &str| step(word).text("broker", broker);
-    let topic = |word: &str, topic: &str| step(word).text("topic", topic);
-    let file = |word: &str, path: &str| step(word).text("path", path);
-    let readers = |apply: &Option<Apply>| apply.as_ref().map(apply_json);
-    let maybe = |text: &Option<String>| text.as_deref().map(string);
-    Some(match command {
-        Command::Kill { broker } => on("kill", broker),
-        Command::Restart { broker } => on("restart", broker),
-        Command::Reconfigure { broker, config } => {
-            let config = config.iter().map(|(key, value)| (&**key, number(value)));
-            on("restart", broker).with("config", object(config))
-        }
-        Command::Isolate { broker, volume } => {
-            on("isolate", broker).given("volume", volume.then(|| truth(true)))
-        }
-        Command::Rejoin { broker } => on("rejoin", broker),
-        Command::CreateTopic {
-            topic: name,
-            partitions,
-        } => topic("createTopic", name).with("partitions", number(partitions)),
-        Command::AddPartitions {
-            topic: name,
-            partitions,
-        } => topic("addPartitions", name).with("partitions", number(partitions)),
-        Command::DeleteTopic { topic: name } => topic("deleteTopic", name),
-        Command::Drain { broker } => on("drain", broker),
-        Command::Disconnect { broker } => on("disconnect", broker),
-        Command::Reconnect { broker } => on("reconnect", broker),
-        Command::Add { broker } => on("add", broker),
-        Command::Remove { broker } => on("remove", broker),
-        Command::Quiet { broker, groups } => {
-            on("quiet", broker).given("groups", groups.as_deref().map(strings))
-        }
-        Command::Report { broker } => on("report", broker),
-        Command::Recompute { apply } => step("recompute").given("apply", readers(apply)),
-        // A step names one broker or none; several are several steps.
-        Command::Apply { broker } => {
-            let only = broker.as_ref().and_then(|brokers| brokers.first());
-            step("apply").given("broker", only.map(|id| string(&**id)))
-        }
-        Command::CrashController { to, apply } => step("crashController")
-            .given("to", maybe(to))
-            .given("apply", readers(apply)),
-        Command::MoveController { to, apply } => step("moveController")
-            .text("to", to)
-            .given("apply", readers(apply)),
-        Command::SetAssignment { text, apply } => step("setAssignment")
-            .with("assignment", json::parse(text).ok()?)
-            .given("apply", readers(apply)),
-        Command::PutFile { path, text } => file("putFile", path).text("text", text),
-        Command::RemoveFile { path } => file("removeFile", path),
-        Command::WriteFails {
-            path,
-            broker,
-            times,
-        } => file("writeFails", path)
-            .given("broker", maybe(broker))
-            .given("times", times.map(number)),
-        Command::WriteWorks { path, broker } => {
-            file("writeWorks", path).given("broker", maybe(broker))
-        }
-        Command::HotSwap { broker } => on("hotSwap", broker),
-        Command::ElectFirst { apply } => step("electFirst").given("apply", readers(apply)),
-        Command::Reap => step("reap"),
+/// A command as a `cluster` step; `None` if files cannot express it.
+fn command_json(command: &Command) -> Option<Json> {
+    let mut step = without_nulls(json!(command));
+    match command {
         Command::Touch { .. } | Command::Read | Command::Sweep => return None,
-    })
-}
-
-fn apply_json(apply: &Apply) -> Json {
-    match apply {
-        Apply::Word(ApplyWord::All) => string("all"),
-        Apply::Word(ApplyWord::None) => string("none"),
-        Apply::Brokers(brokers) => strings(brokers),
+        Command::Reconfigure { config, .. } => {
+            *step.get_mut("config")? =
+                object(config.iter().map(|(key, value)| (key, number(value))));
+        }
+        // `Step::of` writes one step for each broker.
+        Command::Apply { broker: Some(ids) } => *step.get_mut("broker")? = string(ids.first()?),
+        Command::SetAssignment { text, .. } => {
+            *step.get_mut("assignment")? = json::parse(text).ok()?
+        }
+        _ => {}
     }
-}
-
-/// Fields of an object, in the order in which a file has them.
-#[derive(Default)]
-struct Fields(Vec<(&'static str, Json)>);
-
-impl Fields {
-    fn with(mut self, key: &'static str, value: Json) -> Self {
-        self.0.push((key, value));
-        self
-    }
-
-    fn text(self, key: &'static str, value: &str) -> Self {
-        self.with(key, string(value))
-    }
-
-    /// Leaves the field out where there is no value.
-    fn given(mut self, key: &'static str, value: Option<Json>) -> Self {
-        self.0.extend(value.map(|value| (key, value)));
-        self
-    }
-}
-
-fn unless_empty(value: Json) -> Option<Json> {
-    let is_empty = match &value.kind {
-        Kind::String(text) => text.is_empty(),
-        Kind::Array(items) => items.is_empty(),
-        Kind::Object(fields) => fields.is_empty(),
-        _ => false,
-    };
-    (!is_empty).then_some(value)
-}
-
-fn strings(texts: &[String]) -> Json {
-    array(texts.iter().map(|text| string(&**text)))
+    Some(step)
 }

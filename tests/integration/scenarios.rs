@@ -1,5 +1,7 @@
 //! The scenario format and every scenario of `tests/`.
 
+mod format;
+
 use orrery::client;
 use orrery::command::{Apply, ApplyWord, Command};
 use orrery::protocol::rules::{RULES, RuleId, Rules};

@@ -15,6 +15,7 @@
 //! first character of the value, or at the first character that cannot be right. (serde_json
 //! counts bytes, and reports the last character it had read, so its columns differ.)
 
+pub(crate) mod de;
 mod fields;
 mod parser;
 mod path;

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use serde::{Serialize, Serializer, ser::SerializeStruct};
+use serde::{Deserialize, Serialize, Serializer, ser::SerializeStruct};
+use serde_json::Value;
 
 use super::writer::{shortened, write_value};
 use super::{Path, Step};
@@ -10,7 +11,8 @@ use crate::base::cast::usize_of;
 use crate::base::messages::{Message, keys};
 
 /// A JSON value and where it stands. Equality looks at the value only, not at the place.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Deserialize)]
+#[serde(from = "Value")]
 pub struct Json {
     /// The value.
     pub kind: Kind,
@@ -115,6 +117,13 @@ impl Json {
             .map(|member| &member.value)
     }
 
+    pub(crate) fn get_mut(&mut self, name: &str) -> Option<&mut Self> {
+        let Kind::Object(members) = &mut self.kind else {
+            return None;
+        };
+        Some(&mut members.iter_mut().rfind(|member| member.key == name)?.value)
+    }
+
     /// The element at this index, from 0.
     #[must_use]
     pub fn element(&self, index: u32) -> Option<&Self> {
@@ -209,6 +218,24 @@ impl Json {
             path: path.to_string(),
             line: self.at.line,
             column: self.at.column,
+        }
+    }
+}
+
+impl From<Value> for Json {
+    fn from(value: Value) -> Self {
+        match value {
+            Value::Null => Self::new(Kind::Null),
+            Value::Bool(value) => Self::new(Kind::Bool(value)),
+            Value::Number(number) => Self::new(Kind::Number(number.to_string())),
+            Value::String(text) => Self::new(Kind::String(text)),
+            Value::Array(items) => {
+                Self::new(Kind::Array(items.into_iter().map(Self::from).collect()))
+            }
+            Value::Object(members) => {
+                let members = members.into_iter().map(|(key, value)| (key, value.into()));
+                Self::object(members.collect())
+            }
         }
     }
 }

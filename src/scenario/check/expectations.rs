@@ -1,7 +1,7 @@
 //! Expectations about the state.
 
-use super::sentences::{ahead, flavor_only, no_client};
-use super::story::{Checked, Story};
+use super::context::{Checked, Context, each_reference};
+use super::messages::{ahead, flavor_only, no_client};
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::scenario::error::Path;
@@ -10,20 +10,13 @@ use crate::scenario::value::{
     brief_text, is_object, is_true, list, member, text, text_of, unsigned,
 };
 
-impl<'s> Story<'s> {
-    pub(super) fn expectation(
-        &mut self,
-        kind: &'s str,
-        step: &'s Json,
-        path: &Path<'_>,
-    ) -> Checked {
+impl Context {
+    pub(super) fn expectation(&self, kind: &str, step: &Json, path: &Path<'_>) -> Checked {
         for field in ["is", "always", "never", "contains", "absent", "changes"] {
             if let Some(value) = member(step, field) {
                 let path = path.key(field);
                 pattern(value, &path)?;
-                self.references(value, &path, &mut |story, _, path, at| {
-                    story.reference(at, path, true)
-                })?;
+                each_reference(value, &path, &|_, path, at| self.reference(at, path, true))?;
             }
         }
         let on_broker = ["expectResident", "expectList", "expectApplied", "expectLog"]
@@ -45,7 +38,7 @@ impl<'s> Story<'s> {
             }
         }
         if kind == "expectOwner" && member(step, "txn").is_some_and(is_true) {
-            need(self.is_kaas, &path.key("txn"), step, || {
+            need(self.is_kaas(), &path.key("txn"), step, || {
                 flavor_only("txn", "kaas")
             })?;
         }
@@ -77,8 +70,8 @@ impl<'s> Story<'s> {
     fn expected(&self, kind: &str, value: &Json, path: &Path<'_>) -> Checked {
         if kind == "expectOwner" {
             for (key, flavor, fits) in [
-                ("tier", "kaas", self.is_kaas),
-                ("partition", "kafka", !self.is_kaas),
+                ("tier", "kaas", self.is_kaas()),
+                ("partition", "kafka", !self.is_kaas()),
             ] {
                 let fits = fits || member(value, key).is_none();
                 need(fits, &path.key(key), value, || flavor_only(key, flavor))?;

@@ -1,193 +1,203 @@
-//! Requests and what is expected of their answers.
+//! Checks of requests and of the expectations about their responses.
 
-use super::sentences::flavor_only;
-use super::story::{Checked, Said, Story};
+use std::sync::Arc;
+
+use super::context::{Checked, Context, NamedRequest, ResponseState, each_reference, field};
+use super::messages::{flavor_only, name_taken};
 use crate::base::cast::u64_of;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
-use crate::scenario::Flavor;
-use crate::scenario::error::Path;
-use crate::scenario::expand::{Answer, Asked, Expanded};
-use crate::scenario::fields::{Body, api, is_foreign, need, versions};
-use crate::scenario::value::{
-    brief, brief_text, integer, is_true, list, member, members, text, text_of,
-};
+use crate::scenario::error::{Path, Problem};
+use crate::scenario::fields::{Api, Body, api, is_foreign, need, versions};
+use crate::scenario::step::{Action, Answer, Reply, Request};
+use crate::scenario::syntax::RequestStep;
+use crate::scenario::value::{brief, brief_text, integer, is_true, list, member, members, text_of};
 
-impl<'s> Story<'s> {
-    pub(super) fn request(
+impl Context {
+    /// Checks a request of a file and its inline expectation, and remembers its name.
+    pub(super) fn request_step(
         &mut self,
-        asked: &Asked<'s>,
-        step: &Expanded<'s>,
+        step: RequestStep,
+        source: &Json,
         path: &Path<'_>,
-    ) -> Checked {
-        let source = step.source;
-        let rpc = asked.api.name.as_str();
-        let written = |field: &str| member(source, field).unwrap_or(source);
-        if let Some(name) = asked.name {
-            self.name(name, asked, step, path)?;
+    ) -> Result<Action, Vec<Problem>> {
+        let (request, mut checked) = self.request(step, source, path);
+        if let Some(name) = request.name.as_ref().filter(|name| self.is_taken(name)) {
+            checked = Err(path
+                .key("as")
+                .problem(field(source, "as"), name_taken(name)));
         }
-        let (own, other) = if self.is_kaas {
-            (Flavor::Kaas, "kafka")
+        // An invalid request is remembered too, so that its problem causes no further ones.
+        self.remember(&request);
+        self.mutations += u32::from(checked.is_ok());
+        let mut problems = Vec::from_iter(checked.err());
+        if let Some(expected) = &request.expected {
+            problems.extend(self.response(expected, source, path).err());
+        }
+        if problems.is_empty() {
+            Ok(Action::Request(Box::new(request)))
         } else {
-            (Flavor::Kafka, "kaas")
-        };
-        need(
-            !is_foreign(rpc, own),
-            &path.key("request"),
-            written("request"),
-            || flavor_only(rpc, other),
-        )?;
-        let (first, last) = asked.api.versions;
-        need(
-            (first..=last).contains(&asked.version),
-            &path.key("apiVersion"),
-            written("apiVersion"),
-            || {
-                let message = Message::new(keys::SCENARIO_VERSION)
-                    .with("value", asked.version)
-                    .with("request", rpc);
-                versions(message, asked.api.versions)
-            },
-        )?;
-        if let Some(value) = member(source, "assignor") {
-            let computes = rpc == "SyncGroup"
-                && member(source, "member").is_some()
-                && member(&asked.body, "assignments").is_none();
-            need(computes, &path.key("assignor"), value, || {
-                Message::new(keys::SCENARIO_ASSIGNOR)
-            })?;
+            Err(problems)
         }
-        if let Some(value) = member(source, "member") {
-            self.member(value, asked, &path.key("member"))?;
-        }
-        let broker = Some(asked.broker.as_str());
-        self.broker(broker, &path.key("broker"), written("broker"))?;
-        self.body(asked, written("body"), &path.key("body"))
     }
 
-    fn name(
-        &mut self,
-        name: &'s str,
-        asked: &Asked<'s>,
-        step: &Expanded<'s>,
+    /// Fills in the defaults of a request and checks everything except its name and expectation.
+    pub(crate) fn request(
+        &self,
+        step: RequestStep,
+        source: &Json,
         path: &Path<'_>,
-    ) -> Checked {
-        let is_new = !self.sent.contains_key(name);
-        if is_new {
-            // Known even if something below is wrong.
-            let sent = (asked.api.name.as_str(), asked.version, step.at);
-            self.sent.insert(name, sent);
-            if text_of(step.source, "lose") == Some("answer") {
-                self.said.insert(name, Said::Lost);
+    ) -> (Request, Checked) {
+        let api = step.request.0;
+        let join = step
+            .member
+            .as_ref()
+            .and_then(|name| self.requests.get(&name.0));
+        let default_broker = self.brokers.first().map_or("", String::as_str);
+        let request = step.resolve(source, join.map(|join| &join.request), default_broker);
+        let checked = self
+            .header(&request, api, source, path)
+            .and_then(|()| self.body(&request, api, &path.key("body")));
+        (request, checked)
+    }
+
+    /// Whether a request or a client has this name.
+    pub(crate) fn is_taken(&self, name: &str) -> bool {
+        self.requests.contains_key(name) || self.clients.contains_key(name)
+    }
+
+    /// Makes a named request available to later steps.
+    pub(crate) fn remember(&mut self, request: &Request) {
+        if let Some(name) = &request.name
+            && let Some(api) = api(&request.rpc)
+        {
+            let named = Arc::new(NamedRequest {
+                request: request.clone(),
+                api,
+                sent_at: self.at,
+            });
+            Arc::make_mut(&mut self.requests)
+                .entry(name.clone())
+                .or_insert(named);
+        }
+    }
+
+    fn header(&self, request: &Request, api: &Api, source: &Json, path: &Path<'_>) -> Checked {
+        let fail = |key, message| Err(path.key(key).problem(field(source, key), message));
+        let rpc = request.rpc.as_str();
+        if is_foreign(rpc, self.flavor) {
+            return fail("request", flavor_only(rpc, self.flavor.other().as_str()));
+        }
+        let (first, last) = api.versions;
+        if !(first..=last).contains(&request.version) {
+            let message = Message::new(keys::SCENARIO_VERSION)
+                .with("value", request.version)
+                .with("request", rpc);
+            return fail("apiVersion", versions(message, api.versions));
+        }
+        let join = text_of(source, "member");
+        let can_assign =
+            rpc == "SyncGroup" && join.is_some() && request.body.get("assignments").is_none();
+        if source.get("assignor").is_some() && !can_assign {
+            return fail("assignor", Message::new(keys::SCENARIO_ASSIGNOR));
+        }
+        if let Some(name) = join {
+            let about = |key| Message::new(key).with("value", name);
+            let join = self.requests.get(name);
+            if join.is_none_or(|join| join.request.rpc != "JoinGroup") {
+                return fail("member", about(keys::SCENARIO_MEMBER));
+            }
+            if self.is_pending(name) {
+                return fail("member", about(keys::SCENARIO_PENDING));
             }
         }
-        need(
-            is_new && !self.clients.contains_key(name),
-            &path.key("as"),
-            member(step.source, "as").unwrap_or(step.source),
-            || Message::new(keys::SCENARIO_NAME_TWICE).with("value", name),
-        )
+        let broker = field(source, "broker");
+        self.broker(Some(&request.broker), &path.key("broker"), broker)
     }
 
-    /// The join whose member asks.
-    fn member(&self, value: &Json, asked: &Asked<'s>, path: &Path<'_>) -> Checked {
-        let Some(name) = text(value) else {
-            return Ok(());
-        };
-        let sent = self.sent.get(name);
-        let is_join = sent.is_some_and(|(rpc, ..)| *rpc == "JoinGroup");
-        need(is_join && asked.is_resolved, path, value, || {
-            Message::new(keys::SCENARIO_MEMBER).with("value", name)
-        })?;
-        need(!self.is_pending_now(name), path, value, || {
-            Message::new(keys::SCENARIO_PENDING).with("value", name)
-        })
-    }
-
-    fn body(&mut self, asked: &Asked<'s>, written: &Json, path: &Path<'_>) -> Checked {
-        Body {
-            version: asked.version,
-            is_pattern: false,
-        }
-        .check(&asked.body, &asked.api.request, path)?;
-        self.references(&asked.body, path, &mut |story, name, path, at| {
-            need(Some(name) != asked.name, path, at, || {
+    fn body(&self, request: &Request, api: &Api, path: &Path<'_>) -> Checked {
+        let body = &request.body;
+        Body::request(request.version).check(body, &api.request, path)?;
+        each_reference(body, path, &|name, path, value| {
+            need(Some(name) != request.name.as_deref(), path, value, || {
                 Message::new(keys::SCENARIO_REFERENCE_SELF).with("value", name)
             })?;
-            story.reference(at, path, true)
+            self.reference(value, path, true)
         })?;
         let has_group =
-            !asked.api.asks("groupId", asked.version) || member(&asked.body, "groupId").is_some();
-        need(has_group, path, written, || {
+            body.get("groupId").is_some() || !api.has_request_field("groupId", request.version);
+        need(has_group, path, body, || {
             Message::new(keys::SCENARIO_FIELD_MISSING).with("field", "groupId")
         })?;
-        let subscribes = text_of(&asked.body, "protocolType") == Some("consumer");
-        if !self.is_kaas && asked.api.name == "JoinGroup" && subscribes {
-            labels(&asked.body, &path.key("protocols"))?;
+        let is_consumer = text_of(body, "protocolType") == Some("consumer");
+        if !self.is_kaas() && request.rpc == "JoinGroup" && is_consumer {
+            labels(body, &path.key("protocols"))?;
         }
         Ok(())
     }
 
-    pub(super) fn answer(&mut self, answer: &Answer<'s>, path: &Path<'_>) -> Checked {
-        let Answer { name, value, .. } = *answer;
-        let name_path = path.key("expect");
-        let Some((rpc, version, sent_at)) = self.sent.get(name).copied() else {
-            return Err(name_path.problem(
-                value,
-                Message::new(keys::SCENARIO_REQUEST_UNKNOWN).with("value", name),
-            ));
+    /// Checks an `expect` step or the inline expectation of a request.
+    pub(super) fn response(
+        &mut self,
+        expected: &Answer,
+        source: &Json,
+        path: &Path<'_>,
+    ) -> Checked {
+        let name = expected.name.as_str();
+        let fail = |key| {
+            let value = source.get("expect").unwrap_or(field(source, "as"));
+            Err(path
+                .key("expect")
+                .problem(value, Message::new(key).with("value", name)))
         };
-        if let Some(response) = answer.response
-            && text(response) != Some("?")
-        {
-            let path = path.key("response");
-            if let Some(disconnected) = member(response, "disconnected") {
-                need(
-                    members(response).len() == 1 && is_true(disconnected),
-                    &path,
-                    response,
-                    || Message::new(keys::SCENARIO_DISCONNECTED).with("value", brief(response)),
-                )?;
-            } else if let Some(api) = api(rpc) {
-                Body {
-                    version,
-                    is_pattern: true,
-                }
-                .check(response, &api.response, &path)?;
+        let Some(named) = self.requests.get(name).cloned() else {
+            return fail(keys::SCENARIO_REQUEST_UNKNOWN);
+        };
+        let pattern = source
+            .get("response")
+            .filter(|pattern| pattern.as_str() != Some("?"));
+        if let Some(pattern) = pattern {
+            self.response_pattern(pattern, &named, &path.key("response"))?;
+        }
+        let state = match expected.expected {
+            Reply::Received { .. } => pattern.map(|_| ResponseState::Received),
+            Reply::Lost(_) => Some(ResponseState::Lost),
+            Reply::Pending(_) if self.responses.get(name) == Some(&ResponseState::Received) => {
+                return fail(keys::SCENARIO_ANSWERED);
             }
-            self.references(response, &path, &mut |story, other, path, at| {
-                story.reference(at, path, other != name)
-            })?;
-            self.said.insert(name, Said::Answered);
+            Reply::Pending(_) => Some(ResponseState::Pending(self.at, self.mutations)),
+        };
+        if let Some(state) = state {
+            self.responses.insert(name.to_owned(), state);
         }
-        if answer.pending {
-            need(
-                self.said.get(name) != Some(&Said::Answered),
-                &name_path,
-                value,
-                || Message::new(keys::SCENARIO_ANSWERED).with("value", name),
-            )?;
-            self.said.insert(name, Said::Pending(self.at, self.acts));
-        }
-        if answer.lost {
-            self.said.insert(name, Said::Lost);
-        }
-        if let Some((value, at)) = answer
-            .answered_at
-            .and_then(|value| Some((value, integer(value)?)))
+        if let Some(value) = source.get("answeredAt")
+            && let Some(at) = integer(value)
         {
-            let window = i128::from(sent_at)..=i128::from(self.at);
+            let window = i128::from(named.sent_at)..=i128::from(self.at);
             need(window.contains(&at), &path.key("answeredAt"), value, || {
                 let message =
                     Message::new(keys::SCENARIO_ANSWERED_AT).with("value", at.to_string());
-                versions(message, (sent_at, self.at))
+                versions(message, (named.sent_at, self.at))
             })?;
         }
         Ok(())
     }
+
+    fn response_pattern(&self, pattern: &Json, named: &NamedRequest, path: &Path<'_>) -> Checked {
+        if let Some(disconnected) = pattern.get("disconnected") {
+            let stands_alone = members(pattern).len() == 1 && is_true(disconnected);
+            return need(stands_alone, path, pattern, || {
+                Message::new(keys::SCENARIO_DISCONNECTED).with("value", brief(pattern))
+            });
+        }
+        Body::pattern(named.request.version).check(pattern, &named.api.response, path)?;
+        each_reference(pattern, path, &|name, path, value| {
+            self.reference(value, path, Some(name) != named.request.name.as_deref())
+        })
+    }
 }
 
-/// Labels that stand for subscriptions are short.
+/// Checks the length of the plain-text `metadata` of each protocol.
 fn labels(body: &Json, path: &Path<'_>) -> Checked {
     let protocols = member(body, "protocols").and_then(list);
     for protocol in protocols.unwrap_or_default() {
@@ -201,5 +211,5 @@ fn labels(body: &Json, path: &Path<'_>) -> Checked {
     Ok(())
 }
 
-/// Longer labels could be taken for a subscription.
+/// In bytes. Kafka could parse a longer label as a subscription.
 const LABEL_MAX: usize = 5;

@@ -1,30 +1,22 @@
 //! What is done to the cluster and by clients.
 
-use super::sentences::{flavor_only, no_client, no_partition, same_node};
-use super::story::{Checked, Story};
-use super::{leaves, node_id};
+use super::context::{Checked, Context, field};
+use super::escapes_volume;
+use super::messages::{name_taken, no_client, no_partition, same_node};
 use crate::base::cast::u64_of;
 use crate::base::json::Json;
 use crate::base::limits::CLIENTS_MAX;
 use crate::base::messages::{Message, keys};
-use crate::client::numbered;
+use crate::client::{Command, numbered};
+use crate::protocol::api::node_id;
 use crate::scenario::error::Path;
-use crate::scenario::fields::need;
-use crate::scenario::schema;
-use crate::scenario::value::{brief_text, list, member, text, text_of, unsigned};
+use crate::scenario::fields::{need, out_of_range};
+use crate::scenario::syntax;
+use crate::scenario::value::{brief_text, integer, list, member, text, text_of};
 
-impl<'s> Story<'s> {
-    pub(super) fn cluster(&mut self, step: &'s Json, path: &Path<'_>) -> Checked {
+impl Context {
+    pub(super) fn cluster(&mut self, step: &Json, path: &Path<'_>) -> Checked {
         let name = text_of(step, "cluster").unwrap_or_default();
-        let flavor = if self.is_kaas { "kaas" } else { "kafka" };
-        if let Some(only) =
-            schema::flavor_of(&format!("cluster_{name}")).filter(|only| *only != flavor)
-        {
-            return Err(path.key("cluster").problem(
-                member(step, "cluster").unwrap_or(step),
-                flavor_only(name, only),
-            ));
-        }
         let field = |key: &str| member(step, key);
         if let ("add", Some(value), Some(id)) = (name, field("broker"), text_of(step, "broker")) {
             let same = self
@@ -34,7 +26,7 @@ impl<'s> Story<'s> {
             if let Some(other) = same {
                 return Err(path.key("broker").problem(value, same_node(id, other)));
             }
-            self.brokers.push(id);
+            self.brokers.push(id.to_owned());
         }
         for key in ["broker", "to", "from"] {
             if let Some(value) = field(key) {
@@ -50,10 +42,8 @@ impl<'s> Story<'s> {
         }
         self.topic(name, step, path)?;
         if let ("restart", Some(config)) = (name, field("config")) {
-            let definition = format!("{flavor}Config");
-            let mut problems = Vec::new();
-            schema::definition(&definition, config, &path.key("config"), &mut problems);
-            if let Some(problem) = problems.into_iter().next() {
+            let problems = syntax::config(config, self.flavor, &path.key("config")).err();
+            if let Some(problem) = problems.into_iter().flatten().next() {
                 return Err(problem);
             }
         }
@@ -65,31 +55,27 @@ impl<'s> Story<'s> {
                 || no_client(id),
             )?;
         }
-        if let (Some(value), Some(file)) = (field("path"), text_of(step, "path")) {
-            need(!leaves(file), &path.key("path"), value, || {
-                Message::new(keys::SCENARIO_PATH).with("value", brief_text(file))
-            })?;
-        }
-        Ok(())
+        volume_path(step, path)
     }
 
     /// One partition of the offsets topic, or a list of them.
     fn offsets_partition(&self, value: &Json, path: &Path<'_>) -> Checked {
         let all = list(value).unwrap_or(std::slice::from_ref(value)).iter();
-        for (one, number) in all.filter_map(|one| Some((one, unsigned(one)?))) {
-            need(number < self.partitions, path, one, || {
+        for (one, number) in all.filter_map(|one| Some((one, integer(one)?))) {
+            need(number < self.partitions.into(), path, one, || {
                 no_partition(&number.to_string(), self.partitions)
             })?;
         }
         Ok(())
     }
 
-    fn topic(&mut self, name: &str, step: &'s Json, path: &Path<'_>) -> Checked {
+    fn topic(&mut self, name: &str, step: &Json, path: &Path<'_>) -> Checked {
         let (Some(value), Some(topic)) = (member(step, "topic"), text_of(step, "topic")) else {
             return Ok(());
         };
         let path = path.key("topic");
-        let partitions = member(step, "partitions").and_then(unsigned);
+        let partitions =
+            member(step, "partitions").and_then(|count| u32::try_from(integer(count)?).ok());
         let known = self.topics.get(topic).copied();
         match (name, known) {
             ("createTopic", Some(_)) => {
@@ -113,49 +99,62 @@ impl<'s> Story<'s> {
                 self.topics.remove(topic);
             }
             _ => {
-                self.topics.insert(topic, partitions.unwrap_or(1));
+                self.topics
+                    .insert(topic.to_owned(), partitions.unwrap_or(1));
             }
         }
         Ok(())
     }
 
-    pub(super) fn client(&mut self, step: &'s Json, path: &Path<'_>) -> Checked {
-        let Some((value, id)) = member(step, "id").and_then(|value| Some((value, text(value)?)))
-        else {
-            return Ok(());
-        };
-        let action = text_of(step, "client").unwrap_or_default();
-        let id_path = path.key("id");
-        if action != "start" {
-            let is_up = self.clients.get(id) == Some(&true);
-            need(is_up, &id_path, value, || {
-                Message::new(keys::SCENARIO_CLIENT_DOWN).with("value", id)
-            })?;
-            if ["stop", "crash"].contains(&action) {
-                self.clients.insert(id.to_owned(), false);
+    pub(super) fn client(
+        &mut self,
+        id: &str,
+        command: &Command,
+        step: &Json,
+        path: &Path<'_>,
+    ) -> Checked {
+        let fail = |message| Err(path.key("id").problem(field(step, "id"), message));
+        let started = match command {
+            Command::Start(_) => vec![id.to_owned()],
+            Command::StartAll(_, count) => (0..*count)
+                .map(|number| numbered(id, number.into()))
+                .collect(),
+            _ if !self.is_running(id) => {
+                return fail(Message::new(keys::SCENARIO_CLIENT_DOWN).with("value", id));
             }
-            return Ok(());
-        }
-        let ids = match member(step, "count").and_then(unsigned) {
-            None => vec![id.to_owned()],
-            Some(count) => (0..count).map(|number| numbered(id, number)).collect(),
+            Command::Stop { .. } | Command::Crash => {
+                self.clients.insert(id.to_owned(), false);
+                return Ok(());
+            }
+            _ => return Ok(()),
         };
-        for id in ids {
-            let is_free = self.clients.get(&id) != Some(&true) && !self.sent.contains_key(&*id);
-            need(is_free, &id_path, value, || {
-                Message::new(keys::SCENARIO_NAME_TWICE).with("value", &*id)
-            })?;
+        for id in started {
+            if self.is_running(&id) || self.requests.contains_key(&id) {
+                return fail(name_taken(&id));
+            }
             self.clients.insert(id, true);
         }
         if let Some(value) = member(step, "bootstrap") {
             self.broker(text(value), &path.key("bootstrap"), value)?;
         }
         let count = u64_of(self.clients.len());
-        need(count <= CLIENTS_MAX, &id_path, value, || {
-            Message::new(keys::SCENARIO_COUNT)
-                .with("value", count.to_string())
-                .with("side", "most")
-                .with("limit", CLIENTS_MAX.to_string())
-        })
+        if count > CLIENTS_MAX {
+            let allowed = 0..=CLIENTS_MAX.into();
+            return fail(out_of_range(keys::SCENARIO_COUNT, count.into(), &allowed));
+        }
+        Ok(())
     }
+
+    fn is_running(&self, client: &str) -> bool {
+        self.clients.get(client) == Some(&true)
+    }
+}
+
+/// Checks that the `path` of a step, if any, stays inside `__cluster`.
+pub(crate) fn volume_path(step: &Json, path: &Path<'_>) -> Checked {
+    let Some(file) = text_of(step, "path").filter(|file| escapes_volume(file)) else {
+        return Ok(());
+    };
+    let message = Message::new(keys::SCENARIO_PATH).with("value", brief_text(file));
+    Err(path.key("path").problem(field(step, "path"), message))
 }

@@ -6,27 +6,27 @@ use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::member;
 
 /// Holes (`"?"`) that a plain run refuses.
-pub(super) fn holes(step: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
+pub(crate) fn placeholders(step: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
     for field in HOLDERS {
         if let Some(value) = member(step, field) {
-            find_holes(value, &path.key(field), out);
+            find(value, &path.key(field), out);
         }
     }
 }
 
-fn find_holes(value: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
+fn find(value: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
     match &value.kind {
         Kind::String(text) if text == "?" => {
             out.push(path.problem(value, Message::new(keys::SCENARIO_HOLE)))
         }
         Kind::Array(items) => {
             for (at, item) in items.iter().enumerate() {
-                find_holes(item, &path.index(at), out);
+                find(item, &path.index(at), out);
             }
         }
         Kind::Object(fields) => {
             for field in fields {
-                find_holes(&field.value, &path.key(&field.key), out);
+                find(&field.value, &path.key(&field.key), out);
             }
         }
         _ => {}

@@ -2,12 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use super::node_id;
+use super::context::field;
+use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
+use crate::protocol::api::node_id;
+use crate::scenario::Flavor;
+use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::brief_text;
 
-pub(super) fn no_broker(id: &str, known: &[&str]) -> Message {
-    let known: BTreeSet<_> = known.iter().copied().collect();
+pub(super) fn no_broker(id: &str, known: &[String]) -> Message {
+    let known: BTreeSet<_> = known.iter().map(String::as_str).collect();
     let known: Vec<_> = known.into_iter().collect();
     Message::new(keys::SCENARIO_BROKER_UNKNOWN)
         .with("value", brief_text(id))
@@ -41,4 +45,15 @@ pub(super) fn ahead(ms: u64, now: u64) -> Message {
     Message::new(keys::SCENARIO_TIME_AHEAD)
         .with("value", ms)
         .with("limit", now)
+}
+
+pub(crate) fn name_taken(name: &str) -> Message {
+    Message::new(keys::SCENARIO_NAME_TWICE).with("value", name)
+}
+
+/// The problem of a `cluster` step that `flavor` does not have.
+pub(crate) fn other_flavor_command(step: &Json, flavor: Flavor, path: &Path<'_>) -> Problem {
+    let name = field(step, "cluster");
+    let message = flavor_only(name.as_str().unwrap_or_default(), flavor.other().as_str());
+    path.key("cluster").problem(name, message)
 }

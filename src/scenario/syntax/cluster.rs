@@ -1,0 +1,342 @@
+//! `cluster` steps: commands for either system, and network faults.
+
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+
+use super::Content;
+use super::types::{
+    ApiName, ApplyTo, BrokerId, BrokerOrNull, FilePath, Groups, Ms, Name, Object,
+    OffsetsPartitions, PartitionCount, PartitionSelection, Positive, Settings, ShortMs, TopicName,
+    saturate,
+};
+use crate::base::json::Json;
+use crate::base::json::de::{Envelope, Node};
+use crate::client::{Between, Fault, NetworkFault, Way};
+use crate::kaas::command::Command;
+use crate::kafka::cluster as kafka;
+use crate::scenario::Flavor;
+use crate::scenario::error::{Path, Problem};
+use crate::scenario::step::{Action, Lost};
+use crate::scenario::value::text_of;
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
+#[expect(dead_code, reason = "file contents are taken from the source")]
+enum ClusterStep {
+    Kill(OnBroker),
+    Restart {
+        broker: BrokerId,
+        load_ms: Option<ShortMs>,
+        config: Option<Settings>,
+    },
+    Isolate {
+        broker: BrokerId,
+        volume: Option<bool>,
+    },
+    Rejoin(OnBroker),
+    Leader {
+        partition: Option<OffsetsPartitions>,
+        from: Option<BrokerId>,
+        broker: BrokerOrNull,
+        load_ms: Option<ShortMs>,
+    },
+    CreateTopic {
+        topic: TopicName,
+        partitions: Option<PartitionCount>,
+    },
+    AddPartitions {
+        topic: TopicName,
+        partitions: PartitionCount,
+    },
+    DeleteTopic {
+        topic: TopicName,
+    },
+    Lose(Lose),
+    Delay(Delay),
+    Cut(Filter),
+    Heal(Filter),
+    Drain(OnBroker),
+    Disconnect(OnBroker),
+    Reconnect(OnBroker),
+    Add(OnBroker),
+    Remove(OnBroker),
+    Quiet {
+        broker: BrokerId,
+        groups: Option<Groups>,
+    },
+    Report(OnBroker),
+    Recompute {
+        apply: Option<ApplyTo>,
+    },
+    Apply {
+        broker: Option<BrokerId>,
+    },
+    CrashController {
+        to: Option<BrokerId>,
+        apply: Option<ApplyTo>,
+    },
+    MoveController {
+        to: BrokerId,
+        apply: Option<ApplyTo>,
+    },
+    SetAssignment {
+        assignment: Object,
+        apply: Option<ApplyTo>,
+    },
+    PutFile {
+        path: FilePath,
+        json: Option<IgnoredAny>,
+        text: Option<String>,
+    },
+    RemoveFile {
+        path: FilePath,
+    },
+    WriteFails {
+        path: FilePath,
+        broker: Option<BrokerId>,
+        times: Option<Positive>,
+    },
+    WriteWorks {
+        path: FilePath,
+        broker: Option<BrokerId>,
+    },
+    HotSwap(OnBroker),
+    ElectFirst {
+        apply: Option<ApplyTo>,
+    },
+    Reap,
+}
+
+#[derive(Deserialize)]
+struct OnBroker {
+    broker: BrokerId,
+}
+
+#[derive(Deserialize)]
+struct Filter {
+    id: Option<Name>,
+    broker: Option<BrokerId>,
+    rpc: Option<ApiName>,
+}
+
+#[derive(Deserialize)]
+struct Lose {
+    what: Lost,
+    id: Option<Name>,
+    broker: Option<BrokerId>,
+    rpc: Option<ApiName>,
+    times: Option<Positive>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Delay {
+    what: Lost,
+    by_ms: Ms,
+    id: Option<Name>,
+    broker: Option<BrokerId>,
+    rpc: Option<ApiName>,
+    times: Option<Positive>,
+}
+
+/// The kaas commands that can be applied interactively but cannot appear in a file.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum SessionStep {
+    Touch {
+        group: String,
+        broker: Option<String>,
+    },
+    Read,
+    Sweep,
+}
+
+/// Parses `touch`, `read` or `sweep`. Returns `None` for any other step.
+pub(crate) fn session_command(step: &Json) -> Option<Result<Command, Vec<Problem>>> {
+    let envelope = Envelope {
+        variant: text_of(step, "cluster")
+            .filter(|name| ["touch", "read", "sweep"].contains(name))?,
+        before: &["cluster"],
+        after: &[],
+    };
+    let step = super::read(step, &Path::Root, |node| node.parse_in(&envelope));
+    Some(step.map(|step| match step {
+        SessionStep::Touch { group, broker } => Command::Touch { group, broker },
+        SessionStep::Read => Command::Read,
+        SessionStep::Sweep => Command::Sweep,
+    }))
+}
+
+pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> Option<Content> {
+    let action = match node.parse_in(envelope)? {
+        ClusterStep::Lose(step) => Some(Action::NetworkFault(Fault {
+            harm: NetworkFault::Lost(direction(step.what)),
+            times: Some(step.times.map_or(1, |times| times.0)),
+            between: between(step.id, step.broker, step.rpc),
+        })),
+        ClusterStep::Delay(step) => Some(Action::NetworkFault(Fault {
+            harm: NetworkFault::Late(direction(step.what), step.by_ms.0),
+            times: step.times.map(|times| times.0),
+            between: between(step.id, step.broker, step.rpc),
+        })),
+        ClusterStep::Cut(step) => Some(Action::NetworkFault(Fault {
+            harm: NetworkFault::Cut,
+            times: None,
+            between: between(step.id, step.broker, step.rpc),
+        })),
+        ClusterStep::Heal(step) => Some(Action::Heal(between(step.id, step.broker, step.rpc))),
+        step => match flavor {
+            Flavor::Kafka => step.into_kafka().map(Action::Kafka),
+            Flavor::Kaas => step.into_kaas(node.json).map(Action::Cluster),
+        },
+    };
+    Some(action.map_or(Content::OtherFlavor, Content::Action))
+}
+
+impl ClusterStep {
+    fn into_kafka(self) -> Option<kafka::Command> {
+        use kafka::{Command, Led};
+        Some(match self {
+            Self::Kill(OnBroker { broker }) => Command::Kill { broker: broker.0 },
+            Self::Isolate { broker, .. } => Command::Isolate { broker: broker.0 },
+            Self::Rejoin(OnBroker { broker }) => Command::Rejoin { broker: broker.0 },
+            Self::Restart {
+                broker,
+                load_ms,
+                config,
+            } => Command::Restart {
+                broker: broker.0,
+                load_ms: load_ms.map_or(0, |ms| ms.0),
+                config: config
+                    .into_iter()
+                    .flat_map(|config| config.0)
+                    .map(|(key, value)| (key, saturate(value)))
+                    .collect(),
+            },
+            Self::Leader {
+                partition,
+                from,
+                broker,
+                load_ms,
+            } => Command::Leader {
+                partitions: match partition.map(|selection| selection.0) {
+                    Some(PartitionSelection::These(these)) => {
+                        Led::These(these.into_vec().into_iter().map(saturate).collect())
+                    }
+                    Some(PartitionSelection::All(_)) => Led::All,
+                    None => Led::By(from?.0),
+                },
+                broker: broker.0,
+                load_ms: load_ms.map_or(0, |ms| ms.0),
+            },
+            Self::CreateTopic { topic, partitions } => Command::SetTopic {
+                topic: topic.0,
+                partitions: partitions.map_or(1, |count| count.0),
+                create: true,
+            },
+            Self::AddPartitions { topic, partitions } => Command::SetTopic {
+                topic: topic.0,
+                partitions: partitions.0,
+                create: false,
+            },
+            Self::DeleteTopic { topic } => Command::DeleteTopic { topic: topic.0 },
+            _ => return None,
+        })
+    }
+
+    fn into_kaas(self, source: &Json) -> Option<Command> {
+        Some(match self {
+            Self::Kill(OnBroker { broker }) => Command::Kill { broker: broker.0 },
+            Self::Rejoin(OnBroker { broker }) => Command::Rejoin { broker: broker.0 },
+            Self::Drain(OnBroker { broker }) => Command::Drain { broker: broker.0 },
+            Self::Disconnect(OnBroker { broker }) => Command::Disconnect { broker: broker.0 },
+            Self::Reconnect(OnBroker { broker }) => Command::Reconnect { broker: broker.0 },
+            Self::Add(OnBroker { broker }) => Command::Add { broker: broker.0 },
+            Self::Remove(OnBroker { broker }) => Command::Remove { broker: broker.0 },
+            Self::Report(OnBroker { broker }) => Command::Report { broker: broker.0 },
+            Self::HotSwap(OnBroker { broker }) => Command::HotSwap { broker: broker.0 },
+            Self::Restart { broker, config, .. } => match config {
+                Some(Settings(config)) => Command::Reconfigure {
+                    broker: broker.0,
+                    config: config.0,
+                },
+                None => Command::Restart { broker: broker.0 },
+            },
+            Self::Isolate { broker, volume } => Command::Isolate {
+                broker: broker.0,
+                volume: volume.unwrap_or_default(),
+            },
+            Self::CreateTopic { topic, partitions } => Command::CreateTopic {
+                topic: topic.0,
+                partitions: partitions.map_or(1, |count| count.0),
+            },
+            Self::AddPartitions { topic, partitions } => Command::AddPartitions {
+                topic: topic.0,
+                partitions: partitions.0,
+            },
+            Self::DeleteTopic { topic } => Command::DeleteTopic { topic: topic.0 },
+            Self::Quiet { broker, groups } => Command::Quiet {
+                broker: broker.0,
+                groups: groups.map(|groups| groups.0),
+            },
+            Self::Recompute { apply } => Command::Recompute {
+                apply: apply.map(|apply| apply.0),
+            },
+            Self::ElectFirst { apply } => Command::ElectFirst {
+                apply: apply.map(|apply| apply.0),
+            },
+            Self::Apply { broker } => Command::Apply {
+                broker: broker.map(|id| vec![id.0]),
+            },
+            Self::CrashController { to, apply } => Command::CrashController {
+                to: to.map(|id| id.0),
+                apply: apply.map(|apply| apply.0),
+            },
+            Self::MoveController { to, apply } => Command::MoveController {
+                to: to.0,
+                apply: apply.map(|apply| apply.0),
+            },
+            Self::SetAssignment { apply, .. } => Command::SetAssignment {
+                text: source.get("assignment")?.to_text(),
+                apply: apply.map(|apply| apply.0),
+            },
+            Self::PutFile { path, text, .. } => Command::PutFile {
+                path: path.0,
+                text: text.or_else(|| source.get("json").map(Json::to_text))?,
+            },
+            Self::RemoveFile { path } => Command::RemoveFile { path: path.0 },
+            Self::WriteFails {
+                path,
+                broker,
+                times,
+            } => Command::WriteFails {
+                path: path.0,
+                broker: broker.map(|id| id.0),
+                times: times.map(|times| times.0),
+            },
+            Self::WriteWorks { path, broker } => Command::WriteWorks {
+                path: path.0,
+                broker: broker.map(|id| id.0),
+            },
+            Self::Reap => Command::Reap,
+            Self::Leader { .. } | Self::Lose(_) | Self::Delay(_) | Self::Cut(_) | Self::Heal(_) => {
+                return None;
+            }
+        })
+    }
+}
+
+fn between(client: Option<Name>, broker: Option<BrokerId>, rpc: Option<ApiName>) -> Between {
+    Between {
+        client: client.map(|id| id.0),
+        broker: broker.map(|id| id.0),
+        rpc: rpc.map(|name| name.0),
+    }
+}
+
+const fn direction(what: Lost) -> Way {
+    match what {
+        Lost::Request => Way::Request,
+        Lost::Answer => Way::Answer,
+    }
+}

@@ -1,0 +1,202 @@
+//! The head of a file and its defaults.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use super::types::{
+    self, BrokerId, Brokers, Directory, Evidence, FormatVersion, Object, OffsetsLeaders, Paragraph,
+    RuleVariants, ScenarioName, Seed, Steps, Tags, Timestamp, Title, Topics, Verified, Volume,
+    saturate,
+};
+use crate::base::json::de::{Entries, Node};
+use crate::base::json::{self, Json};
+use crate::base::limits::OFFSETS_PARTITIONS_MAX;
+use crate::base::messages::{Message, keys};
+use crate::kaas::cluster::{ASSIGNMENT, topics_of};
+use crate::kaas::command::{Clock, Setup, Start};
+use crate::kafka::cluster as kafka;
+use crate::scenario::value::{brief, is_object, members, text_of, unsigned};
+use crate::scenario::{Flavor, Head};
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[expect(dead_code, reason = "some fields are only validated")]
+pub(crate) struct HeadSyntax {
+    #[serde(rename = "$schema")]
+    schema: Option<String>,
+    scenario: FormatVersion,
+    name: ScenarioName,
+    title: Title,
+    about: Option<Paragraph>,
+    flavor: Flavor,
+    evidence: Option<Evidence>,
+    verified: Option<Verified>,
+    notes: Option<Paragraph>,
+    tags: Option<Tags>,
+    rules: Option<RuleVariants>,
+    config: Option<Object>,
+    brokers: Option<Brokers>,
+    topics: Option<Topics>,
+    offsets_leaders: Option<OffsetsLeaders>,
+    clock: Option<Clock>,
+    controller: Option<BrokerId>,
+    start: Option<Start>,
+    volume: Option<Volume>,
+    snapshot: Option<Directory>,
+    started_at: Option<Timestamp>,
+    seed: Option<Seed>,
+    steps: Steps,
+    /// The content of `config`, which can be read only when the flavor is known.
+    #[serde(skip)]
+    settings: Vec<(String, u64)>,
+}
+
+pub(super) fn parse(node: Node<'_>) -> Option<HeadSyntax> {
+    let head = node.parse::<HeadSyntax>();
+    node.sort_issues();
+    let (flavor, foreign_fields) = match text_of(node.json, "flavor")? {
+        "kafka" => (Flavor::Kafka, KAAS_ONLY),
+        "kaas" => (Flavor::Kaas, KAFKA_ONLY),
+        _ => return None,
+    };
+    let mut settings = Vec::new();
+    for (member, field) in node.members() {
+        if foreign_fields.contains(&member.key.as_str()) {
+            field
+                .report(Message::new(keys::SCENARIO_OTHER_FLAVOR).with("value", brief(field.json)));
+        } else if member.key == "config" && is_object(field.json) {
+            types::settings(field, flavor);
+            if field.issue_count() == 0 {
+                settings = field.parse::<Entries<u64>>()?.0;
+            }
+        }
+    }
+    Some(HeadSyntax { settings, ..head? })
+}
+
+impl HeadSyntax {
+    /// Fills in the defaults. The `volume` of `file` overrides the files of `snapshot`.
+    pub(crate) fn resolve(self, file: &Json, snapshot: &[(String, String)]) -> Head {
+        let volume = volume(file, snapshot);
+        // Read leniently: a scenario may start from an assignment that brokers reject.
+        let assignment = volume
+            .get(ASSIGNMENT)
+            .filter(|_| self.flavor == Flavor::Kaas)
+            .and_then(|text| json::parse(text).ok())
+            .filter(|file| file.get("brokers").and_then(Json::as_array).is_some());
+        let rows = |key| {
+            assignment
+                .as_ref()
+                .and_then(|file| file.get(key)?.as_array())
+                .unwrap_or_default()
+        };
+        let mut setup = Setup {
+            brokers: match self.brokers {
+                Some(brokers) => brokers.0,
+                None => default_brokers(rows("brokers"), self.flavor),
+            },
+            topics: Some(match self.topics {
+                Some(topics) => topics.0.into_iter().collect(),
+                None => default_topics(rows("partitions")),
+            }),
+            clock: self.clock.unwrap_or_default(),
+            controller: self.controller.map(|id| id.0),
+            start: self.start.unwrap_or_default(),
+            volume,
+            started_at: self.started_at.map(|time| time.0),
+            ..Setup::default()
+        };
+        for (rule, variant) in self.rules.into_iter().flat_map(|rules| rules.0) {
+            setup.rules.set(&rule, &variant);
+        }
+        for (key, value) in &self.settings {
+            setup.config = setup.config.with(key, *value);
+        }
+        let seed = self.seed.map(|seed| seed.0);
+        Head {
+            name: self.name.0,
+            title: self.title.0,
+            about: self.about.map(|text| text.0).unwrap_or_default(),
+            flavor: self.flavor,
+            kafka: match self.flavor {
+                Flavor::Kafka => kafka_setup(&setup, &self.settings, self.offsets_leaders, seed),
+                Flavor::Kaas => kafka::Setup::default(),
+            },
+            setup,
+            snapshot: self.snapshot.map(|directory| directory.0),
+            seed,
+        }
+    }
+}
+
+fn kafka_setup(
+    shared: &Setup,
+    settings: &[(String, u64)],
+    leaders: Option<OffsetsLeaders>,
+    seed: Option<u64>,
+) -> kafka::Setup {
+    let mut setup = kafka::Setup {
+        brokers: shared.brokers.clone(),
+        topics: shared.topics.clone().unwrap_or_default(),
+        started_at: shared.started_at.clone(),
+        seed: seed.unwrap_or_default(),
+        ..kafka::Setup::default()
+    };
+    for (key, value) in settings {
+        if let Some(setting) = setup.config.setting(key) {
+            *setting = saturate(*value);
+        }
+    }
+    let leaders: BTreeMap<_, _> = leaders.into_iter().flat_map(|leaders| leaders.0).collect();
+    // A count above the limit is reported later, by the checks of the head.
+    let partitions = setup.config.offsets_topic_num_partitions;
+    for partition in 0..partitions.min(OFFSETS_PARTITIONS_MAX) {
+        if let Some(leader) = leaders.get(&partition.to_string()).or(leaders.get("*")) {
+            setup.leaders.insert(partition, leader.clone());
+        }
+    }
+    setup
+}
+
+fn volume(file: &Json, snapshot: &[(String, String)]) -> BTreeMap<String, String> {
+    let mut files: BTreeMap<_, _> = snapshot.iter().cloned().collect();
+    for member in file.get("volume").map(members).unwrap_or_default() {
+        let content = match member.value.as_str() {
+            Some(text) => text.to_owned(),
+            None => member.value.to_text(),
+        };
+        files.insert(member.key.clone(), content);
+    }
+    files
+}
+
+fn default_brokers(rows: &[Json], flavor: Flavor) -> Vec<String> {
+    let listed: Vec<_> = rows.iter().filter_map(|row| text_of(row, "id")).collect();
+    let ids = match flavor {
+        Flavor::Kafka => vec!["b0"],
+        Flavor::Kaas if listed.is_empty() => vec!["kaas-0", "kaas-1", "kaas-2"],
+        Flavor::Kaas => listed,
+    };
+    ids.into_iter().map(str::to_owned).collect()
+}
+
+fn default_topics(rows: &[Json]) -> BTreeMap<String, u32> {
+    let partitions = rows
+        .iter()
+        .filter_map(|row| Some((text_of(row, "topic")?, unsigned(row.get("partition")?)?)));
+    topics_of(partitions)
+        .into_iter()
+        .map(|(topic, count)| (topic.to_owned(), saturate(count)))
+        .collect()
+}
+
+const KAFKA_ONLY: &[&str] = &["offsetsLeaders"];
+const KAAS_ONLY: &[&str] = &[
+    "rules",
+    "clock",
+    "controller",
+    "start",
+    "volume",
+    "snapshot",
+];

@@ -1,0 +1,114 @@
+//! `request` and `expect` steps.
+
+use serde::Deserialize;
+
+use super::types::{
+    ApiName, ApiVersion, AssignorName, BrokerId, ClientId, Deadline, IntegerPattern, Ms, Name,
+    Object, ResponsePattern, True,
+};
+use crate::assignor::Assignor;
+use crate::base::json::Json;
+use crate::base::json::de::{Envelope, Node};
+use crate::scenario::expand;
+use crate::scenario::fields::{Api, api};
+use crate::scenario::step::{Action, Answer, Lost, Reply, Request};
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[expect(dead_code, reason = "`body` and `response` are taken from the source")]
+pub(crate) struct RequestStep {
+    pub(crate) request: RequestApi,
+    #[serde(rename = "as")]
+    name: Option<Name>,
+    api_version: Option<ApiVersion>,
+    client_id: Option<ClientId>,
+    broker: Option<BrokerId>,
+    pub(crate) member: Option<Name>,
+    assignor: Option<AssignorName>,
+    body: Option<Object>,
+    response: Option<ResponsePattern>,
+    pending: Option<True>,
+    lose: Option<Lost>,
+    request_delay_ms: Option<Ms>,
+    answer_delay_ms: Option<Ms>,
+}
+
+impl RequestStep {
+    /// Fills in the defaults. `join` is the request that `member` names.
+    pub(crate) fn resolve(
+        self,
+        source: &Json,
+        join: Option<&Request>,
+        default_broker: &str,
+    ) -> Request {
+        let api = self.request.0;
+        let name = self.name.map(|name| name.0);
+        let version = self.api_version.map_or(api.default, |version| version.0);
+        let (client_id, broker) = match join {
+            Some(join) => (join.client_id.as_str(), join.broker.as_str()),
+            None => ("client", default_broker),
+        };
+        let expected = match source.get("response").cloned() {
+            Some(response) => Some(Reply::Received { response, at: None }),
+            None => self.pending.map(|_| Reply::Pending(None)),
+        };
+        let assignor = self.assignor.and_then(|name| Assignor::from_name(&name.0));
+        Request {
+            rpc: api.name.clone(),
+            expected: name
+                .clone()
+                .zip(expected)
+                .map(|(name, expected)| Answer { name, expected }),
+            name,
+            version,
+            client_id: self.client_id.map_or_else(|| client_id.into(), |id| id.0),
+            broker: self.broker.map_or_else(|| broker.into(), |id| id.0),
+            body: expand::body(source, api, version, join),
+            leads: assignor.zip(self.member.map(|name| name.0)),
+            lose: self.lose,
+            request_delay_ms: self.request_delay_ms.map_or(0, |delay| delay.0),
+            answer_delay_ms: self.answer_delay_ms.map_or(0, |delay| delay.0),
+        }
+    }
+}
+
+/// The definition of the API that a step names.
+#[derive(Deserialize)]
+#[serde(try_from = "ApiName")]
+pub(crate) struct RequestApi(pub(crate) &'static Api);
+
+impl TryFrom<ApiName> for RequestApi {
+    type Error = &'static str;
+
+    fn try_from(name: ApiName) -> Result<Self, Self::Error> {
+        // `ApiName` has reported an unknown name. Any API serves as its placeholder.
+        let api = api(&name.0).or_else(|| api("Heartbeat"));
+        api.map(Self).ok_or("the name of an API")
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[expect(dead_code, reason = "patterns are taken from the source")]
+struct ExpectStep {
+    expect: Name,
+    response: Option<ResponsePattern>,
+    pending: Option<True>,
+    until: Option<Deadline>,
+    lost: Option<True>,
+    answered_at: Option<IntegerPattern>,
+}
+
+pub(super) fn parse_expect(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
+    let step: ExpectStep = node.parse_in(envelope)?;
+    let expected = match node.json.get("response").cloned() {
+        response if step.lost.is_some() => Reply::Lost(response),
+        Some(response) => Reply::Received {
+            response,
+            at: node.json.get("answeredAt").cloned(),
+        },
+        None => Reply::Pending(step.until.map(Into::into)),
+    };
+    let name = step.expect.0;
+    Some(Action::Answer(Answer { name, expected }))
+}
