@@ -1,19 +1,18 @@
 //! What callers hand over as JSON text: inputs of a recompute, rule variants, changes of a plan, groups for
 //! an assignor, commands and heads of scenarios. Everything unknown is refused, with its JSON path.
 
+mod assignor;
 mod error;
-mod given;
-mod group;
 mod plan;
 mod recompute;
+mod syntax;
 
+pub use assignor::{assignor_of, group_of};
 pub use error::{Problem, RequestError};
-use given::{Given, one_of};
-pub use group::{assignor_of, group_of};
-pub use plan::{active_of, assignment_of, changes_of, plan_of_volume};
+pub use plan::{active_of, assignment_of, changes_from_json, changes_of, plan_of_volume};
 pub use recompute::{for_javascript, recompute_text};
 
-use crate::base::json::{self, Path};
+use crate::base::json;
 use crate::kaas::command::{Command, Setup};
 use crate::protocol::rules::{RULES, Rules};
 use crate::scenario;
@@ -27,22 +26,19 @@ pub fn rules_of(text: Option<&str>) -> Result<Rules, RequestError> {
     let Some(text) = text else {
         return Ok(rules);
     };
-    let json = json::parse(text)?;
-    let known: Vec<&str> = RULES.iter().map(|rule| rule.id).collect();
-    let given = Given::of(&json, Path::root(), &known)?;
-    for rule in RULES {
-        let Some(value) = given.get(rule.id) else {
-            continue;
-        };
-        let set = value
-            .as_str()
-            .and_then(|variant| rules.set(rule.id, variant));
-        if set.is_none() {
-            let error = one_of(value, &given.path(rule.id), rule.variants);
-            return Err(error.into());
+    syntax::read(&json::parse(text)?, |node| {
+        node.deny_unknown_fields(&rule_ids());
+        for rule in RULES {
+            if let Some(variant) = node.get(rule.id) {
+                rules.set(rule.id, variant.one_of(rule.variants)?);
+            }
         }
-    }
-    Ok(rules)
+        Some(rules)
+    })
+}
+
+fn rule_ids() -> Vec<&'static str> {
+    RULES.iter().map(|rule| rule.id).collect()
 }
 
 /// How a cluster starts, from the head of a scenario: `scenario`, `name`, `title` and `flavor` may

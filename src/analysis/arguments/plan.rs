@@ -4,12 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
-use super::RequestError;
-use super::given::{Given, one_of};
+use serde::Deserialize;
+
+use super::syntax::{BrokerSelection, Count, GroupSelection, Selection, read};
+use super::{RequestError, rule_ids};
 use crate::analysis::plan::{Active, AllWord, Change, How, Known, Rollout, Which, rollout};
 use crate::analysis::volume::report::group_ids;
 use crate::analysis::volume::{AssignmentFile, Content, Volume};
-use crate::base::json::{self, Json, JsonError, Kind, Path};
+use crate::base::json::de::{Envelope, Mismatch, Node};
+use crate::base::json::{self, Json, Kind};
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::Assignment;
@@ -23,21 +26,31 @@ use crate::protocol::rules::{RULES, Rules};
 /// # Errors
 /// Anything else, with its place; a number of brokers where they have no numbers; an assignment without brokers.
 pub fn changes_of(text: &str, assignment: &Assignment) -> Result<Vec<Change>, RequestError> {
-    let json = json::parse(text)?;
-    let asked = match json.kind {
-        Kind::Array(_) => json::list(&json, &Path::root(), asked)?,
-        _ => vec![asked(&json, Path::root())?],
-    };
+    changes_from_json(&json::parse(text)?, assignment)
+}
+
+/// Like [`changes_of`], for a JSON value.
+///
+/// # Errors
+/// As for [`changes_of`].
+pub fn changes_from_json(
+    json: &Json,
+    assignment: &Assignment,
+) -> Result<Vec<Change>, RequestError> {
+    let operations = read(json, |node| match node.json.kind {
+        Kind::Array(_) => node.elements().map(operation).collect(),
+        _ => Some(vec![operation(node)?]),
+    })?;
     let rows = assignment.brokers.iter();
     let mut brokers: BTreeSet<String> = rows.map(|row| row.id.clone()).collect();
     if brokers.is_empty() {
         return Err(Message::new(keys::EXPLAIN_NO_ROWS).into());
     }
     let mut changes = Vec::new();
-    for asked in asked {
-        let these = match asked {
-            Asked::Change(change) => vec![change],
-            Asked::Scale(count) => scaled(&brokers, count.get())?,
+    for operation in operations {
+        let these = match operation {
+            Operation::Change(change) => vec![change],
+            Operation::Scale(count) => scaled(&brokers, count.get())?,
         };
         for change in &these {
             match change {
@@ -59,19 +72,12 @@ pub fn active_of(text: Option<&str>) -> Result<Active, RequestError> {
     let Some(text) = text else {
         return Ok(Active::default());
     };
-    let json = json::parse(text)?;
-    match (json.as_str(), &json.kind) {
-        (Some("entries"), _) => Ok(Active::Entries),
-        (Some("all"), _) => Ok(Active::All),
-        (None, Kind::Array(_)) => {
-            let group = |json: &Json, path: Path| json::string(json, &path);
-            let groups: BTreeSet<String> = json::list(&json, &Path::root(), group)?
-                .into_iter()
-                .collect();
-            Ok(Active::These(groups))
-        }
-        _ => Err(one_of(&json, &Path::root(), &["entries", "all", "[…]"]).into()),
-    }
+    let GroupSelection(groups) = read(&json::parse(text)?, |node| node.parse())?;
+    Ok(match groups {
+        Selection::Keyword(keyword) if keyword == "all" => Active::All,
+        Selection::Keyword(_) => Active::Entries,
+        Selection::Ids(ids) => Active::These(ids.into_iter().collect()),
+    })
 }
 
 /// The assignment of a volume, which must be there and be one that brokers accept.
@@ -130,73 +136,97 @@ pub fn plan_of_volume(
     Ok(rollout(&known, changes, &setup)?)
 }
 
-enum Asked {
+enum Operation {
     Change(Change),
     /// So many brokers in the end.
     Scale(NonZeroU32),
 }
 
-fn asked(json: &Json, path: Path) -> Result<Asked, JsonError> {
-    let kinds: Vec<&str> = KINDS.iter().map(|(kind, _)| *kind).collect();
-    let options = KINDS.iter().flat_map(|(_, options)| *options);
-    let known = [&*kinds, &*options.copied().collect::<Vec<_>>()].concat();
-    let given = Given::of(json, path.clone(), &known)?;
-    let mut named = KINDS.iter().filter(|(kind, _)| given.get(kind).is_some());
-    let (Some((kind, options)), None) = (named.next(), named.next()) else {
-        let message = Message::new(keys::REQUEST_CHANGE_KIND).with("known", kinds.join(", "));
-        return Err(given.error(message));
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum ChangeArgument {
+    Restart {
+        restart: BrokerSelection,
+        how: Option<Shutdown>,
+        batch: Option<Count>,
+    },
+    Down {
+        down: String,
+    },
+    Drain {
+        drain: String,
+    },
+    Add {
+        add: String,
+    },
+    Remove {
+        remove: String,
+    },
+    Scale {
+        scale: Count,
+    },
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum Shutdown {
+    Crash,
+    Drain,
+}
+
+fn operation(node: Node<'_>) -> Option<Operation> {
+    node.deny_unknown_fields(&[KINDS, OPTIONS].concat());
+    let mut kinds = KINDS.iter().filter(|kind| node.get(kind).is_some());
+    let (Some(&variant), None) = (kinds.next(), kinds.next()) else {
+        node.report(Message::new(keys::REQUEST_CHANGE_KIND).with("known", KINDS.join(", ")));
+        return None;
     };
-    let given = Given::of(json, path, &[&[*kind], *options].concat())?;
-    let integer = |name: &str| json::integer(given.required(name)?, &given.path(name));
-    Ok(Asked::Change(match *kind {
-        "scale" => return Ok(Asked::Scale(integer("scale")?)),
-        "down" => Change::Down {
-            down: given.string("down")?,
-        },
-        "drain" => Change::Drain {
-            drain: given.string("drain")?,
-        },
-        "add" => {
-            let add = given.string("add")?;
-            if add.is_empty() {
-                return Err(given.error(Message::new(keys::REQUEST_NO_NAME)));
-            }
-            Change::Add { add }
+    if variant == "rule" {
+        return rule_change(node).map(Operation::Change);
+    }
+    let envelope = Envelope {
+        variant,
+        before: &[],
+        after: &[],
+    };
+    Some(Operation::Change(match node.parse_in(&envelope)? {
+        ChangeArgument::Scale { scale } => return Some(Operation::Scale(scale.0)),
+        ChangeArgument::Down { down } => Change::Down { down },
+        ChangeArgument::Drain { drain } => Change::Drain { drain },
+        ChangeArgument::Remove { remove } => Change::Remove { remove },
+        ChangeArgument::Add { add } if add.is_empty() => {
+            node.report(Message::new(keys::REQUEST_NO_NAME));
+            return None;
         }
-        "remove" => Change::Remove {
-            remove: given.string("remove")?,
-        },
-        "rule" => {
-            let ids: Vec<&str> = RULES.iter().map(|rule| rule.id).collect();
-            let rule = one(&given, "rule", &ids)?;
-            let stated = RULES.iter().find(|stated| stated.id == rule);
-            let variants = stated.map(|stated| stated.variants).unwrap_or_default();
-            Change::Rule {
-                rule,
-                variant: one(&given, "variant", variants)?,
-            }
-        }
-        _ => Change::Restart {
-            restart: which(given.required("restart")?, &given.path("restart"))?,
-            how: match given.get("how") {
-                Some(_) if one(&given, "how", &["crash", "drain"])? == "drain" => How::Drain,
-                _ => How::Crash,
+        ChangeArgument::Add { add } => Change::Add { add },
+        ChangeArgument::Restart {
+            restart,
+            how,
+            batch,
+        } => Change::Restart {
+            restart: match restart.0 {
+                Selection::Keyword(_) => Which::All(AllWord::All),
+                Selection::Ids(ids) => Which::These(ids),
             },
-            batch: match given.get("batch") {
-                Some(_) => integer("batch")?,
-                None => NonZeroU32::MIN,
+            how: match how {
+                Some(Shutdown::Drain) => How::Drain,
+                Some(Shutdown::Crash) | None => How::Crash,
             },
+            batch: batch.map_or(NonZeroU32::MIN, |count| count.0),
         },
     }))
 }
 
-/// One of these words.
-fn one(given: &Given<'_>, name: &str, known: &[&'static str]) -> Result<&'static str, JsonError> {
-    let json = given.required(name)?;
-    let found = known.iter().find(|word| json.as_str() == Some(word));
-    found
-        .copied()
-        .ok_or_else(|| one_of(json, &given.path(name), known))
+/// Not derived, because the valid variants depend on the rule.
+fn rule_change(node: Node<'_>) -> Option<Change> {
+    node.deny_unknown_fields(&["rule", "variant"]);
+    let rule = node.get("rule")?.one_of(&rule_ids())?;
+    let Some(variant) = node.get("variant") else {
+        node.mismatch(Mismatch::MissingField("variant"));
+        return None;
+    };
+    let variant = variant.one_of(RULES.iter().find(|known| known.id == rule)?.variants)?;
+    Some(Change::Rule { rule, variant })
 }
 
 /// What makes so many brokers of these: as in a StatefulSet they have the numbers from 0, and the highest go first.
@@ -227,27 +257,8 @@ fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, Request
     Ok(changes)
 }
 
-fn which(json: &Json, path: &Path) -> Result<Which, JsonError> {
-    match (json.as_str(), &json.kind) {
-        (Some("all"), _) => Ok(Which::All(AllWord::All)),
-        (None, Kind::Array(_)) => {
-            let id = |json: &Json, path: Path| json::string(json, &path);
-            Ok(Which::These(json::list(json, path, id)?))
-        }
-        _ => Err(one_of(json, path, &["all", "[…]"])),
-    }
-}
-
-/// Each kind of change with what may stand beside it.
-const KINDS: &[(&str, &[&str])] = &[
-    ("restart", &["how", "batch"]),
-    ("down", &[]),
-    ("drain", &[]),
-    ("add", &[]),
-    ("remove", &[]),
-    ("scale", &[]),
-    ("rule", &["variant"]),
-];
+const KINDS: &[&str] = &["restart", "down", "drain", "add", "remove", "scale", "rule"];
+const OPTIONS: &[&str] = &["how", "batch", "variant"];
 
 #[cfg(test)]
 mod tests {

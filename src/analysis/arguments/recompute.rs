@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use serde::Deserialize;
+
 use super::RequestError;
-use super::given::Given;
-use crate::base::json::{self, Json, JsonError, Path};
-use crate::base::messages::{Message, keys};
+use super::syntax::{HealthName, read};
+use crate::base::json;
 use crate::kaas::assignment::{Assignment, BrokerRow, Health};
 use crate::kaas::controller::{Inputs, Recompute, recompute};
 use crate::protocol::rules::Rules;
@@ -24,24 +25,22 @@ pub fn recompute_text(
     inputs: &str,
     rules: &Rules,
 ) -> Result<Recompute, RequestError> {
-    let json = json::parse(inputs)?;
-    let known = ["brokers", "reported", "generatedAt", "controller"];
-    let given = Given::of(&json, Path::root(), &known)?;
+    let inputs: InputsArgument = read(&json::parse(inputs)?, |node| node.parse())?;
     let old = previous.cloned().unwrap_or_default();
-    let text = |name: &str, otherwise: &str| match given.get(name) {
-        Some(json) => json::string(json, &given.path(name)),
-        None => Ok(otherwise.to_owned()),
-    };
-    let generated_at = text("generatedAt", &old.generated_at)?;
-    let controller = text("controller", &old.controller)?;
-    let row = |json, path| row(json, path, &generated_at);
-    let rows = given.list("brokers", row)?;
-    let group = |json: &Json, path: Path| json::string(json, &path).map(Arc::from);
-    let reported = given.list("reported", group)?;
+    let generated_at = inputs.generated_at.unwrap_or(old.generated_at);
+    let controller = inputs.controller.unwrap_or(old.controller);
+    let rows = inputs.brokers.into_iter().filter_map(|broker| {
+        Some(BrokerRow {
+            id: broker.id,
+            health: Health::from_word(&broker.health.0)?,
+            last_seen: broker.last_seen.unwrap_or_else(|| generated_at.clone()),
+            extra: Vec::new(),
+        })
+    });
     let inputs = Inputs {
         previous,
-        rows,
-        reported: reported.into_iter().collect(),
+        rows: rows.collect(),
+        reported: inputs.reported.into_iter().collect(),
         partitions: old.partitions,
         controller_epoch: old.controller_epoch,
         version: old.assignment_version.saturating_add(1),
@@ -57,22 +56,21 @@ pub fn for_javascript(assignment: &Assignment) -> String {
     scenario::for_javascript(&assignment.to_json()).to_text()
 }
 
-fn row(json: &Json, path: Path, now: &str) -> Result<BrokerRow, JsonError> {
-    let given = Given::of(json, path, &["id", "health", "lastSeen"])?;
-    let health = given.required("health")?;
-    let Some(health) = health.as_str().and_then(Health::from_word) else {
-        let message = Message::new(keys::JSON_HEALTH_UNKNOWN).with("found", health.excerpt());
-        return Err(health.error(&given.path("health"), message));
-    };
-    Ok(BrokerRow {
-        id: given.string("id")?,
-        health,
-        last_seen: match given.get("lastSeen") {
-            Some(_) => given.string("lastSeen")?,
-            None => now.to_owned(),
-        },
-        extra: Vec::new(),
-    })
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct InputsArgument {
+    brokers: Vec<BrokerArgument>,
+    reported: Vec<Arc<str>>,
+    generated_at: Option<String>,
+    controller: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct BrokerArgument {
+    id: String,
+    health: HealthName,
+    last_seen: Option<String>,
 }
 
 #[cfg(test)]
