@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Json, JsonError, Kind, Member, Path, quoted};
+use super::{Json, JsonError, Kind, Member, Path};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Message, keys};
 
@@ -45,20 +45,6 @@ impl<'a> Fields<'a> {
             _ => return Err(not_an_object(json, &fields.path)),
         }
         Ok(fields)
-    }
-
-    /// For files of our own: refuses members that the struct does not know.
-    ///
-    /// # Errors
-    /// The first of them.
-    pub fn only_known(self) -> Result<Self, JsonError> {
-        let Some((name, value)) = self.extra.first() else {
-            return Ok(self);
-        };
-        let message = Message::new(keys::SCENARIO_FIELD_UNKNOWN)
-            .with("field", quoted(name))
-            .with("known", self.names.join(", "));
-        Err(value.error(&self.path.member(name), message))
     }
 
     /// A field's value, if the text has one.
