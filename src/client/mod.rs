@@ -1,6 +1,7 @@
-//! Consumers that act by themselves, and what goes wrong on the way between them and the brokers.
+//! Simulated consumers, and the network faults between them and the brokers.
 //!
-//! They are no part of a cluster: whoever plays both hands answers and requests to and fro. docs/SCENARIO.md, Clients.
+//! Clients are independent of both clusters. The simulation carries requests and responses between
+//! them. `docs/SCENARIO.md` describes the client steps.
 
 mod bill;
 mod consumer;
@@ -24,114 +25,114 @@ use crate::protocol::api::Response;
 use crate::protocol::event::Event;
 use crate::protocol::handler::{Answer, Message};
 
-/// Topics and their numbers of partitions.
+/// Partition counts by topic.
 pub type Topics = BTreeMap<Arc<str>, u32>;
 
-/// What clients can find out about a cluster.
+/// The cluster metadata and time available to clients.
 #[derive(Clone, Copy)]
 pub struct ClusterMetadata<'a> {
     /// Virtual time in ms.
     pub now: Millis,
-    /// Its topics.
+    /// Partition counts by topic.
     pub topics: &'a Arc<Topics>,
-    /// Its brokers. Hardly any request needs them, so nobody lists them before.
+    /// The brokers. Few requests need them, so they are listed on demand.
     pub brokers: &'a dyn Brokers,
 }
 
-/// The brokers of a cluster, as clients look for one.
+/// Broker discovery for clients.
 pub trait Brokers {
-    /// Those that run, sorted.
+    /// Returns the ids of the running brokers, sorted.
     fn running(&self) -> Vec<Arc<str>>;
-    /// All, sorted.
+    /// Returns the ids of all brokers, sorted.
     fn all(&self) -> Vec<Arc<str>>;
-    /// Where Kafka's transaction coordinators write that a transaction of this group ends: the partition, and its leader
-    /// if it has one. `None` in kaas, whose brokers coordinate transactions themselves.
+    /// Returns the offsets partition that receives the group's transaction markers, and its leader,
+    /// if any. Returns `None` for kaas, whose brokers write the markers themselves.
     fn markers(&self, group: &str) -> Option<(i32, Option<Arc<str>>)>;
 }
 
-/// What somebody does to a client.
+/// A command to a simulated consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Starts it, or starts it again.
+    /// Starts or restarts the consumer.
     Start(Settings),
-    /// Starts so many alike, each under the id that [`numbered`] makes of this one.
+    /// Starts this many consumers with the same settings and the ids `<id>-0`, `<id>-1` and so on.
     StartAll(Settings, u32),
-    /// Ends it in order.
+    /// Closes the consumer gracefully.
     Stop {
-        /// Whether it sends LeaveGroup; `None`: as Java, unless it is a static member.
+        /// Whether to send LeaveGroup. By default only a dynamic member does, as in Java.
         leaves: Option<bool>,
     },
-    /// Ends it without a word.
+    /// Terminates the consumer without committing or leaving the group.
     Crash,
-    /// Lets it stand still.
+    /// Pauses the process or its poll loop.
     Pause(Pause),
-    /// Lets it go on.
+    /// Resumes a paused consumer.
     Resume,
-    /// Commits these offsets, or its positions.
+    /// Commits the given offsets, or else the current positions.
     Commit(Option<Vec<(Partition, i64)>>),
-    /// Subscribes to other topics.
+    /// Changes the subscription.
     Subscribe(Vec<Arc<str>>),
 }
 
-/// Something that goes wrong on the way.
+/// An injected network fault and the traffic that it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What.
+    /// The effect on a matching message.
     pub harm: NetworkFault,
-    /// How often; `None`: until it heals.
+    /// The number of messages to affect, or `None` for all until the fault is healed.
     pub times: Option<u32>,
-    /// Between whom.
+    /// The affected traffic.
     pub between: Between,
 }
 
-/// What goes wrong.
+/// The effect on a matching message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NetworkFault {
-    /// Never arrives.
+    /// The message is dropped.
     Lost(Way),
-    /// Arrives so many ms later.
+    /// The message is delayed by this many ms.
     Late(Way, Millis),
-    /// Nothing arrives at all.
+    /// All messages are dropped, in both directions.
     Cut,
 }
 
-/// Which way.
+/// The direction of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// To the broker.
+    /// From client to broker.
     Request,
-    /// To the client.
+    /// From broker to client.
     Answer,
 }
 
-/// Whose traffic; what is not named is anybody's.
+/// Selects network traffic. A field that is `None` matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Between {
-    /// The client.
+    /// The client id.
     pub client: Option<String>,
-    /// The broker.
+    /// The broker id.
     pub broker: Option<String>,
-    /// Kafka's name of the request.
+    /// The API name.
     pub rpc: Option<String>,
 }
 
-/// All clients of a run. A clone is cheap and shares every client that has not changed since.
+/// All clients of a simulation. Clones are cheap because they share unchanged clients.
 #[derive(Clone, Debug, Default)]
 pub struct Clients {
-    /// In the order in which they first started.
+    /// The clients, in the order in which they first started.
     all: Arc<Vec<Arc<Client>>>,
-    /// Their places, by id.
+    /// Each client's index in `all`, by id.
     places: Arc<BTreeMap<Arc<str>, u32>>,
-    /// When each of them does something by itself; those of one instant in their order.
+    /// Each client's next deadline and index. Clients due at the same instant run in index order.
     agenda: Arc<BTreeSet<(Millis, u32)>>,
     posts: Vec<(u32, Post)>,
-    /// Requests without an answer, by the number that the cluster gave them.
+    /// Requests awaiting a response, by the cluster's request number.
     open: BTreeMap<u64, Letter>,
-    /// Answers that arrive later.
+    /// Delayed responses.
     late: TimerQueue<Delivery>,
     faults: Vec<Fault>,
     bills: Bills,
-    /// What has happened to them and nobody has asked for yet.
+    /// Events that have not been drained yet.
     events: Vec<Event>,
     revision: u64,
 }
@@ -140,22 +141,22 @@ pub struct Clients {
 struct Client {
     consumer: Consumer,
     due: Option<Millis>,
-    /// Answers that a process which stands still has not read.
+    /// Responses that arrived while the process was paused.
     unread: Vec<(u64, Response)>,
 }
 
-/// Who asked whom for what.
+/// A request's sender, destination and API, kept to match faults and deliver the response.
 #[derive(Clone, Debug)]
 pub struct Letter {
     client: Arc<str>,
     place: u32,
-    /// The client's own number of it.
+    /// The client's own sequence number for the request.
     number: u64,
     broker: Arc<str>,
     rpc: &'static str,
 }
 
-/// An answer for a client.
+/// A response on its way to a client.
 #[derive(Clone, Debug)]
 struct Delivery {
     place: u32,
@@ -164,7 +165,7 @@ struct Delivery {
 }
 
 impl Clients {
-    /// Does something to a client. One that was never started does nothing.
+    /// Applies a command to a client. Only the start commands affect an unknown id.
     pub fn apply(&mut self, id: &str, command: &Command, around: &ClusterMetadata<'_>) {
         match command {
             Command::StartAll(settings, count) => {
@@ -206,7 +207,7 @@ impl Clients {
         self.act(place, around);
     }
 
-    /// A producer, which fences those that had its transactional id.
+    /// Creates a producer and fences earlier ones with the same transactional id.
     fn producer(
         &mut self,
         id: Arc<str>,
@@ -257,24 +258,24 @@ impl Clients {
         self.act(place, around);
     }
 
-    /// From now on something goes wrong.
+    /// Injects a network fault.
     pub fn harm(&mut self, fault: Fault) {
         self.faults.push(fault);
     }
 
-    /// Ends the faults between these; between nobody in particular: all.
+    /// Removes the faults with exactly this filter. An empty filter removes all faults.
     pub fn heal(&mut self, between: &Between) {
         let is_all = *between == Between::default();
         self.faults
             .retain(|fault| !is_all && fault.between != *between);
     }
 
-    /// Topics may have come or gone.
+    /// Updates the impact statistics after topics were created or deleted.
     pub fn know_topics(&mut self, around: &ClusterMetadata<'_>) {
         self.bills.know(around.topics, around.now);
     }
 
-    /// When a client does something by itself, or gets a late answer.
+    /// Returns when a client next has work or a delayed response arrives.
     #[must_use]
     pub fn next_due(&self) -> Option<Millis> {
         let acts = self.agenda.first().map(|(due, _)| *due);
@@ -282,7 +283,8 @@ impl Clients {
         acts.into_iter().chain(late).min()
     }
 
-    /// Plays one thing that is due by now; false if there is none.
+    /// Delivers one delayed response or runs one client that is due. Returns whether anything was
+    /// due.
     pub fn step(&mut self, around: &ClusterMetadata<'_>) -> bool {
         if let Some((_, delivery)) = self.late.pop(around.now) {
             self.deliver(delivery, around);
@@ -296,7 +298,7 @@ impl Clients {
         true
     }
 
-    /// A broker has answered. What is no client's is left alone.
+    /// Routes a response to its client. Ignores responses to requests that no client sent.
     pub fn receive(&mut self, answer: &Answer, around: &ClusterMetadata<'_>) {
         let Some(letter) = self.open.remove(&answer.request) else {
             return;
@@ -316,7 +318,8 @@ impl Clients {
         }
     }
 
-    /// What clients send, in their order. Whoever hands a request to its broker says so with [`Clients::sent`].
+    /// Drains the outgoing requests in order. The caller sends each one and reports it with
+    /// [`Clients::sent`].
     pub fn take_requests(&mut self) -> Vec<(Letter, Message)> {
         let posts = std::mem::take(&mut self.posts).into_iter();
         let messages = posts.filter_map(|(place, post)| {
@@ -346,23 +349,23 @@ impl Clients {
         messages.collect()
     }
 
-    /// What has happened to clients since the last call, in order.
+    /// Drains the clients' events, oldest first.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.events)
     }
 
-    /// Another number whenever a client reads or does something else than before.
+    /// Returns a counter that increases whenever a client emits an event or receives an error.
     #[must_use]
     pub const fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// A request of a client is on its way under this number.
+    /// Records the number that the cluster assigned to a request.
     pub fn sent(&mut self, request: u64, letter: Letter) {
         self.open.insert(request, letter);
     }
 
-    /// A client.
+    /// Returns a consumer by id.
     #[must_use]
     pub fn get(&self, id: &str) -> Option<&Consumer> {
         let place = self.places.get(id)?;
@@ -370,20 +373,20 @@ impl Clients {
         Some(&client.consumer)
     }
 
-    /// All clients by id.
+    /// Iterates over the consumers, sorted by id.
     pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Consumer)> {
         let places = self.places.values();
         let clients = places.filter_map(|place| self.all.get(usize_of(*place)));
         clients.map(|client| (client.consumer.id(), &client.consumer))
     }
 
-    /// What each group has paid up to this time in ms.
+    /// Returns the impact on each group up to virtual time `now`.
     #[must_use]
     pub fn bills(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
         self.bills.at(now)
     }
 
-    /// Whether there never was a client.
+    /// Returns whether no client has ever started.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.all.is_empty()
@@ -402,7 +405,7 @@ impl Clients {
         }
     }
 
-    /// Lets a client do what is due, and notes when it is due again.
+    /// Runs a client's due work and schedules its next deadline.
     fn act(&mut self, place: u32, around: &ClusterMetadata<'_>) {
         let Some(client) = changed(&mut self.all, place) else {
             return;
@@ -432,7 +435,7 @@ impl Clients {
         self.posts.extend(posts.map(|post| (place, post)));
     }
 
-    /// What becomes of a request or an answer on its way.
+    /// Applies the matching faults to a request or response.
     fn fate(&mut self, letter: &Letter, way: Way) -> Fate {
         let mut late = 0;
         for fault in &mut self.faults {
@@ -456,25 +459,25 @@ impl Clients {
     }
 }
 
-/// The client at a place, to change it.
+/// Returns a client for mutation, copying it first if it is shared.
 fn changed(all: &mut Arc<Vec<Arc<Client>>>, place: u32) -> Option<&mut Client> {
     let client = Arc::make_mut(all).get_mut(usize_of(place))?;
     Some(Arc::make_mut(client))
 }
 
-/// What traces call a request of a client.
+/// Returns the name of a client's request in traces.
 fn request_name(client: &str, number: u64) -> Arc<str> {
     Arc::from(format!("{client}/{number}"))
 }
 
-/// What one of several is called that were started as one.
+/// Returns the name of one client of a batch.
 pub(crate) fn numbered(name: &str, number: u64) -> String {
     format!("{name}-{number}")
 }
 
 enum Fate {
     Lost,
-    /// After so many ms.
+    /// Delivered after this many ms.
     Arrives(Millis),
 }
 

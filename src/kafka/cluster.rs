@@ -1,5 +1,5 @@
-//! A Kafka cluster as far as group coordination goes: brokers, who leads which offsets partition,
-//! topics, and one virtual clock.
+//! The parts of a Kafka cluster that group coordination needs: brokers, offsets partition leaders,
+//! topics and a virtual clock.
 //!
 //! Source: apache/kafka 1eb7644, CoordinatorRuntime.java, KafkaApis.scala.
 
@@ -20,91 +20,92 @@ use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::{Answer, InboundRequest, Message, Out};
 use crate::protocol::rules::RuleId;
 
-/// How a cluster starts.
+/// The initial state of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Setup {
-    /// Broker ids; each ends in its node id. None: `b0`.
+    /// The broker ids, each ending in its node id. If empty, the single broker `b0`.
     pub brokers: Vec<String>,
-    /// Topics and their numbers of partitions.
+    /// Partition counts by topic.
     pub topics: BTreeMap<String, u32>,
     /// Settings of all brokers.
     pub config: Config,
-    /// Leaders of offsets partitions that are not led round robin.
+    /// Overrides for the leaders of offsets partitions, which are otherwise assigned round robin.
     pub leaders: BTreeMap<u32, Option<String>>,
-    /// Wall time of virtual ms 0, RFC 3339.
+    /// The RFC 3339 time of virtual time 0.
     pub started_at: Option<String>,
-    /// Decides the random part of member ids and nothing else.
+    /// Seeds the random part of member ids, and nothing else.
     pub seed: u64,
 }
 
-/// What happens to a cluster from outside.
+/// An operator action or injected fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// A process dies: memory gone, open requests end with the connection.
+    /// Kills the broker process. It loses its in-memory state and closes its connections.
     Kill {
-        /// The broker.
+        /// The broker id.
         broker: String,
     },
-    /// A fresh process; it leads what it led, unless somebody else has taken it.
+    /// Starts a new broker process, which resumes leading its former partitions that have no
+    /// leader.
     Restart {
-        /// The broker.
+        /// The broker id.
         broker: String,
-        /// How long it reads its partitions, in ms.
+        /// How long loading the partitions takes.
         load_ms: u32,
-        /// Settings that change for this broker: key of the scenario format and value.
+        /// Setting overrides for this broker, keyed as in a scenario's `config`.
         config: Vec<(String, u32)>,
     },
-    /// Hears of no change of leaders or topics; clients still reach it.
+    /// Cuts the broker off from leader and topic changes. Clients can still reach it.
     Isolate {
-        /// The broker.
+        /// The broker id.
         broker: String,
     },
-    /// Ends the isolation and catches up at once.
+    /// Ends the isolation. The broker catches up immediately.
     Rejoin {
-        /// The broker.
+        /// The broker id.
         broker: String,
     },
-    /// Offsets partitions get another leader.
+    /// Moves the leadership of offsets partitions.
     Leader {
-        /// Which.
+        /// The partitions to move.
         partitions: Led,
-        /// The leader; `None`: nobody.
+        /// The new leader, or `None` to leave the partitions offline.
         broker: Option<String>,
-        /// How long it reads them, in ms.
+        /// How long loading the partitions takes.
         load_ms: u32,
     },
-    /// A topic appears, or gets more partitions.
+    /// Creates a topic or adds partitions to it.
     SetTopic {
-        /// Its name.
+        /// The topic name.
         topic: String,
-        /// Number of partitions from now on.
+        /// The new partition count.
         partitions: u32,
-        /// Whether it is new.
+        /// `true` to create the topic, `false` to expand an existing one.
         create: bool,
     },
-    /// A topic goes, and its offsets with it.
+    /// Deletes a topic and its committed offsets.
     DeleteTopic {
-        /// Its name.
+        /// The topic name.
         topic: String,
     },
 }
 
-/// Some offsets partitions.
+/// Selects partitions of `__consumer_offsets`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Led {
-    /// All.
+    /// All partitions.
     All,
-    /// All that this broker leads.
+    /// The partitions that this broker leads.
     By(String),
-    /// These.
+    /// The partitions with these indexes.
     These(Vec<u32>),
 }
 
-/// A cluster at one moment of virtual time.
+/// A simulated Kafka cluster.
 ///
-/// Drive it with [`Cluster::advance_to`], then [`Cluster::send`] or [`Cluster::apply`]; then take what
-/// came of it with [`Cluster::take_answers`] and [`Cluster::take_events`]. The same calls give the same
-/// events on every platform. A clone is cheap and shares everything that has not changed since.
+/// Apply commands, send requests and advance virtual time, then drain the responses and events. The
+/// same inputs produce the same events on every platform. Clones are cheap because they share
+/// unchanged state.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     pub(super) now: Millis,
@@ -112,11 +113,11 @@ pub struct Cluster {
     pub(super) brokers: BTreeMap<Arc<str>, Broker>,
     /// Leader of each offsets partition.
     pub(super) leaders: Arc<Vec<Option<Arc<str>>>>,
-    /// Partitions that nobody has in memory.
+    /// The content of the partitions that no leader has loaded.
     pub(super) logs: BTreeMap<u32, Store>,
     pub(super) topics: Arc<Topics>,
     pub(super) out: Out<Timer>,
-    /// The state after each timer, request and command, if somebody wants to look at every moment.
+    /// The state after each timer, request and command, if intermediate states are being recorded.
     pub(super) moments: Option<Vec<Cluster>>,
 }
 
@@ -124,17 +125,19 @@ pub struct Cluster {
 pub(super) struct Broker {
     pub(super) up: bool,
     pub(super) coordinator: Coordinator,
-    /// What it led when it died.
+    /// The partitions that the broker led when it stopped.
     pub(super) led: Vec<u32>,
-    /// The topics that it knew when it was cut off.
+    /// Set while the broker is isolated. Holds its last topic metadata.
     pub(super) isolated: Option<Arc<Topics>>,
 }
 
 impl Cluster {
-    /// Starts a cluster: all brokers up, all offsets partitions read.
+    /// Creates a cluster with all brokers running and all offsets partitions loaded.
     ///
     /// # Errors
-    /// A bad start time, too many brokers, a broker named twice, a leader that is no broker.
+    ///
+    /// Fails on an invalid start time, too many brokers or partitions, a duplicate broker id or an
+    /// unknown leader.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
         let ids: Vec<Arc<str>> = if setup.brokers.is_empty() {
             vec![Arc::from("b0")]
@@ -226,10 +229,12 @@ impl Cluster {
         }
     }
 
-    /// Carries out a command at the present time.
+    /// Executes a command at the current virtual time.
     ///
     /// # Errors
-    /// A command that names what is not there; the state is unchanged then.
+    ///
+    /// Fails without changing the state if the command does not apply, for example to an unknown
+    /// broker.
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
         match command {
             Command::Kill { broker } => {
@@ -316,7 +321,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Plays the next timer if it is due by then. Returns whether there was one.
+    /// Fires the next timer if it is due by the given time. Returns whether one fired.
     pub fn step(&mut self, by: Millis) -> bool {
         let Some((due, timer)) = self.out.timers.pop(by) else {
             return false;
@@ -433,7 +438,7 @@ impl Cluster {
                 }
                 Due::Expiry => shard.expire(turn),
                 Due::Loaded => shard.load(turn),
-                // Handled above: it is about no partition yet.
+                // Handled above, because an arriving request has no partition yet.
                 Due::Arrival(_) => {}
                 Due::WriteTimeout { request, response } => {
                     turn.answer(&request, None, response, rules::FENCED_WRITE, Vec::new());
@@ -442,7 +447,7 @@ impl Cluster {
         });
     }
 
-    /// Answers everything that waits at a broker with a closed connection.
+    /// Closes the connections of all requests pending on a broker.
     pub(super) fn hang_up(&mut self, broker: &Arc<str>, because: &Cause) {
         let answered = self.out.answers.len();
         for ticket in self.out.waiting_at(broker) {
@@ -544,7 +549,7 @@ impl Cluster {
     }
 }
 
-/// Fresh brokers that lead nothing yet.
+/// Creates running brokers that lead no partitions.
 fn started(ids: &[Arc<str>], config: Config) -> Result<BTreeMap<Arc<str>, Broker>, ModelError> {
     let mut brokers = BTreeMap::new();
     for id in ids {

@@ -1,4 +1,4 @@
-//! What happened, and the state at every moment of it.
+//! Records events and, on request, a copy of the cluster after each one.
 
 use std::sync::Arc;
 
@@ -7,12 +7,12 @@ use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::rules::RuleId;
 
 impl Cluster {
-    /// What happened since the last call, in order.
+    /// Drains the recorded events, oldest first.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.out.events)
     }
 
-    /// Adds what has happened to clients.
+    /// Appends client events to the cluster's events.
     pub(crate) fn tell(&mut self, events: Vec<Event>) {
         self.out.events.extend(events);
     }
@@ -50,7 +50,7 @@ impl Cluster {
         self.moment();
     }
 
-    /// Keeps the present state, if somebody wants to look at every moment.
+    /// Saves a copy of the current state, if intermediate states are being recorded.
     pub(super) fn moment(&mut self) {
         if let Some(mut moments) = self.moments.take() {
             let events = std::mem::take(&mut self.out.events);
@@ -60,7 +60,7 @@ impl Cluster {
         }
     }
 
-    /// An event that somebody outside caused.
+    /// Emits an event caused by an external command.
     pub(super) fn note(&mut self, broker: Option<&str>, what: EventKind) {
         let broker = broker.map(Arc::from);
         self.emit(

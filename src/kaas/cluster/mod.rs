@@ -1,7 +1,7 @@
-//! A kaas cluster: brokers, the controller, the shared volume and one virtual clock.
+//! A kaas cluster: brokers, the controller, the shared volume and a virtual clock.
 //!
-//! What holds for any system stands here, in `journal` and in `topics`. The other files say when
-//! something happens in kaas; by which rule it happens is decided in [`crate::kaas`].
+//! This module schedules commands, requests, timers and periodic tasks. The rules that they trigger
+//! are in the other modules of [`crate::kaas`].
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs, cluster.rs, assignment_writer.rs.
 
@@ -45,11 +45,11 @@ use crate::protocol::event::EventKind;
 use crate::protocol::handler::Out;
 use crate::protocol::rules::Rules;
 
-/// A cluster at one moment of virtual time.
+/// A simulated kaas cluster.
 ///
-/// Drive it with [`Cluster::advance_to`] and [`Cluster::apply`]; then take what happened with
-/// [`Cluster::take_events`]. The same commands give the same events on every platform. A clone
-/// is cheap and shares everything that has not changed since.
+/// Apply commands, send requests and advance virtual time, then drain the responses and events. The
+/// same inputs produce the same events on every platform. Clones are cheap because they share
+/// unchanged state.
 ///
 /// ```
 /// use orrery::cluster::Cluster;
@@ -64,41 +64,41 @@ use crate::protocol::rules::Rules;
 /// ```
 #[derive(Clone, Debug)]
 pub struct Cluster {
-    // Of any system.
     now: Millis,
     started_at: WallTime,
     clock: Clock,
     topics: Arc<BTreeMap<Arc<str>, u32>>,
     out: Out<Timer>,
-    /// The state after each event, if somebody wants to look at every moment.
+    /// The state after each event, if intermediate states are being recorded.
     moments: Option<Vec<Cluster>>,
-    /// All groups, once somebody has asked for them; forgotten with every change.
+    /// A cache of all group ids, cleared on every change.
     groups: OnceLock<Arc<BTreeSet<Arc<str>>>>,
 
-    // Of kaas.
     config: Config,
-    /// Of brokers that were started with settings of their own.
+    /// The settings of brokers that were restarted with overrides.
     own_configs: BTreeMap<Arc<str>, Config>,
     rules: Rules,
     brokers: BTreeMap<Arc<str>, Broker>,
-    /// Brokers that were deregistered; a process can be started again without its address.
+    /// Deregistered brokers. They can be restarted, but then have no address.
     removed: BTreeSet<Arc<str>>,
     files: Files,
     lease: control::Lease,
     controller: Option<control::Controller>,
     decisions: Arc<[Decision]>,
-    /// When the last command was a topic event with its recompute (clock auto): the controller
-    /// takes all that wait in its queue at once.
+    /// The time of the last command, if it was a topic change that triggered a recompute. The
+    /// controller coalesces queued triggers, so a recompute at the same instant is skipped.
     topic_event: Option<Millis>,
-    /// Instants up to this one have had their phases (clock auto).
+    /// The last instant at which periodic tasks ran (clock `auto` only).
     phased: Option<Millis>,
 }
 
 impl Cluster {
-    /// Carries out a command at the present time.
+    /// Executes a command at the current virtual time.
     ///
     /// # Errors
-    /// A command that names what is not there; the state is unchanged then.
+    ///
+    /// Fails without changing the state if the command does not apply, for example to an unknown
+    /// broker.
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
         self.groups.take();
         let before = self.topic_event.take();
@@ -188,19 +188,19 @@ impl Cluster {
         Ok(())
     }
 
-    /// Virtual time in ms.
+    /// Returns the virtual time in ms.
     #[must_use]
     pub const fn now(&self) -> Millis {
         self.now
     }
 
-    /// The rules that hold.
+    /// Returns the selected rule variants.
     #[must_use]
     pub const fn rules(&self) -> &Rules {
         &self.rules
     }
 
-    /// From now on these rules hold. What brokers have read, they go on reading as before until the next version.
+    /// Switches rule variants. Loaded assignments keep the previous rules until the next version.
     pub(crate) const fn follow(&mut self, rules: Rules) {
         self.rules = rules;
     }

@@ -1,4 +1,5 @@
-//! What happens by itself with clock `auto`: reports, the controller's look, reads.
+//! The periodic tasks of clock `auto`: status reports, liveness checks, file polls and the
+//! transaction reaper.
 
 use std::sync::Arc;
 
@@ -10,7 +11,8 @@ use crate::kaas::command::{Clock, Config};
 use crate::protocol::event::Cause;
 
 impl Cluster {
-    /// Plays every instant up to and at `t` at which something is due: timers before phases.
+    /// Runs everything due up to and including `t`. Within an instant, timers precede periodic
+    /// tasks.
     pub(super) fn play(&mut self, t: Millis) -> Result<(), ModelError> {
         let shortest = self.intervals().min();
         let instants = shortest.map_or(0, |interval| (t - self.now) / interval);
@@ -27,7 +29,8 @@ impl Cluster {
         }
     }
 
-    /// Plays the next timer if it is due by then and before any phases. Returns whether there was one.
+    /// Fires the next timer if it is due by `t` and no periodic task precedes it. Returns whether
+    /// one fired.
     pub(crate) fn step_timer(&mut self, t: Millis) -> bool {
         self.groups.take();
         let phase = self.next_phase().filter(|due| *due <= t);
@@ -39,7 +42,7 @@ impl Cluster {
         true
     }
 
-    /// Plays the phases of the next instant that has some, if it comes by then. Returns whether there was one.
+    /// Runs the next instant's periodic tasks if they are due by `t`. Returns whether any ran.
     pub(crate) fn step_phases(&mut self, t: Millis) -> bool {
         self.groups.take();
         let Some(due) = self.next_phase().filter(|due| *due <= t) else {
@@ -51,7 +54,8 @@ impl Cluster {
         true
     }
 
-    /// Lets time pass in which nothing is due, so that somebody outside can act before the phases of `t`.
+    /// Sets the clock to `t` without running anything, so that a client can act before that
+    /// instant's periodic tasks.
     pub(crate) fn pass(&mut self, t: Millis) {
         self.now = t;
     }
@@ -59,13 +63,13 @@ impl Cluster {
     pub(crate) fn next_phase(&self) -> Option<Millis> {
         let due = self.intervals().filter_map(|interval| match self.phased {
             None => Some(0),
-            // No instant after the end of time.
+            // A deadline that overflows never arrives.
             Some(done) => (done / interval).checked_add(1)?.checked_mul(interval),
         });
         due.min()
     }
 
-    /// Intervals of the phases that are not switched off, in ms; with the clock `manual` all are.
+    /// Returns the intervals in ms of the enabled tasks. Clock `manual` enables none.
     fn intervals(&self) -> impl Iterator<Item = Millis> {
         let is_auto = self.clock == Clock::Auto;
         let configs = self.own_configs.values().chain([&self.config]);
@@ -80,7 +84,8 @@ impl Cluster {
         intervals.filter(move |interval| is_auto && *interval > 0)
     }
 
-    /// The phases of one instant, brokers in order: reports, alive look, reads, reaper.
+    /// Runs the tasks due now, each in broker order: status reports, liveness check, file polls,
+    /// reaper.
     fn phases(&mut self) {
         self.pump_reports(&self.due(|config| config.status_ms));
         let office = self.lease.holder.as_deref().unwrap_or_default();
@@ -88,7 +93,8 @@ impl Cluster {
             let alive = self.known_brokers().alive();
             let seen = self.controller.as_ref().map(|controller| &controller.alive);
             if seen.is_some_and(|seen| *seen != alive) {
-                // Fails only while the lease holder is down, and then nobody looks.
+                // This fails only if the controller is down, in which case there is no check to
+                // run.
                 let _ = self.recompute(&Cause::AliveSetChanged);
             }
         }
@@ -96,7 +102,7 @@ impl Cluster {
         self.reap(&self.due(|config| config.reaper_ms));
     }
 
-    /// Live brokers for which an interval ends now.
+    /// Returns the running brokers on which a task with this interval is due now.
     fn due(&self, interval: impl Fn(&Config) -> Millis) -> Vec<Arc<str>> {
         let mut live = self.live();
         live.retain(|id| is_due(interval(&self.config_of(id)), self.now));

@@ -1,4 +1,4 @@
-//! Requests and timers: how they reach a broker, and what comes back.
+//! Delivers requests and expired timers to brokers.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::protocol::event::{Cause, PartitionOffset};
 use crate::protocol::handler::{Answer, Deadline, InboundRequest, Message};
 use crate::protocol::rules::RuleRef;
 
-/// A group in the memory of a broker.
+/// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
 pub struct GroupState<'g> {
     id: &'g str,
@@ -66,7 +66,7 @@ impl Cluster {
         });
     }
 
-    /// Plays a timer that is due.
+    /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: &Timer) {
         if let Due::Arrival(ask) = &timer.what {
             return self.arrive(&timer.broker, ask);
@@ -79,7 +79,7 @@ impl Cluster {
         });
     }
 
-    /// Lets a broker do something; `None`: there is no such broker.
+    /// Runs a handler on a broker. Returns `None` if the broker does not exist.
     pub(super) fn turn<Outcome>(
         &mut self,
         id: &Arc<str>,
@@ -113,7 +113,7 @@ impl Cluster {
         Some(outcome)
     }
 
-    /// A process is gone: its timers, and the connections of everybody who waits for it.
+    /// Cancels a stopped broker's timers and closes the connections of its pending requests.
     pub(super) fn hang_up(&mut self, broker: &Arc<str>, because: &Cause) {
         let is_arrival = |timer: &Timer| matches!(timer.what, Due::Arrival(_));
         self.out
@@ -127,11 +127,12 @@ impl Cluster {
         self.out.settle(answered);
     }
 
-    /// What FindCoordinator answers: an address only of brokers that are registered, up or not.
+    /// Resolves each key according to broker `via`. A registered coordinator is returned even if it
+    /// is down.
     fn find(&self, ask: &FindCoordinator, via: &Arc<str>) -> (Response, &'static RuleRef) {
         let view = self.applied(via);
         let source = self.brokers.get(via).map(|broker| broker.source);
-        // Before the swap every broker names itself.
+        // A broker in bootstrap mode returns itself.
         let own = Some(&**via).filter(|_| source == Some(Source::AlwaysTrue));
         let mut rule = rules::FIND;
         let found = ask.coordinator_keys.iter().map(|key| {
@@ -159,18 +160,18 @@ impl Cluster {
         (Response::FindCoordinator(found.collect()), rule)
     }
 
-    /// Answers since the last call, in order.
+    /// Drains the responses, oldest first.
     pub fn take_answers(&mut self) -> Vec<Answer> {
         std::mem::take(&mut self.out.answers)
     }
 
-    /// Requests that wait for an answer.
+    /// Returns the number of requests awaiting a response.
     #[must_use]
     pub fn waiting(&self) -> u64 {
         self.out.waiting()
     }
 
-    /// What will happen if nobody speaks, in order; the intervals of the clock `auto` aside.
+    /// Returns the pending timers in firing order, excluding periodic tasks.
     pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
         self.out.timers.iter().map(|(at, timer)| {
             let (what, group, member) = timer.what.told();
@@ -184,12 +185,13 @@ impl Cluster {
         })
     }
 
-    /// When the first of them is.
+    /// Returns the deadline of the next timer.
     pub(crate) fn next_timer(&self) -> Option<Millis> {
         self.out.timers.next_due()
     }
 
-    /// A group in the memory of a broker; `None`: of its coordinator, as the file names it.
+    /// Returns a group in the memory of `broker`, which defaults to its coordinator in
+    /// `assignment.json`.
     #[must_use]
     pub fn group(&self, id: &str, broker: Option<&str>) -> Option<GroupState<'_>> {
         let broker = match broker {
@@ -202,49 +204,49 @@ impl Cluster {
 }
 
 impl<'g> GroupState<'g> {
-    /// Its state.
+    /// Returns the group state.
     #[must_use]
     pub fn state(&self) -> State {
         self.group.state
     }
 
-    /// Rounds that were completed.
+    /// Returns the generation id.
     #[must_use]
     pub fn generation(&self) -> i32 {
         self.group.generation
     }
 
-    /// Of whoever joined last.
+    /// Returns the most recent protocol type in a JoinGroup request.
     #[must_use]
     pub fn protocol_type(&self) -> &'g str {
         &self.group.protocol_type
     }
 
-    /// The protocol chosen; empty: none.
+    /// Returns the selected protocol, or an empty string.
     #[must_use]
     pub fn protocol_name(&self) -> &'g str {
         &self.group.protocol
     }
 
-    /// Who leads.
+    /// Returns the leader's member id, or an empty string.
     #[must_use]
     pub fn leader(&self) -> &'g str {
         &self.group.leader
     }
 
-    /// Ids of its members, sorted.
+    /// Returns the member ids, sorted.
     #[must_use]
     pub fn members(&self) -> Vec<Arc<str>> {
         self.group.members.keys().cloned().collect()
     }
 
-    /// The offsets that its coordinator has in memory.
+    /// Returns the committed offsets in the broker's cache.
     #[must_use]
     pub fn offsets(&self) -> Vec<PartitionOffset> {
         self.broker.offsets.offsets(self.id)
     }
 
-    /// Offsets that wait for a transaction, by producer id.
+    /// Returns the pending transactional offsets, by producer id.
     #[must_use]
     pub fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
         self.broker.offsets.pending(self.id)

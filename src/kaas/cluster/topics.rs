@@ -1,4 +1,4 @@
-//! Topics and their numbers of partitions.
+//! Topic creation, expansion and deletion.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,12 +8,12 @@ use crate::base::error::ModelError;
 use crate::protocol::event::{Cause, EventKind};
 
 impl Cluster {
-    /// Topics and their numbers of partitions, by name.
+    /// Returns the topics and their partition counts, sorted by name.
     pub fn topics(&self) -> impl Iterator<Item = (&Arc<str>, u32)> {
         self.topics.iter().map(|(topic, count)| (topic, *count))
     }
 
-    /// The same as they are kept.
+    /// Returns the shared map of partition counts by topic.
     pub(crate) const fn known_topics(&self) -> &Arc<BTreeMap<Arc<str>, u32>> {
         &self.topics
     }
@@ -56,7 +56,7 @@ impl Cluster {
         })
     }
 
-    /// A topic only grows, and has at least one partition.
+    /// Sets a topic's partition count, which must be positive and can only increase.
     fn grow_topic(&mut self, topic: &str, had: u32, asked: u32) -> Result<(), ModelError> {
         if asked <= had {
             return Err(ModelError::TopicShrinks {
@@ -82,8 +82,8 @@ impl Cluster {
     }
 }
 
-/// Topics and their numbers of partitions if nobody names them: those that partition rows of the
-/// volume's assignment mention, else `t` with 4.
+/// Derives partition counts from an assignment's partition list. An empty list yields topic `t`
+/// with 4 partitions.
 pub(crate) fn topics_of<'a>(rows: impl Iterator<Item = (&'a str, u64)>) -> BTreeMap<&'a str, u64> {
     let mut topics = BTreeMap::new();
     for (topic, partition) in rows {
