@@ -3,6 +3,7 @@
 //!
 //! Source: kaas-rs/kaas 44f5471. One file per subject, so that each can be read beside its model.
 
+mod api;
 pub mod assignment;
 pub mod cluster;
 pub mod command;
@@ -10,7 +11,6 @@ pub mod controller;
 pub mod coordinator;
 pub mod files;
 pub mod group;
-mod join;
 mod manager;
 mod member;
 pub mod movement;
@@ -18,6 +18,7 @@ mod offset_store;
 pub mod offsets;
 pub mod ownership;
 pub mod placement;
+mod rebalance;
 pub mod routing;
 pub mod rules;
 pub mod takeover;

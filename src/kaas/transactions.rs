@@ -9,136 +9,42 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::coordinator::{Broker, Source};
+use super::routing::txn_slot;
 use super::rules;
+use super::transaction_files::{
+    Fences, Marker, Slot, TopicPartitions, Transaction, TransactionState,
+};
 use super::turn::HandlerContext;
-use crate::kaas::routing::txn_slot;
-use crate::kaas::transaction_files::{
-    Fences, Marker, ProducerIds, Slot, TopicPartitions, Transaction, TransactionState,
-    first_of_slice,
-};
-use crate::protocol::api::{
-    ErrorCode, InitProducerId, PartitionError, Producer, Request, Response, Topic, node_id,
-};
+use crate::protocol::api::{ErrorCode, Producer};
 use crate::protocol::event::EventKind;
-use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
 
 /// An error code and the rule that determined it.
-type Refusal = (ErrorCode, &'static RuleRef);
+pub(super) type TxnError = (ErrorCode, &'static RuleRef);
 
 /// The range of producer ids that a broker process has reserved.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Block {
-    next: i64,
-    end: i64,
+    pub(super) next: i64,
+    pub(super) end: i64,
 }
 
 /// A parsed slot file and the transactional id for which it was read.
-struct Open<'o> {
+pub(super) struct OpenSlot<'o> {
     id: &'o str,
     path: String,
-    slot: Slot,
+    pub(super) slot: Slot,
 }
 
 impl Broker {
-    /// Requests of transactional producers.
-    pub(super) fn handle_transaction(
-        &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
-    ) {
-        let (response, rule) = match &ask.request {
-            Request::InitProducerId(body) => match self.init_producer(turn, body) {
-                Ok((id, epoch, rule)) => {
-                    (Response::InitProducerId(ErrorCode::None, id, epoch), rule)
-                }
-                Err((error, rule)) => (Response::InitProducerId(error, -1, -1), rule),
-            },
-            Request::AddPartitionsToTxn(producer, topics) => {
-                let added = self.add(turn, producer, |entry| entry.add_partitions(topics));
-                let (error_code, rule) = told(added);
-                let topics = topics.iter().map(|topic| Topic {
-                    name: topic.name.clone(),
-                    partitions: topic
-                        .partitions
-                        .iter()
-                        .map(|&partition_index| PartitionError {
-                            partition_index,
-                            error_code,
-                        })
-                        .collect(),
-                });
-                (Response::AddPartitionsToTxn(topics.collect()), rule)
-            }
-            Request::AddOffsetsToTxn(producer, group) => {
-                let (error, rule) = if group.is_empty() {
-                    (ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)
-                } else {
-                    told(self.add(turn, producer, |entry| entry.add_group(group)))
-                };
-                (Response::AddOffsetsToTxn(error), rule)
-            }
-            Request::EndTxn(producer, commit) => {
-                let (error, rule) = told(self.end(turn, producer, *commit));
-                (Response::EndTxn(error), rule)
-            }
-            _ => return,
-        };
-        turn.answer(&ask.ticket, None, response, rule, Vec::new());
-    }
-
-    /// Allocates a producer id, or bumps the epoch of an existing one. An open transaction stays
-    /// open.
-    fn init_producer(
-        &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InitProducerId,
-    ) -> Result<(i64, i16, &'static RuleRef), Refusal> {
-        let Some(id) = &ask.transactional_id else {
-            return Ok((self.new_producer_id(turn), 0, rules::PRODUCER));
-        };
-        let mut open = self.open(turn, id)?;
-        let known = open.slot.entries.get(&**id).cloned();
-        let is_open = known
-            .as_ref()
-            .is_some_and(|entry| entry.state == TransactionState::Ongoing);
-        let mut entry = match known {
-            Some(entry) if entry.epoch < i16::MAX => Transaction {
-                epoch: entry.epoch + 1,
-                ..entry
-            },
-            Some(entry) => Transaction {
-                producer_id: self.new_producer_id(turn),
-                epoch: 0,
-                ..entry
-            },
-            None => Transaction {
-                producer_id: self.new_producer_id(turn),
-                ..Transaction::default()
-            },
-        };
-        entry.timeout_ms = ask.transaction_timeout_ms;
-        let given = (entry.producer_id, entry.epoch);
-        if given.1 > 0 {
-            self.fence_producer(turn, given);
-        }
-        let rule = match (is_open, given.1) {
-            (true, _) => rules::INHERITED,
-            (false, 0) => rules::PRODUCER,
-            (false, _) => rules::NEXT_EPOCH,
-        };
-        self.store(turn, &mut open, entry, rule)?;
-        Ok((given.0, given.1, rule))
-    }
-
     /// Applies `add` to the producer's transaction, opening one if necessary.
-    fn add(
+    pub(super) fn add(
         &self,
         turn: &mut HandlerContext<'_>,
         producer: &Producer,
         add: impl FnOnce(&mut Transaction),
-    ) -> Result<&'static RuleRef, Refusal> {
-        let (mut open, mut entry) = self.entry(turn, producer)?;
+    ) -> Result<&'static RuleRef, TxnError> {
+        let (mut open, mut entry) = self.validate_producer(turn, producer)?;
         if entry.is_prepared() {
             let is_stuck = entry.partitions.is_empty();
             let rule = if is_stuck {
@@ -157,45 +63,14 @@ impl Broker {
         Ok(rules::TXN_ADD)
     }
 
-    /// Prepares the transaction, writes its markers, completes it, and then resolves the offsets
-    /// pending on this broker.
-    fn end(
-        &mut self,
-        turn: &mut HandlerContext<'_>,
-        producer: &Producer,
-        commit: bool,
-    ) -> Result<&'static RuleRef, Refusal> {
-        let (mut open, mut entry) = self.entry(turn, producer)?;
-        let (prepared, complete) = ends(commit);
-        match entry.state {
-            TransactionState::Ongoing => {
-                entry.state = prepared;
-                entry.ongoing_since_ms = 0;
-                self.store(turn, &mut open, entry.clone(), rules::TXN_END)?;
-            }
-            state if state == prepared => {}
-            state if state == complete => return Ok(rules::TXN_END),
-            _ => return Err((ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)),
-        }
-        let groups = entry.groups.clone();
-        self.complete(turn, &mut open, entry)?;
-        let stamp = self.stamp();
-        for group in groups {
-            let group = Arc::from(group);
-            self.offsets
-                .settle(turn, &group, producer.producer_id, commit, stamp);
-        }
-        Ok(rules::TXN_END)
-    }
-
     /// Writes the markers of a prepared transaction, marks it complete and clears its partitions
     /// and groups.
-    fn complete(
+    pub(super) fn complete(
         &self,
         turn: &mut HandlerContext<'_>,
-        open: &mut Open<'_>,
+        open: &mut OpenSlot<'_>,
         mut entry: Transaction,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), TxnError> {
         let commit = entry.state == TransactionState::PrepareCommit;
         self.send_markers(turn, open.id, &entry, commit)?;
         entry.state = ends(commit).1;
@@ -211,7 +86,7 @@ impl Broker {
         id: &str,
         entry: &Transaction,
         commit: bool,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), TxnError> {
         let mut leaders: BTreeMap<&str, Vec<TopicPartitions>> = BTreeMap::new();
         let applied = self.applied.as_ref().map(|view| view.assignment());
         let rows = applied
@@ -277,7 +152,7 @@ impl Broker {
         }
     }
 
-    fn reap_one(&self, turn: &mut HandlerContext<'_>, id: &str) -> Result<(), Refusal> {
+    fn reap_one(&self, turn: &mut HandlerContext<'_>, id: &str) -> Result<(), TxnError> {
         let mut open = self.open(turn, id)?;
         let Some(mut entry) = open.slot.entries.get(id).cloned() else {
             return Ok(());
@@ -307,7 +182,11 @@ impl Broker {
     }
 
     /// Checks that this broker coordinates the transactional id and reads its slot file.
-    fn open<'o>(&self, turn: &HandlerContext<'_>, id: &'o str) -> Result<Open<'o>, Refusal> {
+    pub(super) fn open<'o>(
+        &self,
+        turn: &HandlerContext<'_>,
+        id: &'o str,
+    ) -> Result<OpenSlot<'o>, TxnError> {
         if !self.accepts_transaction(id) {
             return Err((ErrorCode::NotCoordinator, rules::COORDINATES_TXN));
         }
@@ -318,15 +197,15 @@ impl Broker {
             Some(text) => read_slot(&text),
         };
         let slot = slot.ok_or((ErrorCode::CoordinatorNotAvailable, rules::SLOT))?;
-        Ok(Open { id, path, slot })
+        Ok(OpenSlot { id, path, slot })
     }
 
     /// Reads the producer's transaction state and validates its producer id and epoch.
-    fn entry<'p>(
+    pub(super) fn validate_producer<'p>(
         &self,
         turn: &HandlerContext<'_>,
         producer: &'p Producer,
-    ) -> Result<(Open<'p>, Transaction), Refusal> {
+    ) -> Result<(OpenSlot<'p>, Transaction), TxnError> {
         let open = self.open(turn, &producer.transactional_id)?;
         let entry = open.slot.entries.get(&*producer.transactional_id).cloned();
         let own = entry.filter(|entry| entry.producer_id == producer.producer_id);
@@ -339,13 +218,13 @@ impl Broker {
         Ok((open, entry))
     }
 
-    fn store(
+    pub(super) fn store(
         &self,
         turn: &mut HandlerContext<'_>,
-        open: &mut Open<'_>,
+        open: &mut OpenSlot<'_>,
         entry: Transaction,
         rule: &'static RuleRef,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), TxnError> {
         let before = open
             .slot
             .entries
@@ -365,29 +244,12 @@ impl Broker {
         Ok(())
     }
 
-    /// Allocates the next producer id in this broker's range.
-    ///
-    /// Each block is recorded on the volume before use. If that record is invalid, allocation
-    /// restarts at 1 and may reuse ids.
-    fn new_producer_id(&mut self, turn: &mut HandlerContext<'_>) -> i64 {
-        if self.producer_ids.next == self.producer_ids.end {
-            let path = format!("producer_ids/{}.json", self.id);
-            let start = match turn.read(&path) {
-                None => 0,
-                Some(text) => ProducerIds::parse(&text).map_or(1, |ids| ids.next_block),
-            };
-            let end = start.saturating_add(BLOCK);
-            let text = format!("{{\"nextBlock\":{end}}}");
-            turn.write(None, &path, &text, [rules::PRODUCER; 2]);
-            self.producer_ids = Block { next: start, end };
-        }
-        let id = self.producer_ids.next;
-        self.producer_ids.next = id.saturating_add(1);
-        first_of_slice(node_id(&self.id).parse().unwrap_or_default()).saturating_add(id)
-    }
-
     /// Publishes the producer's new epoch so that other brokers can fence older ones.
-    fn fence_producer(&self, turn: &mut HandlerContext<'_>, (producer, epoch): (i64, i16)) {
+    pub(super) fn fence_producer(
+        &self,
+        turn: &mut HandlerContext<'_>,
+        (producer, epoch): (i64, i16),
+    ) {
         let path = format!("producer_fences/from-{}.json", self.id);
         let before = turn.read(&path).and_then(|text| Fences::parse(&text).ok());
         let mut fences = before.unwrap_or_default();
@@ -400,33 +262,6 @@ impl Broker {
 }
 
 impl Transaction {
-    fn add_partitions(&mut self, topics: &[Topic<i32>]) {
-        for topic in topics {
-            let known = self
-                .partitions
-                .iter()
-                .position(|known| *known.topic == *topic.name);
-            let at = known.unwrap_or(self.partitions.len());
-            if known.is_none() {
-                self.partitions.push(TopicPartitions {
-                    topic: topic.name.to_string(),
-                    partitions: Vec::new(),
-                });
-            }
-            if let Some(TopicPartitions { partitions, .. }) = self.partitions.get_mut(at) {
-                let new = topic.partitions.iter().copied();
-                let new: Vec<i32> = new.filter(|new| !partitions.contains(new)).collect();
-                partitions.extend(new);
-            }
-        }
-    }
-
-    fn add_group(&mut self, group: &str) {
-        if !self.groups.iter().any(|known| known == group) {
-            self.groups.push(group.to_owned());
-        }
-    }
-
     /// Returns whether the transaction has timed out. Without a timeout or start time it never
     /// does.
     fn is_overdue(&self, now: i64) -> bool {
@@ -438,7 +273,7 @@ impl Transaction {
 }
 
 /// Returns the prepared and the completed state of a commit or abort.
-const fn ends(commit: bool) -> (TransactionState, TransactionState) {
+pub(super) const fn ends(commit: bool) -> (TransactionState, TransactionState) {
     if commit {
         (
             TransactionState::PrepareCommit,
@@ -452,7 +287,7 @@ const fn ends(commit: bool) -> (TransactionState, TransactionState) {
     }
 }
 
-fn told(outcome: Result<&'static RuleRef, Refusal>) -> Refusal {
+pub(super) fn error_and_rule(outcome: Result<&'static RuleRef, TxnError>) -> TxnError {
     outcome.map_or_else(|refusal| refusal, |rule| (ErrorCode::None, rule))
 }
 

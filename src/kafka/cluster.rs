@@ -15,7 +15,7 @@ use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
 use crate::base::time::{Millis, WallTime};
-use crate::protocol::api::{self, FindCoordinator, Request, Response};
+use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::{Answer, InboundRequest, Message, Out};
 use crate::protocol::rules::RuleId;
@@ -217,7 +217,7 @@ impl Cluster {
         };
         if self.brokers.get(broker).is_some_and(|broker| broker.up) {
             let find = match &ask.request {
-                Request::FindCoordinator(find) => Some(self.find(find, broker)),
+                Request::FindCoordinator(find) => Some(self.handle_find_coordinator(find, broker)),
                 _ => None,
             };
             self.turn(broker, because, |coordinator, turn, topics| match find {
@@ -455,14 +455,6 @@ impl Cluster {
                 .disconnect(self.now, broker, &ticket, because, rules::CONNECTION);
         }
         self.out.settle(answered);
-    }
-
-    fn find(&self, ask: &FindCoordinator, broker: &Arc<str>) -> Response {
-        let coordinators = ask.coordinator_keys.iter().map(|key| {
-            let leader = self.leader_via(key, broker);
-            api::Coordinator::of(key, leader.map(|id| &**id))
-        });
-        Response::FindCoordinator(coordinators.collect())
     }
 
     fn set_topic(&mut self, topic: &str, partitions: u32, create: bool) -> Result<(), ModelError> {

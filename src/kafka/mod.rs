@@ -2,15 +2,16 @@
 //!
 //! Source: apache/kafka 1eb7644. One file per subject, so that each can be read beside its model.
 
+mod api;
 pub mod cluster;
 pub mod config;
 pub mod coordinator;
 mod driver;
 pub mod group;
-mod join;
 mod leaders;
 mod member;
 mod offsets;
+mod rebalance;
 pub mod rules;
 mod shard;
 mod store;

@@ -8,7 +8,11 @@
 
 use std::sync::Arc;
 
-use super::{Asked, Because, Consumer, End, Post, RETRY_MS, Why, broker_of, topics_of};
+use super::discovery::broker_of;
+use super::events::{Because, Why};
+use super::offsets::topics_of;
+use super::requests::{Asked, Post};
+use super::{Consumer, End, RETRY_MS};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use super::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
-use crate::kaas::coordinator::{Broker, Source};
+use crate::kaas::api::handle_find_coordinator;
+use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Group, State};
 use crate::kaas::rules;
 use crate::kaas::turn::{Due, HandlerContext, Place, Timer};
-use crate::protocol::api::{self, ErrorCode, FindCoordinator, Request, Response};
+use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, PartitionOffset};
 use crate::protocol::handler::{Answer, Deadline, InboundRequest, Message};
-use crate::protocol::rules::RuleRef;
 
 /// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
@@ -57,7 +57,9 @@ impl Cluster {
             return self.hang_up(broker, &because);
         }
         let found = match &ask.request {
-            Request::FindCoordinator(find) => Some(self.find(find, broker)),
+            Request::FindCoordinator(find) => {
+                Some(handle_find_coordinator(&self.brokers, find, broker))
+            }
             _ => None,
         };
         self.turn(broker, because, |broker, turn| match found {
@@ -125,39 +127,6 @@ impl Cluster {
                 .disconnect(self.now, broker, &ticket, because, rules::CLOSED);
         }
         self.out.settle(answered);
-    }
-
-    /// Resolves each key according to broker `via`. A registered coordinator is returned even if it
-    /// is down.
-    fn find(&self, ask: &FindCoordinator, via: &Arc<str>) -> (Response, &'static RuleRef) {
-        let view = self.applied(via);
-        let source = self.brokers.get(via).map(|broker| broker.source);
-        // A broker in bootstrap mode returns itself.
-        let own = Some(&**via).filter(|_| source == Some(Source::AlwaysTrue));
-        let mut rule = rules::FIND;
-        let found = ask.coordinator_keys.iter().map(|key| {
-            let named = match (ask.key_type, view) {
-                (0 | 1, _) if own.is_some() => own,
-                (0, Some(view)) => view.owner(key).broker,
-                (1, Some(view)) => view.transaction_owner(key).broker,
-                _ => None,
-            };
-            let is_registered = |id: &&str| {
-                self.brokers
-                    .get(*id)
-                    .is_some_and(|broker| broker.registered)
-            };
-            let mut found = api::Coordinator::of(key, named.filter(is_registered));
-            if found.error_code != ErrorCode::None {
-                rule = rules::NO_ADDRESS;
-                found.node_id = 0;
-            }
-            if !matches!(ask.key_type, 0 | 1) {
-                found.error_code = ErrorCode::InvalidRequest;
-            }
-            found
-        });
-        (Response::FindCoordinator(found.collect()), rule)
     }
 
     /// Drains the responses, oldest first.

@@ -1,29 +1,55 @@
-//! JoinGroup and the join phase.
+//! JoinGroup (API key 11), versions 0 to 9.
 //!
-//! Source: apache/kafka 1eb7644, GroupMetadataManager.java `classicGroupJoin` and what it calls.
+//! - v1 adds the rebalance timeout.
+//! - v4 makes a new dynamic member rejoin with an issued id (KIP-394).
+//! - v5 adds static membership (KIP-345).
+//! - v9 lets a restarted static leader skip the assignment (KIP-814).
+//!
+//! Not modelled: `reason`, and joining a group that uses the consumer protocol (KIP-848).
+//!
+//! Source: apache/kafka 1eb7644, GroupMetadataManager.java `classicGroupJoin` and its callees.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::config::NEW_MEMBER_JOIN_TIMEOUT_MS;
-use super::group::{Member, State};
-use super::rules;
-use super::turn::{Due, GroupContext};
+use super::no_group;
+use crate::kafka::config::NEW_MEMBER_JOIN_TIMEOUT_MS;
+use crate::kafka::group::{Group, Member, State};
+use crate::kafka::rules;
+use crate::kafka::shard::Shard;
+use crate::kafka::turn::{Due, GroupContext, HandlerContext};
 use crate::protocol::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, Refusal};
 use crate::protocol::rules::RuleRef;
 
 /// A JoinGroup request with its header fields.
-pub(crate) struct Join<'j> {
+pub(super) struct Join<'j> {
     pub(crate) ticket: CorrelationId,
     pub(crate) version: i16,
     pub(crate) client_id: &'j Arc<str>,
     pub(crate) body: &'j JoinGroup,
 }
 
+impl Shard {
+    pub(super) fn join(&mut self, turn: &mut HandlerContext<'_>, ask: &Join<'_>) {
+        let (group, member) = (&ask.body.group_id, &ask.body.member_id);
+        if self.group(group).is_none() {
+            if !member.is_empty() {
+                let error = Joined::error(ErrorCode::UnknownMemberId, member.clone());
+                return no_group(turn, &ask.ticket, group, Response::JoinGroup(error));
+            }
+            self.create(turn, group);
+            // The new group is persisted even if the join is then rejected.
+            let empty = Group::new(group.clone(), Some(turn.wall));
+            self.store.put_group(&empty, BTreeMap::new());
+        }
+        self.work(group, turn, |work| work.join(ask));
+    }
+}
+
 impl GroupContext<'_, '_> {
-    pub(crate) fn join(&mut self, ask: &Join<'_>) {
+    pub(super) fn join(&mut self, ask: &Join<'_>) {
         let member = &ask.body.member_id;
         if !self.has_seat(member) {
             // The rejected member also loses its membership or pending id.
@@ -143,7 +169,7 @@ impl GroupContext<'_, '_> {
     }
 
     /// Builds a successful JoinGroup response. The leader's includes the member list.
-    fn joined(&self, member: &Arc<str>) -> Joined {
+    pub(crate) fn joined(&self, member: &Arc<str>) -> Joined {
         let is_leader = self.group.leader.as_ref() == Some(member);
         Joined {
             error_code: ErrorCode::None,
@@ -256,234 +282,10 @@ impl GroupContext<'_, '_> {
         );
         self.release_sync(old, Synced::error(error), rules::STATIC_REPLACEMENT);
     }
-
-    /// Responds to a member's pending JoinGroup, if there is one.
-    pub(crate) fn release_join(&mut self, member: &str, joined: Joined, rule: &'static RuleRef) {
-        let parked = self
-            .group
-            .members
-            .change(member, |member| member.join.take());
-        if let Some(parked) = parked.flatten() {
-            self.answer(&parked, Response::JoinGroup(joined), rule, Vec::new());
-        }
-    }
-
-    /// Responds to a member's pending SyncGroup. Returns whether there was one.
-    pub(crate) fn release_sync(
-        &mut self,
-        member: &str,
-        synced: Synced,
-        rule: &'static RuleRef,
-    ) -> bool {
-        let parked = self
-            .group
-            .members
-            .change(member, |member| member.sync.take());
-        let Some(parked) = parked.flatten() else {
-            return false;
-        };
-        self.answer(&parked, Response::SyncGroup(synced), rule, Vec::new());
-        true
-    }
-
-    /// Removes a member or pending member and cancels its timer.
-    pub(crate) fn drop_member(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
-        let pending = self.group.pending.get(id).copied();
-        let leader = self.group.leader.clone();
-        let removed = self.group.remove(id);
-        if pending.is_none() && removed.is_none() {
-            return;
-        }
-        let timer = removed.and_then(|member| member.timer);
-        self.turn.out.timers.cancel(pending.or(timer));
-        self.event(EventKind::MemberRemoved { member: id.clone() }, rule);
-        self.leader_event(leader, rule);
-    }
-
-    fn leader_event(&mut self, before: Option<Arc<str>>, rule: &'static RuleRef) {
-        if let Some(member) = self
-            .group
-            .leader
-            .clone()
-            .filter(|now| before.as_ref() != Some(now))
-        {
-            self.event(EventKind::LeaderChosen { member }, rule);
-        }
-    }
-
-    /// Starts a rebalance, or tries to complete the join phase of the current one.
-    pub(crate) fn rebalance_or_complete(&mut self, rule: &'static RuleRef) {
-        if self.group.state().may_become(State::PreparingRebalance) {
-            self.prepare_rebalance(rule);
-        } else {
-            self.complete_if_all_joined();
-        }
-    }
-
-    pub(crate) fn prepare_rebalance(&mut self, rule: &'static RuleRef) {
-        if self.group.state() == State::CompletingRebalance {
-            self.cancel_syncs();
-        }
-        self.group.unsynced = BTreeSet::new();
-        self.turn.out.timers.cancel(self.group.sync_timer.take());
-        let is_initial = self.group.state() == State::Empty;
-        if is_initial {
-            let delay = self.turn.place.config.group_initial_rebalance_delay_ms;
-            let rest = self.group.rebalance_timeout_ms().saturating_sub(delay);
-            self.delay_join_phase(delay, rest);
-        }
-        self.transition(State::PreparingRebalance, rule);
-        if is_initial {
-            return;
-        }
-        if self.group.all_joined() {
-            self.complete_join_phase();
-        } else {
-            self.limit_join_phase(0, rules::REBALANCE);
-        }
-    }
-
-    /// Clears all assignments and fails pending SyncGroup requests with `REBALANCE_IN_PROGRESS`.
-    fn cancel_syncs(&mut self) {
-        for id in self.group.members.ids() {
-            self.group
-                .members
-                .change(&id, |member| member.assignment = Arc::default());
-            if self.release_sync(
-                &id,
-                Synced::error(ErrorCode::RebalanceInProgress),
-                rules::REBALANCE,
-            ) {
-                self.restart_session(&id, None);
-            }
-        }
-    }
-
-    fn delay_join_phase(&mut self, step: u32, rest: u32) {
-        let group = self.group.id.clone();
-        self.end_join_phase_after(
-            step,
-            Due::InitialDelay { group, step, rest },
-            rules::INITIAL_DELAY,
-        );
-    }
-
-    fn limit_join_phase(&mut self, at_least: u32, rule: &'static RuleRef) {
-        let due = Due::JoinPhase {
-            group: self.group.id.clone(),
-        };
-        let timeout = self.group.rebalance_timeout_ms().max(at_least);
-        self.end_join_phase_after(timeout, due, rule);
-    }
-
-    fn end_join_phase_after(&mut self, ms: u32, due: Due, rule: &'static RuleRef) {
-        self.turn.out.timers.cancel(self.group.join_timer.take());
-        let timer = self.turn.timer(ms, due);
-        self.group.join_timer = Some(timer);
-        let by = timer.deadline();
-        self.event(EventKind::JoinPhaseEnds { by }, rule);
-    }
-
-    /// Extends the initial delay if a new member arrived and time remains. Otherwise completes the
-    /// join phase.
-    pub(crate) fn initial_delay_over(&mut self, step: u32, rest: u32) {
-        if self.group.new_member_added && rest != 0 {
-            self.group.new_member_added = false;
-            let next = self
-                .turn
-                .place
-                .config
-                .group_initial_rebalance_delay_ms
-                .min(rest);
-            self.delay_join_phase(next, rest.saturating_sub(step));
-        } else {
-            self.complete_join_phase();
-        }
-    }
-
-    /// Completes the join phase once all members have joined, except during the initial delay.
-    pub(crate) fn complete_if_all_joined(&mut self) {
-        let is_ordinary =
-            self.group.state() == State::PreparingRebalance && !self.group.is_initial();
-        if is_ordinary && self.group.all_joined() {
-            self.complete_join_phase();
-        }
-    }
-
-    pub(crate) fn complete_join_phase(&mut self) {
-        self.turn.out.timers.cancel(self.group.join_timer.take());
-        let absent: Vec<_> = self
-            .group
-            .members
-            .iter()
-            .filter(|member| member.join.is_none() && member.instance.is_none())
-            .map(|member| member.id.clone())
-            .collect();
-        for id in absent {
-            self.drop_member(&id, rules::JOIN_PHASE);
-        }
-        if !self.group.members.is_empty() && !self.leader_joined() {
-            // Only static members remain and none has rejoined, so wait for one or for their
-            // sessions to expire. Wait at least 1 ms: with a zero timeout Kafka spins here, which
-            // would stall virtual time.
-            return self.limit_join_phase(1, rules::JOIN_PHASE);
-        }
-        self.group.generation = self.group.generation.wrapping_add(1);
-        self.vote();
-        self.group.subscribed = self.group.subscription();
-        self.group.unsynced = BTreeSet::new();
-        if self.group.members.is_empty() {
-            self.transition(State::Empty, rules::JOIN_PHASE);
-            return self.store.put_group(self.group, BTreeMap::new());
-        }
-        self.transition(State::CompletingRebalance, rules::JOIN_PHASE);
-        for id in self.group.members.ids() {
-            self.release_join(&id, self.joined(&id), rules::JOIN_PHASE);
-            self.restart_session(&id, None);
-            self.group
-                .members
-                .change(&id, |member| member.is_new = false);
-            self.group.unsynced.insert(id);
-        }
-        let due = Due::SyncDeadline {
-            group: self.group.id.clone(),
-        };
-        let timer = self.turn.timer(self.group.rebalance_timeout_ms(), due);
-        self.turn
-            .out
-            .timers
-            .cancel(self.group.sync_timer.replace(timer));
-    }
-
-    fn vote(&mut self) {
-        self.group.protocol = self.group.vote();
-        if let Some(protocol) = self.group.protocol.clone() {
-            self.event(EventKind::ProtocolChosen { protocol }, rules::VOTE);
-        }
-    }
-
-    /// Replaces a leader that has not rejoined with a member that has. Returns whether the group
-    /// has a joined leader.
-    fn leader_joined(&mut self) -> bool {
-        let joined = |member: &&Member| member.join.is_some();
-        let leader = self.group.leader.as_deref();
-        if leader
-            .and_then(|id| self.group.members.get(id))
-            .filter(joined)
-            .is_some()
-        {
-            return true;
-        }
-        let Some(next) = self.group.members.iter().find(joined) else {
-            return false;
-        };
-        let before = self.group.leader.replace(next.id.clone());
-        self.leader_event(before, rules::LEADER);
-        true
-    }
 }
 
 /// The first version in which a new dynamic member gets `MEMBER_ID_REQUIRED` (KIP-394).
 const MEMBER_ID_REQUIRED_SINCE: i16 = 4;
+
 /// The first version with the `skip_assignment` flag (KIP-814).
 const SKIP_ASSIGNMENT_SINCE: i16 = 9;

@@ -1,0 +1,94 @@
+//! The consumer's subscription and cached topic metadata.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::events::{Because, Why};
+use super::{Consumer, Next, interval};
+use crate::assignor::Partition;
+use crate::base::time::Millis;
+use crate::client::{ClusterMetadata, Topics, rules};
+use crate::protocol::event::EventKind;
+
+impl Consumer {
+    /// Sets the subscription. If it changed, the consumer rejoins at its next poll.
+    pub(in crate::client) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
+        if !is_same_set(&self.subscription(), &topics) {
+            self.next = Next::Join;
+            self.tell(Why::outside(now), EventKind::ClientSubscribed);
+        }
+        self.settings.topics = Some(topics);
+    }
+
+    /// Returns the subscribed topics.
+    #[must_use]
+    pub fn subscription(&self) -> Vec<Arc<str>> {
+        match &self.settings.topics {
+            Some(topics) => topics.clone(),
+            None => self.topics.keys().cloned().collect(),
+        }
+    }
+
+    /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
+    pub(crate) fn wanted(&self) -> Vec<Partition> {
+        let topics = self
+            .subscription()
+            .into_iter()
+            .filter(|_| self.end.is_none());
+        let partitions = topics.flat_map(|topic| {
+            let count = self.topics.get(&topic).copied().unwrap_or_default();
+            Partition::of_topic(topic, 0..i32::try_from(count).unwrap_or(i32::MAX))
+        });
+        partitions.collect()
+    }
+
+    /// Refreshes topic metadata once it is older than `metadata.max.age.ms`.
+    pub(super) fn refresh(&mut self, around: &ClusterMetadata<'_>) {
+        if around.now < self.refresh_at {
+            return;
+        }
+        self.refresh_at = around.now + interval(self.settings.metadata_max_age_ms);
+        self.see_topics(around, Because::Timer("metadata"));
+        if matches!(self.next, Next::Nothing) && self.is_outdated() {
+            self.next = Next::Join;
+        }
+    }
+
+    /// Returns whether the subscription or, on the leader, the partition counts have changed since
+    /// the last join.
+    pub(super) fn is_outdated(&self) -> bool {
+        let counted = self.counted.as_ref();
+        let differs = counted.is_some_and(|counted| *counted != self.count(counted.keys()));
+        differs || !is_same_set(&self.subscription(), &self.subscribed)
+    }
+
+    pub(super) fn count<'t>(&self, topics: impl Iterator<Item = &'t Arc<str>>) -> Topics {
+        let count = |topic: &Arc<str>| self.topics.get(topic).copied().unwrap_or_default();
+        topics.map(|topic| (topic.clone(), count(topic))).collect()
+    }
+
+    /// Refreshes topic metadata immediately if any of `topics` is unknown.
+    pub(super) fn learn<'t>(
+        &mut self,
+        mut topics: impl Iterator<Item = &'t str>,
+        around: &ClusterMetadata<'_>,
+    ) {
+        if topics.any(|topic| !self.topics.contains_key(topic)) {
+            self.see_topics(around, Because::Join);
+        }
+    }
+
+    fn see_topics(&mut self, around: &ClusterMetadata<'_>, because: Because) {
+        if self.topics != *around.topics {
+            self.topics = around.topics.clone();
+            let why = Why::new(around.now, because, rules::SEES_TOPICS);
+            self.tell(why, EventKind::TopicsSeen);
+        }
+    }
+}
+
+/// Returns whether two subscriptions have the same topics, ignoring order.
+fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
+    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().collect() };
+    set(one) == set(other)
+}

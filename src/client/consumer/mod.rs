@@ -1,0 +1,266 @@
+//! A simulated Java consumer: its state and accessors. The submodules hold its behaviour.
+//!
+//! Source: apache/kafka 1eb7644, AbstractCoordinator.java and ConsumerCoordinator.java.
+//! `docs/MODEL.md` lists the modelled behaviour.
+
+mod discovery;
+mod events;
+mod lifecycle;
+mod membership;
+mod metadata;
+mod offsets;
+mod poll;
+mod producer;
+mod requests;
+mod settings;
+
+use std::sync::Arc;
+
+use self::events::Why;
+pub(super) use self::producer::Producer;
+use self::requests::Open;
+pub(super) use self::requests::Post;
+pub use self::settings::Settings;
+use super::bill::Refusal;
+use super::positions::Positions;
+use super::{ClusterMetadata, Topics};
+use crate::assignor::Partition;
+use crate::base::time::Millis;
+use crate::protocol::api::{Bytes, ErrorCode};
+use crate::protocol::event::{Event, EventKind};
+
+/// A simulated consumer.
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    id: Arc<str>,
+    settings: Settings,
+    end: Option<End>,
+    pause: Option<Pause>,
+    /// The virtual time from which poll intervals are counted. While paused, the time of the last
+    /// poll.
+    polls_since: Millis,
+    topics: Arc<Topics>,
+    refresh_at: Millis,
+    coordinator: Option<Arc<str>>,
+    /// Whether the consumer has ever found a coordinator, and so knows all brokers.
+    has_found: bool,
+    /// The broker that failed to respond to the last FindCoordinator.
+    deaf: Option<Arc<str>>,
+    member_id: Arc<str>,
+    generation: i32,
+    /// The protocol selected for the current generation.
+    protocol: Arc<str>,
+    next: Next,
+    /// Whether a join is in progress, which suspends heartbeats.
+    joining: bool,
+    /// Whether the commit that precedes the next join is done.
+    is_flushed: bool,
+    /// The virtual time at which the retry backoff ends.
+    retry_at: Millis,
+    heartbeat_at: Millis,
+    commit_at: Millis,
+    held: Positions,
+    producer: Option<Box<Producer>>,
+    /// Explicit commits to retry once a coordinator is available.
+    unstored: Vec<Vec<(Partition, i64)>>,
+    /// The last assignment and its generation, which sticky assignors remember.
+    given: Option<(Vec<Partition>, i32)>,
+    /// On the group leader, the partition counts used for the current assignment.
+    counted: Option<Topics>,
+    /// The subscription in the last JoinGroup request.
+    subscribed: Vec<Arc<str>>,
+    rebalances: u32,
+    last_error: Option<ErrorCode>,
+    /// The number of requests sent. It continues across restarts, so that late responses to an
+    /// earlier process are ignored.
+    requests: u64,
+    open: Vec<Open>,
+    /// Error responses that have not been drained yet.
+    refusals: Vec<Refusal>,
+    /// The last error response, until a request succeeds. Suppresses repeated events.
+    refused: Option<Refusal>,
+    /// Events that have not been drained yet.
+    events: Vec<Event>,
+}
+
+/// Why a consumer terminated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    /// Another process took the instance id or transactional id, which terminated the consumer.
+    Fenced,
+    /// The consumer closed, crashed or hit a fatal error.
+    Dead,
+}
+
+/// A consumer's observable state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    /// The consumer is looking for its coordinator.
+    Rediscovering,
+    /// The consumer is joining the group or waiting for its assignment.
+    Rebalancing,
+    /// The consumer is consuming its assigned partitions.
+    Stable,
+    /// The process or its poll loop is paused.
+    Paused,
+    /// Another process took the instance id or transactional id, which terminated the consumer.
+    Fenced,
+    /// The consumer closed, crashed or hit a fatal error.
+    Dead,
+}
+
+impl State {
+    /// Returns the name used in scenarios.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Rediscovering => "rediscovering",
+            Self::Rebalancing => "rebalancing",
+            Self::Stable => "stable",
+            Self::Paused => "paused",
+            Self::Fenced => "fenced",
+            Self::Dead => "dead",
+        }
+    }
+}
+
+/// Which part of a consumer is paused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pause {
+    /// The whole process. It neither sends requests nor reads responses.
+    Process,
+    /// The application's poll loop. Heartbeats continue.
+    Poll,
+}
+
+/// The consumer's next step in the rebalance protocol.
+#[derive(Clone, Debug)]
+enum Next {
+    /// No rebalance is in progress.
+    Nothing,
+    /// Send JoinGroup at the next poll.
+    Join,
+    /// Send SyncGroup. On the leader, this holds all members' assignments.
+    Sync(Vec<(Arc<str>, Bytes)>),
+}
+
+impl Consumer {
+    /// Starts a consumer. `former` is the previous process with the same id, if any.
+    pub(super) fn new(
+        id: Arc<str>,
+        settings: Settings,
+        producer: Option<Producer>,
+        former: Option<&Self>,
+        around: &ClusterMetadata<'_>,
+    ) -> Self {
+        let now = around.now;
+        let mut started = Self {
+            id,
+            end: None,
+            pause: None,
+            polls_since: now,
+            topics: around.topics.clone(),
+            refresh_at: now + interval(settings.metadata_max_age_ms),
+            coordinator: None,
+            has_found: false,
+            deaf: None,
+            member_id: Arc::default(),
+            generation: NO_GENERATION,
+            protocol: Arc::default(),
+            next: Next::Join,
+            joining: false,
+            is_flushed: false,
+            retry_at: now,
+            heartbeat_at: now,
+            commit_at: now + Millis::from(settings.auto_commit_interval_ms.unwrap_or_default()),
+            held: Positions::new(settings.records_per_second),
+            producer: producer.map(Box::new),
+            unstored: Vec::new(),
+            given: None,
+            counted: None,
+            subscribed: Vec::new(),
+            rebalances: 0,
+            last_error: None,
+            requests: former.map_or(0, |former| former.requests),
+            open: Vec::new(),
+            refusals: Vec::new(),
+            refused: None,
+            events: Vec::new(),
+            settings,
+        };
+        started.tell(Why::outside(now), EventKind::ClientStarted);
+        started
+    }
+
+    /// Returns the consumer's id in the simulation.
+    #[must_use]
+    pub const fn id(&self) -> &Arc<str> {
+        &self.id
+    }
+
+    /// Returns the consumer's state.
+    #[must_use]
+    pub const fn state(&self) -> State {
+        match (self.end, self.pause, &self.coordinator, &self.next) {
+            (Some(End::Fenced), ..) => State::Fenced,
+            (Some(End::Dead), ..) => State::Dead,
+            (_, Some(_), ..) => State::Paused,
+            (_, _, None, _) => State::Rediscovering,
+            (_, _, _, Next::Nothing) => State::Stable,
+            _ => State::Rebalancing,
+        }
+    }
+
+    /// Returns the consumer's configuration.
+    #[must_use]
+    pub const fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Returns the owned partitions with their positions and committed offsets.
+    #[must_use]
+    pub const fn held(&self) -> &Positions {
+        &self.held
+    }
+
+    /// Returns the number of assignments received.
+    #[must_use]
+    pub const fn rebalances(&self) -> u32 {
+        self.rebalances
+    }
+
+    /// Returns the last error code received.
+    #[must_use]
+    pub const fn last_error(&self) -> Option<ErrorCode> {
+        self.last_error
+    }
+
+    /// Returns the member id, or an empty string.
+    #[must_use]
+    pub const fn member_id(&self) -> &Arc<str> {
+        &self.member_id
+    }
+
+    /// Returns the consumer's generation, or -1.
+    #[must_use]
+    pub const fn generation(&self) -> i32 {
+        self.generation
+    }
+
+    /// Returns the broker that the consumer considers its coordinator.
+    #[must_use]
+    pub const fn coordinator(&self) -> Option<&Arc<str>> {
+        self.coordinator.as_ref()
+    }
+}
+
+/// Raises an interval to at least 1 ms, because a zero interval would stall virtual time.
+fn interval(ms: u32) -> Millis {
+    Millis::from(ms.max(1))
+}
+
+/// The generation of a consumer that is not a group member.
+const NO_GENERATION: i32 = -1;
+
+/// `retry.backoff.ms`.
+const RETRY_MS: Millis = 100;

@@ -1,0 +1,56 @@
+//! The configuration of a simulated consumer.
+
+use std::sync::Arc;
+
+use crate::assignor::Assignor;
+use crate::client::numbered;
+
+/// A consumer's configuration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Settings {
+    /// `group.id`.
+    pub group: Arc<str>,
+    /// The topics to subscribe to, or `None` for all topics in the consumer's metadata.
+    pub topics: Option<Vec<Arc<str>>>,
+    /// `partition.assignment.strategy`, in order of preference.
+    pub assignors: Vec<Assignor>,
+    /// `group.instance.id`: set for a static member.
+    pub instance: Option<Arc<str>>,
+    /// `session.timeout.ms`.
+    pub session_timeout_ms: u32,
+    /// `heartbeat.interval.ms`.
+    pub heartbeat_interval_ms: u32,
+    /// `max.poll.interval.ms`.
+    pub max_poll_interval_ms: u32,
+    /// `client.id`. Defaults to the consumer's id in the simulation.
+    pub client_id: Option<Arc<str>>,
+    /// The bootstrap broker. Defaults to the first running broker.
+    pub bootstrap: Option<Arc<str>>,
+    /// The interval between the application's calls to `poll`, or 0 to poll continuously.
+    pub poll_ms: u32,
+    /// The consumption rate of each assigned partition.
+    pub records_per_second: u32,
+    /// `auto.commit.interval.ms`, or `None` if `enable.auto.commit` is off.
+    pub auto_commit_interval_ms: Option<u32>,
+    /// `metadata.max.age.ms`.
+    pub metadata_max_age_ms: u32,
+    /// `transactional.id`, if the application commits offsets in transactions.
+    pub transactional_id: Option<Arc<str>>,
+    /// The interval between transactions.
+    pub transaction_ms: u32,
+    /// `transaction.timeout.ms`.
+    pub transaction_timeout_ms: u32,
+}
+
+impl Settings {
+    /// Returns the settings for one consumer of a batch, with a unique instance id and
+    /// transactional id.
+    pub(in crate::client) fn numbered(&self, number: u64) -> Self {
+        let own = |name: &Arc<str>| Arc::from(numbered(name, number));
+        Self {
+            instance: self.instance.as_ref().map(own),
+            transactional_id: self.transactional_id.as_ref().map(own),
+            ..self.clone()
+        }
+    }
+}

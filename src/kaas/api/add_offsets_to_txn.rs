@@ -1,0 +1,38 @@
+//! AddOffsetsToTxn (API key 25), versions 0 to 4.
+//!
+//! Unlike Kafka, kaas records the group id instead of an offsets partition. It rejects an empty
+//! group id with error code 50.
+//!
+//! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
+use crate::kaas::transaction_files::Transaction;
+use crate::kaas::transactions::error_and_rule;
+use crate::kaas::turn::HandlerContext;
+use crate::protocol::api::{ErrorCode, Producer, Response};
+use crate::protocol::rules::RuleRef;
+
+impl Broker {
+    pub(super) fn handle_add_offsets_to_txn(
+        &self,
+        turn: &mut HandlerContext<'_>,
+        producer: &Producer,
+        group: &str,
+    ) -> (Response, &'static RuleRef) {
+        let (error, rule) = if group.is_empty() {
+            (ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)
+        } else {
+            error_and_rule(self.add(turn, producer, |entry| entry.add_group(group)))
+        };
+        (Response::AddOffsetsToTxn(error), rule)
+    }
+}
+
+impl Transaction {
+    fn add_group(&mut self, group: &str) {
+        if !self.groups.iter().any(|known| known == group) {
+            self.groups.push(group.to_owned());
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! AddPartitionsToTxn (API key 24), versions 0 to 3.
+//!
+//! kaas does not check that the partitions exist.
+//!
+//! Not modelled: the batched `transactions` field of v4 and v5.
+//!
+//! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::transaction_files::{TopicPartitions, Transaction};
+use crate::kaas::transactions::error_and_rule;
+use crate::kaas::turn::HandlerContext;
+use crate::protocol::api::{PartitionError, Producer, Response, Topic};
+use crate::protocol::rules::RuleRef;
+
+impl Broker {
+    pub(super) fn handle_add_partitions_to_txn(
+        &self,
+        turn: &mut HandlerContext<'_>,
+        producer: &Producer,
+        topics: &[Topic<i32>],
+    ) -> (Response, &'static RuleRef) {
+        let added = self.add(turn, producer, |entry| entry.add_partitions(topics));
+        let (error_code, rule) = error_and_rule(added);
+        let topics = topics.iter().map(|topic| Topic {
+            name: topic.name.clone(),
+            partitions: topic
+                .partitions
+                .iter()
+                .map(|&partition_index| PartitionError {
+                    partition_index,
+                    error_code,
+                })
+                .collect(),
+        });
+        (Response::AddPartitionsToTxn(topics.collect()), rule)
+    }
+}
+
+impl Transaction {
+    fn add_partitions(&mut self, topics: &[Topic<i32>]) {
+        for topic in topics {
+            let known = self
+                .partitions
+                .iter()
+                .position(|known| *known.topic == *topic.name);
+            let at = known.unwrap_or(self.partitions.len());
+            if known.is_none() {
+                self.partitions.push(TopicPartitions {
+                    topic: topic.name.to_string(),
+                    partitions: Vec::new(),
+                });
+            }
+            if let Some(TopicPartitions { partitions, .. }) = self.partitions.get_mut(at) {
+                let new = topic.partitions.iter().copied();
+                let new: Vec<i32> = new.filter(|new| !partitions.contains(new)).collect();
+                partitions.extend(new);
+            }
+        }
+    }
+}

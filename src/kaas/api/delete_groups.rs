@@ -1,0 +1,55 @@
+//! DeleteGroups (API key 42), versions 0 to 2.
+//!
+//! Unlike Kafka, kaas returns error code 67 instead of 68 for a non-empty group, and does not find
+//! a group that only has an offsets file. Deletion ignores the file's fence.
+//!
+//! Source: kaas-rs/kaas 44f5471, manager.rs.
+
+use std::sync::Arc;
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
+use crate::kaas::turn::HandlerContext;
+use crate::protocol::api::{ErrorCode, Response};
+use crate::protocol::event::EventKind;
+use crate::protocol::rules::RuleRef;
+
+impl Broker {
+    pub(super) fn handle_delete_groups(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        groups: &[Arc<str>],
+    ) -> (Response, &'static RuleRef) {
+        let mut rule = rules::DELETE_GROUP;
+        let results = groups.iter().map(|group| {
+            let (error, applied) = self.delete(turn, group);
+            rule = applied;
+            (group.clone(), error)
+        });
+        (Response::DeleteGroups(results.collect()), rule)
+    }
+
+    pub(super) fn delete(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        id: &Arc<str>,
+    ) -> (ErrorCode, &'static RuleRef) {
+        if !self.accepts(id) {
+            return (ErrorCode::NotCoordinator, rules::COORDINATES);
+        }
+        match self.resident.get(id) {
+            Some(group) if !group.members.is_empty() => {
+                return (ErrorCode::InvalidPrincipalType, rules::WIRE_67);
+            }
+            None if !self.offsets.has(id) => {
+                return (ErrorCode::GroupIdNotFound, rules::UNSEEN_FILE);
+            }
+            _ => {}
+        }
+        if self.relinquish(turn, id, rules::DELETE_GROUP) {
+            turn.event(Some(id), EventKind::GroupRemoved, rules::DELETE_GROUP);
+        }
+        self.offsets.forget(turn, id);
+        (ErrorCode::None, rules::DELETE_GROUP)
+    }
+}

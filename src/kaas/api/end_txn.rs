@@ -1,0 +1,61 @@
+//! EndTxn (API key 26), versions 0 to 5.
+//!
+//! Unlike Kafka, kaas resolves pending offsets only on the transaction coordinator, so they are
+//! lost if another broker coordinates the group. An invalid state returns error code 50.
+//!
+//! Not modelled: the producer id and epoch in the v5 response.
+//!
+//! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
+
+use std::sync::Arc;
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
+use crate::kaas::transaction_files::TransactionState;
+use crate::kaas::transactions::{TxnError, ends, error_and_rule};
+use crate::kaas::turn::HandlerContext;
+use crate::protocol::api::{ErrorCode, Producer, Response};
+use crate::protocol::rules::RuleRef;
+
+impl Broker {
+    pub(super) fn handle_end_txn(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        producer: &Producer,
+        commit: bool,
+    ) -> (Response, &'static RuleRef) {
+        let (error, rule) = error_and_rule(self.end(turn, producer, commit));
+        (Response::EndTxn(error), rule)
+    }
+
+    /// Prepares the transaction, writes its markers, completes it, and then resolves the offsets
+    /// pending on this broker.
+    fn end(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        producer: &Producer,
+        commit: bool,
+    ) -> Result<&'static RuleRef, TxnError> {
+        let (mut open, mut entry) = self.validate_producer(turn, producer)?;
+        let (prepared, complete) = ends(commit);
+        match entry.state {
+            TransactionState::Ongoing => {
+                entry.state = prepared;
+                entry.ongoing_since_ms = 0;
+                self.store(turn, &mut open, entry.clone(), rules::TXN_END)?;
+            }
+            state if state == prepared => {}
+            state if state == complete => return Ok(rules::TXN_END),
+            _ => return Err((ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)),
+        }
+        let groups = entry.groups.clone();
+        self.complete(turn, &mut open, entry)?;
+        let stamp = self.stamp();
+        for group in groups {
+            let group = Arc::from(group);
+            self.offsets
+                .settle(turn, &group, producer.producer_id, commit, stamp);
+        }
+        Ok(rules::TXN_END)
+    }
+}

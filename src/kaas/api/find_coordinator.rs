@@ -1,0 +1,48 @@
+//! FindCoordinator (API key 10), versions 0 to 6.
+//!
+//! From v4, a request can name several keys. Unlike Kafka, kaas returns node id 0 with an error.
+//!
+//! Not modelled: hosts and ports.
+//!
+//! Source: kaas-rs/kaas 44f5471, find_coordinator.rs.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::kaas::coordinator::{Broker, Source};
+use crate::kaas::rules;
+use crate::protocol::api::{self, ErrorCode, FindCoordinator, Response};
+use crate::protocol::rules::RuleRef;
+
+/// Resolves each key according to broker `via`. A registered coordinator is returned even if it
+/// is down.
+pub(crate) fn handle_find_coordinator(
+    brokers: &BTreeMap<Arc<str>, Broker>,
+    ask: &FindCoordinator,
+    via: &Arc<str>,
+) -> (Response, &'static RuleRef) {
+    let view = brokers.get(via).and_then(|broker| broker.applied.as_ref());
+    let source = brokers.get(via).map(|broker| broker.source);
+    // A broker in bootstrap mode returns itself.
+    let own = Some(&**via).filter(|_| source == Some(Source::AlwaysTrue));
+    let mut rule = rules::FIND;
+    let found = ask.coordinator_keys.iter().map(|key| {
+        let named = match (ask.key_type, view) {
+            (0 | 1, _) if own.is_some() => own,
+            (0, Some(view)) => view.owner(key).broker,
+            (1, Some(view)) => view.transaction_owner(key).broker,
+            _ => None,
+        };
+        let is_registered = |id: &&str| brokers.get(*id).is_some_and(|broker| broker.registered);
+        let mut found = api::Coordinator::of(key, named.filter(is_registered));
+        if found.error_code != ErrorCode::None {
+            rule = rules::NO_ADDRESS;
+            found.node_id = 0;
+        }
+        if !matches!(ask.key_type, 0 | 1) {
+            found.error_code = ErrorCode::InvalidRequest;
+        }
+        found
+    });
+    (Response::FindCoordinator(found.collect()), rule)
+}

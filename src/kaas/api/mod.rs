@@ -1,0 +1,66 @@
+//! The request handlers of a kaas broker, one module per API.
+//!
+//! Each module states the versions that the model accepts, how kaas differs from Kafka, and what is
+//! not modelled. kaas' own version limits are not enforced.
+//!
+//! Source: kaas-rs/kaas 44f5471, manager.rs and the group handlers.
+
+mod add_offsets_to_txn;
+mod add_partitions_to_txn;
+mod delete_groups;
+mod describe_groups;
+mod end_txn;
+mod find_coordinator;
+mod heartbeat;
+mod init_producer_id;
+mod join_group;
+mod leave_group;
+mod list_groups;
+mod offset_commit;
+mod offset_delete;
+mod offset_fetch;
+mod sync_group;
+mod txn_offset_commit;
+
+pub(super) use self::find_coordinator::handle_find_coordinator;
+
+use super::coordinator::Broker;
+use super::turn::HandlerContext;
+use crate::protocol::api::Request;
+use crate::protocol::handler::InboundRequest;
+
+impl Broker {
+    /// Dispatches a request. Single-group handlers send their own response, which they may defer.
+    pub(crate) fn handle(&mut self, turn: &mut HandlerContext<'_>, ask: &InboundRequest) {
+        let (response, rule) = match &ask.request {
+            Request::JoinGroup(body) => return self.handle_join_group(turn, ask, body),
+            Request::SyncGroup(body) => return self.handle_sync_group(turn, ask, body),
+            Request::Heartbeat(body) => return self.handle_heartbeat(turn, ask, body),
+            Request::LeaveGroup(body) => return self.handle_leave_group(turn, ask, body),
+            Request::OffsetCommit(body) => return self.handle_offset_commit(turn, ask, body),
+            Request::TxnOffsetCommit(body) => {
+                return self.handle_txn_offset_commit(turn, ask, body);
+            }
+            Request::OffsetDelete(body) => return self.handle_offset_delete(turn, ask, body),
+            Request::OffsetFetch(body) => self.handle_offset_fetch(body),
+            Request::DescribeGroups(groups) => {
+                self.handle_describe_groups(groups, turn.place.rules)
+            }
+            Request::ListGroups(body) => {
+                self.handle_list_groups(body, turn.place.rules.read_filter)
+            }
+            Request::DeleteGroups(groups) => self.handle_delete_groups(turn, groups),
+            Request::InitProducerId(body) => self.handle_init_producer_id(turn, body),
+            Request::AddPartitionsToTxn(producer, topics) => {
+                self.handle_add_partitions_to_txn(turn, producer, topics)
+            }
+            Request::AddOffsetsToTxn(producer, group) => {
+                self.handle_add_offsets_to_txn(turn, producer, group)
+            }
+            Request::EndTxn(producer, commit) => self.handle_end_txn(turn, producer, *commit),
+            // The cluster handles FindCoordinator. Markers travel as files, not as requests.
+            Request::FindCoordinator(_) | Request::WriteTxnMarkers(_) => return,
+        };
+        turn.answer(&ask.ticket, None, response, rule, Vec::new());
+    }
+}

@@ -1,0 +1,71 @@
+//! OffsetDelete (API key 47), version 0.
+//!
+//! Unlike Kafka, kaas deletes offsets of subscribed topics, and reports a missing group or offset
+//! as `UNKNOWN_TOPIC_OR_PARTITION` on each partition.
+//!
+//! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
+use crate::kaas::turn::HandlerContext;
+use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
+use crate::protocol::handler::InboundRequest;
+
+impl Broker {
+    pub(super) fn handle_offset_delete(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        ask: &InboundRequest,
+        body: &OffsetDelete,
+    ) {
+        let group = &body.group_id;
+        if !self.accepts(group) {
+            let topics = delete_results(body, std::iter::repeat(true));
+            let response = Response::OffsetDelete(ErrorCode::NotCoordinator, topics);
+            return turn.answer(
+                &ask.ticket,
+                Some(group),
+                response,
+                rules::COORDINATES,
+                Vec::new(),
+            );
+        }
+        let keys = body.topics.iter().flat_map(|topic| {
+            let partitions = topic.partitions.iter();
+            partitions.map(move |partition| format!("{}/{partition}", topic.name))
+        });
+        let keys: Vec<_> = keys.collect();
+        let removed = self.offsets.delete(turn, group, &keys, self.stamp());
+        let response = Response::OffsetDelete(ErrorCode::None, delete_results(body, removed));
+        turn.answer(
+            &ask.ticket,
+            Some(group),
+            response,
+            rules::OFFSET_DELETE,
+            Vec::new(),
+        );
+    }
+}
+
+/// Builds the per-partition results from one `removed` flag per requested partition.
+fn delete_results(
+    ask: &OffsetDelete,
+    removed: impl IntoIterator<Item = bool>,
+) -> Vec<Topic<PartitionError>> {
+    let mut removed = removed.into_iter();
+    let topics = ask.topics.iter().map(|topic| Topic {
+        name: topic.name.clone(),
+        partitions: topic
+            .partitions
+            .iter()
+            .map(|&partition_index| PartitionError {
+                partition_index,
+                error_code: match removed.next() {
+                    Some(true) => ErrorCode::None,
+                    _ => ErrorCode::UnknownTopicOrPartition,
+                },
+            })
+            .collect(),
+    });
+    topics.collect()
+}

@@ -1,0 +1,47 @@
+//! OffsetFetch (API key 9), versions 0 to 9.
+//!
+//! From v8, a request can name several groups. Unlike Kafka, kaas reads only its cache, which the
+//! group's first JoinGroup fills. It ignores `requireStable` and cannot list all of a group's
+//! offsets.
+//!
+//! Not modelled: the member id and epoch of v9.
+//!
+//! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
+
+use crate::kaas::coordinator::Broker;
+use crate::kaas::rules;
+use crate::protocol::api::{ErrorCode, GroupOffsets, OffsetFetch, Response, Topic};
+use crate::protocol::rules::RuleRef;
+
+impl Broker {
+    pub(super) fn handle_offset_fetch(&self, ask: &OffsetFetch) -> (Response, &'static RuleRef) {
+        let mut rule = rules::COORDINATES;
+        let groups = ask.groups.iter().map(|asked| {
+            let is_own = self.accepts(&asked.group_id);
+            if is_own {
+                rule = rules::COLD_CACHE;
+            }
+            // kaas returns only the requested partitions, so a request for all topics returns none.
+            let topics = asked.topics.iter().flatten().filter(|_| is_own);
+            let topics = topics.map(|topic| Topic {
+                name: topic.name.clone(),
+                partitions: topic
+                    .partitions
+                    .iter()
+                    .map(|&partition| self.offsets.fetch(&asked.group_id, &topic.name, partition))
+                    .collect(),
+            });
+            GroupOffsets {
+                group_id: asked.group_id.clone(),
+                error_code: if is_own {
+                    ErrorCode::None
+                } else {
+                    ErrorCode::NotCoordinator
+                },
+                topics: topics.collect(),
+            }
+        });
+        let groups = groups.collect();
+        (Response::OffsetFetch(groups), rule)
+    }
+}

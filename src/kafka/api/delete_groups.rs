@@ -1,0 +1,71 @@
+//! DeleteGroups (API key 42), versions 0 to 2.
+//!
+//! Not modelled: the write timeout on an isolated former leader, which here deletes its own copy
+//! and reports success.
+//!
+//! Source: apache/kafka 1eb7644, GroupCoordinatorShard.java, ClassicGroup.java
+//! `validateDeleteGroup`.
+
+use std::sync::Arc;
+
+use crate::kafka::coordinator::Coordinator;
+use crate::kafka::group::State;
+use crate::kafka::offsets::told;
+use crate::kafka::rules;
+use crate::kafka::shard::Shard;
+use crate::kafka::turn::HandlerContext;
+use crate::protocol::api::{ErrorCode, Response};
+use crate::protocol::event::EventKind;
+
+impl Coordinator {
+    pub(super) fn handle_delete_groups(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        groups: &[Arc<str>],
+    ) -> Response {
+        let mut results = Vec::new();
+        for id in groups {
+            turn.place.partition = self.partition(id);
+            let error = match self.open(id) {
+                Ok(shard) => shard.delete(turn, id),
+                Err(refusal) => refusal.error,
+            };
+            results.push((id.clone(), error));
+        }
+        Response::DeleteGroups(results)
+    }
+}
+
+impl Shard {
+    /// Deletes an Empty group and all its offsets.
+    fn delete(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) -> ErrorCode {
+        let Some(group) = self.group(id) else {
+            return ErrorCode::GroupIdNotFound;
+        };
+        if group.state() != State::Empty {
+            return ErrorCode::NonEmptyGroup;
+        }
+        let pending: Vec<_> = self
+            .store
+            .pending(id)
+            .into_iter()
+            .flat_map(|(_, offsets)| offsets.keys().cloned())
+            .collect();
+        let visible = self.store.offsets(id);
+        let mut removed = Vec::new();
+        for at in visible.keys().chain(&pending) {
+            if self.store.remove_offset(id, at) {
+                removed.push(told(at, None));
+            }
+        }
+        if !removed.is_empty() {
+            turn.event(
+                Some(id),
+                EventKind::OffsetsRemoved { offsets: removed },
+                rules::DELETE,
+            );
+        }
+        self.remove(turn, id, rules::DELETE);
+        ErrorCode::None
+    }
+}

@@ -1,0 +1,71 @@
+//! DescribeGroups (API key 15), versions 0 to 5.
+//!
+//! An unknown group is described as Dead.
+//!
+//! Not modelled: client hosts and authorized operations.
+//!
+//! Source: apache/kafka 1eb7644, GroupMetadataManager.java `describeGroups`.
+
+use std::sync::Arc;
+
+use crate::kafka::coordinator::Coordinator;
+use crate::kafka::group::{Member, State};
+use crate::kafka::shard::Shard;
+use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response};
+
+impl Coordinator {
+    pub(super) fn handle_describe_groups(&mut self, groups: &[Arc<str>]) -> Response {
+        let describe = |id: &Arc<str>| match self.open(id) {
+            Ok(shard) => shard.describe(id),
+            Err(refusal) => described(id, refusal.error),
+        };
+        Response::DescribeGroups(groups.iter().map(describe).collect())
+    }
+}
+
+impl Shard {
+    /// Describes a group. Assignments are always included, member metadata only while the group is
+    /// Stable.
+    pub(crate) fn describe(&self, id: &Arc<str>) -> DescribedGroup {
+        let Some(group) = self.group(id).filter(|group| self.is_written(group)) else {
+            return DescribedGroup {
+                group_state: State::Dead.as_str(),
+                ..described(id, ErrorCode::None)
+            };
+        };
+        let protocol = group
+            .protocol
+            .clone()
+            .filter(|_| group.state() == State::Stable);
+        let member = |member: &Member| DescribedMember {
+            member_id: member.id.clone(),
+            group_instance_id: member.instance.clone(),
+            client_id: member.client_id.clone(),
+            member_metadata: protocol
+                .as_ref()
+                .map(|protocol| member.metadata(protocol))
+                .unwrap_or_default(),
+            member_assignment: member.assignment.clone(),
+        };
+        DescribedGroup {
+            error_code: ErrorCode::None,
+            group_id: id.clone(),
+            group_state: group.state().as_str(),
+            protocol_type: group.protocol_type.clone().unwrap_or_default(),
+            protocol_data: protocol.clone().unwrap_or_default(),
+            members: group.members.iter().map(member).collect(),
+        }
+    }
+}
+
+/// Builds a description that has only a group id and an error code.
+fn described(id: &Arc<str>, error_code: ErrorCode) -> DescribedGroup {
+    DescribedGroup {
+        error_code,
+        group_id: id.clone(),
+        group_state: "",
+        protocol_type: Arc::default(),
+        protocol_data: Arc::default(),
+        members: Vec::new(),
+    }
+}

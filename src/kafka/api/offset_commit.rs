@@ -1,0 +1,231 @@
+//! OffsetCommit (API key 8), versions 0 to 9.
+//!
+//! v1 has a commit timestamp, and v2 to v4 a retention time. From v9, a member of an unknown group
+//! gets `GROUP_ID_NOT_FOUND` instead of `ILLEGAL_GENERATION`.
+//!
+//! Not modelled: the ZooKeeper storage of v0, which is handled like later versions, and member
+//! epochs (KIP-848).
+//!
+//! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, ClassicGroup.java.
+
+use std::sync::Arc;
+
+use super::no_group;
+use crate::base::messages::Arg;
+use crate::kafka::group::State;
+use crate::kafka::offsets::offsets_stored;
+use crate::kafka::rules;
+use crate::kafka::shard::Shard;
+use crate::kafka::store::{At, Offset};
+use crate::kafka::turn::{GroupContext, HandlerContext};
+use crate::protocol::api::{
+    CommittedOffset, ErrorCode, Identity, PartitionError, Request, Response, Topic,
+};
+use crate::protocol::handler::{CorrelationId, Refusal};
+
+/// The fields that OffsetCommit and TxnOffsetCommit share.
+pub(super) struct Commit<'c> {
+    pub(crate) who: &'c Identity,
+    pub(crate) topics: &'c [Topic<CommittedOffset>],
+    /// The retention time, or -1 for the broker's setting.
+    pub(crate) retention_time_ms: i64,
+    /// The producer id, for a transactional commit.
+    pub(crate) producer: Option<i64>,
+}
+
+impl Commit<'_> {
+    /// Builds a response with `error` for every existing partition.
+    pub(super) fn refused(
+        &self,
+        is_known: &dyn Fn(&str, i32) -> bool,
+        error: ErrorCode,
+    ) -> Response {
+        self.response(&|topic, partition| {
+            if is_known(topic, partition.partition_index) {
+                error
+            } else {
+                ErrorCode::UnknownTopicOrPartition
+            }
+        })
+    }
+
+    fn response(&self, error: &dyn Fn(&str, &CommittedOffset) -> ErrorCode) -> Response {
+        let topics = self.topics.iter().map(|topic| Topic {
+            name: topic.name.clone(),
+            partitions: topic
+                .partitions
+                .iter()
+                .map(|partition| PartitionError {
+                    partition_index: partition.partition_index,
+                    error_code: error(&topic.name, partition),
+                })
+                .collect(),
+        });
+        match self.producer {
+            None => Response::OffsetCommit(topics.collect()),
+            Some(_) => Response::TxnOffsetCommit(topics.collect()),
+        }
+    }
+}
+
+impl Shard {
+    /// Handles a commit. A commit without a generation creates a group that only stores offsets.
+    pub(super) fn commit(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
+        version: i16,
+        group: &Arc<str>,
+        ask: &Commit<'_>,
+        is_known: &dyn Fn(&str, i32) -> bool,
+    ) {
+        if self.group(group).is_none() {
+            if ask.who.generation_id >= 0 {
+                let error = if ask.producer.is_none() && version >= GROUP_ID_NOT_FOUND_SINCE {
+                    ErrorCode::GroupIdNotFound
+                } else {
+                    ErrorCode::IllegalGeneration
+                };
+                let response = ask.refused(is_known, error);
+                return no_group(turn, to, group, response);
+            }
+            self.create(turn, group);
+        }
+        self.work(group, turn, |work| work.commit(to, ask, is_known));
+    }
+}
+
+impl GroupContext<'_, '_> {
+    pub(super) fn commit(
+        &mut self,
+        to: &CorrelationId,
+        ask: &Commit<'_>,
+        is_known: &dyn Fn(&str, i32) -> bool,
+    ) {
+        if let Err(refusal) = self.may_commit(ask.who, ask.producer.is_some()) {
+            let response = ask.refused(is_known, refusal.error);
+            return self.answer(to, response, refusal.rule, refusal.inputs);
+        }
+        let keeps_session = matches!(
+            self.group.state(),
+            State::Stable | State::PreparingRebalance
+        );
+        if keeps_session && ask.producer.is_none() {
+            self.restart_session(&ask.who.member_id, None);
+        }
+        let limit = crate::base::cast::usize_of(self.turn.place.config.offset_metadata_max_bytes);
+        let is_too_long = |partition: &CommittedOffset| {
+            let metadata = partition.committed_metadata.as_deref().unwrap_or_default();
+            metadata.encode_utf16().count() > limit
+        };
+        let offsets = self.accepted(ask, &|topic, partition| {
+            is_known(topic, partition.partition_index) && !is_too_long(partition)
+        });
+        if !offsets.is_empty() {
+            let stored = offsets.iter().map(|(at, offset)| (at, offset));
+            self.event(offsets_stored(stored, ask.producer), rules::COMMIT);
+            self.store
+                .put_offsets(&self.group.id, offsets, ask.producer);
+        }
+        let response = ask.response(&|topic, partition| {
+            if !is_known(topic, partition.partition_index) {
+                ErrorCode::UnknownTopicOrPartition
+            } else if is_too_long(partition) {
+                ErrorCode::OffsetMetadataTooLarge
+            } else {
+                ErrorCode::None
+            }
+        });
+        let (rule, inputs) = if response.error() == ErrorCode::OffsetMetadataTooLarge {
+            let limit = Arg::from(self.turn.place.config.offset_metadata_max_bytes);
+            (rules::METADATA_SIZE, vec![("limit", limit)])
+        } else {
+            (rules::COMMIT, Vec::new())
+        };
+        self.answer(to, response, rule, inputs);
+    }
+
+    /// Validates a commit. Non-members may commit while the group is Empty, and members in every
+    /// state except CompletingRebalance. Transactional commits skip the state checks.
+    fn may_commit(&self, who: &Identity, in_transaction: bool) -> Result<(), Refusal> {
+        let state = self.group.state();
+        if who.generation_id < 0 && state == State::Empty {
+            return Ok(());
+        }
+        let refuse = |error| Err(Refusal::new(error, rules::COMMIT).with("state", state.as_str()));
+        let is_anonymous =
+            who.generation_id < 0 && who.member_id.is_empty() && who.group_instance_id.is_none();
+        if !is_anonymous {
+            self.verify(who)?;
+        } else if !in_transaction && state != State::Empty {
+            return refuse(ErrorCode::UnknownMemberId);
+        }
+        if !in_transaction && state == State::CompletingRebalance {
+            return refuse(ErrorCode::RebalanceInProgress);
+        }
+        Ok(())
+    }
+
+    fn accepted(
+        &self,
+        ask: &Commit<'_>,
+        is_fine: &dyn Fn(&str, &CommittedOffset) -> bool,
+    ) -> Vec<(At, Offset)> {
+        let now = self.turn.wall;
+        let mut offsets = Vec::new();
+        for topic in ask.topics {
+            for partition in topic
+                .partitions
+                .iter()
+                .filter(|part| is_fine(&topic.name, part))
+            {
+                let offset = Offset {
+                    offset: partition.committed_offset,
+                    leader_epoch: partition.committed_leader_epoch,
+                    metadata: partition.committed_metadata.clone().unwrap_or_default(),
+                    committed: match partition.commit_timestamp {
+                        -1 => now,
+                        said => said,
+                    },
+                    expires: match ask.retention_time_ms {
+                        -1 => None,
+                        kept => Some(now.saturating_add(kept)),
+                    },
+                    position: 0,
+                };
+                offsets.push(((topic.name.clone(), partition.partition_index), offset));
+            }
+        }
+        offsets
+    }
+}
+
+/// Returns the commit in an OffsetCommit or TxnOffsetCommit request.
+pub(super) fn commit_of(request: &Request) -> Option<Commit<'_>> {
+    match request {
+        Request::OffsetCommit(body) => Some(Commit {
+            who: &body.who,
+            topics: &body.topics,
+            retention_time_ms: body.retention_time_ms,
+            producer: None,
+        }),
+        Request::TxnOffsetCommit(body) => Some(Commit::transactional(body)),
+        _ => None,
+    }
+}
+
+/// Returns whether a commit has no existing partition. Such a request never reaches the
+/// coordinator.
+pub(super) fn is_unheard(request: &Request, is_known: &dyn Fn(&str, i32) -> bool) -> bool {
+    commit_of(request).is_some_and(|commit| {
+        let mut all = commit.topics.iter().flat_map(|topic| {
+            topic
+                .partitions
+                .iter()
+                .map(|at| (&topic.name, at.partition_index))
+        });
+        !all.any(|(topic, partition)| is_known(topic, partition))
+    })
+}
+
+const GROUP_ID_NOT_FOUND_SINCE: i16 = 9;

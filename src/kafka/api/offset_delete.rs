@@ -1,0 +1,91 @@
+//! OffsetDelete (API key 47), version 0.
+//!
+//! Offsets of subscribed topics cannot be deleted. A group of another protocol type than `consumer`
+//! must be Empty.
+//!
+//! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, ClassicGroup.java.
+
+use crate::base::messages::Arg;
+use crate::kafka::group::State;
+use crate::kafka::offsets::told;
+use crate::kafka::rules;
+use crate::kafka::shard::Shard;
+use crate::kafka::turn::{GroupContext, HandlerContext};
+use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
+use crate::protocol::event::EventKind;
+use crate::protocol::handler::CorrelationId;
+
+impl Shard {
+    pub(super) fn delete_offsets(
+        &mut self,
+        turn: &mut HandlerContext<'_>,
+        to: &CorrelationId,
+        ask: &OffsetDelete,
+        is_known: &dyn Fn(&str, i32) -> bool,
+    ) {
+        let group = &ask.group_id;
+        let found = self.group(group);
+        let refused = match found.map(|group| (group.state(), group.is_consumer())) {
+            None => Some((ErrorCode::GroupIdNotFound, "Dead")),
+            Some((state, false)) if state != State::Empty => {
+                Some((ErrorCode::NonEmptyGroup, state.as_str()))
+            }
+            Some(_) => None,
+        };
+        if let Some((error, state)) = refused {
+            let response = Response::OffsetDelete(error, Vec::new());
+            let inputs = vec![("state", Arg::from(state))];
+            return turn.answer(to, Some(group), response, rules::DELETE, inputs);
+        }
+        self.work(group, turn, |work| {
+            let topics = work.delete_offsets(&ask.topics, is_known);
+            let response = Response::OffsetDelete(ErrorCode::None, topics);
+            work.answer(to, response, rules::DELETE, Vec::new());
+        });
+    }
+}
+
+impl GroupContext<'_, '_> {
+    /// Deletes the offsets of topics that the group does not subscribe to. The caller validates the
+    /// group state.
+    pub(super) fn delete_offsets(
+        &mut self,
+        topics: &[Topic<i32>],
+        is_known: &dyn Fn(&str, i32) -> bool,
+    ) -> Vec<Topic<PartitionError>> {
+        let mut removed = Vec::new();
+        let mut answer = Vec::new();
+        for topic in topics {
+            let is_subscribed = self.group.is_subscribed(&topic.name);
+            let mut partitions = Vec::new();
+            for &partition_index in &topic.partitions {
+                let error_code = if !is_known(&topic.name, partition_index) {
+                    ErrorCode::UnknownTopicOrPartition
+                } else if is_subscribed {
+                    ErrorCode::GroupSubscribedToTopic
+                } else {
+                    let at = (topic.name.clone(), partition_index);
+                    if self.store.remove_offset(&self.group.id, &at) {
+                        removed.push(told(&at, None));
+                    }
+                    ErrorCode::None
+                };
+                partitions.push(PartitionError {
+                    partition_index,
+                    error_code,
+                });
+            }
+            answer.push(Topic {
+                name: topic.name.clone(),
+                partitions,
+            });
+        }
+        if !removed.is_empty() {
+            self.event(
+                EventKind::OffsetsRemoved { offsets: removed },
+                rules::DELETE,
+            );
+        }
+        answer
+    }
+}

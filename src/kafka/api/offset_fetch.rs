@@ -1,0 +1,117 @@
+//! OffsetFetch (API key 9), versions 0 to 9.
+//!
+//! v2 adds the top-level error code and fetching all topics, v7 `requireStable`, and v8 several
+//! groups per request.
+//!
+//! Not modelled: the ZooKeeper storage of v0, and the member id and epoch of v9.
+//!
+//! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, ClassicGroup.java.
+
+use std::sync::Arc;
+
+use crate::kafka::coordinator::Coordinator;
+use crate::kafka::store::Store;
+use crate::protocol::api::{
+    ErrorCode, FetchedGroup, FetchedOffset, GroupOffsets, OffsetFetch, Response, Topic,
+};
+
+impl Coordinator {
+    pub(super) fn handle_offset_fetch(&mut self, ask: &OffsetFetch, version: i16) -> Response {
+        let groups = ask
+            .groups
+            .iter()
+            .map(|asked| match self.open(&asked.group_id) {
+                Ok(shard) => {
+                    let exists = shard.group(&asked.group_id).is_some();
+                    fetch(&shard.store, asked, exists, ask.require_stable)
+                }
+                Err(refusal) => no_offsets(asked, refusal.error, version),
+            });
+        Response::OffsetFetch(groups.collect())
+    }
+}
+
+/// Returns a group's committed offsets. A group that does not exist has none.
+fn fetch(store: &Store, ask: &FetchedGroup, exists: bool, require_stable: bool) -> GroupOffsets {
+    let offsets = if exists {
+        store.offsets(&ask.group_id)
+    } else {
+        Arc::default()
+    };
+    let one = |topic: &Arc<str>, partition: i32| {
+        let at = (topic.clone(), partition);
+        // This applies even if the group no longer exists.
+        let is_unstable = require_stable && store.is_pending(&ask.group_id, &at);
+        let offset = offsets.get(&at).filter(|_| !is_unstable);
+        FetchedOffset {
+            partition_index: partition,
+            committed_offset: offset.map_or(-1, |offset| offset.offset),
+            committed_leader_epoch: offset.map_or(-1, |offset| offset.leader_epoch),
+            metadata: Some(
+                offset
+                    .map(|offset| offset.metadata.clone())
+                    .unwrap_or_default(),
+            ),
+            error_code: if is_unstable {
+                ErrorCode::UnstableOffsetCommit
+            } else {
+                ErrorCode::None
+            },
+        }
+    };
+    let mut topics: Vec<Topic<FetchedOffset>> = Vec::new();
+    match &ask.topics {
+        Some(asked) => topics.extend(asked.iter().map(|topic| {
+            Topic {
+                name: topic.name.clone(),
+                partitions: topic
+                    .partitions
+                    .iter()
+                    .map(|partition| one(&topic.name, *partition))
+                    .collect(),
+            }
+        })),
+        None => {
+            for (topic, partition) in offsets.keys() {
+                let offset = one(topic, *partition);
+                match topics.last_mut().filter(|last| last.name == *topic) {
+                    Some(last) => last.partitions.push(offset),
+                    None => topics.push(Topic {
+                        name: topic.clone(),
+                        partitions: vec![offset],
+                    }),
+                }
+            }
+        }
+    }
+    GroupOffsets {
+        group_id: ask.group_id.clone(),
+        error_code: ErrorCode::None,
+        topics,
+    }
+}
+
+/// Builds a group's error result. Before v2 there is no top-level error code, so each partition
+/// carries it.
+fn no_offsets(asked: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffsets {
+    let each = |topic: &Topic<i32>| Topic {
+        name: topic.name.clone(),
+        partitions: topic
+            .partitions
+            .iter()
+            .map(|&partition_index| FetchedOffset {
+                partition_index,
+                committed_offset: -1,
+                committed_leader_epoch: -1,
+                metadata: Some(Arc::default()),
+                error_code: error,
+            })
+            .collect(),
+    };
+    let topics = asked.topics.iter().flatten().filter(|_| version < 2);
+    GroupOffsets {
+        group_id: asked.group_id.clone(),
+        error_code: error,
+        topics: topics.map(each).collect(),
+    }
+}
