@@ -3,8 +3,8 @@
 //! Clients are independent of both clusters. The simulation carries requests and responses between
 //! them. `docs/SCENARIO.md` describes the client steps.
 
-mod bill;
 mod consumer;
+mod impact;
 pub(crate) mod leader;
 pub(crate) mod positions;
 pub mod rules;
@@ -12,12 +12,12 @@ pub mod rules;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-pub use bill::{Impact, Reading, Refusal};
 pub use consumer::{Consumer, Pause, Settings, State};
+pub use impact::{ErrorResponse, Impact, Reading};
 pub use positions::Positions;
 
-use self::bill::Bills;
-use self::consumer::{Post, Producer};
+use self::consumer::{OutboundRequest, Producer};
+use self::impact::ImpactTracker;
 use crate::assignor::Partition;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::time::{Millis, TimerQueue};
@@ -122,16 +122,16 @@ pub struct Clients {
     /// The clients, in the order in which they first started.
     all: Arc<Vec<Arc<Client>>>,
     /// Each client's index in `all`, by id.
-    places: Arc<BTreeMap<Arc<str>, u32>>,
+    indexes: Arc<BTreeMap<Arc<str>, u32>>,
     /// Each client's next deadline and index. Clients due at the same instant run in index order.
-    agenda: Arc<BTreeSet<(Millis, u32)>>,
-    posts: Vec<(u32, Post)>,
+    deadlines: Arc<BTreeSet<(Millis, u32)>>,
+    outbox: Vec<(u32, OutboundRequest)>,
     /// Requests awaiting a response, by the cluster's request number.
-    open: BTreeMap<u64, Letter>,
+    in_flight: BTreeMap<u64, RequestHeader>,
     /// Delayed responses.
     late: TimerQueue<Delivery>,
     faults: Vec<Fault>,
-    bills: Bills,
+    impacts: ImpactTracker,
     /// Events that have not been drained yet.
     events: Vec<Event>,
     revision: u64,
@@ -147,9 +147,9 @@ struct Client {
 
 /// A request's sender, destination and API, kept to match faults and deliver the response.
 #[derive(Clone, Debug)]
-pub struct Letter {
+pub struct RequestHeader {
     client: Arc<str>,
-    place: u32,
+    index: u32,
     /// The client's own sequence number for the request.
     number: u64,
     broker: Arc<str>,
@@ -159,80 +159,80 @@ pub struct Letter {
 /// A response on its way to a client.
 #[derive(Clone, Debug)]
 struct Delivery {
-    place: u32,
+    index: u32,
     number: u64,
     response: Response,
 }
 
 impl Clients {
     /// Applies a command to a client. Only the start commands affect an unknown id.
-    pub fn apply(&mut self, id: &str, command: &Command, around: &ClusterMetadata<'_>) {
+    pub fn apply(&mut self, id: &str, command: &Command, cluster: &ClusterMetadata<'_>) {
         match command {
             Command::StartAll(settings, count) => {
                 for number in 0..u64::from(*count) {
-                    self.start(&numbered(id, number), settings.numbered(number), around);
+                    self.start(&numbered(id, number), settings.numbered(number), cluster);
                 }
             }
-            Command::Start(settings) => self.start(id, settings.clone(), around),
+            Command::Start(settings) => self.start(id, settings.clone(), cluster),
             _ => {
-                if let Some(place) = self.places.get(id).copied() {
-                    self.disturb(place, command, around);
+                if let Some(index) = self.indexes.get(id).copied() {
+                    self.apply_to(index, command, cluster);
                 }
             }
         }
     }
 
-    fn start(&mut self, id: &str, settings: Settings, around: &ClusterMetadata<'_>) {
-        let place = self.places.get(id).copied();
+    fn start(&mut self, id: &str, settings: Settings, cluster: &ClusterMetadata<'_>) {
+        let index = self.indexes.get(id).copied();
         let producer = settings.transactional_id.clone();
-        let producer = producer.map(|id| self.producer(id, place, around));
-        let former = place.and_then(|place| self.all.get(usize_of(place)));
+        let producer = producer.map(|id| self.producer(id, index, cluster));
+        let former = index.and_then(|index| self.all.get(usize_of(index)));
         let known = former.map(|former| &former.consumer);
         let id = known.map_or_else(|| Arc::from(id), |known| known.id().clone());
         let client = Client {
-            consumer: Consumer::new(id.clone(), settings, producer, known, around),
+            consumer: Consumer::new(id.clone(), settings, producer, known, cluster),
             due: former.and_then(|former| former.due),
             unread: Vec::new(),
         };
-        let place = place.unwrap_or_else(|| {
-            let place = u32_of(self.all.len());
-            Arc::make_mut(&mut self.places).insert(id, place);
-            place
+        let index = index.unwrap_or_else(|| {
+            let index = u32_of(self.all.len());
+            Arc::make_mut(&mut self.indexes).insert(id, index);
+            index
         });
         let all = Arc::make_mut(&mut self.all);
-        match all.get_mut(usize_of(place)) {
+        match all.get_mut(usize_of(index)) {
             Some(former) => *former = Arc::new(client),
             None => all.push(Arc::new(client)),
         }
-        self.act(place, around);
+        self.act(index, cluster);
     }
 
     /// Creates a producer and fences earlier ones with the same transactional id.
     fn producer(
         &mut self,
         id: Arc<str>,
-        place: Option<u32>,
-        around: &ClusterMetadata<'_>,
+        index: Option<u32>,
+        cluster: &ClusterMetadata<'_>,
     ) -> Producer {
-        let place = place.unwrap_or_else(|| u32_of(self.all.len()));
-        let mut producer = Producer::new(id, place, around);
+        let index = index.unwrap_or_else(|| u32_of(self.all.len()));
+        let mut producer = Producer::new(id, index, cluster);
         for client in Arc::make_mut(&mut self.all) {
             if client.consumer.settings().transactional_id.is_some() {
-                Arc::make_mut(client).consumer.yield_to(&mut producer);
+                Arc::make_mut(client).consumer.fence_for(&mut producer);
             }
         }
         producer
     }
 
-    fn disturb(&mut self, place: u32, command: &Command, around: &ClusterMetadata<'_>) {
-        let now = around.now;
-        let Some(client) = changed(&mut self.all, place) else {
+    fn apply_to(&mut self, index: u32, command: &Command, cluster: &ClusterMetadata<'_>) {
+        let now = cluster.now;
+        let Some(client) = client_mut(&mut self.all, index) else {
             return;
         };
         let consumer = &mut client.consumer;
-        let posts = match command {
+        let outbox = match command {
             Command::Start(_) | Command::StartAll(..) => Vec::new(),
-            Command::Stop { leaves } => consumer.stop(*leaves, around),
+            Command::Stop { leaves } => consumer.stop(*leaves, cluster),
             Command::Crash => {
                 consumer.crash(now);
                 Vec::new()
@@ -244,18 +244,18 @@ impl Clients {
             Command::Resume => {
                 consumer.resume(now);
                 for (number, response) in std::mem::take(&mut client.unread) {
-                    client.consumer.receive(number, &response, around);
+                    client.consumer.receive(number, &response, cluster);
                 }
                 Vec::new()
             }
-            Command::Commit(offsets) => consumer.store(offsets.clone(), now).into_iter().collect(),
+            Command::Commit(offsets) => consumer.commit(offsets.clone(), now).into_iter().collect(),
             Command::Subscribe(topics) => {
                 consumer.subscribe(topics.clone(), now);
                 Vec::new()
             }
         };
-        self.post(place, posts);
-        self.act(place, around);
+        self.enqueue(index, outbox);
+        self.act(index, cluster);
     }
 
     /// Injects a network fault.
@@ -271,80 +271,83 @@ impl Clients {
     }
 
     /// Updates the impact statistics after topics were created or deleted.
-    pub fn know_topics(&mut self, around: &ClusterMetadata<'_>) {
-        self.bills.know(around.topics, around.now);
+    pub fn know_topics(&mut self, cluster: &ClusterMetadata<'_>) {
+        self.impacts.set_topics(cluster.topics, cluster.now);
     }
 
     /// Returns when a client next has work or a delayed response arrives.
     #[must_use]
     pub fn next_due(&self) -> Option<Millis> {
-        let acts = self.agenda.first().map(|(due, _)| *due);
+        let acts = self.deadlines.first().map(|(due, _)| *due);
         let late = self.late.next_due();
         acts.into_iter().chain(late).min()
     }
 
     /// Delivers one delayed response or runs one client that is due. Returns whether anything was
     /// due.
-    pub fn step(&mut self, around: &ClusterMetadata<'_>) -> bool {
-        if let Some((_, delivery)) = self.late.pop(around.now) {
-            self.deliver(delivery, around);
+    pub fn step(&mut self, cluster: &ClusterMetadata<'_>) -> bool {
+        if let Some((_, delivery)) = self.late.pop(cluster.now) {
+            self.deliver(delivery, cluster);
             return true;
         }
-        let next = self.agenda.first().filter(|(due, _)| *due <= around.now);
-        let Some((_, place)) = next.copied() else {
+        let next = self
+            .deadlines
+            .first()
+            .filter(|(due, _)| *due <= cluster.now);
+        let Some((_, index)) = next.copied() else {
             return false;
         };
-        self.act(place, around);
+        self.act(index, cluster);
         true
     }
 
     /// Routes a response to its client. Ignores responses to requests that no client sent.
-    pub fn receive(&mut self, answer: &Answer, around: &ClusterMetadata<'_>) {
-        let Some(letter) = self.open.remove(&answer.request) else {
+    pub fn receive(&mut self, answer: &Answer, cluster: &ClusterMetadata<'_>) {
+        let Some(header) = self.in_flight.remove(&answer.request) else {
             return;
         };
-        let fate = self.fate(&letter, Way::Answer);
+        let outcome = self.apply_faults(&header, Way::Answer);
         let delivery = Delivery {
-            place: letter.place,
-            number: letter.number,
+            index: header.index,
+            number: header.number,
             response: answer.response.clone(),
         };
-        match fate {
-            Fate::Lost => {}
-            Fate::Arrives(0) => self.deliver(delivery, around),
-            Fate::Arrives(late) => {
-                self.late.set(around.now.saturating_add(late), delivery);
+        match outcome {
+            NetworkOutcome::Lost => {}
+            NetworkOutcome::Arrives(0) => self.deliver(delivery, cluster),
+            NetworkOutcome::Arrives(late) => {
+                self.late.set(cluster.now.saturating_add(late), delivery);
             }
         }
     }
 
     /// Drains the outgoing requests in order. The caller sends each one and reports it with
     /// [`Clients::sent`].
-    pub fn take_requests(&mut self) -> Vec<(Letter, Message)> {
-        let posts = std::mem::take(&mut self.posts).into_iter();
-        let messages = posts.filter_map(|(place, post)| {
-            let consumer = &self.all.get(usize_of(place))?.consumer;
+    pub fn take_requests(&mut self) -> Vec<(RequestHeader, Message)> {
+        let outbox = std::mem::take(&mut self.outbox).into_iter();
+        let messages = outbox.filter_map(|(index, outbound)| {
+            let consumer = &self.all.get(usize_of(index))?.consumer;
             let id = consumer.id().clone();
             let client_id = consumer.settings().client_id.clone();
-            let letter = Letter {
+            let header = RequestHeader {
                 client: id.clone(),
-                place,
-                number: post.number,
-                broker: post.broker.clone(),
-                rpc: post.request.name(),
+                index,
+                number: outbound.number,
+                broker: outbound.broker.clone(),
+                rpc: outbound.request.name(),
             };
-            let Fate::Arrives(delay_ms) = self.fate(&letter, Way::Request) else {
+            let NetworkOutcome::Arrives(delay_ms) = self.apply_faults(&header, Way::Request) else {
                 return None;
             };
             let message = Message {
-                broker: post.broker,
-                name: Some(request_name(&id, letter.number)),
-                version: post.version,
+                broker: outbound.broker,
+                name: Some(request_name(&id, header.number)),
+                version: outbound.version,
                 client_id: client_id.unwrap_or(id),
-                request: post.request,
+                request: outbound.request,
                 delay_ms,
             };
-            Some((letter, message))
+            Some((header, message))
         });
         messages.collect()
     }
@@ -361,29 +364,29 @@ impl Clients {
     }
 
     /// Records the number that the cluster assigned to a request.
-    pub fn sent(&mut self, request: u64, letter: Letter) {
-        self.open.insert(request, letter);
+    pub fn sent(&mut self, request: u64, header: RequestHeader) {
+        self.in_flight.insert(request, header);
     }
 
     /// Returns a consumer by id.
     #[must_use]
     pub fn get(&self, id: &str) -> Option<&Consumer> {
-        let place = self.places.get(id)?;
-        let client = self.all.get(usize_of(*place))?;
+        let index = self.indexes.get(id)?;
+        let client = self.all.get(usize_of(*index))?;
         Some(&client.consumer)
     }
 
     /// Iterates over the consumers, sorted by id.
     pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Consumer)> {
-        let places = self.places.values();
-        let clients = places.filter_map(|place| self.all.get(usize_of(*place)));
+        let indexes = self.indexes.values();
+        let clients = indexes.filter_map(|index| self.all.get(usize_of(*index)));
         clients.map(|client| (client.consumer.id(), &client.consumer))
     }
 
     /// Returns the impact on each group up to virtual time `now`.
     #[must_use]
     pub fn bills(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
-        self.bills.at(now)
+        self.impacts.at(now)
     }
 
     /// Returns whether no client has ever started.
@@ -392,76 +395,77 @@ impl Clients {
         self.all.is_empty()
     }
 
-    fn deliver(&mut self, delivery: Delivery, around: &ClusterMetadata<'_>) {
-        let Some(client) = changed(&mut self.all, delivery.place) else {
+    fn deliver(&mut self, delivery: Delivery, cluster: &ClusterMetadata<'_>) {
+        let Some(client) = client_mut(&mut self.all, delivery.index) else {
             return;
         };
         let (number, response) = (delivery.number, delivery.response);
-        if client.consumer.reads() {
-            client.consumer.receive(number, &response, around);
-            self.act(delivery.place, around);
+        if client.consumer.can_receive() {
+            client.consumer.receive(number, &response, cluster);
+            self.act(delivery.index, cluster);
         } else {
             client.unread.push((number, response));
         }
     }
 
     /// Runs a client's due work and schedules its next deadline.
-    fn act(&mut self, place: u32, around: &ClusterMetadata<'_>) {
-        let Some(client) = changed(&mut self.all, place) else {
+    fn act(&mut self, index: u32, cluster: &ClusterMetadata<'_>) {
+        let Some(client) = client_mut(&mut self.all, index) else {
             return;
         };
         let consumer = &mut client.consumer;
-        let posts = consumer.act(around);
-        let refusals = consumer.take_refusals();
+        let outbox = consumer.act(cluster);
+        let error_responses = consumer.take_error_responses();
         let events = consumer.take_events();
-        self.revision += u64::from(!refusals.is_empty() || !events.is_empty());
+        self.revision += u64::from(!error_responses.is_empty() || !events.is_empty());
         self.events.extend(events);
-        self.bills.hear(&consumer.settings().group, refusals);
-        self.bills.see(consumer, around);
-        let due = consumer.due(around.now).map(|due| due.max(around.now));
+        self.impacts
+            .record_errors(&consumer.settings().group, error_responses);
+        self.impacts.record_assignment(consumer, cluster);
+        let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
         let before = std::mem::replace(&mut client.due, due);
         if before != due {
-            let agenda = Arc::make_mut(&mut self.agenda);
+            let deadlines = Arc::make_mut(&mut self.deadlines);
             if let Some(before) = before {
-                agenda.remove(&(before, place));
+                deadlines.remove(&(before, index));
             }
-            agenda.extend(due.map(|due| (due, place)));
+            deadlines.extend(due.map(|due| (due, index)));
         }
-        self.post(place, posts);
+        self.enqueue(index, outbox);
     }
 
-    fn post(&mut self, place: u32, posts: Vec<Post>) {
-        let posts = posts.into_iter();
-        self.posts.extend(posts.map(|post| (place, post)));
+    fn enqueue(&mut self, index: u32, outbox: Vec<OutboundRequest>) {
+        let outbox = outbox.into_iter();
+        self.outbox.extend(outbox.map(|outbound| (index, outbound)));
     }
 
     /// Applies the matching faults to a request or response.
-    fn fate(&mut self, letter: &Letter, way: Way) -> Fate {
+    fn apply_faults(&mut self, header: &RequestHeader, direction: Way) -> NetworkOutcome {
         let mut late = 0;
         for fault in &mut self.faults {
-            if fault.times == Some(0) || !fault.between.concerns(letter) {
+            if fault.times == Some(0) || !fault.between.matches(header) {
                 continue;
             }
             match fault.harm {
-                NetworkFault::Cut => return Fate::Lost,
-                NetworkFault::Lost(which) if which == way => {
-                    fault.spend();
-                    return Fate::Lost;
+                NetworkFault::Cut => return NetworkOutcome::Lost,
+                NetworkFault::Lost(which) if which == direction => {
+                    fault.count_hit();
+                    return NetworkOutcome::Lost;
                 }
-                NetworkFault::Late(which, by) if which == way => {
-                    fault.spend();
+                NetworkFault::Late(which, by) if which == direction => {
+                    fault.count_hit();
                     late += by;
                 }
                 NetworkFault::Lost(_) | NetworkFault::Late(..) => {}
             }
         }
-        Fate::Arrives(late)
+        NetworkOutcome::Arrives(late)
     }
 }
 
 /// Returns a client for mutation, copying it first if it is shared.
-fn changed(all: &mut Arc<Vec<Arc<Client>>>, place: u32) -> Option<&mut Client> {
-    let client = Arc::make_mut(all).get_mut(usize_of(place))?;
+fn client_mut(all: &mut Arc<Vec<Arc<Client>>>, index: u32) -> Option<&mut Client> {
+    let client = Arc::make_mut(all).get_mut(usize_of(index))?;
     Some(Arc::make_mut(client))
 }
 
@@ -475,25 +479,25 @@ pub(crate) fn numbered(name: &str, number: u64) -> String {
     format!("{name}-{number}")
 }
 
-enum Fate {
+enum NetworkOutcome {
     Lost,
     /// Delivered after this many ms.
     Arrives(Millis),
 }
 
 impl Fault {
-    fn spend(&mut self) {
+    fn count_hit(&mut self) {
         self.times = self.times.map(|times| times.saturating_sub(1));
     }
 }
 
 impl Between {
-    fn concerns(&self, letter: &Letter) -> bool {
+    fn matches(&self, header: &RequestHeader) -> bool {
         let is = |wanted: &Option<String>, own: &str| {
             wanted.as_deref().is_none_or(|wanted| wanted == own)
         };
-        is(&self.client, &letter.client)
-            && is(&self.broker, &letter.broker)
-            && is(&self.rpc, letter.rpc)
+        is(&self.client, &header.client)
+            && is(&self.broker, &header.broker)
+            && is(&self.rpc, header.rpc)
     }
 }

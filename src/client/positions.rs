@@ -13,7 +13,7 @@ pub struct Positions {
     records_per_second: u32,
     held: BTreeMap<Partition, Option<Position>>,
     committed: BTreeMap<Partition, i64>,
-    stands: bool,
+    is_paused: bool,
 }
 
 /// The offset of the next record at time `since`. It advances at the consumption rate.
@@ -30,7 +30,7 @@ impl Positions {
             records_per_second,
             held: BTreeMap::new(),
             committed: BTreeMap::new(),
-            stands: false,
+            is_paused: false,
         }
     }
 
@@ -58,21 +58,21 @@ impl Positions {
     /// Replaces the assignment. Returns the revoked partitions.
     pub(super) fn replace(&mut self, given: &[Partition]) -> Vec<Partition> {
         let kept: BTreeSet<&Partition> = given.iter().collect();
-        let given_up = self.keep(|partition| kept.contains(partition));
+        let revoked = self.keep(|partition| kept.contains(partition));
         for partition in given {
             self.held.entry(partition.clone()).or_insert(None);
         }
-        given_up
+        revoked
     }
 
     /// Revokes and returns the partitions for which `keeps` returns `false`.
     pub(super) fn keep(&mut self, keeps: impl Fn(&Partition) -> bool) -> Vec<Partition> {
-        let given_up = self.held.keys().filter(|partition| !keeps(partition));
-        let given_up: Vec<Partition> = given_up.cloned().collect();
-        for partition in &given_up {
+        let revoked = self.held.keys().filter(|partition| !keeps(partition));
+        let revoked: Vec<Partition> = revoked.cloned().collect();
+        for partition in &revoked {
             self.held.remove(partition);
         }
-        given_up
+        revoked
     }
 
     /// Returns the partitions that have no position yet.
@@ -104,26 +104,26 @@ impl Positions {
     }
 
     /// Clears all positions, so that the consumer fetches the committed offsets again.
-    pub(super) fn forget(&mut self) {
+    pub(super) fn reset(&mut self) {
         for position in self.held.values_mut() {
             *position = None;
         }
     }
 
     /// Records a successful commit.
-    pub(super) fn stored(&mut self, offsets: &[(Partition, i64)]) {
+    pub(super) fn record_commit(&mut self, offsets: &[(Partition, i64)]) {
         self.committed.extend(offsets.iter().cloned());
     }
 
     /// Stops positions from advancing.
-    pub(super) fn hold_on(&mut self, now: Millis) {
-        self.settle(now);
-        self.stands = true;
+    pub(super) fn pause(&mut self, now: Millis) {
+        self.advance(now);
+        self.is_paused = true;
     }
 
-    pub(super) fn go_on(&mut self, now: Millis) {
-        self.settle(now);
-        self.stands = false;
+    pub(super) fn resume(&mut self, now: Millis) {
+        self.advance(now);
+        self.is_paused = false;
     }
 
     /// Returns the owned partitions in the form used by a subscription.
@@ -138,7 +138,7 @@ impl Positions {
         topics
     }
 
-    fn settle(&mut self, now: Millis) {
+    fn advance(&mut self, now: Millis) {
         let offsets = self.offsets(now);
         for (partition, offset) in offsets {
             self.held
@@ -147,7 +147,7 @@ impl Positions {
     }
 
     fn offset(&self, position: Position, now: Millis) -> i64 {
-        let passed = if self.stands {
+        let passed = if self.is_paused {
             0
         } else {
             now.saturating_sub(position.since)

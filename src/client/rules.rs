@@ -3,9 +3,9 @@
 //! `docs/MODEL.md` lists each rule with a scenario that exercises it.
 
 use crate::protocol::api::{ErrorCode, Response};
-use crate::protocol::rules::{RuleRef, stated};
+use crate::protocol::rules::{RuleRef, define_rules};
 
-stated! {
+define_rules! {
     /// The consumer finds its coordinator, joins with the issued member id and requests its
     /// assignment.
     JOINS = "client-joins", "AbstractCoordinator.java";
@@ -28,7 +28,7 @@ stated! {
     /// FENCED_INSTANCE_ID and other non-retriable errors terminate the consumer.
     FATAL = "client-fatal", "AbstractCoordinator.java";
     /// A request times out after 30 s.
-    PATIENCE = "client-patience", "NetworkClient.java";
+    REQUEST_TIMEOUT = "client-patience", "NetworkClient.java";
     /// The application commits offsets in transactions. It aborts on a membership error and
     /// terminates if its producer is fenced.
     TRANSACTS = "client-transacts", "TransactionManager.java";

@@ -17,7 +17,7 @@ use crate::protocol::rules::{FirstEntry, ListedBrokers, RetireEntry, RuleId, Rul
 
 /// The controller's view of the brokers.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Known<'a> {
+pub(crate) struct ControllerView<'a> {
     /// All registered or running brokers.
     pub(crate) brokers: &'a BTreeMap<Arc<str>, Broker>,
     /// Broker that holds the lease.
@@ -110,13 +110,13 @@ pub enum Verdict {
 /// controller uses the last while brokers use the first.
 #[must_use]
 pub fn recompute(inputs: Inputs<'_>, rules: &Rules) -> Recompute {
-    let picker = Picker::new(&inputs.rows, rules);
+    let picker = BrokerSelector::new(&inputs.rows, rules);
     let previous = inputs.previous.iter();
     let entries: BTreeMap<Arc<str>, &GroupEntry> = previous
         .flat_map(|previous| &previous.consumer_groups)
         .map(|entry| (entry.group_id.clone(), entry))
         .collect();
-    let groups = side_by_side(&entries, &inputs.reported);
+    let groups = merge_groups(&entries, &inputs.reported);
     let decisions: Vec<Decision> = groups
         .filter_map(|(group, entry, reported)| decide(group, entry, reported, &picker, rules))
         .collect();
@@ -188,14 +188,14 @@ pub fn rows(
         .collect()
 }
 
-impl<'a> Known<'a> {
+impl<'a> ControllerView<'a> {
     /// Returns the controller and all connected brokers that are not draining. While no broker is
     /// connected, every running registered broker counts as alive.
     pub(crate) fn alive(&self) -> BTreeSet<Arc<str>> {
-        let mut alive: BTreeSet<Arc<str>> = if self.linked().next().is_none() {
+        let mut alive: BTreeSet<Arc<str>> = if self.reaches_controller().next().is_none() {
             self.ids(|broker| broker.up && broker.registered)
         } else {
-            self.ids(|broker| broker.linked() && !self.drains(broker))
+            self.ids(|broker| broker.reaches_controller() && !self.drains(broker))
         };
         alive.extend(self.ids(|broker| broker.up && self.controls(broker)));
         alive
@@ -203,7 +203,7 @@ impl<'a> Known<'a> {
 
     /// Returns the connected brokers that report they are draining.
     pub(crate) fn draining(&self) -> BTreeSet<Arc<str>> {
-        self.ids(|broker| broker.linked() && self.drains(broker))
+        self.ids(|broker| broker.reaches_controller() && self.drains(broker))
     }
 
     /// Returns the controller and all brokers with a registered address.
@@ -214,7 +214,7 @@ impl<'a> Known<'a> {
     /// Returns the groups in at least one broker's status report.
     pub(crate) fn reported(&self) -> BTreeSet<Arc<str>> {
         let mut groups = BTreeSet::new();
-        for broker in self.linked() {
+        for broker in self.reaches_controller() {
             if self.reports_are_fresh {
                 groups.extend(broker.report());
             } else {
@@ -236,8 +236,10 @@ impl<'a> Known<'a> {
         self.controller == Some(&broker.id)
     }
 
-    fn linked(&self) -> impl Iterator<Item = &'a Broker> {
-        self.brokers.values().filter(|broker| broker.linked())
+    fn reaches_controller(&self) -> impl Iterator<Item = &'a Broker> {
+        self.brokers
+            .values()
+            .filter(|broker| broker.reaches_controller())
     }
 
     fn ids(&self, which: impl Fn(&Broker) -> bool) -> BTreeSet<Arc<str>> {
@@ -270,7 +272,7 @@ impl Decision {
 }
 
 /// Merges both sorted inputs, yielding each group with its entry and whether it is reported.
-fn side_by_side<'a>(
+fn merge_groups<'a>(
     entries: &'a BTreeMap<Arc<str>, &'a GroupEntry>,
     reported: &'a BTreeSet<Arc<str>>,
 ) -> impl Iterator<Item = (&'a Arc<str>, Option<&'a GroupEntry>, bool)> {
@@ -292,7 +294,7 @@ fn decide(
     group: &Arc<str>,
     entry: Option<&GroupEntry>,
     reported: bool,
-    picker: &Picker<'_>,
+    picker: &BrokerSelector<'_>,
     rules: &Rules,
 ) -> Option<Decision> {
     let from = entry.map(|entry| entry.broker.clone());
@@ -352,14 +354,14 @@ fn decide(
 }
 
 /// Selects the broker for an entry from the broker list being written.
-struct Picker<'a> {
+struct BrokerSelector<'a> {
     rows: &'a [BrokerRow],
     health: BTreeMap<&'a str, Health>,
     brokers: Brokers,
     first_entry: FirstEntry,
 }
 
-impl<'a> Picker<'a> {
+impl<'a> BrokerSelector<'a> {
     fn new(rows: &'a [BrokerRow], rules: &Rules) -> Self {
         Self {
             rows,

@@ -9,8 +9,8 @@ use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
 use crate::kaas::ownership::View;
-use crate::kaas::transactions::Block;
-use crate::protocol::event::Refusal;
+use crate::kaas::transactions::ProducerIdBlock;
+use crate::protocol::event::RejectionReason;
 use crate::protocol::rules::ReadFilter;
 
 /// A registered or running broker.
@@ -23,8 +23,8 @@ pub(crate) struct Broker {
     pub(crate) registered: bool,
     /// Whether the broker has announced its shutdown.
     pub(crate) draining: bool,
-    pub(crate) quiet: Quiet,
-    pub(crate) source: Source,
+    pub(crate) report_filter: ReportFilter,
+    pub(crate) source: OwnershipSource,
     /// The loaded assignment.
     pub(crate) applied: Option<Arc<View>>,
     /// Set while a takeover sweep is pending. Holds the previous assignment, if there was one.
@@ -32,11 +32,11 @@ pub(crate) struct Broker {
     /// Whether this process has yet to read `assignment.json`.
     pub(crate) first_read: bool,
     /// Why the file was last rejected. Suppresses repeated events.
-    pub(crate) refusal: Option<Refusal>,
+    pub(crate) rejection: Option<RejectionReason>,
     /// Groups in memory.
     pub(crate) resident: Arc<BTreeMap<Arc<str>, Arc<Group>>>,
     pub(crate) offsets: OffsetStore,
-    pub(crate) producer_ids: Block,
+    pub(crate) producer_ids: ProducerIdBlock,
     pub(crate) log: Arc<Vec<LogLine>>,
     /// The groups in the last status report that reached the controller (clock `auto` only).
     pub(crate) reported: Arc<BTreeSet<Arc<str>>>,
@@ -48,15 +48,15 @@ pub(crate) struct Broker {
 
 /// Which groups a broker omits from its status reports.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Quiet {
-    Nothing,
-    All,
-    Groups(Arc<BTreeSet<Arc<str>>>),
+pub(crate) enum ReportFilter {
+    OmitNone,
+    OmitAll,
+    Omit(Arc<BTreeSet<Arc<str>>>),
 }
 
 /// How a broker decides whether it coordinates a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub(crate) enum OwnershipSource {
     /// Bootstrap mode: the broker accepts every group.
     AlwaysTrue,
     /// The broker follows its loaded assignment.
@@ -103,15 +103,15 @@ impl Broker {
             up: true,
             registered: true,
             draining: false,
-            quiet: Quiet::Nothing,
-            source: Source::Cluster { swapped: true },
+            report_filter: ReportFilter::OmitNone,
+            source: OwnershipSource::Cluster { swapped: true },
             applied: None,
             unswept: None,
             first_read: true,
-            refusal: None,
+            rejection: None,
             resident: Arc::default(),
             offsets: OffsetStore::default(),
-            producer_ids: Block::default(),
+            producer_ids: ProducerIdBlock::default(),
             log: Arc::default(),
             reported: Arc::default(),
             reported_draining: false,
@@ -126,10 +126,10 @@ impl Broker {
         self.draining = false;
         self.applied = None;
         self.unswept = None;
-        self.refusal = None;
+        self.rejection = None;
         self.resident = Arc::default();
         self.offsets = OffsetStore::default();
-        self.producer_ids = Block::default();
+        self.producer_ids = ProducerIdBlock::default();
         self.disconnect();
     }
 
@@ -137,7 +137,7 @@ impl Broker {
     pub(crate) fn start(&mut self) {
         self.up = true;
         self.first_read = true;
-        self.source = Source::Cluster { swapped: true };
+        self.source = OwnershipSource::Cluster { swapped: true };
         self.connect();
     }
 
@@ -181,20 +181,22 @@ impl Broker {
     }
 
     /// Sets the groups to omit from status reports. Returns whether they changed.
-    pub(crate) fn keep_quiet(&mut self, quiet: Quiet) -> bool {
-        let changed = self.quiet != quiet;
-        self.quiet = quiet;
+    pub(crate) fn set_report_filter(&mut self, report_filter: ReportFilter) -> bool {
+        let changed = self.report_filter != report_filter;
+        self.report_filter = report_filter;
         changed
     }
 
     /// Returns whether the broker's heartbeats reach the controller.
-    pub(crate) fn linked(&self) -> bool {
+    pub(crate) fn reaches_controller(&self) -> bool {
         self.up && self.connected && self.isolated.is_none()
     }
 
     /// Returns whether the broker polls `assignment.json`.
     pub(crate) fn reads(&self) -> bool {
-        self.up && self.isolated.is_none() && self.source == Source::Cluster { swapped: true }
+        self.up
+            && self.isolated.is_none()
+            && self.source == OwnershipSource::Cluster { swapped: true }
     }
 
     /// Returns whether all of the broker's file access fails.
@@ -205,9 +207,11 @@ impl Broker {
     /// Returns whether the broker considers itself the group's coordinator.
     pub(crate) fn accepts(&self, group: &str) -> bool {
         match (self.source, &self.applied) {
-            (Source::AlwaysTrue, _) => true,
-            (Source::Cluster { .. }, Some(view)) => view.coordinator(group) == Some(&*self.id),
-            (Source::Cluster { .. }, None) => false,
+            (OwnershipSource::AlwaysTrue, _) => true,
+            (OwnershipSource::Cluster { .. }, Some(view)) => {
+                view.coordinator(group) == Some(&*self.id)
+            }
+            (OwnershipSource::Cluster { .. }, None) => false,
         }
     }
 
@@ -223,12 +227,18 @@ impl Broker {
     /// Returns the groups for a status report: those in memory that the broker coordinates and does
     /// not omit.
     pub(crate) fn report(&self) -> BTreeSet<Arc<str>> {
-        let told = self.resident.keys().filter(|group| self.quiet.tells(group));
-        told.filter(|group| self.accepts(group)).cloned().collect()
+        let included = self
+            .resident
+            .keys()
+            .filter(|group| self.report_filter.includes(group));
+        included
+            .filter(|group| self.accepts(group))
+            .cloned()
+            .collect()
     }
 
     /// Delivers a status report to the controller.
-    pub(crate) fn pump(&mut self) {
+    pub(crate) fn send_report(&mut self) {
         self.reported = Arc::new(self.report());
         self.reported_draining = self.draining;
     }
@@ -239,18 +249,22 @@ impl Broker {
     ///
     /// Rejects a file whose epoch is below the lease epoch, or that has the loaded epoch and no
     /// higher version. Any other epoch is accepted, even one below the loaded epoch.
-    pub(crate) fn accepts_file(&self, file: &Assignment, lease_epoch: i64) -> Result<(), Refusal> {
+    pub(crate) fn accepts_file(
+        &self,
+        file: &Assignment,
+        lease_epoch: i64,
+    ) -> Result<(), RejectionReason> {
         // A new process reads the file before it polls the lease, so it assumes epoch 0.
         let lease_epoch = if self.first_read { 0 } else { lease_epoch };
         if file.controller_epoch < lease_epoch {
-            return Err(Refusal::StaleEpoch);
+            return Err(RejectionReason::StaleEpoch);
         }
         match self.applied.as_deref().map(View::assignment) {
             Some(applied)
                 if applied.controller_epoch == file.controller_epoch
                     && file.assignment_version <= applied.assignment_version =>
             {
-                Err(Refusal::NotNewer)
+                Err(RejectionReason::NotNewer)
             }
             _ => Ok(()),
         }
@@ -262,7 +276,7 @@ impl Broker {
         // After two loads without a sweep, the sweep compares against the last swept assignment.
         self.unswept.get_or_insert(before);
         self.first_read = false;
-        self.refusal = None;
+        self.rejection = None;
     }
 
     pub(crate) fn log_line(
@@ -284,13 +298,13 @@ impl Broker {
     }
 }
 
-impl Quiet {
+impl ReportFilter {
     /// Returns whether status reports include the group.
-    pub(crate) fn tells(&self, group: &str) -> bool {
+    pub(crate) fn includes(&self, group: &str) -> bool {
         match self {
-            Self::Nothing => true,
-            Self::All => false,
-            Self::Groups(groups) => !groups.contains(group),
+            Self::OmitNone => true,
+            Self::OmitAll => false,
+            Self::Omit(groups) => !groups.contains(group),
         }
     }
 }

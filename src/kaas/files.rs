@@ -20,7 +20,7 @@ pub(crate) struct Files {
     /// Every directory that has held a file. kaas never removes directories.
     directories: Arc<BTreeSet<Arc<str>>>,
     pub(crate) assignment: AssignmentFile,
-    failing: Vec<Failing>,
+    write_faults: Vec<WriteFault>,
 }
 
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ pub(crate) enum AssignmentFile {
 }
 
 #[derive(Clone, Debug)]
-struct Failing {
+struct WriteFault {
     path: Arc<str>,
     broker: Option<Arc<str>>,
     times: Option<u32>,
@@ -54,7 +54,7 @@ impl Files {
             contents: Arc::new(contents.collect()),
             directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).collect()),
             assignment: AssignmentFile::Missing,
-            failing: Vec::new(),
+            write_faults: Vec::new(),
         };
         for path in texts.keys() {
             files.make_directories(path);
@@ -101,16 +101,16 @@ impl Files {
 
     /// Returns whether a write by this broker fails, and counts it against the matching fault.
     pub(crate) fn fails(&mut self, by: &Arc<str>, path: &str) -> bool {
-        let hit = self.failing.iter_mut().find(|failing| {
-            failing.times != Some(0)
-                && failing.broker.as_ref().is_none_or(|broker| broker == by)
-                && matches_path(&failing.path, path)
+        let hit = self.write_faults.iter_mut().find(|fault| {
+            fault.times != Some(0)
+                && fault.broker.as_ref().is_none_or(|broker| broker == by)
+                && matches_path(&fault.path, path)
         });
         match hit {
             // A write also fails if the path is a directory.
             None => self.directories.contains(path),
-            Some(failing) => {
-                failing.times = failing.times.map(|times| times.saturating_sub(1));
+            Some(fault) => {
+                fault.times = fault.times.map(|times| times.saturating_sub(1));
                 true
             }
         }
@@ -122,16 +122,16 @@ impl Files {
         broker: Option<&str>,
         times: Option<u32>,
     ) {
-        self.failing.push(Failing {
+        self.write_faults.push(WriteFault {
             path: path.clone(),
             broker: broker.map(Arc::from),
             times,
         });
     }
 
-    pub(crate) fn let_writes_work(&mut self, path: &str, broker: Option<&str>) {
-        self.failing
-            .retain(|failing| *failing.path != *path || failing.broker.as_deref() != broker);
+    pub(crate) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
+        self.write_faults
+            .retain(|fault| *fault.path != *path || fault.broker.as_deref() != broker);
     }
 
     /// Returns the groups that have an offsets file.

@@ -37,17 +37,17 @@ pub(crate) struct Group {
     /// The members by id. Checkpoints share the unchanged ones.
     pub(crate) members: BTreeMap<Arc<str>, Arc<Member>>,
     /// JoinGroup requests awaiting the end of the join phase, in arrival order.
-    pub(crate) joins: Vec<Waiting>,
+    pub(crate) joins: Vec<PendingRequest>,
     /// SyncGroup requests awaiting the leader's assignments, in arrival order.
-    pub(crate) syncs: Vec<Waiting>,
+    pub(crate) syncs: Vec<PendingRequest>,
     /// The member list of the leader's latest JoinGroup response.
-    pub(crate) told: Arc<[JoinedMember]>,
+    pub(crate) joined_members: Arc<[JoinedMember]>,
     /// The leader's assignments for this generation, by member id.
     pub(crate) assignments: BTreeMap<Arc<str>, Bytes>,
     /// The timer that ends the join phase. Traces call it `round`.
-    pub(crate) round: Option<TimerId>,
+    pub(crate) join_timer: Option<TimerId>,
     /// The latest virtual time at which the group's first join phase ends.
-    pub(crate) first_round_ends: Millis,
+    pub(crate) initial_delay_deadline: Millis,
 }
 
 /// A member of a group.
@@ -63,7 +63,7 @@ pub(crate) struct Member {
 
 /// A member's request whose response is deferred.
 #[derive(Clone, Debug)]
-pub(crate) struct Waiting {
+pub(crate) struct PendingRequest {
     pub(crate) member: Arc<str>,
     pub(crate) request: CorrelationId,
 }
@@ -115,7 +115,7 @@ impl Group {
     }
 
     /// Builds the member list of the leader's JoinGroup response, one item per pending request.
-    pub(crate) fn for_leader(&self) -> Vec<JoinedMember> {
+    pub(crate) fn leader_member_list(&self) -> Vec<JoinedMember> {
         let waiting = self.joins.iter().map(|join| {
             let member = self.members.get(&join.member);
             let own = member.and_then(|member| {

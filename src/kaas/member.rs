@@ -4,28 +4,28 @@
 
 use std::sync::Arc;
 
+use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use super::turn::GroupContext;
 use crate::protocol::api::{ErrorCode, Identity, Response, Synced};
 use crate::protocol::event::EventKind;
-use crate::protocol::handler::Refusal;
+use crate::protocol::handler::Rejection;
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
     /// Checks the member id, then the generation. Returns the first failure.
-    pub(super) fn stranger(&self, who: &Identity) -> Option<Refusal> {
+    pub(super) fn validate_member(&self, who: &Identity) -> Option<Rejection> {
         if !self.group.members.contains_key(&who.member_id) {
-            let unknown = Refusal::new(ErrorCode::UnknownMemberId, rules::MEMBER);
+            let unknown = Rejection::new(ErrorCode::UnknownMemberId, rules::MEMBER);
             return Some(unknown.with("member", &*who.member_id));
         }
         let present = self.group.generation;
-        let late = Refusal::new(ErrorCode::IllegalGeneration, rules::PRESENT_GENERATION);
+        let late = Rejection::new(ErrorCode::IllegalGeneration, rules::PRESENT_GENERATION);
         (who.generation_id != present).then(|| late.with("generation", present.to_string()))
     }
 
     /// Removes a member whose session has timed out.
-    pub(crate) fn session_over(&mut self, member: &Arc<str>) {
+    pub(crate) fn expire_session(&mut self, member: &Arc<str>) {
         let waits = self.group.joins.iter().any(|join| join.member == *member);
         let rule = if waits {
             rules::SESSION_WHILE_WAITING
@@ -41,18 +41,25 @@ impl GroupContext<'_, '_> {
         let Some(member) = self.group.members.remove(id) else {
             return false;
         };
-        self.turn.out.timers.cancel(Some(member.session));
-        let is_owed =
+        self.context.out.timers.cancel(Some(member.session));
+        let has_pending_syncs =
             self.group.state == State::CompletingRebalance && !self.group.syncs.is_empty();
         let gone = EventKind::MemberRemoved { member: id.clone() };
-        self.event(gone, if is_owed { rules::FOLLOWERS_WAIT } else { rule });
+        self.emit(
+            gone,
+            if has_pending_syncs {
+                rules::FOLLOWERS_WAIT
+            } else {
+                rule
+            },
+        );
         let waiting = self.group.joins.iter().position(|join| join.member == *id);
         if let Some(index) = waiting {
             let waiting = self.group.joins.remove(index);
-            self.refuse_join(waiting, rule);
+            self.reject_join(waiting, rule);
         }
         if self.group.members.is_empty() {
-            self.become_state(State::Empty, rule);
+            self.transition(State::Empty, rule);
         } else if self.group.state == State::Stable {
             self.rebalance(rule);
         }
@@ -62,15 +69,15 @@ impl GroupContext<'_, '_> {
     /// Fails all pending requests and cancels all timers before the group is dropped.
     pub(crate) fn relinquish(&mut self, rule: &'static RuleRef) {
         for join in std::mem::take(&mut self.group.joins) {
-            self.refuse_join(join, rule);
+            self.reject_join(join, rule);
         }
         for sync in std::mem::take(&mut self.group.syncs) {
             let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
-            self.answer(&sync.request, refused, rule, Vec::new());
+            self.respond(&sync.request, refused, rule, Vec::new());
         }
-        self.turn.out.timers.cancel(self.group.round);
+        self.context.out.timers.cancel(self.group.join_timer);
         for member in self.group.members.values() {
-            self.turn.out.timers.cancel(Some(member.session));
+            self.context.out.timers.cancel(Some(member.session));
         }
     }
 }

@@ -8,8 +8,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::context::HandlerContext;
 use super::rules;
-use super::turn::HandlerContext;
 use crate::base::json::Json;
 use crate::kaas::offsets::{Fence, OffsetsFile, place_of};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
@@ -42,7 +42,7 @@ pub(crate) struct Offsets {
 
 /// The outcome of writing an offsets file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Written {
+pub(crate) enum WriteOutcome {
     /// The write succeeded or was unnecessary.
     Saved,
     /// The write was rejected because the file has a newer fence.
@@ -53,13 +53,13 @@ pub(crate) enum Written {
 
 impl OffsetStore {
     /// Loads the group's offsets file. A missing or invalid file leaves the cache unchanged.
-    pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
-        let path = turn.place.files.offsets_path(group);
-        let Some(text) = path.and_then(|path| turn.read(&path)) else {
+    pub(crate) fn load(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
+        let path = context.env.files.offsets_path(group);
+        let Some(text) = path.and_then(|path| context.read(&path)) else {
             return;
         };
         let Ok(file) = OffsetsFile::parse(&text) else {
-            return turn.event(Some(group), EventKind::OffsetsIgnored, rules::LOAD_OFFSETS);
+            return context.emit(Some(group), EventKind::OffsetsIgnored, rules::LOAD_OFFSETS);
         };
         let mut read = Offsets::default();
         for committed in file.offsets {
@@ -73,11 +73,11 @@ impl OffsetStore {
         if read.metadata.is_empty() {
             read.metadata = std::mem::take(&mut cached.offsets.metadata);
         }
-        let offsets = told(&read);
+        let offsets = partition_offsets(&read);
         cached.offsets = read;
         if !offsets.is_empty() {
             let producer = None;
-            turn.event(
+            context.emit(
                 Some(group),
                 EventKind::OffsetsStored { offsets, producer },
                 rules::LOAD_OFFSETS,
@@ -88,65 +88,65 @@ impl OffsetStore {
     /// Updates the cache, then the file. Skips the write if nothing changed.
     pub(crate) fn commit(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
         offsets: Offsets,
-        stamp: Fence,
+        fence: Fence,
         rule: &'static RuleRef,
-    ) -> Written {
+    ) -> WriteOutcome {
         let cached = self.cached(group);
         let before = cached.offsets.clone();
-        let told = told(&offsets);
+        let committed = partition_offsets(&offsets);
         cached.offsets.offsets.extend(offsets.offsets);
         cached.offsets.metadata.extend(offsets.metadata);
         if cached.offsets == before && !cached.is_unsaved {
-            return Written::Saved;
+            return WriteOutcome::Saved;
         }
         let stored = EventKind::OffsetsStored {
-            offsets: told,
+            offsets: committed,
             producer: None,
         };
-        turn.event(Some(group), stored, rule);
-        self.save(turn, group, stamp, rule)
+        context.emit(Some(group), stored, rule);
+        self.save(context, group, fence, rule)
     }
 
     /// Writes the cached offsets, unless the file has a newer fence.
     fn save(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
-        stamp: Fence,
+        fence: Fence,
         rule: &'static RuleRef,
-    ) -> Written {
+    ) -> WriteOutcome {
         let cached = self.cached(group);
-        let written = match turn.place.files.offsets_path(group) {
+        let written = match context.env.files.offsets_path(group) {
             None => {
-                turn.event(
+                context.emit(
                     Some(group),
                     EventKind::OffsetsUnstorable,
                     rules::WRITE_ERROR,
                 );
-                Written::Failed
+                WriteOutcome::Failed
             }
-            Some(path) if is_newer(turn.read(&path).as_deref(), stamp) => {
+            Some(path) if has_newer_fence(context.read(&path).as_deref(), fence) => {
                 let path = Arc::from(path);
-                turn.event(
+                context.emit(
                     Some(group),
                     EventKind::FileWriteFailed { path },
                     rules::FENCE,
                 );
-                Written::Fenced
+                WriteOutcome::Fenced
             }
             Some(path) => {
-                let text = cached.offsets.to_text(stamp);
-                if turn.write(Some(group), &path, &text, [rule, rules::WRITE_ERROR]) {
-                    Written::Saved
+                let text = cached.offsets.to_text(fence);
+                if context.write(Some(group), &path, &text, [rule, rules::WRITE_ERROR]) {
+                    WriteOutcome::Saved
                 } else {
-                    Written::Failed
+                    WriteOutcome::Failed
                 }
             }
         };
-        cached.is_unsaved = written != Written::Saved;
+        cached.is_unsaved = written != WriteOutcome::Saved;
         written
     }
 
@@ -169,10 +169,10 @@ impl OffsetStore {
     /// the group is not cached.
     pub(crate) fn delete(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
         keys: &[String],
-        stamp: Fence,
+        fence: Fence,
     ) -> Vec<bool> {
         if !self.has(group) {
             return vec![false; keys.len()];
@@ -180,31 +180,31 @@ impl OffsetStore {
         let offsets = &mut self.cached(group).offsets;
         let removed: Vec<bool> = keys.iter().map(|key| offsets.remove(key)).collect();
         let gone = keys.iter().zip(&removed).filter(|(_, removed)| **removed);
-        let gone: Vec<_> = gone.map(|(key, _)| place(key, None)).collect();
+        let gone: Vec<_> = gone.map(|(key, _)| parse_key(key, None)).collect();
         if !gone.is_empty() {
-            turn.event(
+            context.emit(
                 Some(group),
                 EventKind::OffsetsRemoved { offsets: gone },
                 rules::OFFSET_DELETE,
             );
         }
-        match self.save(turn, group, stamp, rules::OFFSET_DELETE) {
-            Written::Saved => removed,
+        match self.save(context, group, fence, rules::OFFSET_DELETE) {
+            WriteOutcome::Saved => removed,
             // The client sees a failure although the offsets are already gone from the cache.
-            Written::Fenced | Written::Failed => vec![false; keys.len()],
+            WriteOutcome::Fenced | WriteOutcome::Failed => vec![false; keys.len()],
         }
     }
 
     /// Removes a topic's offsets, first loading the file if the group is not cached.
     pub(crate) fn purge(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
         topic: &str,
-        stamp: Fence,
+        fence: Fence,
     ) {
         if !self.has(group) {
-            self.load(turn, group);
+            self.load(context, group);
         }
         let Some(cached) = self.cache.get(group) else {
             return;
@@ -223,13 +223,13 @@ impl OffsetStore {
         for key in &keys {
             offsets.remove(key);
         }
-        let offsets = keys.iter().map(|key| place(key, None)).collect();
-        turn.event(
+        let offsets = keys.iter().map(|key| parse_key(key, None)).collect();
+        context.emit(
             Some(group),
             EventKind::OffsetsRemoved { offsets },
             rules::TOPIC_PURGE,
         );
-        self.save(turn, group, stamp, rules::TOPIC_PURGE);
+        self.save(context, group, fence, rules::TOPIC_PURGE);
     }
 
     /// Returns whether this process has read or written the group's offsets.
@@ -243,14 +243,14 @@ impl OffsetStore {
     }
 
     /// Removes a group's cached offsets and its file.
-    pub(crate) fn forget(&mut self, turn: &mut HandlerContext<'_>, group: &Arc<str>) {
+    pub(crate) fn delete_group(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
         Arc::make_mut(&mut self.cache).remove(group);
-        let path = turn.place.files.offsets_path(group);
-        if let Some(path) = path.filter(|_| !turn.place.volume_lost)
-            && turn.place.files.remove(&path, turn.place.rules)
+        let path = context.env.files.offsets_path(group);
+        if let Some(path) = path.filter(|_| !context.env.volume_lost)
+            && context.env.files.remove(&path, context.env.rules)
         {
             let path = Arc::from(path);
-            turn.event(
+            context.emit(
                 Some(group),
                 EventKind::FileRemoved { path },
                 rules::DELETE_GROUP,
@@ -261,16 +261,16 @@ impl OffsetStore {
     /// Adds offsets to a producer's open transaction.
     pub(crate) fn stage(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
         producer: i64,
         offsets: Offsets,
     ) {
         let stored = EventKind::OffsetsStored {
-            offsets: told(&offsets),
+            offsets: partition_offsets(&offsets),
             producer: Some(producer),
         };
-        turn.event(Some(group), stored, rules::STAGED);
+        context.emit(Some(group), stored, rules::STAGED);
         let staged = Arc::make_mut(&mut self.staged)
             .entry((group.clone(), producer))
             .or_default();
@@ -279,13 +279,13 @@ impl OffsetStore {
     }
 
     /// Commits or discards the producer's offsets that are pending on this broker.
-    pub(crate) fn settle(
+    pub(crate) fn end_transaction(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         group: &Arc<str>,
         producer: i64,
         commit: bool,
-        stamp: Fence,
+        fence: Fence,
     ) {
         let staged = Arc::make_mut(&mut self.staged).remove(&(group.clone(), producer));
         let rule = if staged.is_some() {
@@ -297,9 +297,9 @@ impl OffsetStore {
             producer: Some(producer),
             commit,
         };
-        turn.event(Some(group), ended, rule);
+        context.emit(Some(group), ended, rule);
         if let Some(offsets) = staged.filter(|_| commit) {
-            self.commit(turn, group, offsets, stamp, rules::TXN_END);
+            self.commit(context, group, offsets, fence, rules::TXN_END);
         }
     }
 
@@ -307,7 +307,7 @@ impl OffsetStore {
     pub(crate) fn offsets(&self, group: &str) -> Vec<PartitionOffset> {
         let cached = self.cache.get(group);
         cached
-            .map(|cached| told(&cached.offsets))
+            .map(|cached| partition_offsets(&cached.offsets))
             .unwrap_or_default()
     }
 
@@ -317,7 +317,7 @@ impl OffsetStore {
             .staged
             .iter()
             .filter(|((staged, _), _)| **staged == *group);
-        own.map(|((_, producer), offsets)| (*producer, told(offsets)))
+        own.map(|((_, producer), offsets)| (*producer, partition_offsets(offsets)))
             .collect()
     }
 
@@ -356,7 +356,7 @@ impl Offsets {
     }
 
     /// Serializes the offsets file with the fence of the writer's assignment.
-    fn to_text(&self, stamp: Fence) -> String {
+    fn to_text(&self, fence: Fence) -> String {
         let offsets = self
             .offsets
             .iter()
@@ -369,36 +369,37 @@ impl Offsets {
                 .map(|(key, text)| (key.clone(), Json::string(text)));
             members.push(("metadata".to_owned(), Json::object(metadata.collect())));
         }
-        if stamp.is_set() {
-            let stamp = vec![
+        if fence.is_set() {
+            let fence = vec![
                 (
                     "controller_epoch".to_owned(),
-                    Json::integer(stamp.controller_epoch),
+                    Json::integer(fence.controller_epoch),
                 ),
                 (
                     "assignment_version".to_owned(),
-                    Json::integer(stamp.assignment_version),
+                    Json::integer(fence.assignment_version),
                 ),
             ];
-            members.push(("fence".to_owned(), Json::object(stamp)));
+            members.push(("fence".to_owned(), Json::object(fence)));
         }
         Json::object(members).to_text()
     }
 }
 
 /// Returns whether the file has a newer fence. An unfenced or invalid file may be overwritten.
-fn is_newer(text: Option<&str>, stamp: Fence) -> bool {
+fn has_newer_fence(text: Option<&str>, fence: Fence) -> bool {
     let file = text.and_then(|text| OffsetsFile::parse(text).ok());
-    file.is_some_and(|file| file.fence > stamp)
+    file.is_some_and(|file| file.fence > fence)
 }
 
-fn told(offsets: &Offsets) -> Vec<PartitionOffset> {
+fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {
     let all = offsets.offsets.iter();
-    all.map(|(key, offset)| place(key, Some(*offset))).collect()
+    all.map(|(key, offset)| parse_key(key, Some(*offset)))
+        .collect()
 }
 
 /// Parses a `topic/partition` key. A malformed key yields partition -1.
-fn place(key: &str, offset: Option<i64>) -> PartitionOffset {
+fn parse_key(key: &str, offset: Option<i64>) -> PartitionOffset {
     let (topic, partition) = place_of(key).unwrap_or((key, -1));
     PartitionOffset {
         topic: Arc::from(topic),

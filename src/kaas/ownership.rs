@@ -75,7 +75,7 @@ impl Serialize for Tier {
 
 /// A group's coordinator, with the slot and entry that determine it.
 #[derive(Clone, Copy, Debug)]
-pub struct Place<'a> {
+pub struct GroupPlacement<'a> {
     /// The group's coordinator.
     pub owner: Ownership<'a>,
     /// The group's hash slot, or `None` if there are no slots.
@@ -141,12 +141,12 @@ impl View {
 
     /// Returns the group's coordinator, slot and entry, with one hash and one entry lookup.
     #[must_use]
-    pub fn place(&self, group: &str) -> Place<'_> {
+    pub fn place(&self, group: &str) -> GroupPlacement<'_> {
         let route = self.brokers.route(group);
         let hash_broker = route.coordinator.and_then(|index| self.brokers.id(index));
         let entry = self.entry_of(group);
-        let (broker, tier) = self.answer(entry, || hash_broker);
-        Place {
+        let (broker, tier) = self.resolve(entry, || hash_broker);
+        GroupPlacement {
             owner: Ownership {
                 broker,
                 tier,
@@ -160,12 +160,12 @@ impl View {
     /// Returns only the broker of [`View::owner`]. Skips hashing for a pinned group.
     #[must_use]
     pub fn coordinator(&self, group: &str) -> Option<&str> {
-        self.answer(self.entry_of(group), || self.hash_answer(group))
+        self.resolve(self.entry_of(group), || self.hash_answer(group))
             .0
     }
 
     /// Returns the entry's broker, or else the result of hash placement, with the tier used.
-    fn answer<'a>(
+    fn resolve<'a>(
         &self,
         entry: Option<&'a GroupEntry>,
         by_hash: impl FnOnce() -> Option<&'a str>,

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use super::turn::GroupContext;
 use crate::base::cast::u64_of;
 use crate::protocol::api::{ErrorCode, Joined, Response, Synced};
 use crate::protocol::event::EventKind;
@@ -18,23 +18,23 @@ impl GroupContext<'_, '_> {
     pub(crate) fn rebalance(&mut self, rule: &'static RuleRef) {
         for waiting in std::mem::take(&mut self.group.syncs) {
             let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
-            self.answer(&waiting.request, refused, rule, Vec::new());
+            self.respond(&waiting.request, refused, rule, Vec::new());
         }
-        self.begin_round(rule);
+        self.start_join_phase(rule);
     }
 
     /// Starts a join phase limited by the longest rebalance timeout of any member.
-    pub(super) fn begin_round(&mut self, rule: &'static RuleRef) {
-        self.become_state(State::PreparingRebalance, rule);
-        self.restart_round(self.group.rebalance_timeout_ms());
+    pub(super) fn start_join_phase(&mut self, rule: &'static RuleRef) {
+        self.transition(State::PreparingRebalance, rule);
+        self.reset_join_timer(self.group.rebalance_timeout_ms());
     }
 
     /// Completes the join phase. The sender of the first pending JoinGroup becomes leader. On
     /// timeout, dynamic members that have not rejoined are removed.
-    pub(crate) fn end_round(&mut self, at_timer: bool) {
-        self.turn.out.timers.cancel(self.group.round.take());
+    pub(crate) fn complete_join_phase(&mut self, timed_out: bool) {
+        self.context.out.timers.cancel(self.group.join_timer.take());
         if self.group.joins.is_empty() {
-            return self.event(EventKind::RoundWithoutTimer, rules::EMPTY_TIMER);
+            return self.emit(EventKind::RoundWithoutTimer, rules::EMPTY_TIMER);
         }
         let present: BTreeSet<Arc<str>> = self
             .group
@@ -42,7 +42,7 @@ impl GroupContext<'_, '_> {
             .iter()
             .map(|join| join.member.clone())
             .collect();
-        if at_timer {
+        if timed_out {
             self.evict_all_but(&present);
         }
         for forgotten in std::mem::take(&mut self.group.syncs) {
@@ -50,20 +50,20 @@ impl GroupContext<'_, '_> {
                 request: forgotten.request.name,
                 api: "SyncGroup",
             };
-            self.event(what, rules::FORGOTTEN_SYNC);
+            self.emit(what, rules::FORGOTTEN_SYNC);
         }
         self.group.generation += 1;
         self.group.protocol = self.group.common_protocol();
         let leader = self.group.joins.first().map(|join| join.member.clone());
         self.group.leader = leader.unwrap_or_default();
         self.group.assignments = std::collections::BTreeMap::new();
-        let rule = self.rule_of_round(u64_of(present.len()));
-        self.become_state(State::CompletingRebalance, rule);
+        let rule = self.join_phase_rule(u64_of(present.len()));
+        self.transition(State::CompletingRebalance, rule);
         let (member, protocol) = (self.group.leader.clone(), self.group.protocol.clone());
-        self.event(EventKind::LeaderChosen { member }, rule);
-        self.event(EventKind::ProtocolChosen { protocol }, rule);
-        let members = self.group.for_leader();
-        self.group.told = Arc::from(members.as_slice());
+        self.emit(EventKind::LeaderChosen { member }, rule);
+        self.emit(EventKind::ProtocolChosen { protocol }, rule);
+        let members = self.group.leader_member_list();
+        self.group.joined_members = Arc::from(members.as_slice());
         for waiting in std::mem::take(&mut self.group.joins) {
             let leads = waiting.member == self.group.leader;
             let joined = Joined {
@@ -76,7 +76,7 @@ impl GroupContext<'_, '_> {
                 member_id: waiting.member,
                 members: if leads { members.clone() } else { Vec::new() },
             };
-            self.answer(
+            self.respond(
                 &waiting.request,
                 Response::JoinGroup(joined),
                 rule,
@@ -92,23 +92,23 @@ impl GroupContext<'_, '_> {
         let absent: Vec<_> = absent.map(|(id, _)| id.clone()).collect();
         for member in absent {
             if let Some(gone) = self.group.members.remove(&member) {
-                self.turn.out.timers.cancel(Some(gone.session));
-                self.event(EventKind::MemberRemoved { member }, rules::EVICTION);
+                self.context.out.timers.cancel(Some(gone.session));
+                self.emit(EventKind::MemberRemoved { member }, rules::EVICTION);
             }
         }
     }
 
     /// Returns the rule that best explains the outcome, given the number of distinct members that
     /// joined.
-    fn rule_of_round(&self, different: u64) -> &'static RuleRef {
+    fn join_phase_rule(&self, distinct_members: u64) -> &'static RuleRef {
         if !self.group.members.contains_key(&self.group.leader) {
-            rules::STRANGER_LEADS
+            rules::NON_MEMBER_LEADS
         } else if self.group.protocol.is_empty() {
             rules::NO_PROTOCOL
-        } else if different < u64_of(self.group.joins.len()) {
+        } else if distinct_members < u64_of(self.group.joins.len()) {
             rules::COUNTED_TWICE
         } else {
-            rules::ROUND
+            rules::JOIN_PHASE
         }
     }
 }

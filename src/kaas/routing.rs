@@ -323,7 +323,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_alternate_depends_on_the_slot_alone() {
+    fn fallback_depends_only_on_the_slot() {
         let five = ["b4", "b3", "b2", "b1", "b0"];
         let brokers = Brokers::from_ids(&five, &["b0", "b2", "b3", "b4", "unknown"]);
         assert_eq!(brokers.coordinators_by_slot(), [0, 2, 2, 3, 4]);
@@ -343,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_row_of_a_broker_decides_its_health_and_all_count() {
+    fn duplicate_brokers_all_count_and_use_the_last_health() {
         let rows = [
             row("b", Health::Alive),
             row("a", Health::Alive),
@@ -368,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn without_rows_or_without_anybody_alive_there_is_no_coordinator() {
+    fn no_coordinator_without_an_alive_broker() {
         let none: [&str; 0] = [];
         let nowhere = Route {
             hash: 7,
@@ -397,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn an_alive_divisor_has_no_alternate() {
+    fn alive_count_divisor_needs_no_fallback() {
         let brokers =
             Brokers::from_ids(&["a", "b", "c"], &["a", "c"]).with_divisor(Divisor::AliveCount);
         let route = Route {

@@ -14,12 +14,12 @@ pub fn sentence(rule: &RuleRef) -> Option<Message> {
 }
 
 /// Defines a constant and a catalogue key for each rule, and the list `ALL`.
-macro_rules! stated {
+macro_rules! define_rules {
     ($($(#[doc = $doc:literal])+ $name:ident = $id:literal, $source:literal $(, $verdict:ident)?;)+) => {
         $($(#[doc = $doc])+ pub(crate) const $name: &RuleRef = &RuleRef {
             id: $id,
             source: $source,
-            verdict: stated!(@ $($verdict)?),
+            verdict: define_rules!(@ $($verdict)?),
         };)+
 
         /// All of them, in the order of `docs/MODEL.md`.
@@ -31,7 +31,7 @@ macro_rules! stated {
     (@ $verdict:ident) => { Some(Verdict::$verdict) };
 }
 
-stated! {
+define_rules! {
     /// A broker that is down or dies closes its connections.
     CLOSED = "closed-connection", "kafka_server.rs";
     /// Only the broker that both tiers of its own assignment name answers for a group.
@@ -46,12 +46,12 @@ stated! {
     /// JoinGroup: a member is added or renewed, its session begins, then the group rebalances.
     JOIN = "join-group", "group.rs";
     /// An empty member id gets one inline and an unknown one is admitted; Kafka sends both away (KIP-394).
-    ANY_MEMBER = "any-member-id", "group.rs, gh #98", Defect;
+    ANY_MEMBER_ID = "any-member-id", "group.rs, gh #98", Defect;
     /// The first round of a group in memory waits 3 s from the last newcomer, at most the first
     /// joiner's rebalance timeout; later lives of the group do not wait.
-    FIRST_LIFE = "first-life", "group.rs", ByDesign;
+    INITIAL_DELAY = "first-life", "group.rs", ByDesign;
     /// A round ends when as many JoinGroup requests wait as there are members, or at its timer.
-    ROUND = "round", "group.rs";
+    JOIN_PHASE = "round", "group.rs";
     /// A member with two waiting requests counts twice, so that somebody else is left out.
     COUNTED_TWICE = "counted-twice", "group.rs", Defect;
     /// At the timer members without instance id that did not join again go.
@@ -61,7 +61,7 @@ stated! {
     /// No protocol that all list: the answer is NONE, with an empty protocol and no metadata.
     NO_PROTOCOL = "no-common-protocol", "group.rs", Defect;
     /// The first who waits leads, even one who has left the group since.
-    STRANGER_LEADS = "stranger-leads", "group.rs", Defect;
+    NON_MEMBER_LEADS = "stranger-leads", "group.rs", Defect;
 
     /// A request of a member needs a member of that id.
     MEMBER = "known-member", "group.rs";
@@ -70,7 +70,7 @@ stated! {
     /// SyncGroup: the leader's assignments make the group Stable; sent again they replace the old ones.
     ASSIGN = "assign", "group.rs";
     /// Heartbeat: fine while Stable only; in CompletingRebalance Kafka says NONE.
-    BEAT = "beat", "group.rs", ByDesign;
+    HEARTBEAT = "beat", "group.rs", ByDesign;
     /// A session ends after its timeout without JoinGroup or Heartbeat.
     SESSION_TIMEOUT = "session-timeout", "group.rs";
     /// The session also runs while the member's own JoinGroup waits.
@@ -82,14 +82,14 @@ stated! {
     /// LeaveGroup: the member goes; a Stable group rebalances, one without members is Empty.
     LEAVE_GROUP = "leave-group", "group.rs";
     /// LeaveGroup rebalances a Stable group even if it names nobody who is in it.
-    STRANGER_LEAVES = "stranger-leaves", "group.rs", Defect;
+    NON_MEMBER_LEAVES = "stranger-leaves", "group.rs", Defect;
     /// LeaveGroup by instance id alone finds nobody.
     NO_INSTANCES = "no-instances", "group.rs", Defect;
     /// A group that the broker no longer coordinates leaves memory; its waiting requests are answered.
     RELINQUISH = "relinquish", "manager.rs";
 
     /// ListGroups and DescribeGroups: groups in memory and coordinated here.
-    SHOW = "show", "manager.rs";
+    DESCRIBE = "show", "manager.rs";
     /// DeleteGroups: the group, its offsets and its file go. The fence is not asked.
     DELETE_GROUP = "delete-group", "manager.rs", Defect;
     /// Deleting a group with members answers 67, which is another error in Kafka.

@@ -8,13 +8,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::coordinator::{Broker, Source};
+use super::context::HandlerContext;
+use super::coordinator::{Broker, OwnershipSource};
 use super::routing::txn_slot;
 use super::rules;
 use super::transaction_files::{
     Fences, Marker, Slot, TopicPartitions, Transaction, TransactionState,
 };
-use super::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, Producer};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -24,7 +24,7 @@ pub(super) type TxnError = (ErrorCode, &'static RuleRef);
 
 /// The range of producer ids that a broker process has reserved.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Block {
+pub(crate) struct ProducerIdBlock {
     pub(super) next: i64,
     pub(super) end: i64,
 }
@@ -40,11 +40,11 @@ impl Broker {
     /// Applies `add` to the producer's transaction, opening one if necessary.
     pub(super) fn add(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         producer: &Producer,
         add: impl FnOnce(&mut Transaction),
     ) -> Result<&'static RuleRef, TxnError> {
-        let (mut open, mut entry) = self.validate_producer(turn, producer)?;
+        let (mut open, mut entry) = self.validate_producer(context, producer)?;
         if entry.is_prepared() {
             let is_stuck = entry.partitions.is_empty();
             let rule = if is_stuck {
@@ -56,10 +56,10 @@ impl Broker {
         }
         if entry.state != TransactionState::Ongoing {
             entry.state = TransactionState::Ongoing;
-            entry.ongoing_since_ms = turn.wall;
+            entry.ongoing_since_ms = context.unix_ms;
         }
         add(&mut entry);
-        self.store(turn, &mut open, entry, rules::TXN_ADD)?;
+        self.store(context, &mut open, entry, rules::TXN_ADD)?;
         Ok(rules::TXN_ADD)
     }
 
@@ -67,22 +67,22 @@ impl Broker {
     /// and groups.
     pub(super) fn complete(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         open: &mut OpenSlot<'_>,
         mut entry: Transaction,
     ) -> Result<(), TxnError> {
         let commit = entry.state == TransactionState::PrepareCommit;
-        self.send_markers(turn, open.id, &entry, commit)?;
-        entry.state = ends(commit).1;
+        self.send_markers(context, open.id, &entry, commit)?;
+        entry.state = end_states(commit).1;
         entry.partitions = Vec::new();
         entry.groups = Vec::new();
-        self.store(turn, open, entry, rules::TXN_END)
+        self.store(context, open, entry, rules::TXN_END)
     }
 
     /// Queues a marker file for every other broker that leads a partition of the transaction.
     fn send_markers(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         id: &str,
         entry: &Transaction,
         commit: bool,
@@ -118,7 +118,7 @@ impl Broker {
             };
             let (producer, epoch) = (entry.producer_id, entry.epoch);
             let path = format!("marker_queue/to-{leader}/{producer}-{epoch}.json");
-            if !turn.write(None, &path, &marker.to_text(), [rules::MARKERS; 2]) {
+            if !context.write(None, &path, &marker.to_text(), [rules::MARKERS; 2]) {
                 return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
             }
         }
@@ -126,19 +126,19 @@ impl Broker {
     }
 
     /// Consumes the marker files queued for this broker. Invalid files stay in the queue.
-    pub(crate) fn take_markers(&self, turn: &mut HandlerContext<'_>) {
-        for path in turn.place.files.markers(&self.id) {
-            let marker = turn.read(&path).map(|text| Marker::parse(&text));
-            if matches!(marker, Some(Ok(_))) && turn.place.files.remove(&path, turn.place.rules) {
-                turn.event(None, EventKind::FileRemoved { path }, rules::MARKERS);
+    pub(crate) fn take_markers(&self, context: &mut HandlerContext<'_>) {
+        for path in context.env.files.markers(&self.id) {
+            let marker = context.read(&path).map(|text| Marker::parse(&text));
+            if matches!(marker, Some(Ok(_))) && context.env.files.remove(&path, context.env.rules) {
+                context.emit(None, EventKind::FileRemoved { path }, rules::MARKERS);
             }
         }
     }
 
     /// Aborts timed-out transactions, and completes prepared ones that have partitions.
-    pub(crate) fn reap(&self, turn: &mut HandlerContext<'_>) {
-        for path in turn.place.files.slots() {
-            let Some(slot) = turn.read(&path).and_then(|text| read_slot(&text)) else {
+    pub(crate) fn reap(&self, context: &mut HandlerContext<'_>) {
+        for path in context.env.files.slots() {
+            let Some(slot) = context.read(&path).and_then(|text| read_slot(&text)) else {
                 continue;
             };
             let own = slot
@@ -147,25 +147,25 @@ impl Broker {
                 .filter(|id| self.accepts_transaction(id));
             for id in own.cloned().collect::<Vec<_>>() {
                 // A failed write is retried on the reaper's next run.
-                let _ = self.reap_one(turn, &id);
+                let _ = self.reap_one(context, &id);
             }
         }
     }
 
-    fn reap_one(&self, turn: &mut HandlerContext<'_>, id: &str) -> Result<(), TxnError> {
-        let mut open = self.open(turn, id)?;
+    fn reap_one(&self, context: &mut HandlerContext<'_>, id: &str) -> Result<(), TxnError> {
+        let mut open = self.open(context, id)?;
         let Some(mut entry) = open.slot.entries.get(id).cloned() else {
             return Ok(());
         };
-        if entry.is_overdue(turn.wall) {
+        if entry.is_overdue(context.unix_ms) {
             entry.state = TransactionState::PrepareAbort;
             entry.ongoing_since_ms = 0;
             entry.epoch = entry.epoch.saturating_add(1);
-            self.fence_producer(turn, (entry.producer_id, entry.epoch));
-            self.store(turn, &mut open, entry.clone(), rules::REAPER)?;
+            self.fence_producer(context, (entry.producer_id, entry.epoch));
+            self.store(context, &mut open, entry.clone(), rules::REAPER)?;
         }
         if entry.is_prepared() && !entry.partitions.is_empty() {
-            self.complete(turn, &mut open, entry)?;
+            self.complete(context, &mut open, entry)?;
         }
         Ok(())
     }
@@ -173,26 +173,26 @@ impl Broker {
     /// Returns whether the broker considers itself the coordinator of a transactional id.
     pub(crate) fn accepts_transaction(&self, id: &str) -> bool {
         match (self.source, &self.applied) {
-            (Source::AlwaysTrue, _) => true,
-            (Source::Cluster { .. }, Some(view)) => {
+            (OwnershipSource::AlwaysTrue, _) => true,
+            (OwnershipSource::Cluster { .. }, Some(view)) => {
                 view.transaction_owner(id).broker == Some(&*self.id)
             }
-            (Source::Cluster { .. }, None) => false,
+            (OwnershipSource::Cluster { .. }, None) => false,
         }
     }
 
     /// Checks that this broker coordinates the transactional id and reads its slot file.
     pub(super) fn open<'o>(
         &self,
-        turn: &HandlerContext<'_>,
+        context: &HandlerContext<'_>,
         id: &'o str,
     ) -> Result<OpenSlot<'o>, TxnError> {
         if !self.accepts_transaction(id) {
             return Err((ErrorCode::NotCoordinator, rules::COORDINATES_TXN));
         }
-        let path = format!("txn_state/slot-{}.json", txn_slot(id, turn.place.slots));
-        let slot = match turn.read(&path) {
-            None if turn.place.volume_lost => None,
+        let path = format!("txn_state/slot-{}.json", txn_slot(id, context.env.slots));
+        let slot = match context.read(&path) {
+            None if context.env.volume_lost => None,
             None => Some(Slot::default()),
             Some(text) => read_slot(&text),
         };
@@ -203,10 +203,10 @@ impl Broker {
     /// Reads the producer's transaction state and validates its producer id and epoch.
     pub(super) fn validate_producer<'p>(
         &self,
-        turn: &HandlerContext<'_>,
+        context: &HandlerContext<'_>,
         producer: &'p Producer,
     ) -> Result<(OpenSlot<'p>, Transaction), TxnError> {
-        let open = self.open(turn, &producer.transactional_id)?;
+        let open = self.open(context, &producer.transactional_id)?;
         let entry = open.slot.entries.get(&*producer.transactional_id).cloned();
         let own = entry.filter(|entry| entry.producer_id == producer.producer_id);
         let Some(entry) = own else {
@@ -220,7 +220,7 @@ impl Broker {
 
     pub(super) fn store(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         open: &mut OpenSlot<'_>,
         entry: Transaction,
         rule: &'static RuleRef,
@@ -237,27 +237,29 @@ impl Broker {
             epoch: entry.epoch,
         };
         open.slot.entries.insert(open.id.to_owned(), entry);
-        if !turn.write(None, &open.path, &open.slot.to_text(), [rule, rules::SLOT]) {
+        if !context.write(None, &open.path, &open.slot.to_text(), [rule, rules::SLOT]) {
             return Err((ErrorCode::CoordinatorNotAvailable, rules::SLOT));
         }
-        turn.event(None, changed, rule);
+        context.emit(None, changed, rule);
         Ok(())
     }
 
     /// Publishes the producer's new epoch so that other brokers can fence older ones.
     pub(super) fn fence_producer(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         (producer, epoch): (i64, i16),
     ) {
         let path = format!("producer_fences/from-{}.json", self.id);
-        let before = turn.read(&path).and_then(|text| Fences::parse(&text).ok());
+        let before = context
+            .read(&path)
+            .and_then(|text| Fences::parse(&text).ok());
         let mut fences = before.unwrap_or_default();
         fences.epochs.insert(
             producer.to_string(),
             (epoch, crate::base::json::Pos::default()),
         );
-        turn.write(None, &path, &fences.to_text(), [rules::NEXT_EPOCH; 2]);
+        context.write(None, &path, &fences.to_text(), [rules::NEXT_EPOCH; 2]);
     }
 }
 
@@ -273,7 +275,7 @@ impl Transaction {
 }
 
 /// Returns the prepared and the completed state of a commit or abort.
-pub(super) const fn ends(commit: bool) -> (TransactionState, TransactionState) {
+pub(super) const fn end_states(commit: bool) -> (TransactionState, TransactionState) {
     if commit {
         (
             TransactionState::PrepareCommit,
@@ -288,7 +290,7 @@ pub(super) const fn ends(commit: bool) -> (TransactionState, TransactionState) {
 }
 
 pub(super) fn error_and_rule(outcome: Result<&'static RuleRef, TxnError>) -> TxnError {
-    outcome.map_or_else(|refusal| refusal, |rule| (ErrorCode::None, rule))
+    outcome.map_or_else(|rejection| rejection, |rule| (ErrorCode::None, rule))
 }
 
 /// Parses a slot file. An empty file is a slot without entries.

@@ -7,17 +7,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::config::Config;
+use super::context::{HandlerContext, ShardEnv, Timer, TimerKind};
 use super::coordinator::{Coordinator, Topics};
 use super::rules;
 use super::store::Store;
-use super::turn::{Due, HandlerContext, Place, Timer};
 use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
 use crate::base::time::{Millis, WallTime};
 use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, Event, EventKind};
-use crate::protocol::handler::{Answer, InboundRequest, Message, Out};
+use crate::protocol::handler::{Answer, InboundRequest, Message, Outbox};
 use crate::protocol::rules::RuleId;
 
 /// The initial state of a cluster.
@@ -116,7 +116,7 @@ pub struct Cluster {
     /// The content of the partitions that no leader has loaded.
     pub(super) logs: BTreeMap<u32, Store>,
     pub(super) topics: Arc<Topics>,
-    pub(super) out: Out<Timer>,
+    pub(super) out: Outbox<Timer>,
     /// The state after each timer, request and command, if intermediate states are being recorded.
     pub(super) moments: Option<Vec<Cluster>>,
 }
@@ -161,7 +161,7 @@ impl Cluster {
         let mut cluster = Self {
             now: 0,
             started_at,
-            brokers: started(&ids, setup.config)?,
+            brokers: start_brokers(&ids, setup.config)?,
             leaders: Arc::new(vec![None; crate::base::cast::usize_of(partitions)]),
             logs: BTreeMap::new(),
             topics: Arc::new(
@@ -171,16 +171,16 @@ impl Cluster {
                     .map(|(topic, count)| (Arc::from(topic.as_str()), *count))
                     .collect(),
             ),
-            out: Out::new(setup.seed),
+            out: Outbox::new(setup.seed),
             moments: None,
         };
         for (partition, id) in (0..partitions).zip(ids.iter().cycle()) {
             let leader = match setup.leaders.get(&partition) {
                 None => Some(id.clone()),
                 Some(None) => None,
-                Some(Some(named)) => Some(cluster.known(named)?),
+                Some(Some(named)) => Some(cluster.require_broker(named)?),
             };
-            cluster.lead(partition, leader.as_ref(), 0);
+            cluster.transfer_partition(partition, leader.as_ref(), 0);
         }
         cluster.out.events.clear();
         Ok(cluster)
@@ -192,17 +192,17 @@ impl Cluster {
     /// # Errors
     /// A broker that is not in the cluster.
     pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
-        let broker = self.known(&message.broker)?;
+        let broker = self.require_broker(&message.broker)?;
         let delay = message.delay_ms;
-        let ask = self.out.post(message);
-        let id = ask.ticket.id;
+        let request = self.out.register(message);
+        let id = request.correlation_id.id;
         if delay == 0 {
-            self.arrive(&broker, ask);
+            self.deliver(&broker, request);
         } else {
             let timer = Timer {
                 broker,
                 partition: 0,
-                what: Due::Arrival(Box::new(ask)),
+                kind: TimerKind::Arrival(Box::new(request)),
             };
             self.out.timers.set(self.now.saturating_add(delay), timer);
         }
@@ -210,22 +210,28 @@ impl Cluster {
         Ok(id)
     }
 
-    fn arrive(&mut self, broker: &Arc<str>, ask: InboundRequest) {
-        self.out.arrived(broker, &ask.ticket);
+    fn deliver(&mut self, broker: &Arc<str>, request: InboundRequest) {
+        self.out.mark_in_flight(broker, &request.correlation_id);
         let because = Cause::Request {
-            request: ask.ticket.name.clone(),
+            request: request.correlation_id.name.clone(),
         };
         if self.brokers.get(broker).is_some_and(|broker| broker.up) {
-            let find = match &ask.request {
+            let find = match &request.body {
                 Request::FindCoordinator(find) => Some(self.handle_find_coordinator(find, broker)),
                 _ => None,
             };
-            self.turn(broker, because, |coordinator, turn, topics| match find {
-                Some(found) => turn.answer(&ask.ticket, None, found, rules::FIND, Vec::new()),
-                None => coordinator.handle(turn, &ask, topics),
+            self.with_broker(broker, because, |coordinator, context, topics| match find {
+                Some(found) => context.respond(
+                    &request.correlation_id,
+                    None,
+                    found,
+                    rules::FIND,
+                    Vec::new(),
+                ),
+                None => coordinator.handle(context, &request, topics),
             });
         } else {
-            self.hang_up(broker, &because);
+            self.close_connections(broker, &because);
         }
     }
 
@@ -238,7 +244,7 @@ impl Cluster {
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
         match command {
             Command::Kill { broker } => {
-                let id = self.running(broker)?;
+                let id = self.require_running(broker)?;
                 self.kill(&id);
             }
             Command::Restart {
@@ -246,11 +252,11 @@ impl Cluster {
                 load_ms,
                 config,
             } => {
-                let id = self.known(broker)?;
+                let id = self.require_broker(broker)?;
                 self.restart(&id, *load_ms, config);
             }
             Command::Isolate { broker } => {
-                let id = self.known(broker)?;
+                let id = self.require_broker(broker)?;
                 let topics = self.topics.clone();
                 if let Some(broker) = self
                     .brokers
@@ -258,11 +264,11 @@ impl Cluster {
                     .filter(|broker| broker.isolated.is_none())
                 {
                     broker.isolated = Some(topics);
-                    self.note(Some(&id), EventKind::BrokerIsolated);
+                    self.emit_external(Some(&id), EventKind::BrokerIsolated);
                 }
             }
             Command::Rejoin { broker } => {
-                let id = self.known(broker)?;
+                let id = self.require_broker(broker)?;
                 self.rejoin(&id);
             }
             Command::Leader {
@@ -272,7 +278,7 @@ impl Cluster {
             } => {
                 let to = broker
                     .as_ref()
-                    .map(|broker| self.running(broker))
+                    .map(|broker| self.require_running(broker))
                     .transpose()?;
                 let partitions = self.partitions(partitions)?;
                 self.move_leaders(&partitions, to.as_ref(), *load_ms);
@@ -380,7 +386,7 @@ impl Cluster {
         self.now
     }
 
-    pub(super) fn turn(
+    pub(super) fn with_broker(
         &mut self,
         broker: &Arc<str>,
         because: Cause,
@@ -392,69 +398,76 @@ impl Cluster {
         let answered = self.out.answers.len();
         let config = state.coordinator.config;
         let topics = state.isolated.as_ref().unwrap_or(&self.topics);
-        let mut turn = HandlerContext {
+        let mut context = HandlerContext {
             now: self.now,
-            wall: self
+            unix_ms: self
                 .started_at
                 .unix_ms()
                 .saturating_add(i64::try_from(self.now).unwrap_or(i64::MAX)),
             broker,
             because,
-            place: Place {
+            env: ShardEnv {
                 partition: 0,
                 config: &config,
             },
             out: &mut self.out,
         };
-        run(&mut state.coordinator, &mut turn, topics);
-        self.out.settle(answered);
+        run(&mut state.coordinator, &mut context, topics);
+        self.out.complete_requests(answered);
     }
 
     fn fire(&mut self, timer: Timer) {
-        if let Due::Arrival(ask) = timer.what {
-            return self.arrive(&timer.broker, *ask);
+        if let TimerKind::Arrival(request) = timer.kind {
+            return self.deliver(&timer.broker, *request);
         }
         let partition = timer.partition;
         let because = Cause::Timer {
-            timer: timer.what.told().0,
+            timer: timer.kind.describe().0,
         };
-        self.turn(&timer.broker, because, |coordinator, turn, _| {
-            turn.place.partition = partition;
+        self.with_broker(&timer.broker, because, |coordinator, context, _| {
+            context.env.partition = partition;
             let Some(shard) = coordinator.shards.get_mut(&partition) else {
                 return;
             };
-            match timer.what {
-                Due::Session { group, member } => {
-                    shard.work(&group, turn, |work| work.session_over(&member));
+            match timer.kind {
+                TimerKind::Session { group, member } => {
+                    shard.with_group(&group, context, |handler| handler.expire_session(&member));
                 }
-                Due::InitialDelay { group, step, rest } => {
-                    shard.work(&group, turn, |work| work.initial_delay_over(step, rest));
+                TimerKind::InitialDelay { group, step, rest } => {
+                    shard.with_group(&group, context, |handler| {
+                        handler.on_initial_delay_timeout(step, rest)
+                    });
                 }
-                Due::JoinPhase { group } => {
-                    shard.work(&group, turn, |work| work.complete_join_phase());
+                TimerKind::JoinPhase { group } => {
+                    shard.with_group(&group, context, |handler| handler.complete_join_phase());
                 }
-                Due::SyncDeadline { group } => {
-                    shard.work(&group, turn, |work| work.sync_deadline_over());
+                TimerKind::SyncDeadline { group } => {
+                    shard.with_group(&group, context, |handler| handler.on_sync_timeout());
                 }
-                Due::Expiry => shard.expire(turn),
-                Due::Loaded => shard.load(turn),
+                TimerKind::Expiry => shard.expire(context),
+                TimerKind::Loaded => shard.load(context),
                 // Handled above, because an arriving request has no partition yet.
-                Due::Arrival(_) => {}
-                Due::WriteTimeout { request, response } => {
-                    turn.answer(&request, None, response, rules::FENCED_WRITE, Vec::new());
+                TimerKind::Arrival(_) => {}
+                TimerKind::WriteTimeout { request, response } => {
+                    context.respond(&request, None, response, rules::FENCED_WRITE, Vec::new());
                 }
             }
         });
     }
 
     /// Closes the connections of all requests pending on a broker.
-    pub(super) fn hang_up(&mut self, broker: &Arc<str>, because: &Cause) {
+    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
         let answered = self.out.answers.len();
-        for ticket in self.out.waiting_at(broker) {
-            self.out
-                .disconnect(self.now, broker, &ticket, because, rules::CONNECTION);
+        for correlation_id in self.out.in_flight_at(broker) {
+            self.out.disconnect(
+                self.now,
+                broker,
+                &correlation_id,
+                because,
+                rules::CONNECTION,
+            );
         }
-        self.out.settle(answered);
+        self.out.complete_requests(answered);
     }
 
     fn set_topic(&mut self, topic: &str, partitions: u32, create: bool) -> Result<(), ModelError> {
@@ -475,7 +488,7 @@ impl Cluster {
         }
         let topic: Arc<str> = Arc::from(topic);
         Arc::make_mut(&mut self.topics).insert(topic.clone(), partitions);
-        self.note(None, EventKind::TopicChanged { topic, partitions });
+        self.emit_external(None, EventKind::TopicChanged { topic, partitions });
         Ok(())
     }
 
@@ -490,7 +503,7 @@ impl Cluster {
             topic: Arc::from(topic),
             partitions: 0,
         };
-        self.note(None, what);
+        self.emit_external(None, what);
         let ids: Vec<_> = self.brokers.keys().cloned().collect();
         for id in ids {
             if self
@@ -500,17 +513,17 @@ impl Cluster {
             {
                 continue;
             }
-            self.turn(&id, Cause::TopicEvent, |coordinator, turn, _| {
+            self.with_broker(&id, Cause::TopicEvent, |coordinator, context, _| {
                 for (partition, shard) in coordinator.shards.iter_mut() {
-                    turn.place.partition = *partition;
-                    shard.topic_deleted(turn, topic);
+                    context.env.partition = *partition;
+                    shard.topic_deleted(context, topic);
                 }
             });
         }
         Ok(())
     }
 
-    pub(super) fn note(&mut self, broker: Option<&Arc<str>>, what: EventKind) {
+    pub(super) fn emit_external(&mut self, broker: Option<&Arc<str>>, what: EventKind) {
         self.out.events.push(Event {
             at: self.now,
             broker: broker.cloned(),
@@ -522,7 +535,7 @@ impl Cluster {
         });
     }
 
-    pub(super) fn known(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+    pub(super) fn require_broker(&self, broker: &str) -> Result<Arc<str>, ModelError> {
         let found = self.brokers.get_key_value(broker).map(|(id, _)| id.clone());
         found.ok_or_else(|| ModelError::UnknownBroker {
             broker: broker.to_owned(),
@@ -530,8 +543,8 @@ impl Cluster {
         })
     }
 
-    pub(super) fn running(&self, broker: &str) -> Result<Arc<str>, ModelError> {
-        let id = self.known(broker)?;
+    pub(super) fn require_running(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+        let id = self.require_broker(broker)?;
         match self.brokers.get(&id) {
             Some(found) if found.up => Ok(id),
             _ => Err(ModelError::BrokerDown {
@@ -542,7 +555,10 @@ impl Cluster {
 }
 
 /// Creates running brokers that lead no partitions.
-fn started(ids: &[Arc<str>], config: Config) -> Result<BTreeMap<Arc<str>, Broker>, ModelError> {
+fn start_brokers(
+    ids: &[Arc<str>],
+    config: Config,
+) -> Result<BTreeMap<Arc<str>, Broker>, ModelError> {
     let mut brokers = BTreeMap::new();
     for id in ids {
         let broker = Broker {

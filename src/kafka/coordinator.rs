@@ -11,7 +11,7 @@ use super::rules;
 use super::shard::Shard;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::api::offsets_topic::partition_for;
-use crate::protocol::handler::Refusal;
+use crate::protocol::handler::Rejection;
 
 /// A broker's in-memory coordinator state.
 #[derive(Clone, Debug, Default)]
@@ -29,14 +29,14 @@ pub(crate) type Topics = BTreeMap<Arc<str>, u32>;
 
 impl Coordinator {
     /// Returns the group's shard if this broker leads and has loaded its partition.
-    pub(super) fn open(&mut self, group: &str) -> Result<&mut Shard, Refusal> {
+    pub(super) fn loaded_shard(&mut self, group: &str) -> Result<&mut Shard, Rejection> {
         let partition = self.partition(group);
         let (error, rule) = match self.shards.get_mut(&partition) {
             Some(shard) if shard.is_loaded() => return Ok(shard),
             Some(_) => (ErrorCode::CoordinatorLoadInProgress, rules::LOADING),
             None => (ErrorCode::NotCoordinator, rules::LEADS_PARTITION),
         };
-        Err(Refusal::new(error, rule).with("partition", partition))
+        Err(Rejection::new(error, rule).with("partition", partition))
     }
 
     pub(super) fn partition(&self, group: &str) -> u32 {

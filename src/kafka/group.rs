@@ -32,14 +32,14 @@ pub(crate) struct Group {
     pub(crate) generation: i32,
     /// The partition's log position when the group was created. Reads see the group only after a
     /// later record.
-    pub(crate) born: u64,
+    pub(crate) created_at_position: u64,
     /// Set by the first member. `None` for a group that only stores offsets.
     pub(crate) protocol_type: Option<Arc<str>>,
     pub(crate) protocol: Option<Arc<str>>,
     pub(crate) leader: Option<Arc<str>>,
     pub(crate) members: Members,
     /// The member id of each static member, by instance id.
-    pub(crate) statics: BTreeMap<Arc<str>, Arc<str>>,
+    pub(crate) static_members: BTreeMap<Arc<str>, Arc<str>>,
     /// Pending members: ids that were issued but not yet used to join, with their expiry timers.
     pub(crate) pending: BTreeMap<Arc<str>, TimerId>,
     /// The members that have not sent SyncGroup in this generation.
@@ -121,12 +121,12 @@ impl Group {
         Self {
             id,
             generation: 0,
-            born: 0,
+            created_at_position: 0,
             protocol_type: None,
             protocol: None,
             leader: None,
             members: Members::default(),
-            statics: BTreeMap::new(),
+            static_members: BTreeMap::new(),
             pending: BTreeMap::new(),
             unsynced: BTreeSet::new(),
             new_member_added: false,
@@ -206,7 +206,8 @@ impl Group {
     /// type.
     pub(crate) fn add(&mut self, member: Member, protocol_type: &Arc<str>) {
         if let Some(instance) = &member.instance {
-            self.statics.insert(instance.clone(), member.id.clone());
+            self.static_members
+                .insert(instance.clone(), member.id.clone());
         }
         if self.members.is_empty() {
             self.protocol_type = Some(protocol_type.clone());
@@ -220,7 +221,7 @@ impl Group {
     pub(crate) fn remove(&mut self, id: &str) -> Option<Member> {
         let removed = self.members.remove(id);
         if let Some(instance) = removed.as_ref().and_then(|member| member.instance.as_ref()) {
-            self.statics.remove(instance);
+            self.static_members.remove(instance);
         }
         if self.leader.as_deref() == Some(id) {
             self.leader = self.members.iter().next().map(|oldest| oldest.id.clone());
@@ -238,7 +239,7 @@ impl Group {
         member.is_new = false;
         let timer = member.timer.take();
         if let Some(instance) = &member.instance {
-            self.statics.insert(instance.clone(), id.clone());
+            self.static_members.insert(instance.clone(), id.clone());
         }
         if self.leader.as_deref() == Some(old) {
             self.leader = Some(id.clone());
@@ -305,7 +306,7 @@ impl Group {
     }
 
     /// Builds the member list of the leader's JoinGroup response.
-    pub(crate) fn for_leader(&self) -> Vec<JoinedMember> {
+    pub(crate) fn leader_member_list(&self) -> Vec<JoinedMember> {
         let protocol = self.protocol.clone().unwrap_or_default();
         let members = self.members.iter().map(|member| JoinedMember {
             member_id: member.id.clone(),
@@ -325,7 +326,7 @@ impl Member {
 
     /// Returns whether a pending request keeps the session alive. This does not apply to new
     /// members.
-    pub(crate) const fn is_excused(&self) -> bool {
+    pub(crate) const fn is_kept_alive(&self) -> bool {
         !self.is_new && (self.join.is_some() || self.sync.is_some())
     }
 }

@@ -5,8 +5,8 @@
 use std::sync::Arc;
 
 use super::cluster::{Cluster, Led};
+use super::context::{Timer, TimerKind};
 use super::shard::Shard;
-use super::turn::{Due, Timer};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::protocol::event::{Cause, EventKind};
@@ -19,8 +19,8 @@ impl Cluster {
             broker.led.clone_from(&led);
             broker.isolated = None;
         }
-        self.note(Some(id), EventKind::BrokerStopped);
-        self.hang_up(id, &Cause::Command);
+        self.emit_external(Some(id), EventKind::BrokerStopped);
+        self.close_connections(id, &Cause::Command);
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
         };
@@ -30,10 +30,10 @@ impl Cluster {
                 self.logs.insert(partition, shard.store);
             }
         }
-        let is_on_its_way = |timer: &Timer| matches!(timer.what, Due::Arrival(_));
+        let is_arrival = |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_));
         self.out
             .timers
-            .retain(|timer| timer.broker != *id || is_on_its_way(timer));
+            .retain(|timer| timer.broker != *id || is_arrival(timer));
         self.elect(&led, None);
     }
 
@@ -51,7 +51,7 @@ impl Cluster {
             }
         }
         let led = std::mem::take(&mut broker.led);
-        self.note(Some(id), EventKind::BrokerStarted);
+        self.emit_external(Some(id), EventKind::BrokerStarted);
         let free = |partition: &u32| self.leaders.get(usize_of(*partition)) == Some(&None);
         let free: Vec<_> = led.into_iter().filter(free).collect();
         self.move_leaders(&free, Some(id), load_ms);
@@ -65,12 +65,12 @@ impl Cluster {
             return;
         }
         let fenced = std::mem::take(&mut broker.coordinator.fenced);
-        self.note(Some(id), EventKind::BrokerRejoined);
-        self.turn(id, Cause::Command, |coordinator, turn, _| {
+        self.emit_external(Some(id), EventKind::BrokerRejoined);
+        self.with_broker(id, Cause::Command, |coordinator, context, _| {
             for partition in fenced {
-                turn.place.partition = partition;
+                context.env.partition = partition;
                 if let Some(mut shard) = coordinator.shards.remove(&partition) {
-                    shard.unload(turn);
+                    shard.unload(context);
                 }
             }
         });
@@ -89,7 +89,7 @@ impl Cluster {
             .collect();
         self.elect(&moved, to);
         for partition in moved {
-            self.lead(partition, to, load_ms);
+            self.transfer_partition(partition, to, load_ms);
         }
     }
 
@@ -100,7 +100,7 @@ impl Cluster {
                 partitions: partitions.to_vec(),
                 to: to.cloned(),
             };
-            self.note(None, what);
+            self.emit_external(None, what);
         }
         for partition in partitions {
             if let Some(leader) = Arc::make_mut(&mut self.leaders).get_mut(usize_of(*partition)) {
@@ -110,13 +110,18 @@ impl Cluster {
     }
 
     /// Unloads the partition on its previous leader, then loads it on the new one.
-    pub(super) fn lead(&mut self, partition: u32, to: Option<&Arc<str>>, load_ms: u32) {
+    pub(super) fn transfer_partition(
+        &mut self,
+        partition: u32,
+        to: Option<&Arc<str>>,
+        load_ms: u32,
+    ) {
         let old = self.brokers.iter().find(|(_, broker)| {
             broker.coordinator.shards.contains_key(&partition)
                 && !broker.coordinator.fenced.contains(&partition)
         });
         if let Some(old) = old.map(|(id, _)| id.clone()) {
-            self.leave(partition, &old);
+            self.resign(partition, &old);
         }
         if let Some(leader) = Arc::make_mut(&mut self.leaders).get_mut(usize_of(partition)) {
             *leader = to.cloned();
@@ -126,7 +131,7 @@ impl Cluster {
         }
     }
 
-    fn leave(&mut self, partition: u32, old: &Arc<str>) {
+    fn resign(&mut self, partition: u32, old: &Arc<str>) {
         let Some(broker) = self.brokers.get_mut(old) else {
             return;
         };
@@ -139,10 +144,10 @@ impl Cluster {
             return;
         }
         let mut log = None;
-        self.turn(old, Cause::Command, |coordinator, turn, _| {
-            turn.place.partition = partition;
+        self.with_broker(old, Cause::Command, |coordinator, context, _| {
+            context.env.partition = partition;
             if let Some(mut shard) = coordinator.shards.remove(&partition) {
-                shard.unload(turn);
+                shard.unload(context);
                 log = Some(shard.store);
             }
         });
@@ -157,13 +162,13 @@ impl Cluster {
             return;
         }
         let store = self.logs.remove(&partition).unwrap_or_default();
-        self.turn(id, Cause::Command, |coordinator, turn, _| {
-            turn.place.partition = partition;
+        self.with_broker(id, Cause::Command, |coordinator, context, _| {
+            context.env.partition = partition;
             let mut shard = Shard::of(store);
             if load_ms == 0 {
-                shard.load(turn);
+                shard.load(context);
             } else {
-                turn.timer(load_ms, Due::Loaded);
+                context.schedule(load_ms, TimerKind::Loaded);
             }
             coordinator.shards.insert(partition, shard);
         });
@@ -173,7 +178,7 @@ impl Cluster {
         let all = u32_of(self.leaders.len());
         Ok(match which {
             Led::All => (0..all).collect(),
-            Led::By(broker) => self.led_by(&self.known(broker)?),
+            Led::By(broker) => self.led_by(&self.require_broker(broker)?),
             Led::These(partitions) => {
                 if let Some(beyond) = partitions.iter().find(|partition| **partition >= all) {
                     return Err(ModelError::TooMany {

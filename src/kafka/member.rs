@@ -4,27 +4,27 @@
 
 use std::sync::Arc;
 
+use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use super::turn::GroupContext;
 use crate::protocol::api::{ErrorCode, Identity, Joined, Response, Synced};
 use crate::protocol::event::EventKind;
-use crate::protocol::handler::Refusal;
+use crate::protocol::handler::Rejection;
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
     /// Validates the instance id, then the member id.
-    pub(crate) fn identify(
+    pub(crate) fn validate_member(
         &self,
         member: &Arc<str>,
         instance: Option<&Arc<str>>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let refuse = |error, name, value: &str| {
-            let refusal = Refusal::new(error, rules::IDENTITY);
-            Err(refusal.with(name, value))
+            let rejection = Rejection::new(error, rules::IDENTITY);
+            Err(rejection.with(name, value))
         };
         if let Some(instance) = instance {
-            match self.group.statics.get(instance) {
+            match self.group.static_members.get(instance) {
                 None => return refuse(ErrorCode::UnknownMemberId, "groupInstanceId", instance),
                 Some(known) if known != member => {
                     return refuse(ErrorCode::FencedInstanceId, "knownAs", known);
@@ -39,28 +39,33 @@ impl GroupContext<'_, '_> {
     }
 
     /// Validates the member's identity, then its generation.
-    pub(crate) fn verify(&self, who: &Identity) -> Result<(), Refusal> {
-        self.identify(&who.member_id, who.group_instance_id.as_ref())?;
+    pub(crate) fn validate_generation(&self, who: &Identity) -> Result<(), Rejection> {
+        self.validate_member(&who.member_id, who.group_instance_id.as_ref())?;
         if who.generation_id != self.group.generation {
-            let refusal = Refusal::new(ErrorCode::IllegalGeneration, rules::GENERATION);
-            return Err(refusal.with("generationId", self.group.generation.to_string()));
+            let rejection = Rejection::new(ErrorCode::IllegalGeneration, rules::GENERATION);
+            return Err(rejection.with("generationId", self.group.generation.to_string()));
         }
         Ok(())
     }
 
     /// Responds to a member's pending JoinGroup, if there is one.
-    pub(crate) fn release_join(&mut self, member: &str, joined: Joined, rule: &'static RuleRef) {
+    pub(crate) fn complete_pending_join(
+        &mut self,
+        member: &str,
+        joined: Joined,
+        rule: &'static RuleRef,
+    ) {
         let parked = self
             .group
             .members
             .change(member, |member| member.join.take());
         if let Some(parked) = parked.flatten() {
-            self.answer(&parked, Response::JoinGroup(joined), rule, Vec::new());
+            self.respond(&parked, Response::JoinGroup(joined), rule, Vec::new());
         }
     }
 
     /// Responds to a member's pending SyncGroup. Returns whether there was one.
-    pub(crate) fn release_sync(
+    pub(crate) fn complete_pending_sync(
         &mut self,
         member: &str,
         synced: Synced,
@@ -73,17 +78,17 @@ impl GroupContext<'_, '_> {
         let Some(parked) = parked.flatten() else {
             return false;
         };
-        self.answer(&parked, Response::SyncGroup(synced), rule, Vec::new());
+        self.respond(&parked, Response::SyncGroup(synced), rule, Vec::new());
         true
     }
 
     /// Handles the session timeout of a member or pending member.
-    pub(crate) fn session_over(&mut self, id: &Arc<str>) {
+    pub(crate) fn expire_session(&mut self, id: &Arc<str>) {
         if self.group.pending.contains_key(id) {
             self.drop_member(id, rules::PENDING_MEMBER);
         } else {
             match self.group.members.get(id) {
-                Some(member) if !member.is_excused() => self.send_away(id, rules::SESSION),
+                Some(member) if !member.is_kept_alive() => self.evict(id, rules::SESSION),
                 _ => return,
             }
             if matches!(
@@ -101,9 +106,9 @@ impl GroupContext<'_, '_> {
 
     /// Removes a member. Its pending JoinGroup fails with `UNKNOWN_MEMBER_ID`; its pending
     /// SyncGroup never gets a response.
-    pub(super) fn send_away(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
-        let start_anew = Joined::error(ErrorCode::UnknownMemberId, Arc::default());
-        self.release_join(id, start_anew, rule);
+    pub(super) fn evict(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
+        let response = Joined::error(ErrorCode::UnknownMemberId, Arc::default());
+        self.complete_pending_join(id, response, rule);
         self.drop_member(id, rule);
     }
 
@@ -116,19 +121,19 @@ impl GroupContext<'_, '_> {
             return;
         }
         let timer = removed.and_then(|member| member.timer);
-        self.turn.out.timers.cancel(pending.or(timer));
-        self.event(EventKind::MemberRemoved { member: id.clone() }, rule);
-        self.leader_event(leader, rule);
+        self.context.out.timers.cancel(pending.or(timer));
+        self.emit(EventKind::MemberRemoved { member: id.clone() }, rule);
+        self.emit_leader_change(leader, rule);
     }
 
-    pub(super) fn leader_event(&mut self, before: Option<Arc<str>>, rule: &'static RuleRef) {
+    pub(super) fn emit_leader_change(&mut self, before: Option<Arc<str>>, rule: &'static RuleRef) {
         if let Some(member) = self
             .group
             .leader
             .clone()
             .filter(|now| before.as_ref() != Some(now))
         {
-            self.event(EventKind::LeaderChosen { member }, rule);
+            self.emit(EventKind::LeaderChosen { member }, rule);
         }
     }
 }

@@ -5,7 +5,8 @@
 mod api;
 pub mod cluster;
 pub mod config;
-pub mod coordinator;
+mod context;
+mod coordinator;
 mod driver;
 pub mod group;
 mod leaders;
@@ -15,5 +16,4 @@ mod rebalance;
 pub mod rules;
 mod shard;
 mod store;
-pub mod turn;
 pub mod view;

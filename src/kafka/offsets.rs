@@ -2,10 +2,10 @@
 //!
 //! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, ClassicGroup.java.
 
+use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use super::store::{At, Offset};
-use super::turn::GroupContext;
+use super::store::{Offset, TopicPartition};
 use crate::protocol::event::{EventKind, PartitionOffset};
 
 impl GroupContext<'_, '_> {
@@ -28,24 +28,24 @@ impl GroupContext<'_, '_> {
             }
             _ => return false,
         };
-        let retention = i64::from(self.turn.place.config.offsets_retention_minutes) * 60_000;
-        let now = self.turn.wall;
+        let retention = i64::from(self.context.env.config.offsets_retention_minutes) * 60_000;
+        let now = self.context.unix_ms;
         let is_old = |offset: &Offset| match offset.expires {
             Some(expires) => now >= expires,
             None => now - since_empty.unwrap_or(offset.committed) >= retention,
         };
         let mut removed = Vec::new();
         for (at, offset) in offsets.iter() {
-            let is_spared =
+            let is_retained =
                 self.group.is_subscribed(&at.0) || self.store.is_pending(&self.group.id, at);
-            if !is_spared && is_old(offset) {
+            if !is_retained && is_old(offset) {
                 self.store.remove_offset(&self.group.id, at);
-                removed.push(told(at, None));
+                removed.push(partition_offset(at, None));
             }
         }
         let nothing_left = removed.len() == offsets.len();
         if !removed.is_empty() {
-            self.event(
+            self.emit(
                 EventKind::OffsetsRemoved { offsets: removed },
                 rules::EXPIRY,
             );
@@ -56,19 +56,19 @@ impl GroupContext<'_, '_> {
 
 /// Builds the event for committed offsets, or for pending ones if `producer` is set.
 pub(crate) fn offsets_stored<'o>(
-    offsets: impl Iterator<Item = (&'o At, &'o Offset)>,
+    offsets: impl Iterator<Item = (&'o TopicPartition, &'o Offset)>,
     producer: Option<i64>,
 ) -> EventKind {
     EventKind::OffsetsStored {
         offsets: offsets
-            .map(|(at, offset)| told(at, Some(offset.offset)))
+            .map(|(at, offset)| partition_offset(at, Some(offset.offset)))
             .collect(),
         producer,
     }
 }
 
 /// Converts a topic partition and offset to the form used in events.
-pub(crate) fn told(at: &At, offset: Option<i64>) -> PartitionOffset {
+pub(crate) fn partition_offset(at: &TopicPartition, offset: Option<i64>) -> PartitionOffset {
     PartitionOffset {
         topic: at.0.clone(),
         partition: at.1,

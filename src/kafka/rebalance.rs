@@ -5,9 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::context::{GroupContext, TimerKind};
 use super::group::{Member, State};
 use super::rules;
-use super::turn::{Due, GroupContext};
 use crate::protocol::api::{ErrorCode, Synced};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -27,10 +27,10 @@ impl GroupContext<'_, '_> {
             self.cancel_syncs();
         }
         self.group.unsynced = BTreeSet::new();
-        self.turn.out.timers.cancel(self.group.sync_timer.take());
+        self.context.out.timers.cancel(self.group.sync_timer.take());
         let is_initial = self.group.state() == State::Empty;
         if is_initial {
-            let delay = self.turn.place.config.group_initial_rebalance_delay_ms;
+            let delay = self.context.env.config.group_initial_rebalance_delay_ms;
             let rest = self.group.rebalance_timeout_ms().saturating_sub(delay);
             self.delay_join_phase(delay, rest);
         }
@@ -51,7 +51,7 @@ impl GroupContext<'_, '_> {
             self.group
                 .members
                 .change(&id, |member| member.assignment = Arc::default());
-            if self.release_sync(
+            if self.complete_pending_sync(
                 &id,
                 Synced::error(ErrorCode::RebalanceInProgress),
                 rules::REBALANCE,
@@ -65,35 +65,35 @@ impl GroupContext<'_, '_> {
         let group = self.group.id.clone();
         self.end_join_phase_after(
             step,
-            Due::InitialDelay { group, step, rest },
+            TimerKind::InitialDelay { group, step, rest },
             rules::INITIAL_DELAY,
         );
     }
 
     fn limit_join_phase(&mut self, at_least: u32, rule: &'static RuleRef) {
-        let due = Due::JoinPhase {
+        let due = TimerKind::JoinPhase {
             group: self.group.id.clone(),
         };
         let timeout = self.group.rebalance_timeout_ms().max(at_least);
         self.end_join_phase_after(timeout, due, rule);
     }
 
-    fn end_join_phase_after(&mut self, ms: u32, due: Due, rule: &'static RuleRef) {
-        self.turn.out.timers.cancel(self.group.join_timer.take());
-        let timer = self.turn.timer(ms, due);
+    fn end_join_phase_after(&mut self, ms: u32, due: TimerKind, rule: &'static RuleRef) {
+        self.context.out.timers.cancel(self.group.join_timer.take());
+        let timer = self.context.schedule(ms, due);
         self.group.join_timer = Some(timer);
         let by = timer.deadline();
-        self.event(EventKind::JoinPhaseEnds { by }, rule);
+        self.emit(EventKind::JoinPhaseEnds { by }, rule);
     }
 
     /// Extends the initial delay if a new member arrived and time remains. Otherwise completes the
     /// join phase.
-    pub(crate) fn initial_delay_over(&mut self, step: u32, rest: u32) {
+    pub(crate) fn on_initial_delay_timeout(&mut self, step: u32, rest: u32) {
         if self.group.new_member_added && rest != 0 {
             self.group.new_member_added = false;
             let next = self
-                .turn
-                .place
+                .context
+                .env
                 .config
                 .group_initial_rebalance_delay_ms
                 .min(rest);
@@ -113,7 +113,7 @@ impl GroupContext<'_, '_> {
     }
 
     pub(crate) fn complete_join_phase(&mut self) {
-        self.turn.out.timers.cancel(self.group.join_timer.take());
+        self.context.out.timers.cancel(self.group.join_timer.take());
         let absent: Vec<_> = self
             .group
             .members
@@ -124,7 +124,7 @@ impl GroupContext<'_, '_> {
         for id in absent {
             self.drop_member(&id, rules::JOIN_PHASE);
         }
-        if !self.group.members.is_empty() && !self.leader_joined() {
+        if !self.group.members.is_empty() && !self.ensure_joined_leader() {
             // Only static members remain and none has rejoined, so wait for one or for their
             // sessions to expire. Wait at least 1 ms: with a zero timeout Kafka spins here, which
             // would stall virtual time.
@@ -140,18 +140,20 @@ impl GroupContext<'_, '_> {
         }
         self.transition(State::CompletingRebalance, rules::JOIN_PHASE);
         for id in self.group.members.ids() {
-            self.release_join(&id, self.joined(&id), rules::JOIN_PHASE);
+            self.complete_pending_join(&id, self.join_response(&id), rules::JOIN_PHASE);
             self.restart_session(&id, None);
             self.group
                 .members
                 .change(&id, |member| member.is_new = false);
             self.group.unsynced.insert(id);
         }
-        let due = Due::SyncDeadline {
+        let due = TimerKind::SyncDeadline {
             group: self.group.id.clone(),
         };
-        let timer = self.turn.timer(self.group.rebalance_timeout_ms(), due);
-        self.turn
+        let timer = self
+            .context
+            .schedule(self.group.rebalance_timeout_ms(), due);
+        self.context
             .out
             .timers
             .cancel(self.group.sync_timer.replace(timer));
@@ -160,13 +162,13 @@ impl GroupContext<'_, '_> {
     pub(super) fn vote(&mut self) {
         self.group.protocol = self.group.vote();
         if let Some(protocol) = self.group.protocol.clone() {
-            self.event(EventKind::ProtocolChosen { protocol }, rules::VOTE);
+            self.emit(EventKind::ProtocolChosen { protocol }, rules::VOTE);
         }
     }
 
     /// Replaces a leader that has not rejoined with a member that has. Returns whether the group
     /// has a joined leader.
-    fn leader_joined(&mut self) -> bool {
+    fn ensure_joined_leader(&mut self) -> bool {
         let joined = |member: &&Member| member.join.is_some();
         let leader = self.group.leader.as_deref();
         if leader
@@ -180,12 +182,12 @@ impl GroupContext<'_, '_> {
             return false;
         };
         let before = self.group.leader.replace(next.id.clone());
-        self.leader_event(before, rules::LEADER);
+        self.emit_leader_change(before, rules::LEADER);
         true
     }
 
     /// Removes the members that have not sent SyncGroup in time, and rebalances.
-    pub(crate) fn sync_deadline_over(&mut self) {
+    pub(crate) fn on_sync_timeout(&mut self) {
         self.group.sync_timer = None;
         let is_waiting = matches!(
             self.group.state(),

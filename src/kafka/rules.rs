@@ -2,9 +2,9 @@
 //!
 //! `docs/MODEL.md` lists each rule with a scenario that exercises it.
 
-use crate::protocol::rules::{RuleRef, stated};
+use crate::protocol::rules::{RuleRef, define_rules};
 
-stated! {
+define_rules! {
     /// A broker that stops or is down closes its connections.
     CONNECTION = "connection", "SocketServer.scala";
     /// Membership APIs, TxnOffsetCommit and OffsetDelete reject an empty group id.

@@ -5,11 +5,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::context::{GroupContext, HandlerContext, TimerKind};
 use super::group::{Group, State};
-use super::offsets::told;
+use super::offsets::partition_offset;
 use super::rules;
 use super::store::Store;
-use super::turn::{Due, GroupContext, HandlerContext};
 use crate::base::time::{Millis, TimerId};
 use crate::protocol::api::{ErrorCode, Joined, Synced};
 use crate::protocol::event::EventKind;
@@ -47,28 +47,28 @@ impl Shard {
     }
 
     /// Runs a handler on a group. Returns `None` if the group does not exist.
-    pub(crate) fn work<T>(
+    pub(crate) fn with_group<T>(
         &mut self,
         id: &str,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         run: impl FnOnce(&mut GroupContext<'_, '_>) -> T,
     ) -> Option<T> {
         let group = Arc::make_mut(&mut self.groups).get_mut(id)?;
         Some(run(&mut GroupContext {
             group: Arc::make_mut(group),
             store: &mut self.store,
-            turn,
+            context,
         }))
     }
 
     /// Returns whether reads can see the group. A group created by a commit that stored nothing is
     /// invisible until the partition's next record.
     pub(super) fn is_written(&self, group: &Group) -> bool {
-        self.store.position() > group.born
+        self.store.position() > group.created_at_position
     }
 
     /// Removes the committed and pending offsets of a deleted topic.
-    pub(crate) fn topic_deleted(&mut self, turn: &mut HandlerContext<'_>, topic: &str) {
+    pub(crate) fn topic_deleted(&mut self, context: &mut HandlerContext<'_>, topic: &str) {
         for group in self.store.groups_with_offsets() {
             let visible = self.store.offsets(&group);
             let pending = self
@@ -85,110 +85,123 @@ impl Shard {
             let removed: Vec<_> = all
                 .iter()
                 .filter(|at| self.store.remove_offset(&group, at))
-                .map(|at| told(at, None))
+                .map(|at| partition_offset(at, None))
                 .collect();
             if !removed.is_empty() {
                 let what = EventKind::OffsetsRemoved { offsets: removed };
-                turn.event(Some(&group), what, rules::TOPIC_DELETED);
+                context.emit(Some(&group), what, rules::TOPIC_DELETED);
             }
         }
     }
 
     /// Removes expired offsets, then Empty groups that have no offsets left.
-    pub(crate) fn expire(&mut self, turn: &mut HandlerContext<'_>) {
+    pub(crate) fn expire(&mut self, context: &mut HandlerContext<'_>) {
         self.expiry = None;
         let ids: Vec<_> = self.groups.keys().cloned().collect();
         for id in ids {
-            let is_done = self.work(&id, turn, |work| {
-                work.expire() && work.group.state() == State::Empty
+            let is_done = self.with_group(&id, context, |handler| {
+                handler.expire() && handler.group.state() == State::Empty
             });
             if is_done == Some(true) {
-                self.remove(turn, &id, rules::EXPIRY);
+                self.remove(context, &id, rules::EXPIRY);
             }
         }
-        self.schedule_expiry(turn);
+        self.schedule_expiry(context);
     }
 
     /// Restores the groups from their latest records and restarts all sessions.
-    pub(crate) fn load(&mut self, turn: &mut HandlerContext<'_>) {
-        self.loaded = Some(turn.now);
+    pub(crate) fn load(&mut self, context: &mut HandlerContext<'_>) {
+        self.loaded = Some(context.now);
         for group in self.store.load() {
             let id = group.id.clone();
             let what = EventKind::GroupLoaded {
                 state: group.state().as_str(),
                 generation: group.generation,
             };
-            turn.event(Some(&id), what, rules::LOAD);
+            context.emit(Some(&id), what, rules::LOAD);
             Arc::make_mut(&mut self.groups).insert(id.clone(), Arc::new(group));
-            self.work(&id, turn, |work| {
-                for member in work.group.members.ids() {
-                    work.restart_session(&member, None);
+            self.with_group(&id, context, |handler| {
+                for member in handler.group.members.ids() {
+                    handler.restart_session(&member, None);
                 }
-                if work.group.members.len() > u64::from(work.turn.place.config.group_max_size) {
-                    work.prepare_rebalance(rules::MAX_SIZE);
+                if handler.group.members.len()
+                    > u64::from(handler.context.env.config.group_max_size)
+                {
+                    handler.prepare_rebalance(rules::MAX_SIZE);
                 }
             });
         }
-        self.schedule_expiry(turn);
+        self.schedule_expiry(context);
     }
 
     /// Drops all groups and fails their pending requests with `NOT_COORDINATOR`.
-    pub(crate) fn unload(&mut self, turn: &mut HandlerContext<'_>) {
-        turn.out.timers.cancel(self.expiry.take());
+    pub(crate) fn unload(&mut self, context: &mut HandlerContext<'_>) {
+        context.out.timers.cancel(self.expiry.take());
         let ids: Vec<_> = self.groups.keys().cloned().collect();
         for id in ids {
-            self.work(&id, turn, |work| {
-                let (state, members) = (work.group.state(), work.group.members.ids());
-                work.stop_timers();
+            self.with_group(&id, context, |handler| {
+                let (state, members) = (handler.group.state(), handler.group.members.ids());
+                handler.stop_timers();
                 let error = ErrorCode::NotCoordinator;
                 for member in members {
                     match state {
                         State::PreparingRebalance => {
-                            work.release_join(
+                            handler.complete_pending_join(
                                 &member,
                                 Joined::error(error, member.clone()),
                                 rules::UNLOAD,
                             );
                         }
                         _ => {
-                            work.release_sync(&member, Synced::error(error), rules::UNLOAD);
+                            handler.complete_pending_sync(
+                                &member,
+                                Synced::error(error),
+                                rules::UNLOAD,
+                            );
                         }
                     }
                 }
-                work.event(EventKind::GroupUnloaded, rules::UNLOAD);
+                handler.emit(EventKind::GroupUnloaded, rules::UNLOAD);
             });
         }
         self.groups = Arc::default();
         self.loaded = None;
     }
 
-    pub(super) fn create(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) {
-        let mut group = Group::new(id.clone(), Some(turn.wall));
-        group.born = self.store.position();
+    pub(super) fn create(&mut self, context: &mut HandlerContext<'_>, id: &Arc<str>) {
+        let mut group = Group::new(id.clone(), Some(context.unix_ms));
+        group.created_at_position = self.store.position();
         Arc::make_mut(&mut self.groups).insert(id.clone(), Arc::new(group));
-        turn.event(Some(id), EventKind::GroupCreated, rules::GROUP_EXISTS);
-        self.schedule_expiry(turn);
+        context.emit(Some(id), EventKind::GroupCreated, rules::GROUP_EXISTS);
+        self.schedule_expiry(context);
     }
 
     pub(super) fn remove(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         id: &Arc<str>,
         rule: &'static crate::protocol::rules::RuleRef,
     ) {
-        self.work(id, turn, |work| work.stop_timers());
+        self.with_group(id, context, |handler| handler.stop_timers());
         Arc::make_mut(&mut self.groups).remove(id);
         self.store.remove_group(id);
-        turn.event(Some(id), EventKind::GroupRemoved, rule);
+        context.emit(Some(id), EventKind::GroupRemoved, rule);
     }
 
     /// Schedules the retention check at the next multiple of its interval since loading, if there
     /// are groups.
-    fn schedule_expiry(&mut self, turn: &mut HandlerContext<'_>) {
-        let interval = u64::from(turn.place.config.offsets_retention_check_interval_ms.max(1));
+    fn schedule_expiry(&mut self, context: &mut HandlerContext<'_>) {
+        let interval = u64::from(
+            context
+                .env
+                .config
+                .offsets_retention_check_interval_ms
+                .max(1),
+        );
         if let (Some(loaded), None, false) = (self.loaded, self.expiry, self.groups.is_empty()) {
-            let rest = interval - (turn.now - loaded) % interval;
-            self.expiry = Some(turn.timer(u32::try_from(rest).unwrap_or(u32::MAX), Due::Expiry));
+            let rest = interval - (context.now - loaded) % interval;
+            self.expiry =
+                Some(context.schedule(u32::try_from(rest).unwrap_or(u32::MAX), TimerKind::Expiry));
         }
     }
 }
@@ -196,7 +209,7 @@ impl Shard {
 impl GroupContext<'_, '_> {
     /// Cancels all of the group's timers.
     fn stop_timers(&mut self) {
-        let timers = &mut self.turn.out.timers;
+        let timers = &mut self.context.out.timers;
         timers.cancel(self.group.join_timer.take());
         timers.cancel(self.group.sync_timer.take());
         for timer in self.group.pending.values() {

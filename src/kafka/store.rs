@@ -9,15 +9,15 @@ use super::group::{Group, Member};
 use crate::protocol::api::{Bytes, Protocol};
 
 /// Topic and partition.
-pub(crate) type At = (Arc<str>, i32);
+pub(crate) type TopicPartition = (Arc<str>, i32);
 /// Offsets by topic and partition.
-pub(crate) type Offsets = BTreeMap<At, Offset>;
+pub(crate) type Offsets = BTreeMap<TopicPartition, Offset>;
 
 /// The content of one offsets partition, compacted.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Store {
     /// The groups that loading restores. The record is `None` for a group that only has offsets.
-    groups: Arc<BTreeMap<Arc<str>, Option<Arc<Record>>>>,
+    groups: Arc<BTreeMap<Arc<str>, Option<Arc<GroupRecord>>>>,
     /// Committed offsets by group id. They can outlive their group.
     offsets: Arc<BTreeMap<Arc<str>, Arc<Offsets>>>,
     /// Pending transactional offsets, by producer id and group id.
@@ -43,7 +43,7 @@ pub(crate) struct Offset {
 /// A group metadata record. Loading it restores only each member's metadata for the selected
 /// protocol.
 #[derive(Debug)]
-pub(crate) struct Record {
+pub(crate) struct GroupRecord {
     group: Group,
     assignments: BTreeMap<Arc<str>, Bytes>,
 }
@@ -51,7 +51,7 @@ pub(crate) struct Record {
 impl Store {
     /// Writes a group metadata record.
     pub(crate) fn put_group(&mut self, group: &Group, assignments: BTreeMap<Arc<str>, Bytes>) {
-        let record = Record {
+        let record = GroupRecord {
             group: group.clone(),
             assignments,
         };
@@ -70,13 +70,13 @@ impl Store {
     pub(crate) fn put_offsets(
         &mut self,
         group: &Arc<str>,
-        offsets: impl IntoIterator<Item = (At, Offset)>,
+        offsets: impl IntoIterator<Item = (TopicPartition, Offset)>,
         producer: Option<i64>,
     ) {
         for (at, mut offset) in offsets {
             offset.position = self.position;
             self.position += 1;
-            self.known(group);
+            self.ensure_group(group);
             match producer {
                 None => self.visible(group).insert(at, offset),
                 Some(producer) => {
@@ -92,7 +92,7 @@ impl Store {
     }
 
     /// Removes a partition's committed and pending offsets. Returns whether there were any.
-    pub(crate) fn remove_offset(&mut self, group: &Arc<str>, at: &At) -> bool {
+    pub(crate) fn remove_offset(&mut self, group: &Arc<str>, at: &TopicPartition) -> bool {
         let mut removed = self.offsets(group).contains_key(at);
         if removed {
             self.visible(group).remove(at);
@@ -160,7 +160,7 @@ impl Store {
     }
 
     /// Returns whether the group has a pending transactional offset for the partition.
-    pub(crate) fn is_pending(&self, group: &str, at: &At) -> bool {
+    pub(crate) fn is_pending(&self, group: &str, at: &TopicPartition) -> bool {
         let mut open = self.pending.values().filter_map(|groups| groups.get(group));
         open.any(|offsets| offsets.contains_key(at))
     }
@@ -181,7 +181,7 @@ impl Store {
         groups.collect()
     }
 
-    fn known(&mut self, group: &Arc<str>) {
+    fn ensure_group(&mut self, group: &Arc<str>) {
         if !self.groups.contains_key(group) {
             Arc::make_mut(&mut self.groups).insert(group.clone(), None);
         }
@@ -193,7 +193,7 @@ impl Store {
     }
 }
 
-impl Record {
+impl GroupRecord {
     fn restore(&self) -> Group {
         let stored = &self.group;
         let mut group = Group::new(stored.id.clone(), stored.since());

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::cluster::{Broker, Cluster};
 use super::coordinator::offsets_partition;
 use super::group::{Group, State};
-use super::offsets::told;
+use super::offsets::partition_offset;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
 use crate::base::cast::{u32_of, usize_of};
@@ -25,7 +25,7 @@ impl Cluster {
     /// Returns the pending timers in firing order.
     pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
         self.out.timers.iter().map(|(at, timer)| {
-            let (what, group, member) = timer.what.told();
+            let (what, group, member) = timer.kind.describe();
             Deadline {
                 at,
                 broker: timer.broker.clone(),
@@ -201,6 +201,6 @@ impl<'g> GroupView<'g> {
 fn all(offsets: &Offsets) -> Vec<PartitionOffset> {
     offsets
         .iter()
-        .map(|(at, offset)| told(at, Some(offset.offset)))
+        .map(|(at, offset)| partition_offset(at, Some(offset.offset)))
         .collect()
 }

@@ -323,7 +323,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_version_reads_back_without_the_fields_it_lacks() {
+    fn subscriptions_round_trip_in_every_version() {
         let full = Subscription {
             version: 3,
             topics: vec!["t".to_owned(), "u".to_owned()],
@@ -358,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_no_message_say_where() {
+    fn decode_errors_name_the_field() {
         assert_eq!(
             Subscription::decode(b"m1"),
             Err(ProtocolError::CutShort { field: "topics" })

@@ -138,7 +138,7 @@ pub enum EventKind {
     /// The broker rejected `assignment.json` and kept its current assignment.
     AssignmentRefused {
         /// Why the file was rejected.
-        reason: Refusal,
+        reason: RejectionReason,
     },
     /// The broker left bootstrap mode, in which it accepts every group, and now follows the
     /// assignment.
@@ -397,7 +397,7 @@ impl Serialize for Inputs {
 /// Why a kaas broker rejected `assignment.json`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Refusal {
+pub enum RejectionReason {
     /// There is no file.
     Missing,
     /// The file is truncated or does not match the format.
@@ -456,14 +456,14 @@ impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "t={}", self.at)?;
         if let Some(broker) = &self.broker {
-            write!(f, " {}", word(broker))?;
+            write!(f, " {}", token(broker))?;
         }
         if let Some(client) = &self.client {
-            write!(f, " client:{}", word(client))?;
+            write!(f, " client:{}", token(client))?;
         }
         write!(f, " {}", self.what.name())?;
         if let Some(group) = &self.group {
-            write!(f, " {}", word(group))?;
+            write!(f, " {}", token(group))?;
         }
         self.what.details(f)?;
         write!(f, " because={} rule={}", self.because, self.rule.as_str())?;
@@ -489,33 +489,33 @@ impl EventKind {
                 }
                 f.write_str(" groups=")?;
                 for (at, group) in groups.iter().enumerate() {
-                    write!(f, "{}{}", if at == 0 { "" } else { "," }, word(group))?;
+                    write!(f, "{}{}", if at == 0 { "" } else { "," }, token(group))?;
                 }
                 Ok(())
             }
             Self::ControllerElected { epoch } => write!(f, " epoch={epoch}"),
             Self::Recomputed { version } => write!(f, " v{version}"),
-            Self::EntryMinted { to, epoch } => write!(f, " to={} epoch={epoch}", word(to)),
+            Self::EntryMinted { to, epoch } => write!(f, " to={} epoch={epoch}", token(to)),
             Self::EntryRepicked { from, to, epoch } => {
-                write!(f, " from={} to={} epoch={epoch}", word(from), word(to))
+                write!(f, " from={} to={} epoch={epoch}", token(from), token(to))
             }
-            Self::EntryRetired { from } => write!(f, " from={}", word(from)),
+            Self::EntryRetired { from } => write!(f, " from={}", token(from)),
             Self::FileWritten { path }
             | Self::FileWriteFailed { path }
             | Self::FileRemoved { path }
             | Self::WritesFail { path }
-            | Self::WritesWork { path } => write!(f, " {}", word(path)),
+            | Self::WritesWork { path } => write!(f, " {}", token(path)),
             Self::AssignmentApplied { epoch, version } => write!(f, " v{version} epoch={epoch}"),
             Self::AssignmentRefused { reason } => write!(f, " {}", reason.as_str()),
             Self::GroupLost { to, version } => {
-                write!(f, " v{version} to={}", somebody(to.as_deref()))
+                write!(f, " v{version} to={}", token_or_none(to.as_deref()))
             }
             Self::GroupGained { from, version } => {
-                write!(f, " v{version} from={}", somebody(from.as_deref()))
+                write!(f, " v{version} from={}", token_or_none(from.as_deref()))
             }
             Self::GroupRelinquished { version } => write!(f, " v{version}"),
             Self::TopicChanged { topic, partitions } => {
-                write!(f, " {} partitions={partitions}", word(topic))
+                write!(f, " {} partitions={partitions}", token(topic))
             }
             _ => self.group_details(f),
         }
@@ -530,20 +530,20 @@ impl EventKind {
                 error,
                 inputs,
             } => {
-                write!(f, " {api} {} {error}", word(request))?;
+                write!(f, " {api} {} {error}", token(request))?;
                 for (name, value) in &inputs.0 {
                     match value {
-                        Arg::Text(text) => write!(f, " {name}={}", word(text))?,
+                        Arg::Text(text) => write!(f, " {name}={}", token(text))?,
                         Arg::Count(count) => write!(f, " {name}={count}")?,
                         Arg::Sentences(sentences) => {
-                            write!(f, " {name}={}", word(&joined(sentences, Message::text)))?;
+                            write!(f, " {name}={}", token(&joined(sentences, Message::text)))?;
                         }
                     }
                 }
                 Ok(())
             }
             Self::Parked { request, api } | Self::RequestForgotten { request, api } => {
-                write!(f, " {api} {}", word(request))
+                write!(f, " {api} {}", token(request))
             }
             Self::StateChanged {
                 from,
@@ -551,13 +551,13 @@ impl EventKind {
                 generation,
             } => write!(f, " {from} -> {to} generation={generation}"),
             Self::MemberReplaced { old, member } => {
-                write!(f, " {} old={}", word(member), word(old))
+                write!(f, " {} old={}", token(member), token(old))
             }
             Self::MemberIdGiven { member }
             | Self::MemberAdded { member }
             | Self::MemberRemoved { member }
             | Self::LeaderChosen { member }
-            | Self::ProtocolChosen { protocol: member } => write!(f, " {}", word(member)),
+            | Self::ProtocolChosen { protocol: member } => write!(f, " {}", token(member)),
             Self::JoinPhaseEnds { by } => write!(f, " by={by}"),
             Self::OffsetsStored { offsets, producer } => {
                 partitions(f, offsets)?;
@@ -573,7 +573,7 @@ impl EventKind {
                 from,
                 to,
                 epoch,
-            } => write!(f, " {} {from} -> {to} epoch={epoch}", word(transaction)),
+            } => write!(f, " {} {from} -> {to} epoch={epoch}", token(transaction)),
             Self::GroupLoaded { state, generation } => {
                 write!(f, " {state} generation={generation}")
             }
@@ -583,15 +583,15 @@ impl EventKind {
                     f,
                     " {} to={}",
                     partitions.join(","),
-                    somebody(to.as_deref())
+                    token_or_none(to.as_deref())
                 )
             }
             Self::CoordinatorFound { by } | Self::CoordinatorLost { by } => {
-                write!(f, " by={}", word(by))
+                write!(f, " by={}", token(by))
             }
-            Self::ClientCalled { by, api } => write!(f, " {api} by={}", word(by)),
+            Self::ClientCalled { by, api } => write!(f, " {api} by={}", token(by)),
             Self::ClientRefused { by, api, error } => {
-                write!(f, " {api} {error} by={}", word(by))
+                write!(f, " {api} {error} by={}", token(by))
             }
             Self::ClientJoined { generation, leads } => {
                 write!(f, " generation={generation}")?;
@@ -606,7 +606,7 @@ impl EventKind {
 
 fn partitions(f: &mut fmt::Formatter<'_>, offsets: &[PartitionOffset]) -> fmt::Result {
     offsets.iter().try_for_each(|at| {
-        write!(f, " {}/{}", word(&at.topic), at.partition)?;
+        write!(f, " {}/{}", token(&at.topic), at.partition)?;
         at.offset.map_or(Ok(()), |offset| write!(f, "={offset}"))
     })
 }
@@ -622,13 +622,13 @@ impl fmt::Display for Cause {
             Self::FileRead => f.write_str("file-read"),
             Self::Applied { version } => write!(f, "applied:v{version}"),
             Self::Join => f.write_str("join"),
-            Self::Request { request } => write!(f, "request:{}", word(request)),
+            Self::Request { request } => write!(f, "request:{}", token(request)),
             Self::Timer { timer } => write!(f, "timer:{timer}"),
         }
     }
 }
 
-impl Refusal {
+impl RejectionReason {
     /// Returns the name used in traces and reports.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
@@ -643,7 +643,7 @@ impl Refusal {
 
 /// Formats a name as one token of a trace line. Names are arbitrary strings, so any name that could
 /// break the token or the line is quoted and escaped.
-fn word(name: &str) -> String {
+fn token(name: &str) -> String {
     let plain = !name.is_empty()
         && name
             .chars()
@@ -666,8 +666,8 @@ fn word(name: &str) -> String {
     out
 }
 
-fn somebody(name: Option<&str>) -> String {
-    name.map_or_else(|| "<none>".to_owned(), word)
+fn token_or_none(name: Option<&str>) -> String {
+    name.map_or_else(|| "<none>".to_owned(), token)
 }
 
 #[cfg(test)]
@@ -675,7 +675,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_trace_line_is_one_line_whatever_the_name() {
+    fn trace_lines_escape_special_characters_in_names() {
         let event = Event {
             at: 3000,
             broker: Some("kaas-1".into()),

@@ -31,10 +31,10 @@ pub struct Message {
 /// A request as the broker receives it.
 #[derive(Clone, Debug)]
 pub(crate) struct InboundRequest {
-    pub(crate) ticket: CorrelationId,
+    pub(crate) correlation_id: CorrelationId,
     pub(crate) version: i16,
     pub(crate) client_id: Arc<str>,
-    pub(crate) request: Request,
+    pub(crate) body: Request,
 }
 
 /// Links a response to its request.
@@ -80,7 +80,7 @@ pub struct Deadline {
 }
 
 /// A failed request validation: the error code to return, and why.
-pub(crate) struct Refusal {
+pub(crate) struct Rejection {
     pub(crate) error: ErrorCode,
     /// The rule that determined the response.
     pub(crate) rule: &'static RuleRef,
@@ -88,7 +88,7 @@ pub(crate) struct Refusal {
     pub(crate) inputs: Vec<(&'static str, Arg)>,
 }
 
-impl Refusal {
+impl Rejection {
     pub(crate) const fn new(error: ErrorCode, rule: &'static RuleRef) -> Self {
         Self {
             error,
@@ -106,33 +106,33 @@ impl Refusal {
 
 /// The events, responses and timers that handlers produce, in order, and the requests in flight.
 #[derive(Clone, Debug)]
-pub(crate) struct Out<Timer> {
+pub(crate) struct Outbox<Timer> {
     pub(crate) events: Vec<Event>,
     pub(crate) answers: Vec<Answer>,
     pub(crate) timers: TimerQueue<Timer>,
     seed: u64,
     /// The number of member ids generated.
-    ids: u64,
+    member_ids: u64,
     /// The number of requests sent.
     sent: u64,
     /// Requests awaiting a response, by number, each with its broker.
-    open: BTreeMap<u64, (Arc<str>, CorrelationId)>,
+    in_flight: BTreeMap<u64, (Arc<str>, CorrelationId)>,
 }
 
 /// What a handler can read and write while it handles one request or timer.
-pub(crate) struct HandlerContext<'t, Place, Timer> {
+pub(crate) struct HandlerContext<'t, Env, Timer> {
     pub(crate) now: Millis,
     /// `now` as Unix time in ms.
-    pub(crate) wall: i64,
+    pub(crate) unix_ms: i64,
     pub(crate) broker: &'t Arc<str>,
     pub(crate) because: Cause,
     /// The resources specific to kaas or Kafka.
-    pub(crate) place: Place,
-    pub(crate) out: &'t mut Out<Timer>,
+    pub(crate) env: Env,
+    pub(crate) out: &'t mut Outbox<Timer>,
 }
 
-impl<Place, Timer> HandlerContext<'_, Place, Timer> {
-    pub(crate) fn event(
+impl<Env, Timer> HandlerContext<'_, Env, Timer> {
+    pub(crate) fn emit(
         &mut self,
         group: Option<&Arc<str>>,
         what: EventKind,
@@ -150,7 +150,7 @@ impl<Place, Timer> HandlerContext<'_, Place, Timer> {
     }
 
     /// Sends a response and emits its event. `inputs` are the values on which `rule` decided.
-    pub(crate) fn answer(
+    pub(crate) fn respond(
         &mut self,
         to: &CorrelationId,
         group: Option<&Arc<str>>,
@@ -165,7 +165,7 @@ impl<Place, Timer> HandlerContext<'_, Place, Timer> {
             error: response.error(),
             inputs: inputs.clone(),
         };
-        self.event(group, what, rule);
+        self.emit(group, what, rule);
         self.out.answers.push(Answer {
             request: to.id,
             at: self.now,
@@ -176,7 +176,7 @@ impl<Place, Timer> HandlerContext<'_, Place, Timer> {
     }
 }
 
-impl<Timer> Out<Timer> {
+impl<Timer> Outbox<Timer> {
     /// Creates empty queues. The seed affects only the random part of member ids.
     pub(crate) fn new(seed: u64) -> Self {
         Self {
@@ -184,42 +184,43 @@ impl<Timer> Out<Timer> {
             answers: Vec::new(),
             timers: TimerQueue::default(),
             seed,
-            ids: 0,
+            member_ids: 0,
             sent: 0,
-            open: BTreeMap::new(),
+            in_flight: BTreeMap::new(),
         }
     }
 
     /// Assigns the next correlation id to a request.
-    pub(crate) fn post(&mut self, message: Message) -> InboundRequest {
+    pub(crate) fn register(&mut self, message: Message) -> InboundRequest {
         let id = self.sent;
         self.sent += 1;
         let name = message.name.unwrap_or_else(|| Arc::from(id.to_string()));
         InboundRequest {
-            ticket: CorrelationId { id, name },
+            correlation_id: CorrelationId { id, name },
             version: message.version,
             client_id: message.client_id,
-            request: message.request,
+            body: message.request,
         }
     }
 
     /// Records that a request has reached its broker and awaits a response.
-    pub(crate) fn arrived(&mut self, broker: &Arc<str>, ticket: &CorrelationId) {
-        let waiting = (broker.clone(), ticket.clone());
-        self.open.insert(ticket.id, waiting);
+    pub(crate) fn mark_in_flight(&mut self, broker: &Arc<str>, correlation_id: &CorrelationId) {
+        let waiting = (broker.clone(), correlation_id.clone());
+        self.in_flight.insert(correlation_id.id, waiting);
     }
 
     /// Marks requests as complete, for all responses after the first `answered`.
-    pub(crate) fn settle(&mut self, answered: usize) {
+    pub(crate) fn complete_requests(&mut self, answered: usize) {
         for answer in self.answers.iter().skip(answered) {
-            self.open.remove(&answer.request);
+            self.in_flight.remove(&answer.request);
         }
     }
 
     /// Returns the requests awaiting a response from `broker`, in the order sent.
-    pub(crate) fn waiting_at(&self, broker: &str) -> Vec<CorrelationId> {
-        let here = self.open.values().filter(|(at, _)| **at == *broker);
-        here.map(|(_, ticket)| ticket.clone()).collect()
+    pub(crate) fn in_flight_at(&self, broker: &str) -> Vec<CorrelationId> {
+        let here = self.in_flight.values().filter(|(at, _)| **at == *broker);
+        here.map(|(_, correlation_id)| correlation_id.clone())
+            .collect()
     }
 
     /// Closes the connection of a pending request.
@@ -227,7 +228,7 @@ impl<Timer> Out<Timer> {
         &mut self,
         now: Millis,
         broker: &Arc<str>,
-        ticket: &CorrelationId,
+        correlation_id: &CorrelationId,
         because: &Cause,
         rule: &'static RuleRef,
     ) {
@@ -237,7 +238,7 @@ impl<Timer> Out<Timer> {
             client: None,
             group: None,
             what: EventKind::Answered {
-                request: ticket.name.clone(),
+                request: correlation_id.name.clone(),
                 api: "",
                 error: ErrorCode::None,
                 inputs: Inputs::default(),
@@ -246,7 +247,7 @@ impl<Timer> Out<Timer> {
             rule: RuleId::Coordinator(rule),
         });
         self.answers.push(Answer {
-            request: ticket.id,
+            request: correlation_id.id,
             at: now,
             response: Response::Disconnected,
             rule,
@@ -256,18 +257,21 @@ impl<Timer> Out<Timer> {
 
     /// Returns the number of requests awaiting a response.
     pub(crate) fn waiting(&self) -> u64 {
-        u64_of(self.open.len())
+        u64_of(self.in_flight.len())
     }
 
     /// Returns 128 pseudo-random bits for the next member id, derived from the seed and a counter.
     pub(crate) const fn random(&mut self) -> (u64, u64) {
-        self.ids += 1;
-        (mixed(self.seed, self.ids), mixed(self.ids, self.seed))
+        self.member_ids += 1;
+        (
+            split_mix(self.seed, self.member_ids),
+            split_mix(self.member_ids, self.seed),
+        )
     }
 }
 
 /// Mixes two numbers with SplitMix64. Member ids in recorded traces depend on this exact function.
-const fn mixed(one: u64, other: u64) -> u64 {
+const fn split_mix(one: u64, other: u64) -> u64 {
     let mut z = one
         .wrapping_mul(0x9e37_79b9_7f4a_7c15)
         .wrapping_add(other)

@@ -43,7 +43,7 @@ impl Verdict {
 }
 
 /// Defines a constant for each rule, and the list `ALL`.
-macro_rules! stated {
+macro_rules! define_rules {
     ($($(#[$doc:meta])* $name:ident = $id:literal, $source:literal;)+) => {
         $($(#[$doc])* pub(crate) const $name: &RuleRef = &RuleRef { id: $id, source: $source, verdict: None };)+
 
@@ -51,7 +51,7 @@ macro_rules! stated {
         pub const ALL: &[&RuleRef] = &[$($name,)+];
     };
 }
-pub(crate) use stated;
+pub(crate) use define_rules;
 
 /// The rule cited by an event, a controller decision or an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantNames)]
@@ -324,7 +324,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_variant_can_be_set_and_read_back_and_the_first_is_the_default() {
+    fn variants_round_trip_and_the_first_is_the_default() {
         for rule in RULES {
             assert_eq!(
                 Rules::default().get(rule.id),

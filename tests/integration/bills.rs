@@ -12,12 +12,12 @@ use support::table_of_model;
 use crate::support;
 
 #[test]
-fn the_table_of_bills_is_what_the_model_charges() {
+fn documented_failover_impact_matches_the_model() {
     let mut table = String::new();
     for (flavor, event, steps) in EVENTS {
-        let quiet = play(flavor, &[]);
+        let baseline = run_ten_groups(flavor, &[]);
         for broker in BROKERS {
-            let cost = Cost::of(&play(flavor, &steps(broker)), &quiet);
+            let cost = Cost::of(&run_ten_groups(flavor, &steps(broker)), &baseline);
             table += &format!("\n| {event} | {broker} | {cost} |");
         }
     }
@@ -26,17 +26,17 @@ fn the_table_of_bills_is_what_the_model_charges() {
 
 /// A plan does not simulate its groups. It scales the impact on the two consumers simulated here.
 #[test]
-fn plans_charge_what_the_simulation_charges() {
+fn plan_estimates_match_the_simulation() {
     let kill = |at| json!({"at": at, "cluster": "kill", "broker": "kaas-1"});
     let drain = |at| json!({"at": at, "cluster": "drain", "broker": "kaas-1"});
     let back = |at| json!({"at": at, "cluster": "restart", "broker": "kaas-1"});
     // The preferred broker of "search" is kaas-1.
-    let ways: [Way; 3] = [
+    let cases: [FailoverCase; 3] = [
         ("dies", vec![], kill, bill::DIED),
         ("drains", vec![], drain, bill::LEFT),
         ("comes back", vec![kill(0)], back, bill::LEFT),
     ];
-    for (way, start, event, fare) in ways {
+    for (name, start, event, estimate) in cases {
         let bill = |event: &[Value]| {
             let mut steps = start.clone();
             for id in ["a", "b"] {
@@ -44,38 +44,39 @@ fn plans_charge_what_the_simulation_charges() {
                 steps.push(consumer);
             }
             steps.extend_from_slice(event);
-            played("kaas", steps, "search")
+            run_steps("kaas", steps, "search")
                 .bills
                 .remove("search")
                 .unwrap()
         };
-        let quiet = bill(&[]);
+        let baseline = bill(&[]);
         let mut refusals: BTreeMap<&str, u64> = BTreeMap::new();
         let mut unread = BTreeSet::new();
         // Status reports, liveness checks and heartbeats have a common period of 6 s.
         for play in 0..bill::PLAYS {
-            let paid = bill(&[event(60_000 + play * 6_000 / bill::PLAYS)]);
-            for (refusal, times) in &paid.refusals {
-                let usual = quiet.refusals.get(refusal).copied().unwrap_or_default();
+            let impact = bill(&[event(60_000 + play * 6_000 / bill::PLAYS)]);
+            for (refusal, times) in &impact.refusals {
+                let usual = baseline.refusals.get(refusal).copied().unwrap_or_default();
                 *refusals.entry(refusal.error).or_default() += times - usual;
             }
-            for (partition, reading) in paid.partitions.iter() {
-                unread
-                    .insert(reading.unread_ms - quiet.partitions.get(partition).unwrap().unread_ms);
+            for (partition, reading) in impact.partitions.iter() {
+                unread.insert(
+                    reading.unread_ms - baseline.partitions.get(partition).unwrap().unread_ms,
+                );
             }
         }
         refusals.retain(|_, times| *times > 0);
-        let fare_of: BTreeMap<&str, u64> = fare.refusals.iter().copied().collect();
+        let estimated_errors: BTreeMap<&str, u64> = estimate.refusals.iter().copied().collect();
         assert_eq!(
             (refusals, unread),
-            (fare_of, BTreeSet::from([fare.unread_ms])),
-            "{way}"
+            (estimated_errors, BTreeSet::from([estimate.unread_ms])),
+            "{name}"
         );
     }
 }
 
 /// A kind of failover: its name, setup steps, triggering step and the estimate that plans use.
-type Way = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimate);
+type FailoverCase = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimate);
 
 /// A flavor, an event's description and the steps that cause the event on a broker.
 type Event = (&'static str, &'static str, fn(&str) -> Vec<Value>);
@@ -120,7 +121,7 @@ fn lead_instead_of(broker: &str, at: u64) -> Value {
 const BROKERS: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
 
 /// Runs ten groups of two consumers for three minutes.
-fn play(flavor: &str, events: &[Value]) -> RunReport {
+fn run_ten_groups(flavor: &str, events: &[Value]) -> RunReport {
     let mut steps = Vec::new();
     for group in GROUPS {
         for id in ["a", "b"] {
@@ -130,11 +131,11 @@ fn play(flavor: &str, events: &[Value]) -> RunReport {
         }
     }
     steps.extend_from_slice(events);
-    played(flavor, steps, "orders")
+    run_steps(flavor, steps, "orders")
 }
 
 /// Runs the steps and checks that the group consumes all its partitions after three minutes.
-fn played(flavor: &str, mut steps: Vec<Value>, group: &str) -> RunReport {
+fn run_steps(flavor: &str, mut steps: Vec<Value>, group: &str) -> RunReport {
     steps.push(json!({"at": 180_000, "expectReaders": group, "is": {"unread": 0}}));
     let mut scenario = json!({
         "scenario": 1,
@@ -173,10 +174,10 @@ struct Cost {
 }
 
 impl Cost {
-    fn of(report: &RunReport, quiet: &RunReport) -> Self {
+    fn of(report: &RunReport, baseline: &RunReport) -> Self {
         let mut cost = Self::default();
         for (group, bill) in &report.bills {
-            let usual = &quiet.bills.get(group).unwrap();
+            let usual = &baseline.bills.get(group).unwrap();
             let mut changes = 0;
             for (partition, reading) in &bill.partitions {
                 let usual = usual.partitions.get(partition).unwrap();

@@ -9,7 +9,7 @@ use orrery::protocol::rules::Rules;
 use serde::Deserialize;
 
 #[test]
-fn all_60_balance_cases_of_both_versions_are_equal() {
+fn recompute_matches_both_kaas_versions() {
     let table: Table = serde_json::from_str(include_str!("../tables/kaas-routing.json")).unwrap();
     assert_eq!(table.balance_groups.len(), 60);
     for (at, case) in table.balance_groups.iter().enumerate() {

@@ -8,7 +8,7 @@ use support::{files, golden, parse, read, stem, tests};
 use crate::support;
 
 #[test]
-fn own_scenarios_pass_and_leave_the_same_trace() {
+fn scenarios_pass_and_match_golden_traces() {
     for file in files("scenarios/kaas") {
         let report = scenario::run(&parse(&file), None);
         assert_eq!(report.to_text(stem(&file)), "");
@@ -19,7 +19,7 @@ fn own_scenarios_pass_and_leave_the_same_trace() {
 
 /// `docs/MODEL.md` must give each rule's verdict, source and a scenario whose trace cites the rule.
 #[test]
-fn every_rule_is_documented_with_a_scenario_that_needs_it() {
+fn every_rule_is_documented_and_exercised() {
     let model = read(&tests().join("../docs/MODEL.md"));
     let mut wrong = Vec::new();
     for rule in rules::ALL {

@@ -20,7 +20,7 @@ use random::{Random, every_seed};
 use crate::support::random;
 
 #[test]
-fn whatever_is_asked_the_cluster_stays_in_one_piece() {
+fn random_inputs_preserve_invariants() {
     every_seed("kaas_random", 2_000, |seed, print| {
         Run::new(seed, print).play()
     });
@@ -259,7 +259,7 @@ impl Run {
                 }],
             }),
             17 => Request::DeleteGroups(vec![group_id]),
-            18 => self.question(group_id),
+            18 => self.read_request(group_id),
             _ => return self.transaction(group_id, who, topics),
         };
         (request, about)
@@ -285,7 +285,7 @@ impl Run {
     }
 
     /// Returns a random read-only request.
-    fn question(&mut self, group_id: Arc<str>) -> Request {
+    fn read_request(&mut self, group_id: Arc<str>) -> Request {
         match self.random.below(4) {
             0 => Request::DescribeGroups(vec![group_id]),
             1 => Request::ListGroups(ListGroups {

@@ -7,7 +7,7 @@ use support::{files, golden, parse, read, stem, tests};
 use crate::support;
 
 #[test]
-fn own_scenarios_pass_and_leave_the_same_trace() {
+fn scenarios_pass_and_match_golden_traces() {
     for file in files("scenarios/kafka") {
         let report = scenario::run(&parse(&file), None);
         assert_eq!(report.to_text(stem(&file)), "");
@@ -18,7 +18,7 @@ fn own_scenarios_pass_and_leave_the_same_trace() {
 
 /// Recorded expectations, including filled `"?"` placeholders, must not depend on the seed.
 #[test]
-fn what_is_recorded_holds_with_every_seed() {
+fn recorded_expectations_do_not_depend_on_the_seed() {
     let mut written = 0;
     for file in files("vectors/kafka")
         .iter()
@@ -51,7 +51,7 @@ fn what_is_recorded_holds_with_every_seed() {
 
 /// `docs/MODEL.md` must give each rule's source and a scenario whose trace cites the rule.
 #[test]
-fn every_rule_is_documented_with_a_scenario_that_needs_it() {
+fn every_rule_is_documented_and_exercised() {
     let model = read(&tests().join("../docs/MODEL.md"));
     let mut wrong = Vec::new();
     for rule in rules::ALL {

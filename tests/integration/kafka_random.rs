@@ -19,7 +19,7 @@ use random::{Random, every_seed};
 use crate::support::random;
 
 #[test]
-fn whatever_is_asked_the_coordinator_stays_in_one_piece() {
+fn random_inputs_preserve_invariants() {
     every_seed("kafka_random", 2_000, |seed, print| {
         Run::new(seed, print).play()
     });
@@ -212,7 +212,7 @@ impl Run {
                 }],
             }),
             18 => Request::DeleteGroups(vec![group_id]),
-            _ => self.question(group_id),
+            _ => self.read_request(group_id),
         }
     }
 
@@ -229,7 +229,7 @@ impl Run {
     }
 
     /// Returns a random read-only request.
-    fn question(&mut self, group_id: Arc<str>) -> Request {
+    fn read_request(&mut self, group_id: Arc<str>) -> Request {
         match self.random.below(3) {
             0 => Request::DescribeGroups(vec![group_id]),
             1 => Request::ListGroups(ListGroups {

@@ -9,7 +9,7 @@ use support::{files, parse, stem, table_of_model, tests};
 use crate::support;
 
 #[test]
-fn every_wrong_variant_hurts_where_the_real_rule_does_not() {
+fn each_faulty_variant_fails_its_scenario() {
     let mut rows = String::new();
     let mut wrong = Vec::new();
     let mut names = Vec::new();

@@ -15,9 +15,9 @@ use support::table_of_model;
 use crate::support;
 
 #[test]
-fn the_table_of_windows_is_what_the_model_measures() {
+fn documented_disruption_times_match_the_model() {
     let mut table = String::new();
-    for (what, heard, measure) in WINDOWS {
+    for (what, effect, measure) in WINDOWS {
         // Place the event on, next to and between the ticks of the 1 s, 2 s and 10 s periodic
         // tasks.
         let phases = [
@@ -27,7 +27,7 @@ fn the_table_of_windows_is_what_the_model_measures() {
         let seconds = |ms: &u64| format!("{}.{:03}", ms / 1000, ms % 1000);
         let (least, most) = (windows.iter().min().unwrap(), windows.iter().max().unwrap());
         table += &format!(
-            "\n| {what} | {heard} | {} to {} s |",
+            "\n| {what} | {effect} | {} to {} s |",
             seconds(least),
             seconds(most)
         );
@@ -65,7 +65,7 @@ const WINDOWS: &[Window] = &[
                 .unwrap();
             until(&mut cluster, |cluster| !cluster.claimants(GROUP).is_empty());
             let broker = cluster.claimants(GROUP)[0].to_string();
-            ask(&mut cluster, &broker, join());
+            send(&mut cluster, &broker, join());
             until(&mut cluster, |cluster| !cluster.take_answers().is_empty())
         },
     ),
@@ -103,7 +103,7 @@ const WINDOWS: &[Window] = &[
             until(&mut cluster, |cluster| {
                 let who = Identity::default();
                 let group_id = Arc::from(GROUP);
-                ask(
+                send(
                     cluster,
                     HOME,
                     Request::Heartbeat(Heartbeat { group_id, who }),
@@ -133,8 +133,8 @@ const WINDOWS: &[Window] = &[
                 name: Arc::from("t"),
                 partitions: vec![0],
             };
-            ask(&mut cluster, "kaas-0", Request::InitProducerId(init));
-            ask(
+            send(&mut cluster, "kaas-0", Request::InitProducerId(init));
+            send(
                 &mut cluster,
                 "kaas-0",
                 Request::AddPartitionsToTxn(producer.clone(), vec![partition]),
@@ -142,7 +142,7 @@ const WINDOWS: &[Window] = &[
             cluster.advance_to(at + 1_000).unwrap();
             cluster.take_answers();
             until(&mut cluster, |cluster| {
-                ask(
+                send(
                     cluster,
                     "kaas-0",
                     Request::AddOffsetsToTxn(producer.clone(), Arc::from("g")),
@@ -158,7 +158,7 @@ const WINDOWS: &[Window] = &[
 /// Returns a cluster at time `at` with the group on its preferred broker.
 fn served(at: u64) -> Cluster {
     let mut cluster = cluster();
-    ask(&mut cluster, HOME, join());
+    send(&mut cluster, HOME, join());
     cluster.advance_to(at).unwrap();
     cluster.take_answers();
     cluster
@@ -184,7 +184,7 @@ fn join() -> Request {
     })
 }
 
-fn ask(cluster: &mut Cluster, broker: &str, request: Request) {
+fn send(cluster: &mut Cluster, broker: &str, request: Request) {
     let message = Message {
         broker: broker.into(),
         name: None,
@@ -197,9 +197,9 @@ fn ask(cluster: &mut Cluster, broker: &str, request: Request) {
 }
 
 /// Advances time until the condition holds. Returns the elapsed ms.
-fn until(cluster: &mut Cluster, is_so: impl Fn(&mut Cluster) -> bool) -> u64 {
+fn until(cluster: &mut Cluster, condition: impl Fn(&mut Cluster) -> bool) -> u64 {
     let start = cluster.now();
-    while !is_so(cluster) {
+    while !condition(cluster) {
         assert!(cluster.now() < start + 60_000, "it never is");
         cluster.advance_to(cluster.now() + 1).unwrap();
     }

@@ -3,7 +3,7 @@
 use super::Consumer;
 use crate::assignor::Partition;
 use crate::base::time::Millis;
-use crate::client::bill::Refusal;
+use crate::client::impact::ErrorResponse;
 use crate::client::request_name;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind, PartitionOffset};
@@ -11,14 +11,14 @@ use crate::protocol::rules::{RuleId, RuleRef};
 
 /// The time, cause and rule to attach to a consumer's events.
 #[derive(Clone, Copy)]
-pub(super) struct Why {
+pub(super) struct EventContext {
     pub(super) now: Millis,
-    pub(super) because: Because,
+    pub(super) because: Trigger,
     pub(super) rule: RuleId,
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Because {
+pub(super) enum Trigger {
     /// An external command.
     Command,
     /// The response to the request with this number.
@@ -29,8 +29,8 @@ pub(super) enum Because {
     Timer(&'static str),
 }
 
-impl Why {
-    pub(super) const fn new(now: Millis, because: Because, rule: &'static RuleRef) -> Self {
+impl EventContext {
+    pub(super) const fn new(now: Millis, because: Trigger, rule: &'static RuleRef) -> Self {
         Self {
             now,
             because,
@@ -38,10 +38,10 @@ impl Why {
         }
     }
 
-    pub(super) const fn outside(now: Millis) -> Self {
+    pub(super) const fn external(now: Millis) -> Self {
         Self {
             now,
-            because: Because::Command,
+            because: Trigger::Command,
             rule: RuleId::Outside,
         }
     }
@@ -49,8 +49,8 @@ impl Why {
 
 impl Consumer {
     /// Drains the error responses received.
-    pub(in crate::client) fn take_refusals(&mut self) -> Vec<Refusal> {
-        std::mem::take(&mut self.refusals)
+    pub(in crate::client) fn take_error_responses(&mut self) -> Vec<ErrorResponse> {
+        std::mem::take(&mut self.error_responses)
     }
 
     /// Drains the consumer's events.
@@ -58,56 +58,65 @@ impl Consumer {
         std::mem::take(&mut self.events)
     }
 
-    pub(super) fn tell(&mut self, why: Why, what: EventKind) {
+    pub(super) fn emit(&mut self, context: EventContext, what: EventKind) {
         self.events.push(Event {
-            at: why.now,
+            at: context.now,
             broker: None,
             client: Some(self.id.clone()),
             group: Some(self.settings.group.clone()),
             what,
-            because: match why.because {
-                Because::Command => Cause::Command,
-                Because::Answer(number) => Cause::Request {
+            because: match context.because {
+                Trigger::Command => Cause::Command,
+                Trigger::Answer(number) => Cause::Request {
                     request: request_name(&self.id, number),
                 },
-                Because::Join => Cause::Join,
-                Because::Timer(timer) => Cause::Timer { timer },
+                Trigger::Join => Cause::Join,
+                Trigger::Timer(timer) => Cause::Timer { timer },
             },
-            rule: why.rule,
+            rule: context.rule,
         });
     }
 
-    pub(super) fn tell_given_up(&mut self, why: Why, given_up: Vec<Partition>) {
-        if !given_up.is_empty() {
-            let partitions = named(&given_up);
-            self.tell(why, EventKind::PartitionsGivenUp { partitions });
+    pub(super) fn emit_revoked(&mut self, context: EventContext, revoked: Vec<Partition>) {
+        if !revoked.is_empty() {
+            let partitions = event_partitions(&revoked);
+            self.emit(context, EventKind::PartitionsGivenUp { partitions });
         }
     }
 
     /// Records a response's error, if any, and emits an event unless it repeats the previous one.
-    pub(super) fn hear(&mut self, rpc: &'static str, refusal: Option<Refusal>, why: Why) {
-        let Some(refusal) = refusal else {
+    pub(super) fn record_response(
+        &mut self,
+        rpc: &'static str,
+        error_response: Option<ErrorResponse>,
+        context: EventContext,
+    ) {
+        let Some(error_response) = error_response else {
             // A successful heartbeat does not clear another API's error.
-            let stands = |known: &Refusal| rpc == "Heartbeat" && known.request != rpc;
-            self.refused = self.refused.take().filter(stands);
+            let still_applies = |known: &ErrorResponse| rpc == "Heartbeat" && known.request != rpc;
+            self.last_error_response = self.last_error_response.take().filter(still_applies);
             return;
         };
-        if self.refused.as_ref() != Some(&refusal) {
-            let (by, api, error) = (refusal.broker.clone(), refusal.request, refusal.error);
-            let is_call = error == ErrorCode::RebalanceInProgress.as_str();
-            let what = match is_call {
+        if self.last_error_response.as_ref() != Some(&error_response) {
+            let (by, api, error) = (
+                error_response.broker.clone(),
+                error_response.request,
+                error_response.error,
+            );
+            let is_rebalance = error == ErrorCode::RebalanceInProgress.as_str();
+            let what = match is_rebalance {
                 true => EventKind::ClientCalled { by, api },
                 false => EventKind::ClientRefused { by, api, error },
             };
-            self.tell(why, what);
-            self.refused = Some(refusal.clone());
+            self.emit(context, what);
+            self.last_error_response = Some(error_response.clone());
         }
-        self.refusals.push(refusal);
+        self.error_responses.push(error_response);
     }
 }
 
 /// Converts partitions to the form used in events.
-pub(super) fn named(partitions: &[Partition]) -> Vec<PartitionOffset> {
+pub(super) fn event_partitions(partitions: &[Partition]) -> Vec<PartitionOffset> {
     let partitions = partitions.iter();
     let named = partitions.map(|partition| PartitionOffset {
         topic: partition.topic.clone(),

@@ -1,8 +1,8 @@
 //! Closing, crashing, pausing and resuming a consumer.
 
-use super::events::{Because, Why};
-use super::requests::Post;
-use super::{Consumer, End, Pause};
+use super::events::{EventContext, Trigger};
+use super::requests::OutboundRequest;
+use super::{Consumer, Pause, Termination};
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
 use crate::protocol::event::EventKind;
@@ -13,35 +13,35 @@ impl Consumer {
     pub(in crate::client) fn stop(
         &mut self,
         leaves: Option<bool>,
-        around: &ClusterMetadata<'_>,
-    ) -> Vec<Post> {
-        let (now, mut posts) = (around.now, Vec::new());
-        if !self.is_still() {
-            posts.extend(self.abort(around));
+        cluster: &ClusterMetadata<'_>,
+    ) -> Vec<OutboundRequest> {
+        let (now, mut outbox) = (cluster.now, Vec::new());
+        if !self.is_inactive() {
+            outbox.extend(self.abort(cluster));
             if self.settings.auto_commit_interval_ms.is_some() {
-                posts.extend(self.store(None, now));
+                outbox.extend(self.commit(None, now));
             }
             if leaves.unwrap_or(self.settings.instance.is_none()) {
-                posts.extend(self.leave(Why::new(now, Because::Command, rules::LEAVES)));
+                outbox.extend(self.leave(EventContext::new(now, Trigger::Command, rules::LEAVES)));
             }
         }
         self.crash(now);
-        posts
+        outbox
     }
 
     /// Terminates the consumer without committing or leaving the group.
     pub(in crate::client) fn crash(&mut self, now: Millis) {
-        self.end(End::Dead, Why::outside(now));
+        self.terminate(Termination::Dead, EventContext::external(now));
     }
 
     /// Pauses the process or its poll loop.
     pub(in crate::client) fn pause(&mut self, what: Pause, now: Millis) {
-        self.held.hold_on(now);
+        self.held.pause(now);
         if self.pause.is_none() {
             self.polls_since = self.last_poll(now);
         }
         self.pause = Some(what);
-        self.tell(Why::outside(now), EventKind::ClientPaused);
+        self.emit(EventContext::external(now), EventKind::ClientPaused);
     }
 
     /// Resumes the consumer. A paused poll loop polls immediately.
@@ -49,19 +49,19 @@ impl Consumer {
         if self.pause.take() == Some(Pause::Poll) {
             self.polls_since = now;
         }
-        self.held.go_on(now);
-        self.tell(Why::outside(now), EventKind::ClientResumed);
+        self.held.resume(now);
+        self.emit(EventContext::external(now), EventKind::ClientResumed);
     }
 
-    pub(super) fn end(&mut self, end: End, why: Why) {
+    pub(super) fn terminate(&mut self, end: Termination, context: EventContext) {
         self.abandon();
-        self.give_up(why);
+        self.revoke_all(context);
         if self.end.replace(end) != Some(end) {
-            self.tell(
-                why,
+            self.emit(
+                context,
                 match end {
-                    End::Fenced => EventKind::ClientFenced,
-                    End::Dead => EventKind::ClientEnded,
+                    Termination::Fenced => EventKind::ClientFenced,
+                    Termination::Dead => EventKind::ClientEnded,
                 },
             );
         }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::events::{Because, Why, named};
-use super::requests::{Asked, Post};
-use super::{Consumer, End, NO_GENERATION, Next, interval};
+use super::events::{EventContext, Trigger, event_partitions};
+use super::requests::{OutboundRequest, RequestPurpose};
+use super::{Consumer, NO_GENERATION, RebalanceStep, Termination, interval};
 use crate::assignor::{Assignor, Partition, user_data};
 use crate::base::time::Millis;
 use crate::client::leader::assignments;
@@ -16,26 +16,26 @@ use crate::protocol::event::EventKind;
 impl Consumer {
     /// Builds a JoinGroup request. First revokes all partitions, unless every configured assignor
     /// is cooperative.
-    pub(super) fn join(&mut self, around: &ClusterMetadata<'_>) -> Request {
+    pub(super) fn join_request(&mut self, cluster: &ClusterMetadata<'_>) -> Request {
         self.joining = true;
         let subscribed = self.subscription();
         let stays = self.is_cooperative() && self.generation > NO_GENERATION;
-        let given_up = self
+        let revoked = self
             .held
             .keep(|partition| stays && subscribed.contains(&partition.topic));
-        let why = Why::new(around.now, Because::Join, rules::REJOINS);
-        self.tell_given_up(why, given_up);
+        let context = EventContext::new(cluster.now, Trigger::Join, rules::REJOINS);
+        self.emit_revoked(context, revoked);
         self.subscribed.clone_from(&subscribed);
-        self.learn(subscribed.iter().map(|topic| &**topic), around);
+        self.refresh_if_unknown(subscribed.iter().map(|topic| &**topic), cluster);
         let protocols = self.settings.assignors.iter().map(|assignor| {
-            let (given, generation) = match &self.given {
-                Some((given, generation)) => (Some(given.as_slice()), *generation),
+            let (assigned, generation) = match &self.last_assignment {
+                Some((assigned, generation)) => (Some(assigned.as_slice()), *generation),
                 None => (None, NO_GENERATION),
             };
             let subscription = Subscription {
                 version: 3,
                 topics: self.subscribed.iter().map(ToString::to_string).collect(),
-                user_data: user_data(*assignor, given, generation),
+                user_data: user_data(*assignor, assigned, generation),
                 owned_partitions: self.held.by_topic(),
                 generation_id: self.generation,
                 rack_id: None,
@@ -58,45 +58,50 @@ impl Consumer {
     }
 
     /// Handles a successful JoinGroup response. The leader computes the assignment.
-    pub(super) fn joined(&mut self, joined: &Joined, around: &ClusterMetadata<'_>, why: Why) {
+    pub(super) fn on_join_response(
+        &mut self,
+        joined: &Joined,
+        cluster: &ClusterMetadata<'_>,
+        context: EventContext,
+    ) {
         self.joining = false;
-        self.is_flushed = false;
+        self.pre_join_commit_done = false;
         self.member_id = joined.member_id.clone();
         self.generation = joined.generation_id;
-        self.heartbeat_at = around.now + interval(self.settings.heartbeat_interval_ms);
-        self.counted = None;
+        self.heartbeat_at = cluster.now + interval(self.settings.heartbeat_interval_ms);
+        self.assigned_partition_counts = None;
         self.protocol = joined.protocol_name.clone().unwrap_or_default();
         let leads = joined.leader == joined.member_id;
         let generation = self.generation;
-        self.tell(why, EventKind::ClientJoined { generation, leads });
+        self.emit(context, EventKind::ClientJoined { generation, leads });
         let Some(assignor) = Assignor::from_name(&self.protocol) else {
             // Java's `poll` throws if no assignor has the selected name.
-            return self.end(End::Dead, why);
+            return self.terminate(Termination::Dead, context);
         };
         if !leads {
-            self.next = Next::Sync(Vec::new());
+            self.next = RebalanceStep::Sync(Vec::new());
             return;
         }
         let members = joined.members.iter();
         let subscriptions =
             members.filter_map(|member| Subscription::decode(&member.metadata).ok());
         let read: Vec<String> = subscriptions.flat_map(|one| one.topics).collect();
-        self.learn(read.iter().map(String::as_str), around);
+        self.refresh_if_unknown(read.iter().map(String::as_str), cluster);
         let read: Vec<Arc<str>> = read.into_iter().map(Arc::from).collect();
-        self.counted = Some(self.count(read.iter().chain(&self.subscribed)));
+        self.assigned_partition_counts = Some(self.count(read.iter().chain(&self.subscribed)));
         let assigned = if joined.skip_assignment {
             Ok(Vec::new())
         } else {
             assignments(assignor, joined, &self.topics)
         };
         match assigned {
-            Ok(assigned) => self.next = Next::Sync(assigned),
+            Ok(assigned) => self.next = RebalanceStep::Sync(assigned),
             // Java's `poll` propagates the assignor's exception.
-            Err(_) => self.end(End::Dead, why),
+            Err(_) => self.terminate(Termination::Dead, context),
         }
     }
 
-    pub(super) fn sync(&self, assignments: Vec<(Arc<str>, Bytes)>) -> Request {
+    pub(super) fn sync_request(&self, assignments: Vec<(Arc<str>, Bytes)>) -> Request {
         Request::SyncGroup(api::SyncGroup {
             group_id: self.settings.group.clone(),
             who: self.identity(),
@@ -107,66 +112,66 @@ impl Consumer {
     }
 
     /// Applies the assignment from a successful SyncGroup response.
-    pub(super) fn synced(&mut self, assignment: &[u8], why: Why) {
+    pub(super) fn on_sync_response(&mut self, assignment: &[u8], context: EventContext) {
         self.rebalances += 1;
-        self.heartbeat_at = why.now + interval(self.settings.heartbeat_interval_ms);
+        self.heartbeat_at = context.now + interval(self.settings.heartbeat_interval_ms);
         self.commit_at =
-            why.now + interval(self.settings.auto_commit_interval_ms.unwrap_or_default());
+            context.now + interval(self.settings.auto_commit_interval_ms.unwrap_or_default());
         let assignment = Assignment::decode(assignment);
         let partitions = assignment.map_or(Vec::new(), |assignment| assignment.partitions);
-        let given = partitions
+        let assigned = partitions
             .into_iter()
             .flat_map(|(topic, partitions)| Partition::of_topic(Arc::from(topic), partitions));
-        let given: Vec<Partition> = given.collect();
-        let given_up = self.held.replace(&given);
-        let gives_up = !given_up.is_empty();
-        self.tell_given_up(why, given_up);
-        let partitions = named(&given);
-        self.tell(why, EventKind::ClientAssigned { partitions });
-        self.given = Some((given, self.generation));
+        let assigned: Vec<Partition> = assigned.collect();
+        let revoked = self.held.replace(&assigned);
+        let revokes = !revoked.is_empty();
+        self.emit_revoked(context, revoked);
+        let partitions = event_partitions(&assigned);
+        self.emit(context, EventKind::ClientAssigned { partitions });
+        self.last_assignment = Some((assigned, self.generation));
         // A cooperative consumer rejoins so that a second rebalance can assign the revoked
         // partitions.
-        self.next = match self.is_outdated() || (gives_up && self.is_cooperative()) {
-            true => Next::Join,
-            false => Next::Nothing,
+        self.next = match self.is_outdated() || (revokes && self.is_cooperative()) {
+            true => RebalanceStep::Join,
+            false => RebalanceStep::Idle,
         };
     }
 
-    pub(super) fn leave(&mut self, why: Why) -> Option<Post> {
+    pub(super) fn leave(&mut self, context: EventContext) -> Option<OutboundRequest> {
         let is_known = !self.member_id.is_empty();
         let coordinator = self.coordinator.clone().filter(|_| is_known)?;
-        self.tell(why, EventKind::ClientLeft);
+        self.emit(context, EventKind::ClientLeft);
         let member = (self.member_id.clone(), self.settings.instance.clone());
         let leave = Request::LeaveGroup(api::LeaveGroup {
             group_id: self.settings.group.clone(),
             members: vec![member],
         });
-        Some(self.ask(why.now, &coordinator, leave, Asked::Leave))
+        Some(self.send(context.now, &coordinator, leave, RequestPurpose::Leave))
     }
 
     /// Resets the membership after `max.poll.interval.ms`. Only a dynamic member sends LeaveGroup.
-    pub(super) fn lose_place_by_poll(&mut self, now: Millis) -> Option<Post> {
-        let why = Why::new(now, Because::Timer("max-poll-interval"), rules::LEAVES);
-        let post = match self.settings.instance {
+    pub(super) fn on_poll_timeout(&mut self, now: Millis) -> Option<OutboundRequest> {
+        let context = EventContext::new(now, Trigger::Timer("max-poll-interval"), rules::LEAVES);
+        let outbound = match self.settings.instance {
             Some(_) => {
-                self.tell(why, EventKind::ClientLeft);
+                self.emit(context, EventKind::ClientLeft);
                 None
             }
-            None => self.leave(why),
+            None => self.leave(context),
         };
-        self.forget_place();
-        post
+        self.reset_membership();
+        outbound
     }
 
-    pub(super) fn forget_place(&mut self) {
+    pub(super) fn reset_membership(&mut self) {
         self.member_id = Arc::default();
         self.generation = NO_GENERATION;
-        self.next = Next::Join;
+        self.next = RebalanceStep::Join;
     }
 
-    pub(super) fn give_up(&mut self, why: Why) {
-        let given_up = self.held.keep(|_| false);
-        self.tell_given_up(why, given_up);
+    pub(super) fn revoke_all(&mut self, context: EventContext) {
+        let revoked = self.held.keep(|_| false);
+        self.emit_revoked(context, revoked);
     }
 
     pub(super) fn identity(&self) -> Identity {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::events::{Because, Why};
-use super::{Consumer, Next, interval};
+use super::events::{EventContext, Trigger};
+use super::{Consumer, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, Topics, rules};
@@ -14,8 +14,8 @@ impl Consumer {
     /// Sets the subscription. If it changed, the consumer rejoins at its next poll.
     pub(in crate::client) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
         if !is_same_set(&self.subscription(), &topics) {
-            self.next = Next::Join;
-            self.tell(Why::outside(now), EventKind::ClientSubscribed);
+            self.next = RebalanceStep::Join;
+            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
         }
         self.settings.topics = Some(topics);
     }
@@ -43,22 +43,24 @@ impl Consumer {
     }
 
     /// Refreshes topic metadata once it is older than `metadata.max.age.ms`.
-    pub(super) fn refresh(&mut self, around: &ClusterMetadata<'_>) {
-        if around.now < self.refresh_at {
+    pub(super) fn refresh(&mut self, cluster: &ClusterMetadata<'_>) {
+        if cluster.now < self.refresh_at {
             return;
         }
-        self.refresh_at = around.now + interval(self.settings.metadata_max_age_ms);
-        self.see_topics(around, Because::Timer("metadata"));
-        if matches!(self.next, Next::Nothing) && self.is_outdated() {
-            self.next = Next::Join;
+        self.refresh_at = cluster.now + interval(self.settings.metadata_max_age_ms);
+        self.update_metadata(cluster, Trigger::Timer("metadata"));
+        if matches!(self.next, RebalanceStep::Idle) && self.is_outdated() {
+            self.next = RebalanceStep::Join;
         }
     }
 
     /// Returns whether the subscription or, on the leader, the partition counts have changed since
     /// the last join.
     pub(super) fn is_outdated(&self) -> bool {
-        let counted = self.counted.as_ref();
-        let differs = counted.is_some_and(|counted| *counted != self.count(counted.keys()));
+        let assigned_partition_counts = self.assigned_partition_counts.as_ref();
+        let differs = assigned_partition_counts.is_some_and(|assigned_partition_counts| {
+            *assigned_partition_counts != self.count(assigned_partition_counts.keys())
+        });
         differs || !is_same_set(&self.subscription(), &self.subscribed)
     }
 
@@ -68,21 +70,21 @@ impl Consumer {
     }
 
     /// Refreshes topic metadata immediately if any of `topics` is unknown.
-    pub(super) fn learn<'t>(
+    pub(super) fn refresh_if_unknown<'t>(
         &mut self,
         mut topics: impl Iterator<Item = &'t str>,
-        around: &ClusterMetadata<'_>,
+        cluster: &ClusterMetadata<'_>,
     ) {
         if topics.any(|topic| !self.topics.contains_key(topic)) {
-            self.see_topics(around, Because::Join);
+            self.update_metadata(cluster, Trigger::Join);
         }
     }
 
-    fn see_topics(&mut self, around: &ClusterMetadata<'_>, because: Because) {
-        if self.topics != *around.topics {
-            self.topics = around.topics.clone();
-            let why = Why::new(around.now, because, rules::SEES_TOPICS);
-            self.tell(why, EventKind::TopicsSeen);
+    fn update_metadata(&mut self, cluster: &ClusterMetadata<'_>, because: Trigger) {
+        if self.topics != *cluster.topics {
+            self.topics = cluster.topics.clone();
+            let context = EventContext::new(cluster.now, because, rules::SEES_TOPICS);
+            self.emit(context, EventKind::TopicsSeen);
         }
     }
 }

@@ -16,12 +16,12 @@ mod settings;
 
 use std::sync::Arc;
 
-use self::events::Why;
+use self::events::EventContext;
 pub(super) use self::producer::Producer;
-use self::requests::Open;
-pub(super) use self::requests::Post;
+use self::requests::InFlightRequest;
+pub(super) use self::requests::OutboundRequest;
 pub use self::settings::Settings;
-use super::bill::Refusal;
+use super::impact::ErrorResponse;
 use super::positions::Positions;
 use super::{ClusterMetadata, Topics};
 use crate::assignor::Partition;
@@ -34,7 +34,7 @@ use crate::protocol::event::{Event, EventKind};
 pub struct Consumer {
     id: Arc<str>,
     settings: Settings,
-    end: Option<End>,
+    end: Option<Termination>,
     pause: Option<Pause>,
     /// The virtual time from which poll intervals are counted. While paused, the time of the last
     /// poll.
@@ -43,18 +43,18 @@ pub struct Consumer {
     refresh_at: Millis,
     coordinator: Option<Arc<str>>,
     /// Whether the consumer has ever found a coordinator, and so knows all brokers.
-    has_found: bool,
+    is_bootstrapped: bool,
     /// The broker that failed to respond to the last FindCoordinator.
-    deaf: Option<Arc<str>>,
+    unresponsive_broker: Option<Arc<str>>,
     member_id: Arc<str>,
     generation: i32,
     /// The protocol selected for the current generation.
     protocol: Arc<str>,
-    next: Next,
+    next: RebalanceStep,
     /// Whether a join is in progress, which suspends heartbeats.
     joining: bool,
     /// Whether the commit that precedes the next join is done.
-    is_flushed: bool,
+    pre_join_commit_done: bool,
     /// The virtual time at which the retry backoff ends.
     retry_at: Millis,
     heartbeat_at: Millis,
@@ -62,11 +62,11 @@ pub struct Consumer {
     held: Positions,
     producer: Option<Box<Producer>>,
     /// Explicit commits to retry once a coordinator is available.
-    unstored: Vec<Vec<(Partition, i64)>>,
+    unsent_commits: Vec<Vec<(Partition, i64)>>,
     /// The last assignment and its generation, which sticky assignors remember.
-    given: Option<(Vec<Partition>, i32)>,
+    last_assignment: Option<(Vec<Partition>, i32)>,
     /// On the group leader, the partition counts used for the current assignment.
-    counted: Option<Topics>,
+    assigned_partition_counts: Option<Topics>,
     /// The subscription in the last JoinGroup request.
     subscribed: Vec<Arc<str>>,
     rebalances: u32,
@@ -74,18 +74,18 @@ pub struct Consumer {
     /// The number of requests sent. It continues across restarts, so that late responses to an
     /// earlier process are ignored.
     requests: u64,
-    open: Vec<Open>,
+    in_flight: Vec<InFlightRequest>,
     /// Error responses that have not been drained yet.
-    refusals: Vec<Refusal>,
+    error_responses: Vec<ErrorResponse>,
     /// The last error response, until a request succeeds. Suppresses repeated events.
-    refused: Option<Refusal>,
+    last_error_response: Option<ErrorResponse>,
     /// Events that have not been drained yet.
     events: Vec<Event>,
 }
 
 /// Why a consumer terminated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum Termination {
     /// Another process took the instance id or transactional id, which terminated the consumer.
     Fenced,
     /// The consumer closed, crashed or hit a fatal error.
@@ -135,9 +135,9 @@ pub enum Pause {
 
 /// The consumer's next step in the rebalance protocol.
 #[derive(Clone, Debug)]
-enum Next {
+enum RebalanceStep {
     /// No rebalance is in progress.
-    Nothing,
+    Idle,
     /// Send JoinGroup at the next poll.
     Join,
     /// Send SyncGroup. On the leader, this holds all members' assignments.
@@ -151,44 +151,44 @@ impl Consumer {
         settings: Settings,
         producer: Option<Producer>,
         former: Option<&Self>,
-        around: &ClusterMetadata<'_>,
+        cluster: &ClusterMetadata<'_>,
     ) -> Self {
-        let now = around.now;
+        let now = cluster.now;
         let mut started = Self {
             id,
             end: None,
             pause: None,
             polls_since: now,
-            topics: around.topics.clone(),
+            topics: cluster.topics.clone(),
             refresh_at: now + interval(settings.metadata_max_age_ms),
             coordinator: None,
-            has_found: false,
-            deaf: None,
+            is_bootstrapped: false,
+            unresponsive_broker: None,
             member_id: Arc::default(),
             generation: NO_GENERATION,
             protocol: Arc::default(),
-            next: Next::Join,
+            next: RebalanceStep::Join,
             joining: false,
-            is_flushed: false,
+            pre_join_commit_done: false,
             retry_at: now,
             heartbeat_at: now,
             commit_at: now + Millis::from(settings.auto_commit_interval_ms.unwrap_or_default()),
             held: Positions::new(settings.records_per_second),
             producer: producer.map(Box::new),
-            unstored: Vec::new(),
-            given: None,
-            counted: None,
+            unsent_commits: Vec::new(),
+            last_assignment: None,
+            assigned_partition_counts: None,
             subscribed: Vec::new(),
             rebalances: 0,
             last_error: None,
             requests: former.map_or(0, |former| former.requests),
-            open: Vec::new(),
-            refusals: Vec::new(),
-            refused: None,
+            in_flight: Vec::new(),
+            error_responses: Vec::new(),
+            last_error_response: None,
             events: Vec::new(),
             settings,
         };
-        started.tell(Why::outside(now), EventKind::ClientStarted);
+        started.emit(EventContext::external(now), EventKind::ClientStarted);
         started
     }
 
@@ -202,11 +202,11 @@ impl Consumer {
     #[must_use]
     pub const fn state(&self) -> State {
         match (self.end, self.pause, &self.coordinator, &self.next) {
-            (Some(End::Fenced), ..) => State::Fenced,
-            (Some(End::Dead), ..) => State::Dead,
+            (Some(Termination::Fenced), ..) => State::Fenced,
+            (Some(Termination::Dead), ..) => State::Dead,
             (_, Some(_), ..) => State::Paused,
             (_, _, None, _) => State::Rediscovering,
-            (_, _, _, Next::Nothing) => State::Stable,
+            (_, _, _, RebalanceStep::Idle) => State::Stable,
             _ => State::Rebalancing,
         }
     }
@@ -263,4 +263,4 @@ fn interval(ms: u32) -> Millis {
 const NO_GENERATION: i32 = -1;
 
 /// `retry.backoff.ms`.
-const RETRY_MS: Millis = 100;
+const RETRY_BACKOFF_MS: Millis = 100;

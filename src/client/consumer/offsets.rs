@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::requests::{Asked, Post};
-use super::{Consumer, Next, RETRY_MS};
+use super::requests::{OutboundRequest, RequestPurpose};
+use super::{Consumer, RETRY_BACKOFF_MS, RebalanceStep};
 use crate::assignor::Partition;
 use crate::base::collect::grouped;
 use crate::base::time::Millis;
@@ -11,47 +11,47 @@ use crate::protocol::api::{self, CommittedOffset, FetchedGroup, Request};
 
 impl Consumer {
     /// Commits `offsets`, or else the current positions, if the consumer is an active group member.
-    pub(in crate::client) fn store(
+    pub(in crate::client) fn commit(
         &mut self,
         offsets: Option<Vec<(Partition, i64)>>,
         now: Millis,
-    ) -> Option<Post> {
-        let is_stable = self.beats() && !matches!(self.next, Next::Sync(_));
+    ) -> Option<OutboundRequest> {
+        let is_stable = self.sends_heartbeats() && !matches!(self.next, RebalanceStep::Sync(_));
         let is_auto = offsets.is_none();
         let offsets = offsets.unwrap_or_else(|| self.held.offsets(now));
-        if !is_stable || self.is_still() || offsets.is_empty() {
-            self.is_flushed = true;
+        if !is_stable || self.is_inactive() || offsets.is_empty() {
+            self.pre_join_commit_done = true;
             return None;
         }
-        let asked = match is_auto {
-            true => Asked::AutoCommit(offsets.clone()),
-            false => Asked::Commit(offsets.clone()),
+        let purpose = match is_auto {
+            true => RequestPurpose::AutoCommit(offsets.clone()),
+            false => RequestPurpose::Commit(offsets.clone()),
         };
         let Some(coordinator) = self.coordinator.clone() else {
-            self.keep_for_later(&asked, now);
+            self.retry_commit(&purpose, now);
             return None;
         };
-        let commit = self.commit(&offsets);
-        Some(self.ask(now, &coordinator, commit, asked))
+        let commit = self.commit_request(&offsets);
+        Some(self.send(now, &coordinator, commit, purpose))
     }
 
     /// Returns whether a commit of the current positions is in flight.
-    pub(super) fn flushes(&self) -> bool {
-        let mut open = self.open.iter();
-        open.any(|open| matches!(open.asked, Asked::AutoCommit(_)))
+    pub(super) fn awaits_auto_commit(&self) -> bool {
+        let mut in_flight = self.in_flight.iter();
+        in_flight.any(|in_flight| matches!(in_flight.purpose, RequestPurpose::AutoCommit(_)))
     }
 
     /// Schedules a retry of a failed commit. An explicit commit keeps its offsets; an auto-commit
     /// uses the positions at the time of the retry.
-    pub(super) fn keep_for_later(&mut self, asked: &Asked, now: Millis) {
-        match asked {
-            Asked::Commit(offsets) => self.unstored.push(offsets.clone()),
-            Asked::AutoCommit(_) => self.commit_at = now + RETRY_MS,
+    pub(super) fn retry_commit(&mut self, purpose: &RequestPurpose, now: Millis) {
+        match purpose {
+            RequestPurpose::Commit(offsets) => self.unsent_commits.push(offsets.clone()),
+            RequestPurpose::AutoCommit(_) => self.commit_at = now + RETRY_BACKOFF_MS,
             _ => {}
         }
     }
 
-    fn commit(&self, offsets: &[(Partition, i64)]) -> Request {
+    fn commit_request(&self, offsets: &[(Partition, i64)]) -> Request {
         Request::OffsetCommit(api::OffsetCommit {
             group_id: self.settings.group.clone(),
             who: self.identity(),
@@ -60,7 +60,7 @@ impl Consumer {
         })
     }
 
-    pub(super) fn fetch(&self, unknown: &[Partition]) -> Request {
+    pub(super) fn fetch_request(&self, unknown: &[Partition]) -> Request {
         let topics = grouped(unknown.iter().map(|one| (one.topic.clone(), one.partition)));
         let topics = topics
             .into_iter()

@@ -1,127 +1,129 @@
 //! The poll loop: what a consumer does at a given time, and when it next has work.
 
-use super::requests::{Asked, Post};
-use super::{Consumer, Next, Pause, interval};
+use super::requests::{OutboundRequest, RequestPurpose};
+use super::{Consumer, Pause, RebalanceStep, interval};
 use crate::base::time::Millis;
 use crate::client::ClusterMetadata;
 use crate::protocol::api::{self, Request};
 
 impl Consumer {
     /// Runs everything that is due and returns the requests to send.
-    pub(in crate::client) fn act(&mut self, around: &ClusterMetadata<'_>) -> Vec<Post> {
-        let now = around.now;
-        let mut posts = Vec::new();
-        if self.is_still() {
-            posts.extend(self.transact(around));
-            return posts;
+    pub(in crate::client) fn act(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
+        let now = cluster.now;
+        let mut outbox = Vec::new();
+        if self.is_inactive() {
+            outbox.extend(self.transact(cluster));
+            return outbox;
         }
-        self.give_up_waiting(now);
-        self.refresh(around);
-        if self.is_away(now) {
-            posts.extend(self.lose_place_by_poll(now));
+        self.expire_requests(now);
+        self.refresh(cluster);
+        if self.poll_deadline_passed(now) {
+            outbox.extend(self.on_poll_timeout(now));
         }
         let Some(coordinator) = self.coordinator.clone() else {
-            posts.extend(self.find(around));
-            return posts;
+            outbox.extend(self.find_coordinator(cluster));
+            return outbox;
         };
-        let joins = self.joins(now);
-        if now >= self.heartbeat_at && self.beats() && !joins {
+        let should_join = self.should_join(now);
+        if now >= self.heartbeat_at && self.sends_heartbeats() && !should_join {
             self.heartbeat_at = now + interval(self.settings.heartbeat_interval_ms);
             let heartbeat = Request::Heartbeat(api::Heartbeat {
                 group_id: self.settings.group.clone(),
                 who: self.identity(),
             });
-            posts.push(self.ask(now, &coordinator, heartbeat, Asked::Heartbeat));
+            outbox.push(self.send(now, &coordinator, heartbeat, RequestPurpose::Heartbeat));
         }
         if now >= self.retry_at {
-            for offsets in std::mem::take(&mut self.unstored) {
-                posts.extend(self.store(Some(offsets), now));
+            for offsets in std::mem::take(&mut self.unsent_commits) {
+                outbox.extend(self.commit(Some(offsets), now));
             }
         }
-        let is_due = now >= self.commit_at || (joins && !self.is_flushed);
+        let is_due = now >= self.commit_at || (should_join && !self.pre_join_commit_done);
         if let Some(ms) = self.settings.auto_commit_interval_ms
             && is_due
             && self.polls(now)
-            && !self.flushes()
+            && !self.awaits_auto_commit()
         {
             self.commit_at = now + interval(ms);
-            posts.extend(self.store(None, now));
+            outbox.extend(self.commit(None, now));
         }
         // Joining can revoke partitions, so wait until their positions are committed.
-        if joins && !self.flushes() {
-            let join = self.join(around);
-            posts.push(self.ask(now, &coordinator, join, Asked::Join));
-        } else if let (Next::Sync(assignments), true, true) =
-            (&self.next, self.is_free(now), self.pause.is_none())
+        if should_join && !self.awaits_auto_commit() {
+            let join = self.join_request(cluster);
+            outbox.push(self.send(now, &coordinator, join, RequestPurpose::Join));
+        } else if let (RebalanceStep::Sync(assignments), true, true) =
+            (&self.next, self.can_rebalance(now), self.pause.is_none())
         {
-            let sync = self.sync(assignments.clone());
-            posts.push(self.ask(now, &coordinator, sync, Asked::Sync));
+            let sync = self.sync_request(assignments.clone());
+            outbox.push(self.send(now, &coordinator, sync, RequestPurpose::Sync));
         }
         let unknown = self.held.unknown();
-        if !unknown.is_empty() && now >= self.retry_at && !self.awaits(&Asked::Offsets) {
-            let fetch = self.fetch(&unknown);
-            posts.push(self.ask(now, &coordinator, fetch, Asked::Offsets));
+        if !unknown.is_empty() && now >= self.retry_at && !self.awaits(&RequestPurpose::Offsets) {
+            let fetch = self.fetch_request(&unknown);
+            outbox.push(self.send(now, &coordinator, fetch, RequestPurpose::Offsets));
         }
-        posts.extend(self.transact(around));
-        posts
+        outbox.extend(self.transact(cluster));
+        outbox
     }
 
     /// Returns when the consumer next has work, if ever. Calling [`Consumer::act`] at that time
     /// moves the deadline forward.
     pub(in crate::client) fn due(&self, now: Millis) -> Option<Millis> {
-        if self.is_still() {
-            return self.transacts_at(now);
+        if self.is_inactive() {
+            return self.next_transaction_time(now);
         }
         let mut due = vec![self.refresh_at];
-        due.extend(self.open.iter().map(|open| open.expires));
-        if self.beats() {
-            due.extend(self.away_at(now));
+        due.extend(self.in_flight.iter().map(|in_flight| in_flight.expires));
+        if self.sends_heartbeats() {
+            due.extend(self.poll_deadline(now));
         }
         if self.coordinator.is_none() {
-            if !self.awaits(&Asked::Coordinator) {
+            if !self.awaits(&RequestPurpose::Coordinator) {
                 due.push(self.retry_at);
             }
             return due.into_iter().min();
         }
-        if self.beats() {
+        if self.sends_heartbeats() {
             due.push(self.heartbeat_at);
         }
-        if self.settings.auto_commit_interval_ms.is_some() && !self.flushes() {
+        if self.settings.auto_commit_interval_ms.is_some() && !self.awaits_auto_commit() {
             due.extend(self.next_poll(self.commit_at.max(now)));
         }
-        let is_asking = self.awaits(&Asked::Join) || self.awaits(&Asked::Sync);
+        let is_asking = self.awaits(&RequestPurpose::Join) || self.awaits(&RequestPurpose::Sync);
         match self.next {
-            Next::Join if !is_asking && !self.flushes() => {
+            RebalanceStep::Join if !is_asking && !self.awaits_auto_commit() => {
                 due.extend(self.next_poll(self.retry_at.max(now)))
             }
             // The application stays inside `poll` while it waits for its assignment.
-            Next::Sync(_) if !is_asking && self.pause.is_none() => due.push(self.retry_at),
+            RebalanceStep::Sync(_) if !is_asking && self.pause.is_none() => due.push(self.retry_at),
             _ => {}
         }
-        let fetches = !self.held.unknown().is_empty() && !self.awaits(&Asked::Offsets);
-        if fetches || !self.unstored.is_empty() {
+        let fetches = !self.held.unknown().is_empty() && !self.awaits(&RequestPurpose::Offsets);
+        if fetches || !self.unsent_commits.is_empty() {
             due.push(self.retry_at);
         }
-        due.extend(self.transacts_at(now));
+        due.extend(self.next_transaction_time(now));
         due.into_iter().min()
     }
 
-    pub(super) fn is_still(&self) -> bool {
+    pub(super) fn is_inactive(&self) -> bool {
         self.end.is_some() || self.pause == Some(Pause::Process)
     }
 
     /// Returns whether heartbeats are enabled. They stop while the consumer rejoins.
-    pub(super) fn beats(&self) -> bool {
+    pub(super) fn sends_heartbeats(&self) -> bool {
         self.is_member() && !self.joining
     }
 
     /// Returns whether the retry backoff has ended and no JoinGroup or SyncGroup is in flight.
-    fn is_free(&self, now: Millis) -> bool {
-        now >= self.retry_at && !self.awaits(&Asked::Join) && !self.awaits(&Asked::Sync)
+    fn can_rebalance(&self, now: Millis) -> bool {
+        now >= self.retry_at
+            && !self.awaits(&RequestPurpose::Join)
+            && !self.awaits(&RequestPurpose::Sync)
     }
 
-    fn joins(&self, now: Millis) -> bool {
-        matches!(self.next, Next::Join) && self.is_free(now) && self.polls(now)
+    fn should_join(&self, now: Millis) -> bool {
+        matches!(self.next, RebalanceStep::Join) && self.can_rebalance(now) && self.polls(now)
     }
 
     /// Returns whether the application calls `poll` at `now`.
@@ -158,14 +160,16 @@ impl Consumer {
     }
 
     /// Returns when `max.poll.interval.ms` expires, unless the application polls before then.
-    fn away_at(&self, now: Millis) -> Option<Millis> {
+    fn poll_deadline(&self, now: Millis) -> Option<Millis> {
         let last = self.last_poll(now);
         let end = last + interval(self.settings.max_poll_interval_ms);
         let next = self.next_poll(last + 1);
         next.is_none_or(|next| next > end).then_some(end)
     }
 
-    fn is_away(&self, now: Millis) -> bool {
-        self.beats() && !self.polls(now) && self.away_at(now).is_some_and(|end| now >= end)
+    fn poll_deadline_passed(&self, now: Millis) -> bool {
+        self.sends_heartbeats()
+            && !self.polls(now)
+            && self.poll_deadline(now).is_some_and(|end| now >= end)
     }
 }

@@ -9,10 +9,10 @@
 use std::sync::Arc;
 
 use super::discovery::broker_of;
-use super::events::{Because, Why};
+use super::events::{EventContext, Trigger};
 use super::offsets::topics_of;
-use super::requests::{Asked, Post};
-use super::{Consumer, End, RETRY_MS};
+use super::requests::{OutboundRequest, RequestPurpose};
+use super::{Consumer, RETRY_BACKOFF_MS, Termination};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
@@ -30,10 +30,10 @@ pub(in crate::client) struct Producer {
     id: i64,
     epoch: i16,
     /// Whether the client emulates the transaction coordinator.
-    coordinates: bool,
+    emulates_coordinator: bool,
     /// The transaction coordinator, once discovered. Unused when it is emulated.
     coordinator: Option<Arc<str>>,
-    next: Next,
+    next: TransactionStep,
     /// The earliest virtual time of the next step.
     at: Millis,
     open: Option<Transaction>,
@@ -51,7 +51,7 @@ struct Transaction {
 
 /// The producer's next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Next {
+enum TransactionStep {
     /// Send InitProducerId, which fences earlier instances.
     Init,
     /// Begin a transaction.
@@ -66,18 +66,22 @@ impl Producer {
     /// Creates a producer. The client's index makes an emulated producer id unique.
     pub(in crate::client) fn new(
         transactional_id: Arc<str>,
-        place: u32,
-        around: &ClusterMetadata<'_>,
+        index: u32,
+        cluster: &ClusterMetadata<'_>,
     ) -> Self {
-        let coordinates = around.brokers.markers(&transactional_id).is_some();
+        let emulates_coordinator = cluster.brokers.markers(&transactional_id).is_some();
         Self {
             transactional_id,
-            id: FIRST_ID + i64::from(place),
+            id: FIRST_PRODUCER_ID + i64::from(index),
             epoch: 0,
-            coordinates,
+            emulates_coordinator,
             coordinator: None,
-            next: if coordinates { Next::Begin } else { Next::Init },
-            at: around.now,
+            next: if emulates_coordinator {
+                TransactionStep::Begin
+            } else {
+                TransactionStep::Init
+            },
+            at: cluster.now,
             open: None,
             is_fenced: false,
         }
@@ -90,12 +94,15 @@ impl Producer {
 
     /// Returns when the emulated coordinator, which checks every 10 s, aborts the open transaction.
     fn overdue_at(&self, timeout_ms: u32) -> Option<Millis> {
-        let open = self.open.as_ref().filter(|_| self.coordinates)?;
+        let open = self.open.as_ref().filter(|_| self.emulates_coordinator)?;
         let end = open.since.saturating_add(timeout_ms.into());
-        Some(end.div_ceil(LOOK_MS).saturating_mul(LOOK_MS))
+        Some(
+            end.div_ceil(ABORT_CHECK_INTERVAL_MS)
+                .saturating_mul(ABORT_CHECK_INTERVAL_MS),
+        )
     }
 
-    fn named(&self) -> api::Producer {
+    fn identity(&self) -> api::Producer {
         api::Producer {
             transactional_id: self.transactional_id.clone(),
             producer_id: self.id,
@@ -107,93 +114,97 @@ impl Producer {
 impl Consumer {
     /// Fences this consumer's producer if `next` has its transactional id, and leaves the open
     /// transaction for `next` to abort. Does nothing on kaas, where brokers do the fencing.
-    pub(in crate::client) fn yield_to(&mut self, next: &mut Producer) {
-        let own = self.producer.as_mut().filter(|_| next.coordinates);
+    pub(in crate::client) fn fence_for(&mut self, next: &mut Producer) {
+        let own = self.producer.as_mut().filter(|_| next.emulates_coordinator);
         if let Some(own) = own.filter(|own| own.transactional_id == next.transactional_id) {
             own.is_fenced = true;
             next.id = own.id;
             if let Some(open) = own.open.take() {
                 next.open = Some(open);
-                next.next = Next::End(false);
+                next.next = TransactionStep::End(false);
             }
         }
     }
 
     /// Aborts the open transaction on close, unless it is already ending.
-    pub(super) fn abort(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
+    pub(super) fn abort(&mut self, cluster: &ClusterMetadata<'_>) -> Option<OutboundRequest> {
         let producer = self.producer.as_mut()?;
-        if producer.open.is_none() || matches!(producer.next, Next::End(_)) {
+        if producer.open.is_none() || matches!(producer.next, TransactionStep::End(_)) {
             return None;
         }
-        (producer.next, producer.at) = (Next::End(false), around.now);
-        self.open.retain(|open| open.asked != Asked::Transaction);
-        self.transact(around)
+        (producer.next, producer.at) = (TransactionStep::End(false), cluster.now);
+        self.in_flight
+            .retain(|open| open.purpose != RequestPurpose::Transaction);
+        self.transact(cluster)
     }
 
     /// Drops all requests in flight. A marker that was already sent still ends the transaction.
     pub(super) fn abandon(&mut self) {
-        let awaits = self.awaits(&Asked::Transaction);
+        let awaits = self.awaits(&RequestPurpose::Transaction);
         let producer = self.producer.as_mut().filter(|_| awaits);
-        if let Some(producer) = producer.filter(|own| matches!(own.next, Next::End(_))) {
+        if let Some(producer) = producer.filter(|own| matches!(own.next, TransactionStep::End(_))) {
             producer.open = None;
         }
-        self.open.clear();
+        self.in_flight.clear();
     }
 
     /// Returns the producer's next request, if one is due.
-    pub(super) fn transact(&mut self, around: &ClusterMetadata<'_>) -> Option<Post> {
-        if self.awaits(&Asked::Transaction) {
+    pub(super) fn transact(&mut self, cluster: &ClusterMetadata<'_>) -> Option<OutboundRequest> {
+        if self.awaits(&RequestPurpose::Transaction) {
             return None;
         }
-        let now = around.now;
+        let now = cluster.now;
         let mut producer = self.producer.take()?;
         let is_lost = producer.is_fenced && producer.open.is_none();
         let begins = now >= producer.at && self.transaction(now).is_some();
         let request = match is_lost {
             true => None,
-            false => self.next_request(&mut producer, around),
+            false => self.next_request(&mut producer, cluster),
         };
-        let speaks = begins || producer.next != Next::Begin;
+        let has_request = begins || producer.next != TransactionStep::Begin;
         self.producer = Some(producer);
-        if is_lost && speaks && !self.is_still() {
+        if is_lost && has_request && !self.is_inactive() {
             // A real transaction coordinator would respond with PRODUCER_FENCED.
-            let because = Because::Timer("transaction");
-            self.end(End::Fenced, Why::new(now, because, rules::TRANSACTS));
+            let because = Trigger::Timer("transaction");
+            self.terminate(
+                Termination::Fenced,
+                EventContext::new(now, because, rules::TRANSACTS),
+            );
         }
         let (broker, request) = request?;
         // The application does not consume while it commits.
         if self.busy_since() == Some(now) {
-            self.held.hold_on(now);
+            self.held.pause(now);
         }
-        Some(self.ask(now, &broker, request, Asked::Transaction))
+        Some(self.send(now, &broker, request, RequestPurpose::Transaction))
     }
 
     fn next_request(
         &self,
         producer: &mut Producer,
-        around: &ClusterMetadata<'_>,
+        cluster: &ClusterMetadata<'_>,
     ) -> Option<(Arc<str>, Request)> {
-        let now = around.now;
+        let now = cluster.now;
         let timeout_ms = self.settings.transaction_timeout_ms;
         if producer.overdue_at(timeout_ms).is_some_and(|at| now >= at) {
             producer.is_fenced = true;
-            producer.next = Next::End(false);
+            producer.next = TransactionStep::End(false);
         }
         // While the process is inactive, only the emulated coordinator acts.
-        let is_over = self.is_still() && !(producer.is_fenced && producer.open.is_some());
+        let is_over = self.is_inactive() && !(producer.is_fenced && producer.open.is_some());
         if now < producer.at || is_over {
             return None;
         }
-        if producer.next == Next::Begin {
+        if producer.next == TransactionStep::Begin {
             producer.open = Some(self.transaction(now)?);
-            producer.next = match producer.coordinates {
-                true => Next::CommitOffsets,
-                false => Next::AddOffsets,
+            producer.next = match producer.emulates_coordinator {
+                true => TransactionStep::CommitOffsets,
+                false => TransactionStep::AddOffsets,
             };
         }
         let group = self.settings.group.clone();
         let request = match (producer.next, &producer.open) {
-            (Next::CommitOffsets, Some(open)) => {
+            (TransactionStep::CommitOffsets, Some(open)) => {
                 let commit = Request::TxnOffsetCommit(TxnOffsetCommit {
                     group_id: group,
                     who: open.who.clone(),
@@ -202,10 +213,10 @@ impl Consumer {
                 });
                 return Some((self.coordinator.clone()?, commit));
             }
-            (Next::End(commits), _) if producer.coordinates => {
-                let (partition, leader) = around.brokers.markers(&group)?;
+            (TransactionStep::End(commits), _) if producer.emulates_coordinator => {
+                let (partition, leader) = cluster.brokers.markers(&group)?;
                 let Some(leader) = leader else {
-                    producer.at = now + RETRY_MS;
+                    producer.at = now + RETRY_BACKOFF_MS;
                     return None;
                 };
                 let marker = Marker {
@@ -218,8 +229,10 @@ impl Consumer {
                 };
                 return Some((leader, Request::WriteTxnMarkers(vec![marker])));
             }
-            (Next::AddOffsets, _) => Request::AddOffsetsToTxn(producer.named(), group),
-            (Next::End(commits), _) => Request::EndTxn(producer.named(), commits),
+            (TransactionStep::AddOffsets, _) => {
+                Request::AddOffsetsToTxn(producer.identity(), group)
+            }
+            (TransactionStep::End(commits), _) => Request::EndTxn(producer.identity(), commits),
             _ => Request::InitProducerId(InitProducerId {
                 transactional_id: Some(producer.transactional_id.clone()),
                 transaction_timeout_ms: i32::try_from(timeout_ms).unwrap_or(i32::MAX),
@@ -251,20 +264,22 @@ impl Consumer {
 
     /// Returns whether the consumer has its assignment and no rebalance is pending.
     fn is_settled(&self) -> bool {
-        self.beats() && matches!(self.next, super::Next::Nothing)
+        self.sends_heartbeats() && matches!(self.next, super::RebalanceStep::Idle)
     }
 
     /// Returns when the producer next has work.
-    pub(super) fn transacts_at(&self, now: Millis) -> Option<Millis> {
+    pub(super) fn next_transaction_time(&self, now: Millis) -> Option<Millis> {
         let producer = self.producer.as_ref()?;
-        if self.awaits(&Asked::Transaction) {
+        if self.awaits(&RequestPurpose::Transaction) {
             return None;
         }
         let overdue = producer.overdue_at(self.settings.transaction_timeout_ms);
         let at = match producer.next {
-            _ if self.is_still() => None,
-            Next::Begin if !self.is_settled() || self.held.offsets(now).is_empty() => None,
-            Next::Begin => self.next_poll(producer.at.max(now)),
+            _ if self.is_inactive() => None,
+            TransactionStep::Begin if !self.is_settled() || self.held.offsets(now).is_empty() => {
+                None
+            }
+            TransactionStep::Begin => self.next_poll(producer.at.max(now)),
             _ => Some(producer.at),
         };
         let aborts = producer.is_fenced && producer.open.is_some();
@@ -273,17 +288,17 @@ impl Consumer {
     }
 
     /// Handles the response to one of the producer's requests.
-    pub(super) fn transacted(
+    pub(super) fn on_transaction_response(
         &mut self,
         response: &Response,
-        around: &ClusterMetadata<'_>,
-        why: Why,
+        cluster: &ClusterMetadata<'_>,
+        context: EventContext,
     ) {
         let Some(mut producer) = self.producer.take() else {
             return;
         };
-        let now = around.now;
-        let is_of_group = producer.next == Next::CommitOffsets;
+        let now = cluster.now;
+        let is_group_request = producer.next == TransactionStep::CommitOffsets;
         let mut end = None;
         let error = response.error();
         if error != ErrorCode::None {
@@ -291,73 +306,77 @@ impl Consumer {
         }
         match (response, error) {
             (Response::FindCoordinator(found), _) => {
-                producer.coordinator = broker_of(found, around);
+                producer.coordinator = broker_of(found, cluster);
                 if producer.coordinator.is_none() {
-                    producer.at = now + RETRY_MS;
+                    producer.at = now + RETRY_BACKOFF_MS;
                 }
             }
             (Response::InitProducerId(_, id, epoch), ErrorCode::None) => {
                 (producer.id, producer.epoch) = (*id, *epoch);
-                producer.next = Next::Begin;
+                producer.next = TransactionStep::Begin;
             }
-            (Response::AddOffsetsToTxn(_), ErrorCode::None) => producer.next = Next::CommitOffsets,
-            (Response::TxnOffsetCommit(_), ErrorCode::None) => producer.next = Next::End(true),
+            (Response::AddOffsetsToTxn(_), ErrorCode::None) => {
+                producer.next = TransactionStep::CommitOffsets
+            }
+            (Response::TxnOffsetCommit(_), ErrorCode::None) => {
+                producer.next = TransactionStep::End(true)
+            }
             (Response::Disconnected, _)
             | (_, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable)
             | (_, ErrorCode::NotLeaderOrFollower) => {
                 producer.coordinator = None;
-                producer.at = now + RETRY_MS;
+                producer.at = now + RETRY_BACKOFF_MS;
                 // The producer can notice the coordinator change before the consumer does.
-                if is_of_group && let Some(by) = self.coordinator.take() {
-                    self.tell(why, EventKind::CoordinatorLost { by });
-                    self.retry_at = now + RETRY_MS;
+                if is_group_request && let Some(by) = self.coordinator.take() {
+                    self.emit(context, EventKind::CoordinatorLost { by });
+                    self.retry_at = now + RETRY_BACKOFF_MS;
                 }
             }
             (_, ErrorCode::None) => {
                 if self.pause.is_none() {
-                    self.held.go_on(now);
+                    self.held.resume(now);
                 }
                 if let Some(open) = producer.open.take() {
                     let interval = self.settings.transaction_ms;
                     producer.at = now.max(open.since + Millis::from(interval.max(1)));
                     match producer.next {
-                        Next::End(true) => self.held.stored(&open.offsets),
+                        TransactionStep::End(true) => self.held.record_commit(&open.offsets),
                         // After an abort, the application rewinds to the committed offsets.
-                        _ => self.held.forget(),
+                        _ => self.held.reset(),
                     }
                 }
-                producer.next = Next::Begin;
-                end = producer.is_fenced.then_some(End::Fenced);
+                producer.next = TransactionStep::Begin;
+                end = producer.is_fenced.then_some(Termination::Fenced);
             }
             (
                 _,
                 ErrorCode::ConcurrentTransactions
                 | ErrorCode::CoordinatorLoadInProgress
                 | ErrorCode::UnknownTopicOrPartition,
-            ) => producer.at = now + RETRY_MS,
+            ) => producer.at = now + RETRY_BACKOFF_MS,
             // The coordinator does not know the producer, so EndTxn would fail too.
             (_, ErrorCode::InvalidProducerIdMapping) => {
                 producer.open = None;
-                producer.next = Next::Init;
-                self.held.forget();
+                producer.next = TransactionStep::Init;
+                self.held.reset();
             }
             (
                 _,
                 ErrorCode::UnknownMemberId
                 | ErrorCode::IllegalGeneration
                 | ErrorCode::FencedInstanceId,
-            ) if is_of_group => producer.next = Next::End(false),
-            (_, ErrorCode::ProducerFenced) => end = Some(End::Fenced),
-            _ => end = Some(End::Dead),
+            ) if is_group_request => producer.next = TransactionStep::End(false),
+            (_, ErrorCode::ProducerFenced) => end = Some(Termination::Fenced),
+            _ => end = Some(Termination::Dead),
         }
         self.producer = Some(producer);
         if let Some(end) = end.filter(|_| self.end.is_none()) {
-            self.end(end, why);
+            self.terminate(end, context);
         }
     }
 }
 
 /// The first emulated producer id, above the ids that scenarios use.
-const FIRST_ID: i64 = 1_000;
+const FIRST_PRODUCER_ID: i64 = 1_000;
 /// `transaction.abort.timed.out.transaction.cleanup.interval.ms`.
-const LOOK_MS: Millis = 10_000;
+const ABORT_CHECK_INTERVAL_MS: Millis = 10_000;

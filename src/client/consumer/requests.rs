@@ -2,30 +2,32 @@
 
 use std::sync::Arc;
 
-use super::events::{Because, Why};
-use super::{Consumer, End, NO_GENERATION, Next, Pause, RETRY_MS, interval};
+use super::events::{EventContext, Trigger};
+use super::{
+    Consumer, NO_GENERATION, Pause, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval,
+};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
-use crate::client::bill::Refusal;
+use crate::client::impact::ErrorResponse;
 use crate::client::{ClusterMetadata, rules};
 use crate::protocol::api::{ErrorCode, Request, Response};
 
 /// A request awaiting its response.
 #[derive(Clone, Debug)]
-pub(super) struct Open {
+pub(super) struct InFlightRequest {
     pub(super) number: u64,
     pub(super) broker: Arc<str>,
     /// The API name.
     pub(super) rpc: &'static str,
-    pub(super) asked: Asked,
+    pub(super) purpose: RequestPurpose,
     /// The member id and generation at the time of sending.
-    pub(super) who: (Arc<str>, i32),
+    pub(super) membership: (Arc<str>, i32),
     pub(super) expires: Millis,
 }
 
 /// The purpose of a request, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Asked {
+pub(super) enum RequestPurpose {
     Coordinator,
     Join,
     Sync,
@@ -41,7 +43,7 @@ pub(super) enum Asked {
 
 /// A request that a consumer is ready to send.
 #[derive(Clone, Debug)]
-pub(in crate::client) struct Post {
+pub(in crate::client) struct OutboundRequest {
     /// The consumer's own sequence number, which identifies the response.
     pub(in crate::client) number: u64,
     pub(in crate::client) broker: Arc<str>,
@@ -51,27 +53,29 @@ pub(in crate::client) struct Post {
 
 impl Consumer {
     /// Registers a request as in flight and returns it for sending.
-    pub(super) fn ask(
+    pub(super) fn send(
         &mut self,
         now: Millis,
         broker: &Arc<str>,
         request: Request,
-        asked: Asked,
-    ) -> Post {
+        purpose: RequestPurpose,
+    ) -> OutboundRequest {
         self.requests += 1;
-        let patience = match asked {
-            Asked::Join => interval(self.settings.max_poll_interval_ms) + JOIN_EXTRA_MS,
+        let timeout = match purpose {
+            RequestPurpose::Join => {
+                interval(self.settings.max_poll_interval_ms) + JOIN_TIMEOUT_MARGIN_MS
+            }
             _ => REQUEST_TIMEOUT_MS,
         };
-        self.open.push(Open {
+        self.in_flight.push(InFlightRequest {
             number: self.requests,
             broker: broker.clone(),
             rpc: request.name(),
-            asked,
-            who: (self.member_id.clone(), self.generation),
-            expires: now.saturating_add(patience),
+            purpose,
+            membership: (self.member_id.clone(), self.generation),
+            expires: now.saturating_add(timeout),
         });
-        Post {
+        OutboundRequest {
             number: self.requests,
             broker: broker.clone(),
             version: version(&request),
@@ -79,20 +83,31 @@ impl Consumer {
         }
     }
 
-    pub(super) fn awaits(&self, asked: &Asked) -> bool {
-        self.open.iter().any(|open| open.asked == *asked)
+    pub(super) fn awaits(&self, purpose: &RequestPurpose) -> bool {
+        self.in_flight
+            .iter()
+            .any(|in_flight| in_flight.purpose == *purpose)
     }
 
     /// Treats a timed-out request as a closed connection.
-    pub(super) fn give_up_waiting(&mut self, now: Millis) {
-        if let Some(late) = self.open.iter().find(|open| open.expires <= now).cloned() {
-            let why = Why::new(now, Because::Timer("request-timeout"), rules::PATIENCE);
-            self.lose_coordinator(&late, why);
+    pub(super) fn expire_requests(&mut self, now: Millis) {
+        if let Some(late) = self
+            .in_flight
+            .iter()
+            .find(|in_flight| in_flight.expires <= now)
+            .cloned()
+        {
+            let context = EventContext::new(
+                now,
+                Trigger::Timer("request-timeout"),
+                rules::REQUEST_TIMEOUT,
+            );
+            self.lose_coordinator(&late, context);
         }
     }
 
     /// Returns whether the process can read responses.
-    pub(in crate::client) fn reads(&self) -> bool {
+    pub(in crate::client) fn can_receive(&self) -> bool {
         self.pause != Some(Pause::Process)
     }
 
@@ -101,110 +116,123 @@ impl Consumer {
         &mut self,
         number: u64,
         response: &Response,
-        around: &ClusterMetadata<'_>,
+        cluster: &ClusterMetadata<'_>,
     ) {
-        let Some(at) = self.open.iter().position(|open| open.number == number) else {
+        let Some(at) = self
+            .in_flight
+            .iter()
+            .position(|in_flight| in_flight.number == number)
+        else {
             return;
         };
-        let open = self.open.remove(at);
-        let now = around.now;
-        let why = Why::new(now, Because::Answer(number), rules::of(response));
-        let refusal = Refusal::of(&open.broker, open.rpc, response);
-        self.hear(open.rpc, refusal, why);
+        let in_flight = self.in_flight.remove(at);
+        let now = cluster.now;
+        let context = EventContext::new(now, Trigger::Answer(number), rules::of(response));
+        let error_response = ErrorResponse::of(&in_flight.broker, in_flight.rpc, response);
+        self.record_response(in_flight.rpc, error_response, context);
         // The member id or generation may have changed since the request was sent.
-        let is_present = open.who == (self.member_id.clone(), self.generation);
-        match (response, &open.asked) {
-            (_, Asked::Transaction) => self.transacted(response, around, why),
-            (Response::Disconnected, _) => {
-                self.keep_for_later(&open.asked, now);
-                self.lose_coordinator(&open, why);
+        let is_current = in_flight.membership == (self.member_id.clone(), self.generation);
+        match (response, &in_flight.purpose) {
+            (_, RequestPurpose::Transaction) => {
+                self.on_transaction_response(response, cluster, context)
             }
-            (Response::FindCoordinator(found), _) => self.found(found, around, why),
+            (Response::Disconnected, _) => {
+                self.retry_commit(&in_flight.purpose, now);
+                self.lose_coordinator(&in_flight, context);
+            }
+            (Response::FindCoordinator(found), _) => {
+                self.on_find_coordinator(found, cluster, context)
+            }
             (Response::JoinGroup(joined), _) => match joined.error_code {
-                ErrorCode::None if is_present => self.joined(joined, around, why),
+                ErrorCode::None if is_current => self.on_join_response(joined, cluster, context),
                 ErrorCode::None => {}
                 ErrorCode::MemberIdRequired => self.member_id = joined.member_id.clone(),
-                error => self.fail(error, &open, why),
+                error => self.on_error(error, &in_flight, context),
             },
             (Response::SyncGroup(synced), _) => match synced.error_code {
-                ErrorCode::None if is_present => self.synced(&synced.assignment, why),
+                ErrorCode::None if is_current => self.on_sync_response(&synced.assignment, context),
                 ErrorCode::None => {}
-                error => self.fail(error, &open, why),
+                error => self.on_error(error, &in_flight, context),
             },
             (Response::OffsetFetch(groups), _) => {
                 let offsets = groups.iter().flat_map(|group| &group.topics);
                 match response.error() {
                     ErrorCode::None => self.held.start(offsets, now),
-                    ErrorCode::UnstableOffsetCommit => self.retry_at = now + RETRY_MS,
-                    error => self.fail(error, &open, why),
+                    ErrorCode::UnstableOffsetCommit => self.retry_at = now + RETRY_BACKOFF_MS,
+                    error => self.on_error(error, &in_flight, context),
                 }
             }
-            (_, Asked::Commit(offsets) | Asked::AutoCommit(offsets)) => match response.error() {
-                ErrorCode::None => {
-                    self.held.stored(offsets);
-                    self.is_flushed = true;
-                }
-                // Drop this commit. The next auto-commit may succeed.
-                error @ ErrorCode::UnknownTopicOrPartition => {
-                    self.last_error = Some(error);
-                    self.is_flushed = true;
-                    self.commit_at = now + RETRY_MS;
-                }
-                error => {
-                    match is_passing(error) {
-                        true => self.keep_for_later(&open.asked, now),
-                        false => self.is_flushed = true,
+            (_, RequestPurpose::Commit(offsets) | RequestPurpose::AutoCommit(offsets)) => {
+                match response.error() {
+                    ErrorCode::None => {
+                        self.held.record_commit(offsets);
+                        self.pre_join_commit_done = true;
                     }
-                    self.fail(error, &open, why);
+                    // Drop this commit. The next auto-commit may succeed.
+                    error @ ErrorCode::UnknownTopicOrPartition => {
+                        self.last_error = Some(error);
+                        self.pre_join_commit_done = true;
+                        self.commit_at = now + RETRY_BACKOFF_MS;
+                    }
+                    error => {
+                        match is_retriable(error) {
+                            true => self.retry_commit(&in_flight.purpose, now),
+                            false => self.pre_join_commit_done = true,
+                        }
+                        self.on_error(error, &in_flight, context);
+                    }
                 }
-            },
-            (_, Asked::Leave) => {}
+            }
+            (_, RequestPurpose::Leave) => {}
             _ => match response.error() {
                 ErrorCode::None => {}
-                error => self.fail(error, &open, why),
+                error => self.on_error(error, &in_flight, context),
             },
         }
     }
 
     /// Handles an error code as the Java consumer does.
-    fn fail(&mut self, error: ErrorCode, open: &Open, why: Why) {
-        let is_stale = open.who != (self.member_id.clone(), self.generation);
-        let is_of_place = match error {
+    fn on_error(&mut self, error: ErrorCode, in_flight: &InFlightRequest, context: EventContext) {
+        let is_stale = in_flight.membership != (self.member_id.clone(), self.generation);
+        let is_membership_error = match error {
             ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration => true,
-            ErrorCode::FencedInstanceId => !matches!(open.asked, Asked::Join | Asked::Sync),
+            ErrorCode::FencedInstanceId => !matches!(
+                in_flight.purpose,
+                RequestPurpose::Join | RequestPurpose::Sync
+            ),
             _ => false,
         };
         // Ignore membership errors that refer to an earlier member id or generation.
-        if is_stale && is_of_place {
+        if is_stale && is_membership_error {
             return;
         }
         self.last_error = Some(error);
         match error {
             ErrorCode::UnknownMemberId => {
-                self.forget_place();
-                self.give_up(why);
+                self.reset_membership();
+                self.revoke_all(context);
             }
             ErrorCode::IllegalGeneration => {
                 self.generation = NO_GENERATION;
-                self.give_up(why);
-                self.next = Next::Join;
+                self.revoke_all(context);
+                self.next = RebalanceStep::Join;
             }
-            ErrorCode::RebalanceInProgress => self.next = Next::Join,
+            ErrorCode::RebalanceInProgress => self.next = RebalanceStep::Join,
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
-                self.lose_coordinator(open, why);
+                self.lose_coordinator(in_flight, context);
             }
             ErrorCode::CoordinatorLoadInProgress => {
-                self.retry_at = why.now + RETRY_MS;
+                self.retry_at = context.now + RETRY_BACKOFF_MS;
                 self.heartbeat_at = self.heartbeat_at.min(self.retry_at);
             }
-            ErrorCode::FencedInstanceId => self.end(End::Fenced, why),
-            _ => self.end(End::Dead, why),
+            ErrorCode::FencedInstanceId => self.terminate(Termination::Fenced, context),
+            _ => self.terminate(Termination::Dead, context),
         }
     }
 }
 
 /// Returns whether the same request can succeed on retry.
-const fn is_passing(error: ErrorCode) -> bool {
+const fn is_retriable(error: ErrorCode) -> bool {
     matches!(
         error,
         ErrorCode::NotCoordinator
@@ -229,4 +257,4 @@ const fn version(request: &Request) -> i16 {
 const REQUEST_TIMEOUT_MS: Millis = 30_000;
 
 /// Added to the rebalance timeout to get the request timeout of JoinGroup.
-const JOIN_EXTRA_MS: Millis = 5_000;
+const JOIN_TIMEOUT_MARGIN_MS: Millis = 5_000;

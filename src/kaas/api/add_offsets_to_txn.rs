@@ -5,25 +5,25 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::kaas::transaction_files::Transaction;
 use crate::kaas::transactions::error_and_rule;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, Producer, Response};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_add_offsets_to_txn(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         producer: &Producer,
         group: &str,
     ) -> (Response, &'static RuleRef) {
         let (error, rule) = if group.is_empty() {
             (ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)
         } else {
-            error_and_rule(self.add(turn, producer, |entry| entry.add_group(group)))
+            error_and_rule(self.add(context, producer, |entry| entry.add_group(group)))
         };
         (Response::AddOffsetsToTxn(error), rule)
     }

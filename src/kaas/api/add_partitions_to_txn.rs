@@ -6,21 +6,21 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::transaction_files::{TopicPartitions, Transaction};
 use crate::kaas::transactions::error_and_rule;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{PartitionError, Producer, Response, Topic};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_add_partitions_to_txn(
         &self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         producer: &Producer,
         topics: &[Topic<i32>],
     ) -> (Response, &'static RuleRef) {
-        let added = self.add(turn, producer, |entry| entry.add_partitions(topics));
+        let added = self.add(context, producer, |entry| entry.add_partitions(topics));
         let (error_code, rule) = error_and_rule(added);
         let topics = topics.iter().map(|topic| Topic {
             name: topic.name.clone(),

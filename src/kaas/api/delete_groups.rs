@@ -7,9 +7,9 @@
 
 use std::sync::Arc;
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -17,12 +17,12 @@ use crate::protocol::rules::RuleRef;
 impl Broker {
     pub(super) fn handle_delete_groups(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         groups: &[Arc<str>],
     ) -> (Response, &'static RuleRef) {
         let mut rule = rules::DELETE_GROUP;
         let results = groups.iter().map(|group| {
-            let (error, applied) = self.delete(turn, group);
+            let (error, applied) = self.delete(context, group);
             rule = applied;
             (group.clone(), error)
         });
@@ -31,7 +31,7 @@ impl Broker {
 
     pub(super) fn delete(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         id: &Arc<str>,
     ) -> (ErrorCode, &'static RuleRef) {
         if !self.accepts(id) {
@@ -46,10 +46,10 @@ impl Broker {
             }
             _ => {}
         }
-        if self.relinquish(turn, id, rules::DELETE_GROUP) {
-            turn.event(Some(id), EventKind::GroupRemoved, rules::DELETE_GROUP);
+        if self.relinquish(context, id, rules::DELETE_GROUP) {
+            context.emit(Some(id), EventKind::GroupRemoved, rules::DELETE_GROUP);
         }
-        self.offsets.forget(turn, id);
+        self.offsets.delete_group(context, id);
         (ErrorCode::None, rules::DELETE_GROUP)
     }
 }

@@ -22,7 +22,7 @@ impl Broker {
         variants: &Rules,
     ) -> (Response, &'static RuleRef) {
         let groups = groups.iter().map(|group| self.describe(group, variants));
-        (Response::DescribeGroups(groups.collect()), rules::SHOW)
+        (Response::DescribeGroups(groups.collect()), rules::DESCRIBE)
     }
 
     /// Describes a group. One that this broker coordinates but has not loaded is Empty; Kafka

@@ -9,22 +9,22 @@
 
 use std::sync::Arc;
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::kaas::transaction_files::TransactionState;
-use crate::kaas::transactions::{TxnError, ends, error_and_rule};
-use crate::kaas::turn::HandlerContext;
+use crate::kaas::transactions::{TxnError, end_states, error_and_rule};
 use crate::protocol::api::{ErrorCode, Producer, Response};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_end_txn(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         producer: &Producer,
         commit: bool,
     ) -> (Response, &'static RuleRef) {
-        let (error, rule) = error_and_rule(self.end(turn, producer, commit));
+        let (error, rule) = error_and_rule(self.end(context, producer, commit));
         (Response::EndTxn(error), rule)
     }
 
@@ -32,29 +32,29 @@ impl Broker {
     /// pending on this broker.
     fn end(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         producer: &Producer,
         commit: bool,
     ) -> Result<&'static RuleRef, TxnError> {
-        let (mut open, mut entry) = self.validate_producer(turn, producer)?;
-        let (prepared, complete) = ends(commit);
+        let (mut open, mut entry) = self.validate_producer(context, producer)?;
+        let (prepared, complete) = end_states(commit);
         match entry.state {
             TransactionState::Ongoing => {
                 entry.state = prepared;
                 entry.ongoing_since_ms = 0;
-                self.store(turn, &mut open, entry.clone(), rules::TXN_END)?;
+                self.store(context, &mut open, entry.clone(), rules::TXN_END)?;
             }
             state if state == prepared => {}
             state if state == complete => return Ok(rules::TXN_END),
             _ => return Err((ErrorCode::InvalidTransactionTimeout, rules::WIRE_50)),
         }
         let groups = entry.groups.clone();
-        self.complete(turn, &mut open, entry)?;
-        let stamp = self.stamp();
+        self.complete(context, &mut open, entry)?;
+        let fence = self.fence();
         for group in groups {
             let group = Arc::from(group);
             self.offsets
-                .settle(turn, &group, producer.producer_id, commit, stamp);
+                .end_transaction(context, &group, producer.producer_id, commit, fence);
         }
         Ok(rules::TXN_END)
     }

@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::kaas::coordinator::{Broker, Source};
+use crate::kaas::coordinator::{Broker, OwnershipSource};
 use crate::kaas::rules;
 use crate::protocol::api::{self, ErrorCode, FindCoordinator, Response};
 use crate::protocol::rules::RuleRef;
@@ -18,16 +18,16 @@ use crate::protocol::rules::RuleRef;
 /// is down.
 pub(crate) fn handle_find_coordinator(
     brokers: &BTreeMap<Arc<str>, Broker>,
-    ask: &FindCoordinator,
+    request: &FindCoordinator,
     via: &Arc<str>,
 ) -> (Response, &'static RuleRef) {
     let view = brokers.get(via).and_then(|broker| broker.applied.as_ref());
     let source = brokers.get(via).map(|broker| broker.source);
     // A broker in bootstrap mode returns itself.
-    let own = Some(&**via).filter(|_| source == Some(Source::AlwaysTrue));
+    let own = Some(&**via).filter(|_| source == Some(OwnershipSource::AlwaysTrue));
     let mut rule = rules::FIND;
-    let found = ask.coordinator_keys.iter().map(|key| {
-        let named = match (ask.key_type, view) {
+    let found = request.coordinator_keys.iter().map(|key| {
+        let named = match (request.key_type, view) {
             (0 | 1, _) if own.is_some() => own,
             (0, Some(view)) => view.owner(key).broker,
             (1, Some(view)) => view.transaction_owner(key).broker,
@@ -39,7 +39,7 @@ pub(crate) fn handle_find_coordinator(
             rule = rules::NO_ADDRESS;
             found.node_id = 0;
         }
-        if !matches!(ask.key_type, 0 | 1) {
+        if !matches!(request.key_type, 0 | 1) {
             found.error_code = ErrorCode::InvalidRequest;
         }
         found

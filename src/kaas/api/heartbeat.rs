@@ -8,39 +8,39 @@
 use std::sync::Arc;
 
 use crate::base::messages::Arg;
+use crate::kaas::context::{GroupContext, HandlerContext, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::State;
 use crate::kaas::rules;
-use crate::kaas::turn::{Due, GroupContext, HandlerContext};
 use crate::protocol::api::{ErrorCode, Heartbeat, Identity, Response};
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 
 impl Broker {
     pub(super) fn handle_heartbeat(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         body: &Heartbeat,
     ) {
-        let (to, group) = (&ask.ticket, &body.group_id);
+        let (to, group) = (&request.correlation_id, &body.group_id);
         let (error_code, rule) = if !self.accepts(group) {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
-        } else if self.work(turn, group, |work| work.heartbeat(to, &body.who)) {
+        } else if self.with_group(context, group, |handler| handler.heartbeat(to, &body.who)) {
             return;
         } else {
             (ErrorCode::UnknownMemberId, rules::MEMBER)
         };
         let response = Response::Heartbeat(error_code);
-        turn.answer(to, Some(group), response, rule, Vec::new());
+        context.respond(to, Some(group), response, rule, Vec::new());
     }
 }
 
 impl GroupContext<'_, '_> {
     /// Restarts the member's session timer, even if the response is `REBALANCE_IN_PROGRESS`.
     fn heartbeat(&mut self, to: &CorrelationId, who: &Identity) {
-        if let Some(refusal) = self.stranger(who) {
-            let error = Response::Heartbeat(refusal.error);
-            return self.answer(to, error, refusal.rule, refusal.inputs);
+        if let Some(rejection) = self.validate_member(who) {
+            let error = Response::Heartbeat(rejection.error);
+            return self.respond(to, error, rejection.rule, rejection.inputs);
         }
         self.renew_session(&who.member_id);
         let error = match self.group.state {
@@ -48,17 +48,17 @@ impl GroupContext<'_, '_> {
             _ => ErrorCode::RebalanceInProgress,
         };
         let inputs = vec![("state", Arg::from(self.group.state.as_str()))];
-        self.answer(to, Response::Heartbeat(error), rules::BEAT, inputs);
+        self.respond(to, Response::Heartbeat(error), rules::HEARTBEAT, inputs);
     }
 
     fn renew_session(&mut self, id: &Arc<str>) {
-        let due = Due::Session {
+        let due = TimerKind::Session {
             group: self.id.clone(),
             member: id.clone(),
         };
         if let Some(member) = self.group.members.get_mut(id).map(Arc::make_mut) {
-            self.turn.out.timers.cancel(Some(member.session));
-            member.session = self.turn.timer(member.session_timeout_ms, due);
+            self.context.out.timers.cancel(Some(member.session));
+            member.session = self.context.schedule(member.session_timeout_ms, due);
         }
     }
 }

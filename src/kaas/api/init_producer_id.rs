@@ -6,21 +6,21 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, txn_coordinator.rs, producer_ids.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::kaas::transaction_files::{ProducerIds, Transaction, TransactionState, first_of_slice};
-use crate::kaas::transactions::{BLOCK, Block, TxnError};
-use crate::kaas::turn::HandlerContext;
+use crate::kaas::transactions::{BLOCK, ProducerIdBlock, TxnError};
 use crate::protocol::api::{ErrorCode, InitProducerId, Response, node_id};
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
     pub(super) fn handle_init_producer_id(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         body: &InitProducerId,
     ) -> (Response, &'static RuleRef) {
-        match self.init_producer(turn, body) {
+        match self.init_producer(context, body) {
             Ok((id, epoch, rule)) => (Response::InitProducerId(ErrorCode::None, id, epoch), rule),
             Err((error, rule)) => (Response::InitProducerId(error, -1, -1), rule),
         }
@@ -30,13 +30,13 @@ impl Broker {
     /// open.
     fn init_producer(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InitProducerId,
+        context: &mut HandlerContext<'_>,
+        request: &InitProducerId,
     ) -> Result<(i64, i16, &'static RuleRef), TxnError> {
-        let Some(id) = &ask.transactional_id else {
-            return Ok((self.new_producer_id(turn), 0, rules::PRODUCER));
+        let Some(id) = &request.transactional_id else {
+            return Ok((self.new_producer_id(context), 0, rules::PRODUCER));
         };
-        let mut open = self.open(turn, id)?;
+        let mut open = self.open(context, id)?;
         let known = open.slot.entries.get(&**id).cloned();
         let is_open = known
             .as_ref()
@@ -47,26 +47,26 @@ impl Broker {
                 ..entry
             },
             Some(entry) => Transaction {
-                producer_id: self.new_producer_id(turn),
+                producer_id: self.new_producer_id(context),
                 epoch: 0,
                 ..entry
             },
             None => Transaction {
-                producer_id: self.new_producer_id(turn),
+                producer_id: self.new_producer_id(context),
                 ..Transaction::default()
             },
         };
-        entry.timeout_ms = ask.transaction_timeout_ms;
+        entry.timeout_ms = request.transaction_timeout_ms;
         let given = (entry.producer_id, entry.epoch);
         if given.1 > 0 {
-            self.fence_producer(turn, given);
+            self.fence_producer(context, given);
         }
         let rule = match (is_open, given.1) {
             (true, _) => rules::INHERITED,
             (false, 0) => rules::PRODUCER,
             (false, _) => rules::NEXT_EPOCH,
         };
-        self.store(turn, &mut open, entry, rule)?;
+        self.store(context, &mut open, entry, rule)?;
         Ok((given.0, given.1, rule))
     }
 
@@ -74,17 +74,17 @@ impl Broker {
     ///
     /// Each block is recorded on the volume before use. If that record is invalid, allocation
     /// restarts at 1 and may reuse ids.
-    fn new_producer_id(&mut self, turn: &mut HandlerContext<'_>) -> i64 {
+    fn new_producer_id(&mut self, context: &mut HandlerContext<'_>) -> i64 {
         if self.producer_ids.next == self.producer_ids.end {
             let path = format!("producer_ids/{}.json", self.id);
-            let start = match turn.read(&path) {
+            let start = match context.read(&path) {
                 None => 0,
                 Some(text) => ProducerIds::parse(&text).map_or(1, |ids| ids.next_block),
             };
             let end = start.saturating_add(BLOCK);
             let text = format!("{{\"nextBlock\":{end}}}");
-            turn.write(None, &path, &text, [rules::PRODUCER; 2]);
-            self.producer_ids = Block { next: start, end };
+            context.write(None, &path, &text, [rules::PRODUCER; 2]);
+            self.producer_ids = ProducerIdBlock { next: start, end };
         }
         let id = self.producer_ids.next;
         self.producer_ids.next = id.saturating_add(1);

@@ -7,24 +7,26 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, group.rs.
 
+use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::State;
 use crate::kaas::rules;
-use crate::kaas::turn::{GroupContext, HandlerContext};
 use crate::protocol::api::{ErrorCode, LeaveGroup, Left, LeftMember, Response};
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 
 impl Broker {
     pub(super) fn handle_leave_group(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         body: &LeaveGroup,
     ) {
-        let (to, group) = (&ask.ticket, &body.group_id);
+        let (to, group) = (&request.correlation_id, &body.group_id);
         let (error_code, rule) = if !self.accepts(group) {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
-        } else if self.work(turn, group, |work| work.leave(to, ask.version, body)) {
+        } else if self.with_group(context, group, |handler| {
+            handler.leave(to, request.version, body)
+        }) {
             return;
         } else {
             (ErrorCode::None, rules::LEAVE_GROUP)
@@ -33,17 +35,17 @@ impl Broker {
             error_code,
             members: Vec::new(),
         });
-        turn.answer(to, Some(group), response, rule, Vec::new());
+        context.respond(to, Some(group), response, rule, Vec::new());
     }
 }
 
 impl GroupContext<'_, '_> {
     /// Removes members by member id. Before v3, an unknown id is not reported as an error. A Stable
     /// group rebalances even if no member was removed.
-    fn leave(&mut self, to: &CorrelationId, version: i16, ask: &LeaveGroup) {
+    fn leave(&mut self, to: &CorrelationId, version: i16, request: &LeaveGroup) {
         let mut rule = rules::LEAVE_GROUP;
         let mut members = Vec::new();
-        for (member, instance) in &ask.members {
+        for (member, instance) in &request.members {
             let found = self.remove(member, rules::LEAVE_GROUP);
             if !found && member.is_empty() && instance.is_some() {
                 rule = rules::NO_INSTANCES;
@@ -59,13 +61,13 @@ impl GroupContext<'_, '_> {
             });
         }
         if self.group.state == State::Stable {
-            rule = rules::STRANGER_LEAVES;
+            rule = rules::NON_MEMBER_LEAVES;
             self.rebalance(rule);
         }
         let left = Left {
             error_code: ErrorCode::None,
             members,
         };
-        self.answer(to, Response::LeaveGroup(left), rule, Vec::new());
+        self.respond(to, Response::LeaveGroup(left), rule, Vec::new());
     }
 }

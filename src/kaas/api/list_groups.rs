@@ -13,7 +13,7 @@ use crate::protocol::rules::{ReadFilter, RuleRef};
 impl Broker {
     pub(super) fn handle_list_groups(
         &self,
-        ask: &ListGroups,
+        request: &ListGroups,
         filter: ReadFilter,
     ) -> (Response, &'static RuleRef) {
         let shown = self.list(filter).into_iter().filter_map(|id| {
@@ -24,11 +24,14 @@ impl Broker {
                 group_id: id,
             })
         });
-        let states = &ask.states_filter;
-        let is_asked = |group: &ListedGroup| {
+        let states = &request.states_filter;
+        let matches_filter = |group: &ListedGroup| {
             states.is_empty() || states.iter().any(|state| **state == *group.group_state)
         };
-        let groups = shown.filter(is_asked).collect();
-        (Response::ListGroups(ErrorCode::None, groups), rules::SHOW)
+        let groups = shown.filter(matches_filter).collect();
+        (
+            Response::ListGroups(ErrorCode::None, groups),
+            rules::DESCRIBE,
+        )
     }
 }

@@ -24,43 +24,47 @@ mod txn_offset_commit;
 
 pub(super) use self::find_coordinator::handle_find_coordinator;
 
+use super::context::HandlerContext;
 use super::coordinator::Broker;
-use super::turn::HandlerContext;
 use crate::protocol::api::Request;
 use crate::protocol::handler::InboundRequest;
 
 impl Broker {
     /// Dispatches a request. Single-group handlers send their own response, which they may defer.
-    pub(crate) fn handle(&mut self, turn: &mut HandlerContext<'_>, ask: &InboundRequest) {
-        let (response, rule) = match &ask.request {
-            Request::JoinGroup(body) => return self.handle_join_group(turn, ask, body),
-            Request::SyncGroup(body) => return self.handle_sync_group(turn, ask, body),
-            Request::Heartbeat(body) => return self.handle_heartbeat(turn, ask, body),
-            Request::LeaveGroup(body) => return self.handle_leave_group(turn, ask, body),
-            Request::OffsetCommit(body) => return self.handle_offset_commit(turn, ask, body),
-            Request::TxnOffsetCommit(body) => {
-                return self.handle_txn_offset_commit(turn, ask, body);
+    pub(crate) fn handle(&mut self, context: &mut HandlerContext<'_>, request: &InboundRequest) {
+        let (response, rule) = match &request.body {
+            Request::JoinGroup(body) => return self.handle_join_group(context, request, body),
+            Request::SyncGroup(body) => return self.handle_sync_group(context, request, body),
+            Request::Heartbeat(body) => return self.handle_heartbeat(context, request, body),
+            Request::LeaveGroup(body) => return self.handle_leave_group(context, request, body),
+            Request::OffsetCommit(body) => {
+                return self.handle_offset_commit(context, request, body);
             }
-            Request::OffsetDelete(body) => return self.handle_offset_delete(turn, ask, body),
+            Request::TxnOffsetCommit(body) => {
+                return self.handle_txn_offset_commit(context, request, body);
+            }
+            Request::OffsetDelete(body) => {
+                return self.handle_offset_delete(context, request, body);
+            }
             Request::OffsetFetch(body) => self.handle_offset_fetch(body),
             Request::DescribeGroups(groups) => {
-                self.handle_describe_groups(groups, turn.place.rules)
+                self.handle_describe_groups(groups, context.env.rules)
             }
             Request::ListGroups(body) => {
-                self.handle_list_groups(body, turn.place.rules.read_filter)
+                self.handle_list_groups(body, context.env.rules.read_filter)
             }
-            Request::DeleteGroups(groups) => self.handle_delete_groups(turn, groups),
-            Request::InitProducerId(body) => self.handle_init_producer_id(turn, body),
+            Request::DeleteGroups(groups) => self.handle_delete_groups(context, groups),
+            Request::InitProducerId(body) => self.handle_init_producer_id(context, body),
             Request::AddPartitionsToTxn(producer, topics) => {
-                self.handle_add_partitions_to_txn(turn, producer, topics)
+                self.handle_add_partitions_to_txn(context, producer, topics)
             }
             Request::AddOffsetsToTxn(producer, group) => {
-                self.handle_add_offsets_to_txn(turn, producer, group)
+                self.handle_add_offsets_to_txn(context, producer, group)
             }
-            Request::EndTxn(producer, commit) => self.handle_end_txn(turn, producer, *commit),
+            Request::EndTxn(producer, commit) => self.handle_end_txn(context, producer, *commit),
             // The cluster handles FindCoordinator. Markers travel as files, not as requests.
             Request::FindCoordinator(_) | Request::WriteTxnMarkers(_) => return,
         };
-        turn.answer(&ask.ticket, None, response, rule, Vec::new());
+        context.respond(&request.correlation_id, None, response, rule, Vec::new());
     }
 }

@@ -6,10 +6,10 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
-use crate::kaas::offset_store::{Offsets, Written};
+use crate::kaas::offset_store::{Offsets, WriteOutcome};
 use crate::kaas::rules;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{
     CommittedOffset, ErrorCode, OffsetCommit, PartitionError, Response, Topic,
 };
@@ -18,8 +18,8 @@ use crate::protocol::handler::InboundRequest;
 impl Broker {
     pub(super) fn handle_offset_commit(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         body: &OffsetCommit,
     ) {
         let group = &body.group_id;
@@ -28,17 +28,23 @@ impl Broker {
             let offsets = Offsets::of(&body.topics);
             match self
                 .offsets
-                .commit(turn, group, offsets, self.stamp(), rule)
+                .commit(context, group, offsets, self.fence(), rule)
             {
-                Written::Saved => (ErrorCode::None, rule),
-                Written::Fenced => (ErrorCode::NotCoordinator, rules::FENCE),
-                Written::Failed => (ErrorCode::None, rules::WRITE_ERROR),
+                WriteOutcome::Saved => (ErrorCode::None, rule),
+                WriteOutcome::Fenced => (ErrorCode::NotCoordinator, rules::FENCE),
+                WriteOutcome::Failed => (ErrorCode::None, rules::WRITE_ERROR),
             }
         } else {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
         };
         let response = Response::OffsetCommit(commit_results(&body.topics, error));
-        turn.answer(&ask.ticket, Some(group), response, rule, Vec::new());
+        context.respond(
+            &request.correlation_id,
+            Some(group),
+            response,
+            rule,
+            Vec::new(),
+        );
     }
 }
 

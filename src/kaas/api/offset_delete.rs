@@ -5,25 +5,25 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
 use crate::protocol::handler::InboundRequest;
 
 impl Broker {
     pub(super) fn handle_offset_delete(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         body: &OffsetDelete,
     ) {
         let group = &body.group_id;
         if !self.accepts(group) {
             let topics = delete_results(body, std::iter::repeat(true));
             let response = Response::OffsetDelete(ErrorCode::NotCoordinator, topics);
-            return turn.answer(
-                &ask.ticket,
+            return context.respond(
+                &request.correlation_id,
                 Some(group),
                 response,
                 rules::COORDINATES,
@@ -35,10 +35,10 @@ impl Broker {
             partitions.map(move |partition| format!("{}/{partition}", topic.name))
         });
         let keys: Vec<_> = keys.collect();
-        let removed = self.offsets.delete(turn, group, &keys, self.stamp());
+        let removed = self.offsets.delete(context, group, &keys, self.fence());
         let response = Response::OffsetDelete(ErrorCode::None, delete_results(body, removed));
-        turn.answer(
-            &ask.ticket,
+        context.respond(
+            &request.correlation_id,
             Some(group),
             response,
             rules::OFFSET_DELETE,
@@ -49,11 +49,11 @@ impl Broker {
 
 /// Builds the per-partition results from one `removed` flag per requested partition.
 fn delete_results(
-    ask: &OffsetDelete,
+    request: &OffsetDelete,
     removed: impl IntoIterator<Item = bool>,
 ) -> Vec<Topic<PartitionError>> {
     let mut removed = removed.into_iter();
-    let topics = ask.topics.iter().map(|topic| Topic {
+    let topics = request.topics.iter().map(|topic| Topic {
         name: topic.name.clone(),
         partitions: topic
             .partitions

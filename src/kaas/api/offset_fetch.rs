@@ -14,25 +14,31 @@ use crate::protocol::api::{ErrorCode, GroupOffsets, OffsetFetch, Response, Topic
 use crate::protocol::rules::RuleRef;
 
 impl Broker {
-    pub(super) fn handle_offset_fetch(&self, ask: &OffsetFetch) -> (Response, &'static RuleRef) {
+    pub(super) fn handle_offset_fetch(
+        &self,
+        request: &OffsetFetch,
+    ) -> (Response, &'static RuleRef) {
         let mut rule = rules::COORDINATES;
-        let groups = ask.groups.iter().map(|asked| {
-            let is_own = self.accepts(&asked.group_id);
+        let groups = request.groups.iter().map(|requested| {
+            let is_own = self.accepts(&requested.group_id);
             if is_own {
                 rule = rules::COLD_CACHE;
             }
             // kaas returns only the requested partitions, so a request for all topics returns none.
-            let topics = asked.topics.iter().flatten().filter(|_| is_own);
+            let topics = requested.topics.iter().flatten().filter(|_| is_own);
             let topics = topics.map(|topic| Topic {
                 name: topic.name.clone(),
                 partitions: topic
                     .partitions
                     .iter()
-                    .map(|&partition| self.offsets.fetch(&asked.group_id, &topic.name, partition))
+                    .map(|&partition| {
+                        self.offsets
+                            .fetch(&requested.group_id, &topic.name, partition)
+                    })
                     .collect(),
             });
             GroupOffsets {
-                group_id: asked.group_id.clone(),
+                group_id: requested.group_id.clone(),
                 error_code: if is_own {
                     ErrorCode::None
                 } else {

@@ -6,29 +6,36 @@
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
 
 use super::offset_commit::commit_results;
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::offset_store::Offsets;
 use crate::kaas::rules;
-use crate::kaas::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, Response, TxnOffsetCommit};
 use crate::protocol::handler::InboundRequest;
 
 impl Broker {
     pub(super) fn handle_txn_offset_commit(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         body: &TxnOffsetCommit,
     ) {
         let group = &body.group_id;
         let (error, rule) = if self.accepts(group) {
             let offsets = Offsets::of(&body.topics);
-            self.offsets.stage(turn, group, body.producer_id, offsets);
+            self.offsets
+                .stage(context, group, body.producer_id, offsets);
             (ErrorCode::None, rules::STAGED)
         } else {
             (ErrorCode::NotCoordinator, rules::COORDINATES)
         };
         let response = Response::TxnOffsetCommit(commit_results(&body.topics, error));
-        turn.answer(&ask.ticket, Some(group), response, rule, Vec::new());
+        context.respond(
+            &request.correlation_id,
+            Some(group),
+            response,
+            rule,
+            Vec::new(),
+        );
     }
 }

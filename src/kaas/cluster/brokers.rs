@@ -7,7 +7,7 @@ use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::kaas::command::Config;
-use crate::kaas::coordinator::{Broker, Quiet};
+use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
@@ -35,7 +35,7 @@ impl Cluster {
     }
 
     pub(super) fn kill(&mut self, broker: &str) -> Result<(), ModelError> {
-        let id = self.running(broker)?;
+        let id = self.require_running(broker)?;
         self.stop(&id);
         Ok(())
     }
@@ -44,7 +44,7 @@ impl Cluster {
         if self.removed.contains(broker) {
             self.admit(broker, false)?;
         }
-        let id = self.known(broker)?;
+        let id = self.require_broker(broker)?;
         self.stop(&id);
         self.start(&id);
         Ok(())
@@ -57,23 +57,26 @@ impl Cluster {
         config: &[(String, u64)],
     ) -> Result<(), ModelError> {
         self.restart(broker)?;
-        let id = self.known(broker)?;
+        let id = self.require_broker(broker)?;
         let changed = config
             .iter()
             .fold(self.config_of(&id), |config, (key, value)| {
                 config.with(key, *value)
             });
-        self.own_configs.insert(id, changed);
+        self.config_overrides.insert(id, changed);
         Ok(())
     }
 
     /// Returns a broker's effective settings.
     pub(super) fn config_of(&self, broker: &str) -> Config {
-        self.own_configs.get(broker).copied().unwrap_or(self.config)
+        self.config_overrides
+            .get(broker)
+            .copied()
+            .unwrap_or(self.config)
     }
 
     pub(super) fn drain(&mut self, broker: &str) -> Result<(), ModelError> {
-        let id = self.running(broker)?;
+        let id = self.require_running(broker)?;
         let drain = |broker: &mut Broker| !std::mem::replace(&mut broker.draining, true);
         self.alter(&id, drain, EventKind::BrokerDrains);
         Ok(())
@@ -86,13 +89,13 @@ impl Cluster {
             });
         }
         let id = self.admit(broker, true)?;
-        self.note(Some(broker), EventKind::BrokerRegistered);
+        self.emit_external(Some(broker), EventKind::BrokerRegistered);
         self.start(&id);
         Ok(())
     }
 
     pub(super) fn remove(&mut self, broker: &str) -> Result<(), ModelError> {
-        let id = self.known(broker)?;
+        let id = self.require_broker(broker)?;
         self.stop(&id);
         let deregister = |broker: &mut Broker| std::mem::take(&mut broker.registered);
         self.alter(&id, deregister, EventKind::BrokerDeregistered);
@@ -101,19 +104,19 @@ impl Cluster {
         Ok(())
     }
 
-    pub(super) fn keep_quiet(
+    pub(super) fn set_report_filter(
         &mut self,
         broker: &str,
         groups: Option<&[String]>,
     ) -> Result<(), ModelError> {
         let names = groups.unwrap_or_default().iter();
         let names: Vec<Arc<str>> = names.map(|group| Arc::from(group.as_str())).collect();
-        let quiet = match groups {
-            None => Quiet::All,
-            Some(_) => Quiet::Groups(Arc::new(names.iter().cloned().collect())),
+        let report_filter = match groups {
+            None => ReportFilter::OmitAll,
+            Some(_) => ReportFilter::Omit(Arc::new(names.iter().cloned().collect())),
         };
         let what = EventKind::ReportsQuiet { groups: names };
-        self.change(broker, move |b| b.keep_quiet(quiet), what)?;
+        self.change(broker, move |b| b.set_report_filter(report_filter), what)?;
         Ok(())
     }
 
@@ -124,7 +127,7 @@ impl Cluster {
         change: impl FnOnce(&mut Broker) -> bool,
         what: EventKind,
     ) -> Result<Arc<str>, ModelError> {
-        let id = self.known(broker)?;
+        let id = self.require_broker(broker)?;
         self.alter(&id, change, what);
         Ok(id)
     }
@@ -144,7 +147,7 @@ impl Cluster {
             was_up
         };
         self.alter(id, stop, EventKind::BrokerStopped);
-        self.hang_up(id, &Cause::Command);
+        self.close_connections(id, &Cause::Command);
     }
 
     /// Starts a broker process, which reads `assignment.json` before it knows the lease epoch.
@@ -153,11 +156,11 @@ impl Cluster {
             return;
         };
         broker.start();
-        self.note(Some(id), EventKind::BrokerStarted);
+        self.emit_external(Some(id), EventKind::BrokerStarted);
         if self.lease.holder.as_ref() == Some(id) {
             // A restarted controller keeps its lease and epoch, reloads its state from the file and
             // recomputes at its next liveness check.
-            self.remember_file();
+            self.load_controller_state();
         }
         self.read(id, false);
     }
@@ -178,7 +181,7 @@ impl Cluster {
         Ok(id)
     }
 
-    pub(super) fn known(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+    pub(super) fn require_broker(&self, broker: &str) -> Result<Arc<str>, ModelError> {
         let found = self.brokers.get_key_value(broker).map(|(id, _)| id.clone());
         found.ok_or_else(|| ModelError::UnknownBroker {
             broker: broker.to_owned(),
@@ -186,8 +189,8 @@ impl Cluster {
         })
     }
 
-    pub(super) fn running(&self, broker: &str) -> Result<Arc<str>, ModelError> {
-        let id = self.known(broker)?;
+    pub(super) fn require_running(&self, broker: &str) -> Result<Arc<str>, ModelError> {
+        let id = self.require_broker(broker)?;
         if self.is_up(&id) {
             return Ok(id);
         }
@@ -197,7 +200,7 @@ impl Cluster {
     }
 
     pub(super) fn all_running(&self, brokers: &[String]) -> Result<Vec<Arc<str>>, ModelError> {
-        brokers.iter().map(|id| self.running(id)).collect()
+        brokers.iter().map(|id| self.require_running(id)).collect()
     }
 
     pub(super) fn is_up(&self, id: &str) -> bool {

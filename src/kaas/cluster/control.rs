@@ -7,7 +7,7 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::command::{Apply, Clock};
-use crate::kaas::controller::{self, Decision, Inputs, Known};
+use crate::kaas::controller::{self, ControllerView, Decision, Inputs};
 use crate::kaas::files::{ASSIGNMENT, Content};
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
@@ -61,7 +61,7 @@ impl Cluster {
     ) -> Result<(), ModelError> {
         let old = self.lease.holder.clone().ok_or(ModelError::NoController)?;
         let to = match to {
-            Some(to) => self.running(to)?,
+            Some(to) => self.require_running(to)?,
             None => {
                 let mut others = self.live().into_iter().filter(|id| *id != old);
                 others.next().ok_or(ModelError::NoController)?
@@ -75,7 +75,7 @@ impl Cluster {
         let mut readers = self.readers(apply)?;
         readers.retain(|id| *id != old);
         self.stop(&old);
-        self.take_office(&to)?;
+        self.elect(&to)?;
         self.read_all(&readers);
         Ok(())
     }
@@ -85,27 +85,27 @@ impl Cluster {
         to: &str,
         apply: Option<&Apply>,
     ) -> Result<(), ModelError> {
-        let to = self.running(to)?;
+        let to = self.require_running(to)?;
         let readers = self.readers(apply)?;
-        self.take_office(&to)?;
+        self.elect(&to)?;
         self.read_all(&readers);
         Ok(())
     }
 
     pub(super) fn elect_first(&mut self, apply: Option<&Apply>) -> Result<(), ModelError> {
         let readers = self.readers(apply)?;
-        self.take_office(self.live().first().ok_or(ModelError::NoController)?)?;
+        self.elect(self.live().first().ok_or(ModelError::NoController)?)?;
         self.read_all(&readers);
         Ok(())
     }
 
-    fn take_office(&mut self, to: &Arc<str>) -> Result<(), ModelError> {
+    fn elect(&mut self, to: &Arc<str>) -> Result<(), ModelError> {
         // The first controller has epoch 1. Each later election increments it.
         if self.lease.holder.is_some() {
             self.lease.epoch = self.lease.epoch.saturating_add(1);
         }
         self.lease.holder = Some(to.clone());
-        self.remember_file();
+        self.load_controller_state();
         let epoch = self.lease.epoch;
         let what = EventKind::ControllerElected { epoch };
         self.emit(Some(to), None, what, &Cause::Command, RuleId::Lease);
@@ -114,7 +114,7 @@ impl Cluster {
 
     /// Initializes the controller's state from `assignment.json`. A missing or invalid file counts
     /// as version 0.
-    pub(super) fn remember_file(&mut self) {
+    pub(super) fn load_controller_state(&mut self) {
         let previous = self.file_view().map(|view| view.assignment().clone());
         self.controller = Some(Controller {
             version: previous
@@ -126,7 +126,7 @@ impl Cluster {
     }
 
     /// Recomputes after a topic change (clock `auto` only).
-    pub(super) fn hear_of_topic(&mut self) {
+    pub(super) fn on_topic_change(&mut self) {
         // Without a controller the change is not queued, because the next controller reads all
         // topics.
         if self.clock == Clock::Auto && self.recompute(&Cause::TopicEvent).is_ok() {
@@ -135,8 +135,8 @@ impl Cluster {
     }
 
     /// Returns the controller's view of the brokers.
-    pub(super) fn known_brokers(&self) -> Known<'_> {
-        Known {
+    pub(super) fn controller_view(&self) -> ControllerView<'_> {
+        ControllerView {
             brokers: &self.brokers,
             controller: self.lease.holder.as_ref(),
             reports_are_fresh: self.clock == Clock::Manual,
@@ -178,7 +178,7 @@ impl Cluster {
         holder: &Arc<str>,
         memory: &'a Controller,
     ) -> (BTreeSet<Arc<str>>, Inputs<'a>) {
-        let known = self.known_brokers();
+        let known = self.controller_view();
         let alive = known.alive();
         let now = self.started_at.after(self.now);
         let previous = memory.previous.as_deref();

@@ -64,18 +64,18 @@ impl Cluster {
             return;
         }
         let path = Arc::from(path);
-        self.note(None, EventKind::FileRemoved { path });
+        self.emit_external(None, EventKind::FileRemoved { path });
     }
 
     pub(super) fn fail_writes(&mut self, path: &str, broker: Option<&str>, times: Option<u32>) {
         let path: Arc<str> = Arc::from(path);
         self.files.fail_writes(&path, broker, times);
-        self.note(broker, EventKind::WritesFail { path });
+        self.emit_external(broker, EventKind::WritesFail { path });
     }
 
-    pub(super) fn let_writes_work(&mut self, path: &str, broker: Option<&str>) {
-        self.files.let_writes_work(path, broker);
+    pub(super) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
+        self.files.clear_write_fault(path, broker);
         let path = Arc::from(path);
-        self.note(broker, EventKind::WritesWork { path });
+        self.emit_external(broker, EventKind::WritesWork { path });
     }
 }

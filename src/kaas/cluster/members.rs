@@ -7,7 +7,7 @@ use crate::base::cast::u32_of;
 use crate::base::json::JsonError;
 use crate::base::time::Millis;
 use crate::kaas::coordinator::Broker;
-use crate::kaas::group::{Member, Waiting};
+use crate::kaas::group::{Member, PendingRequest};
 use crate::kaas::offsets::{Fence, OffsetsFile};
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::event::PartitionOffset;
@@ -59,7 +59,8 @@ impl<'g> GroupState<'g> {
     /// Returns the members, sorted by id.
     #[must_use]
     pub fn roll(&self) -> Vec<MemberView<'g>> {
-        let waits = |list: &[Waiting], id: &str| list.iter().any(|waiting| *waiting.member == *id);
+        let waits =
+            |list: &[PendingRequest], id: &str| list.iter().any(|waiting| *waiting.member == *id);
         let members = self.group.members.iter();
         let view = |(id, member): (&'g Arc<str>, &'g Arc<Member>)| MemberView {
             id,
@@ -106,7 +107,7 @@ impl<'g> GroupState<'g> {
     /// Returns the member list of the leader's latest JoinGroup response.
     #[must_use]
     pub fn told(&self) -> &'g [JoinedMember] {
-        &self.group.told
+        &self.group.joined_members
     }
 
     /// Returns the leader's assignments for this generation, by member id.
@@ -127,7 +128,7 @@ impl Cluster {
             memory: knows.map(|broker| broker.offsets.offsets(group)),
             pending: broker.map_or_else(Vec::new, |broker| broker.offsets.pending(group)),
             file: text.map(|text| OffsetsFile::parse(&text)),
-            stamp: broker.map_or_else(Fence::default, Broker::stamp),
+            stamp: broker.map_or_else(Fence::default, Broker::fence),
         }
     }
 
@@ -155,7 +156,7 @@ mod tests {
     use crate::protocol::handler::Message;
 
     #[test]
-    fn members_have_their_timeouts_their_votes_and_what_they_wait_for() {
+    fn member_views_show_sessions_protocols_and_pending_requests() {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         for (client, protocols) in [("a", &["range", "sticky"][..]), ("b", &["sticky"])] {
             let protocols = protocols.iter().map(|name| Protocol {
@@ -202,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn offsets_are_told_as_memory_and_file_have_them() {
+    fn group_offsets_show_cache_pending_and_file() {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         let text = r#"{"offsets":{"t/0":5},"fence":{"controller_epoch":1,"assignment_version":1}}"#;
         let path = "__consumer_offsets/search.json".to_owned();

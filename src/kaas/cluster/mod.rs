@@ -5,44 +5,44 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, coordinator.rs, cluster.rs, assignment_writer.rs.
 
-mod answers;
 mod brokers;
 mod control;
 mod driver;
+mod events;
 mod files;
-mod groups;
-mod journal;
+mod forecast;
+mod loading;
 mod members;
-mod outlook;
-mod phases;
-mod reading;
+mod periodic;
+mod queries;
 mod requests;
 mod start;
 mod topics;
+mod touch;
 mod views;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-pub use answers::Answer;
+pub use forecast::Upcoming;
 pub use members::{GroupOffsets, MemberView, Vote};
-pub use outlook::Upcoming;
+pub use queries::Answer;
 pub use requests::GroupState;
 pub use start::UNDESCRIBED;
 pub(crate) use topics::topics_of;
-pub use views::{BrokerView, GroupLife, GroupView};
+pub use views::{BrokerView, GroupMembership, GroupView};
 
 use crate::base::error::ModelError;
 use crate::base::limits::{TIME_MAX, within};
 use crate::base::time::{Millis, WallTime};
 use crate::kaas::command::{Clock, Command, Config};
+use crate::kaas::context::Timer;
 use crate::kaas::controller::Decision;
-use crate::kaas::coordinator::{Broker, Quiet};
+use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
 pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
-use crate::kaas::turn::Timer;
 use crate::protocol::event::EventKind;
-use crate::protocol::handler::Out;
+use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Rules;
 
 /// A simulated kaas cluster.
@@ -68,7 +68,7 @@ pub struct Cluster {
     started_at: WallTime,
     clock: Clock,
     topics: Arc<BTreeMap<Arc<str>, u32>>,
-    out: Out<Timer>,
+    out: Outbox<Timer>,
     /// The state after each event, if intermediate states are being recorded.
     moments: Option<Vec<Cluster>>,
     /// A cache of all group ids, cleared on every change.
@@ -76,7 +76,7 @@ pub struct Cluster {
 
     config: Config,
     /// The settings of brokers that were restarted with overrides.
-    own_configs: BTreeMap<Arc<str>, Config>,
+    config_overrides: BTreeMap<Arc<str>, Config>,
     rules: Rules,
     brokers: BTreeMap<Arc<str>, Broker>,
     /// Deregistered brokers. They can be restarted, but then have no address.
@@ -89,7 +89,7 @@ pub struct Cluster {
     /// controller coalesces queued triggers, so a recompute at the same instant is skipped.
     topic_event: Option<Millis>,
     /// The last instant at which periodic tasks ran (clock `auto` only).
-    phased: Option<Millis>,
+    last_periodic_time: Option<Millis>,
 }
 
 impl Cluster {
@@ -102,14 +102,14 @@ impl Cluster {
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
         self.groups.take();
         let before = self.topic_event.take();
-        let done = self.carry_out(command, before == Some(self.now));
+        let done = self.execute(command, before == Some(self.now));
         if done.is_err() {
             self.topic_event = before;
         }
         done
     }
 
-    fn carry_out(&mut self, command: &Command, coalesced: bool) -> Result<(), ModelError> {
+    fn execute(&mut self, command: &Command, coalesced: bool) -> Result<(), ModelError> {
         match command {
             Command::Kill { broker } => self.kill(broker)?,
             Command::Restart { broker } => self.restart(broker)?,
@@ -130,9 +130,11 @@ impl Cluster {
             }
             Command::Add { broker } => self.add(broker)?,
             Command::Remove { broker } => self.remove(broker)?,
-            Command::Quiet { broker, groups } => self.keep_quiet(broker, groups.as_deref())?,
+            Command::Quiet { broker, groups } => {
+                self.set_report_filter(broker, groups.as_deref())?
+            }
             Command::Report { broker } => {
-                let truthful = |b: &mut Broker| b.keep_quiet(Quiet::Nothing);
+                let truthful = |b: &mut Broker| b.set_report_filter(ReportFilter::OmitNone);
                 self.change(broker, truthful, EventKind::ReportsTruthful)?;
             }
             Command::Recompute { apply } => self.recompute_now(apply.as_ref(), coalesced)?,
@@ -153,7 +155,7 @@ impl Cluster {
                 broker,
                 times,
             } => self.fail_writes(path, broker.as_deref(), *times),
-            Command::WriteWorks { path, broker } => self.let_writes_work(path, broker.as_deref()),
+            Command::WriteWorks { path, broker } => self.clear_write_fault(path, broker.as_deref()),
             Command::HotSwap { broker } => self.hot_swap(broker)?,
             Command::ElectFirst { apply } => self.elect_first(apply.as_ref())?,
             Command::CreateTopic { topic, partitions } => self.create_topic(topic, *partitions)?,
@@ -183,7 +185,7 @@ impl Cluster {
         }
         within("ms of virtual time", t, TIME_MAX)?;
         self.groups.take();
-        self.play(t)?;
+        self.run_until(t)?;
         self.now = t;
         Ok(())
     }

@@ -6,10 +6,10 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::kaas::api::handle_find_coordinator;
+use crate::kaas::context::{BrokerEnv, HandlerContext, Timer, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Group, State};
 use crate::kaas::rules;
-use crate::kaas::turn::{Due, HandlerContext, Place, Timer};
 use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, PartitionOffset};
 use crate::protocol::handler::{Answer, Deadline, InboundRequest, Message};
@@ -32,57 +32,59 @@ impl Cluster {
         let broker = if self.removed.contains(&*message.broker) {
             message.broker.clone()
         } else {
-            self.known(&message.broker)?
+            self.require_broker(&message.broker)?
         };
         self.groups.take();
         let delay = message.delay_ms;
-        let ask = self.out.post(message);
-        let id = ask.ticket.id;
+        let request = self.out.register(message);
+        let id = request.correlation_id.id;
         if delay == 0 {
-            self.arrive(&broker, &ask);
+            self.deliver(&broker, &request);
         } else {
-            let what = Due::Arrival(Box::new(ask));
-            let timer = Timer { broker, what };
+            let kind = TimerKind::Arrival(Box::new(request));
+            let timer = Timer { broker, kind };
             self.out.timers.set(self.now.saturating_add(delay), timer);
         }
         Ok(id)
     }
 
-    fn arrive(&mut self, broker: &Arc<str>, ask: &InboundRequest) {
-        self.out.arrived(broker, &ask.ticket);
+    fn deliver(&mut self, broker: &Arc<str>, request: &InboundRequest) {
+        self.out.mark_in_flight(broker, &request.correlation_id);
         let because = Cause::Request {
-            request: ask.ticket.name.clone(),
+            request: request.correlation_id.name.clone(),
         };
         if !self.is_up(broker) {
-            return self.hang_up(broker, &because);
+            return self.close_connections(broker, &because);
         }
-        let found = match &ask.request {
+        let found = match &request.body {
             Request::FindCoordinator(find) => {
                 Some(handle_find_coordinator(&self.brokers, find, broker))
             }
             _ => None,
         };
-        self.turn(broker, because, |broker, turn| match found {
-            Some((found, rule)) => turn.answer(&ask.ticket, None, found, rule, Vec::new()),
-            None => broker.handle(turn, ask),
+        self.with_broker(broker, because, |broker, context| match found {
+            Some((found, rule)) => {
+                context.respond(&request.correlation_id, None, found, rule, Vec::new())
+            }
+            None => broker.handle(context, request),
         });
     }
 
     /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: &Timer) {
-        if let Due::Arrival(ask) = &timer.what {
-            return self.arrive(&timer.broker, ask);
+        if let TimerKind::Arrival(request) = &timer.kind {
+            return self.deliver(&timer.broker, request);
         }
         let because = Cause::Timer {
-            timer: timer.what.told().0,
+            timer: timer.kind.describe().0,
         };
-        self.turn(&timer.broker, because, |broker, turn| {
-            broker.due(turn, &timer.what)
+        self.with_broker(&timer.broker, because, |broker, context| {
+            broker.on_timer(context, &timer.kind)
         });
     }
 
     /// Runs a handler on a broker. Returns `None` if the broker does not exist.
-    pub(super) fn turn<Outcome>(
+    pub(super) fn with_broker<Outcome>(
         &mut self,
         id: &Arc<str>,
         because: Cause,
@@ -91,15 +93,15 @@ impl Cluster {
         let slots = self.config_of(id).txn_slots;
         let broker = self.brokers.get_mut(id)?;
         let (happened, answered) = (self.out.events.len(), self.out.answers.len());
-        let mut turn = HandlerContext {
+        let mut context = HandlerContext {
             now: self.now,
-            wall: self
+            unix_ms: self
                 .started_at
                 .unix_ms()
                 .saturating_add(i64::try_from(self.now).unwrap_or(i64::MAX)),
             broker: id,
             because,
-            place: Place {
+            env: BrokerEnv {
                 files: &mut self.files,
                 rules: &self.rules,
                 slots,
@@ -107,8 +109,8 @@ impl Cluster {
             },
             out: &mut self.out,
         };
-        let outcome = run(broker, &mut turn);
-        self.out.settle(answered);
+        let outcome = run(broker, &mut context);
+        self.out.complete_requests(answered);
         if self.out.events.len() > happened {
             self.moment();
         }
@@ -116,17 +118,17 @@ impl Cluster {
     }
 
     /// Cancels a stopped broker's timers and closes the connections of its pending requests.
-    pub(super) fn hang_up(&mut self, broker: &Arc<str>, because: &Cause) {
-        let is_arrival = |timer: &Timer| matches!(timer.what, Due::Arrival(_));
+    pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
+        let is_arrival = |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_));
         self.out
             .timers
             .retain(|timer| timer.broker != *broker || is_arrival(timer));
         let answered = self.out.answers.len();
-        for ticket in self.out.waiting_at(broker) {
+        for correlation_id in self.out.in_flight_at(broker) {
             self.out
-                .disconnect(self.now, broker, &ticket, because, rules::CLOSED);
+                .disconnect(self.now, broker, &correlation_id, because, rules::CLOSED);
         }
-        self.out.settle(answered);
+        self.out.complete_requests(answered);
     }
 
     /// Drains the responses, oldest first.
@@ -143,7 +145,7 @@ impl Cluster {
     /// Returns the pending timers in firing order, excluding periodic tasks.
     pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
         self.out.timers.iter().map(|(at, timer)| {
-            let (what, group, member) = timer.what.told();
+            let (what, group, member) = timer.kind.describe();
             Deadline {
                 at,
                 broker: timer.broker.clone(),

@@ -11,11 +11,11 @@ use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::time::WallTime;
 use crate::kaas::assignment::{Assignment, Health};
 use crate::kaas::command::{Setup, Start};
-use crate::kaas::coordinator::{Broker, Source};
+use crate::kaas::coordinator::{Broker, OwnershipSource};
 use crate::kaas::files::{ASSIGNMENT, Files};
 use crate::kaas::ownership::View;
 use crate::protocol::event::Cause;
-use crate::protocol::handler::Out;
+use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Bootstrap;
 
 impl Cluster {
@@ -31,11 +31,11 @@ impl Cluster {
             started_at: WallTime::default(),
             clock: setup.clock,
             topics: Arc::default(),
-            out: Out::new(setup.seed),
+            out: Outbox::new(setup.seed),
             moments: None,
             groups: OnceLock::new(),
             config: setup.config,
-            own_configs: BTreeMap::new(),
+            config_overrides: BTreeMap::new(),
             rules: setup.rules,
             brokers: BTreeMap::new(),
             removed: BTreeSet::new(),
@@ -47,7 +47,7 @@ impl Cluster {
             controller: None,
             decisions: Arc::from([]),
             topic_event: None,
-            phased: None,
+            last_periodic_time: None,
         };
         let view = cluster.file_view().cloned();
         let file = view.as_deref().map(|view| &**view.assignment());
@@ -65,8 +65,8 @@ impl Cluster {
 
     fn start_bootstrap(&mut self) {
         let source = match self.rules.bootstrap {
-            Bootstrap::AlwaysTrueUntilSwap => Source::AlwaysTrue,
-            Bootstrap::None => Source::Cluster { swapped: false },
+            Bootstrap::AlwaysTrueUntilSwap => OwnershipSource::AlwaysTrue,
+            Bootstrap::None => OwnershipSource::Cluster { swapped: false },
         };
         for broker in self.brokers.values_mut() {
             broker.source = source;
@@ -105,7 +105,7 @@ impl Cluster {
         self.controller = Some(Controller {
             version: file.assignment_version,
             previous: Some(file.clone()),
-            alive: self.known_brokers().alive(),
+            alive: self.controller_view().alive(),
         });
         Ok(())
     }
@@ -118,7 +118,7 @@ impl Cluster {
         view: Option<&View>,
     ) -> Result<Option<Arc<str>>, ModelError> {
         if let Some(named) = &setup.controller {
-            return self.known(named).map(Some);
+            return self.require_broker(named).map(Some);
         }
         let named = view.map(|view| view.assignment().controller.as_str());
         let named = named.and_then(|id| self.brokers.get_key_value(id));

@@ -41,8 +41,8 @@ impl Cluster {
         self.topic(topic)?;
         self.set_topic(topic, 0);
         for id in self.live() {
-            self.turn(&id, Cause::TopicEvent, |broker, turn| {
-                broker.purge(turn, topic)
+            self.with_broker(&id, Cause::TopicEvent, |broker, context| {
+                broker.purge(context, topic)
             });
         }
         Ok(())
@@ -77,8 +77,8 @@ impl Cluster {
         } else {
             topics.insert(topic.clone(), partitions);
         }
-        self.note(None, EventKind::TopicChanged { topic, partitions });
-        self.hear_of_topic();
+        self.emit_external(None, EventKind::TopicChanged { topic, partitions });
+        self.on_topic_change();
     }
 }
 

@@ -60,13 +60,13 @@ pub struct GroupView {
     pub resident_on: Vec<Arc<str>>,
     /// The membership, if the coordinator holds the group in memory.
     #[serde(flatten)]
-    pub life: Option<GroupLife>,
+    pub life: Option<GroupMembership>,
 }
 
 /// A group's state and membership on its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct GroupLife {
+pub struct GroupMembership {
     /// The group state.
     pub state: &'static str,
     /// The number of completed join phases.
@@ -81,7 +81,7 @@ pub struct GroupLife {
     pub members: Vec<Arc<str>>,
 }
 
-impl GroupLife {
+impl GroupMembership {
     fn of(group: &Group) -> Self {
         Self {
             state: group.state.as_str(),
@@ -217,19 +217,19 @@ impl Cluster {
         // The ids and each broker's groups are sorted alike, so one merge pass replaces the
         // lookups.
         let brokers = self.brokers.values();
-        let mut memories: Vec<_> = brokers
+        let mut resident_groups: Vec<_> = brokers
             .map(|broker| (&broker.id, broker.resident.iter().peekable()))
             .collect();
         let groups = groups.map(|id| {
-            let place = view.map(|view| view.place(id));
-            let owner = place.map(|place| place.owner);
+            let placement = view.map(|view| view.place(id));
+            let owner = placement.map(|placement| placement.owner);
             let coordinator = owner.and_then(|owner| owner.broker);
             let mut resident_on = Vec::new();
             let mut life = None;
-            for (broker, groups) in &mut memories {
+            for (broker, groups) in &mut resident_groups {
                 if let Some((_, group)) = groups.next_if(|(group, _)| *group == id) {
                     if coordinator == Some(&***broker) {
-                        life = Some(GroupLife::of(group));
+                        life = Some(GroupMembership::of(group));
                     }
                     resident_on.push(Arc::clone(broker));
                 }
@@ -238,8 +238,10 @@ impl Cluster {
                 coordinator: coordinator.map(name),
                 tier: owner.map_or(Tier::None, |owner| owner.tier),
                 hash_coordinator: owner.and_then(|owner| owner.hash_broker).map(name),
-                slot: place.and_then(|place| place.slot),
-                epoch: place.and_then(|place| place.entry).map(|entry| entry.epoch),
+                slot: placement.and_then(|placement| placement.slot),
+                epoch: placement
+                    .and_then(|placement| placement.entry)
+                    .map(|entry| entry.epoch),
                 resident_on,
                 life,
                 id: id.clone(),

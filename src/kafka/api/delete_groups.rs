@@ -8,27 +8,27 @@
 
 use std::sync::Arc;
 
+use crate::kafka::context::HandlerContext;
 use crate::kafka::coordinator::Coordinator;
 use crate::kafka::group::State;
-use crate::kafka::offsets::told;
+use crate::kafka::offsets::partition_offset;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::turn::HandlerContext;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::event::EventKind;
 
 impl Coordinator {
     pub(super) fn handle_delete_groups(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         groups: &[Arc<str>],
     ) -> Response {
         let mut results = Vec::new();
         for id in groups {
-            turn.place.partition = self.partition(id);
-            let error = match self.open(id) {
-                Ok(shard) => shard.delete(turn, id),
-                Err(refusal) => refusal.error,
+            context.env.partition = self.partition(id);
+            let error = match self.loaded_shard(id) {
+                Ok(shard) => shard.delete(context, id),
+                Err(rejection) => rejection.error,
             };
             results.push((id.clone(), error));
         }
@@ -38,7 +38,7 @@ impl Coordinator {
 
 impl Shard {
     /// Deletes an Empty group and all its offsets.
-    fn delete(&mut self, turn: &mut HandlerContext<'_>, id: &Arc<str>) -> ErrorCode {
+    fn delete(&mut self, context: &mut HandlerContext<'_>, id: &Arc<str>) -> ErrorCode {
         let Some(group) = self.group(id) else {
             return ErrorCode::GroupIdNotFound;
         };
@@ -55,17 +55,17 @@ impl Shard {
         let mut removed = Vec::new();
         for at in visible.keys().chain(&pending) {
             if self.store.remove_offset(id, at) {
-                removed.push(told(at, None));
+                removed.push(partition_offset(at, None));
             }
         }
         if !removed.is_empty() {
-            turn.event(
+            context.emit(
                 Some(id),
                 EventKind::OffsetsRemoved { offsets: removed },
                 rules::DELETE,
             );
         }
-        self.remove(turn, id, rules::DELETE);
+        self.remove(context, id, rules::DELETE);
         ErrorCode::None
     }
 }

@@ -15,9 +15,9 @@ use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response}
 
 impl Coordinator {
     pub(super) fn handle_describe_groups(&mut self, groups: &[Arc<str>]) -> Response {
-        let describe = |id: &Arc<str>| match self.open(id) {
+        let describe = |id: &Arc<str>| match self.loaded_shard(id) {
             Ok(shard) => shard.describe(id),
-            Err(refusal) => described(id, refusal.error),
+            Err(rejection) => empty_description(id, rejection.error),
         };
         Response::DescribeGroups(groups.iter().map(describe).collect())
     }
@@ -30,7 +30,7 @@ impl Shard {
         let Some(group) = self.group(id).filter(|group| self.is_written(group)) else {
             return DescribedGroup {
                 group_state: State::Dead.as_str(),
-                ..described(id, ErrorCode::None)
+                ..empty_description(id, ErrorCode::None)
             };
         };
         let protocol = group
@@ -59,7 +59,7 @@ impl Shard {
 }
 
 /// Builds a description that has only a group id and an error code.
-fn described(id: &Arc<str>, error_code: ErrorCode) -> DescribedGroup {
+fn empty_description(id: &Arc<str>, error_code: ErrorCode) -> DescribedGroup {
     DescribedGroup {
         error_code,
         group_id: id.clone(),

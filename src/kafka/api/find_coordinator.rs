@@ -15,10 +15,10 @@ use crate::protocol::api::{self, FindCoordinator, Response};
 impl Cluster {
     pub(crate) fn handle_find_coordinator(
         &self,
-        ask: &FindCoordinator,
+        request: &FindCoordinator,
         broker: &Arc<str>,
     ) -> Response {
-        let coordinators = ask.coordinator_keys.iter().map(|key| {
+        let coordinators = request.coordinator_keys.iter().map(|key| {
             let leader = self.leader_via(key, broker);
             api::Coordinator::of(key, leader.map(|id| &**id))
         });

@@ -6,37 +6,39 @@
 //!
 //! Source: apache/kafka 1eb7644, GroupMetadataManager.java `classicGroupHeartbeatToClassicGroup`.
 
-use super::no_group;
+use super::respond_unknown_group;
+use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::turn::{GroupContext, HandlerContext};
 use crate::protocol::api::{ErrorCode, Heartbeat, Identity, Response};
 use crate::protocol::handler::CorrelationId;
 
 impl Shard {
     pub(super) fn heartbeat(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         to: &CorrelationId,
-        ask: &Heartbeat,
+        request: &Heartbeat,
     ) {
-        let group = &ask.group_id;
+        let group = &request.group_id;
         if self
-            .work(group, turn, |work| work.heartbeat(to, &ask.who))
+            .with_group(group, context, |handler| {
+                handler.heartbeat(to, &request.who)
+            })
             .is_none()
         {
             let response = Response::Heartbeat(ErrorCode::UnknownMemberId);
-            no_group(turn, to, group, response);
+            respond_unknown_group(context, to, group, response);
         }
     }
 }
 
 impl GroupContext<'_, '_> {
     pub(super) fn heartbeat(&mut self, to: &CorrelationId, who: &Identity) {
-        if let Err(refusal) = self.verify(who) {
-            let response = Response::Heartbeat(refusal.error);
-            return self.answer(to, response, refusal.rule, refusal.inputs);
+        if let Err(rejection) = self.validate_generation(who) {
+            let response = Response::Heartbeat(rejection.error);
+            return self.respond(to, response, rejection.rule, rejection.inputs);
         }
         let error = match self.group.state() {
             State::Empty | State::Dead => ErrorCode::UnknownMemberId,
@@ -45,6 +47,6 @@ impl GroupContext<'_, '_> {
         };
         self.restart_session(&who.member_id, None);
         let response = Response::Heartbeat(error);
-        self.answer(to, response, rules::HEARTBEAT, Vec::new());
+        self.respond(to, response, rules::HEARTBEAT, Vec::new());
     }
 }

@@ -25,17 +25,17 @@ impl Coordinator {
 
 impl Shard {
     /// Lists the groups that match the filters, ignoring case and surrounding whitespace.
-    fn list(&self, ask: &ListGroups) -> Vec<ListedGroup> {
+    fn list(&self, request: &ListGroups) -> Vec<ListedGroup> {
         let names = |filter: &[Arc<str>], name: &str| {
             filter.is_empty()
                 || filter
                     .iter()
-                    .any(|asked| asked.trim().eq_ignore_ascii_case(name))
+                    .any(|requested| requested.trim().eq_ignore_ascii_case(name))
         };
         let groups = self.groups().filter(|group| {
             self.is_written(group)
-                && names(&ask.states_filter, group.state().as_str())
-                && names(&ask.types_filter, "classic")
+                && names(&request.states_filter, group.state().as_str())
+                && names(&request.types_filter, "classic")
         });
         groups
             .map(|group| ListedGroup {

@@ -21,88 +21,103 @@ mod write_txn_markers;
 
 use std::sync::Arc;
 
-use self::join_group::Join;
-use self::offset_commit::{commit_of, is_unheard};
+use self::join_group::JoinRequest;
+use self::offset_commit::{commit_of, has_no_known_partition};
 use self::sync_group::lacks_protocol;
+use super::context::{HandlerContext, TimerKind};
 use super::coordinator::{Coordinator, Topics};
 use super::rules;
 use super::shard::Shard;
-use super::turn::{Due, HandlerContext};
 use crate::protocol::api::{ErrorCode, Joined, Left, Request, Response, Synced};
-use crate::protocol::handler::{CorrelationId, InboundRequest, Refusal};
+use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
 
 impl Coordinator {
     /// Handles a request. If a single-group request writes to a fenced partition, its effects are
     /// rolled back and it times out.
     pub(crate) fn handle(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         topics: &Topics,
     ) {
-        let Some(group) = group_of(&ask.request) else {
-            return self.answer_many(turn, ask, topics);
+        let Some(group) = group_of(&request.body) else {
+            return self.handle_batch(context, request, topics);
         };
         let partition = self.partition(group);
-        turn.place.partition = partition;
+        context.env.partition = partition;
         if !self.fenced.contains(&partition) {
-            return self.answer_one(turn, ask, group, topics);
+            return self.handle_single_group(context, request, group, topics);
         }
         let before = self.shards.get(&partition).cloned().unwrap_or_default();
-        let (events, answers) = (turn.out.events.len(), turn.out.answers.len());
-        let timers = turn.out.timers.clone();
-        self.answer_one(turn, ask, group, topics);
+        let (events, answers) = (context.out.events.len(), context.out.answers.len());
+        let timers = context.out.timers.clone();
+        self.handle_single_group(context, request, group, topics);
         let wrote = self
             .shards
             .get(&partition)
             .is_some_and(|shard| shard.store.position() != before.store.position());
         if wrote {
             self.shards.insert(partition, before);
-            turn.out.events.truncate(events);
-            turn.out.answers.truncate(answers);
-            turn.out.timers = timers;
+            context.out.events.truncate(events);
+            context.out.answers.truncate(answers);
+            context.out.timers = timers;
             let known = |topic: &str, partition: i32| has_partition(topics, topic, partition);
-            let due = Due::WriteTimeout {
-                request: ask.ticket.clone(),
-                response: error_answer(ask, ErrorCode::CoordinatorNotAvailable, &known),
+            let due = TimerKind::WriteTimeout {
+                request: request.correlation_id.clone(),
+                response: error_response(request, ErrorCode::CoordinatorNotAvailable, &known),
             };
-            turn.timer(turn.place.config.offsets_commit_timeout_ms, due);
+            context.schedule(context.env.config.offsets_commit_timeout_ms, due);
         }
     }
 
-    fn answer_one(
+    fn handle_single_group(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         group: &Arc<str>,
         topics: &Topics,
     ) {
         let known = |topic: &str, partition: i32| has_partition(topics, topic, partition);
-        let shard = match self.admit(ask, group, &known) {
+        let shard = match self.validate_request(request, group, &known) {
             Ok(shard) => shard,
-            Err(refusal) => {
-                let response = error_answer(ask, refusal.error, &known);
-                let (rule, inputs) = (refusal.rule, refusal.inputs);
-                return turn.answer(&ask.ticket, Some(group), response, rule, inputs);
+            Err(rejection) => {
+                let response = error_response(request, rejection.error, &known);
+                let (rule, inputs) = (rejection.rule, rejection.inputs);
+                return context.respond(
+                    &request.correlation_id,
+                    Some(group),
+                    response,
+                    rule,
+                    inputs,
+                );
             }
         };
-        match &ask.request {
+        match &request.body {
             Request::JoinGroup(body) => {
-                let join = Join {
-                    ticket: ask.ticket.clone(),
-                    version: ask.version,
-                    client_id: &ask.client_id,
+                let join = JoinRequest {
+                    correlation_id: request.correlation_id.clone(),
+                    version: request.version,
+                    client_id: &request.client_id,
                     body,
                 };
-                shard.join(turn, &join);
+                shard.join(context, &join);
             }
-            Request::SyncGroup(body) => shard.sync(turn, &ask.ticket, body),
-            Request::Heartbeat(body) => shard.heartbeat(turn, &ask.ticket, body),
-            Request::LeaveGroup(body) => shard.leave(turn, &ask.ticket, body),
-            Request::OffsetDelete(body) => shard.delete_offsets(turn, &ask.ticket, body, &known),
-            request => {
-                if let Some(commit) = commit_of(request) {
-                    shard.commit(turn, &ask.ticket, ask.version, group, &commit, &known);
+            Request::SyncGroup(body) => shard.sync(context, &request.correlation_id, body),
+            Request::Heartbeat(body) => shard.heartbeat(context, &request.correlation_id, body),
+            Request::LeaveGroup(body) => shard.leave(context, &request.correlation_id, body),
+            Request::OffsetDelete(body) => {
+                shard.delete_offsets(context, &request.correlation_id, body, &known)
+            }
+            body => {
+                if let Some(commit) = commit_of(body) {
+                    shard.commit(
+                        context,
+                        &request.correlation_id,
+                        request.version,
+                        group,
+                        &commit,
+                        &known,
+                    );
                 }
             }
         }
@@ -110,68 +125,71 @@ impl Coordinator {
 
     /// Runs the checks that precede the group's own, in Kafka's order, and returns the group's
     /// shard.
-    fn admit(
+    fn validate_request(
         &mut self,
-        ask: &InboundRequest,
+        request: &InboundRequest,
         group: &Arc<str>,
         is_known: &dyn Fn(&str, i32) -> bool,
-    ) -> Result<&mut Shard, Refusal> {
-        if is_unheard(&ask.request, is_known) {
-            return Err(Refusal::new(ErrorCode::None, rules::KNOWN_PARTITION));
+    ) -> Result<&mut Shard, Rejection> {
+        if has_no_known_partition(&request.body, is_known) {
+            return Err(Rejection::new(ErrorCode::None, rules::KNOWN_PARTITION));
         }
-        if lacks_protocol(ask) {
+        if lacks_protocol(request) {
             let error = ErrorCode::InconsistentGroupProtocol;
-            return Err(Refusal::new(error, rules::COMMON_PROTOCOL));
+            return Err(Rejection::new(error, rules::COMMON_PROTOCOL));
         }
-        let may_be_empty = matches!(ask.request, Request::OffsetCommit(_));
+        let may_be_empty = matches!(request.body, Request::OffsetCommit(_));
         if group.is_empty() && !may_be_empty {
-            return Err(Refusal::new(ErrorCode::InvalidGroupId, rules::GROUP_ID));
+            return Err(Rejection::new(ErrorCode::InvalidGroupId, rules::GROUP_ID));
         }
-        if let Request::JoinGroup(join) = &ask.request {
-            let least = self.config.group_min_session_timeout_ms;
-            let most = self.config.group_max_session_timeout_ms;
-            let asked = u32::try_from(join.session_timeout_ms).ok();
-            if !asked.is_some_and(|asked| (least..=most).contains(&asked)) {
-                let refusal = Refusal::new(ErrorCode::InvalidSessionTimeout, rules::SESSION_BOUNDS);
-                return Err(refusal.with("least", least).with("most", most));
+        if let Request::JoinGroup(join) = &request.body {
+            let min = self.config.group_min_session_timeout_ms;
+            let max = self.config.group_max_session_timeout_ms;
+            let requested = u32::try_from(join.session_timeout_ms).ok();
+            if !requested.is_some_and(|requested| (min..=max).contains(&requested)) {
+                let rejection =
+                    Rejection::new(ErrorCode::InvalidSessionTimeout, rules::SESSION_BOUNDS);
+                return Err(rejection.with("least", min).with("most", max));
             }
         }
-        let is_heartbeat = matches!(ask.request, Request::Heartbeat(_));
-        self.open(group).map_err(|refusal| match refusal.error {
-            // Heartbeats succeed during loading, because sessions restart once the group is loaded.
-            ErrorCode::CoordinatorLoadInProgress if is_heartbeat => Refusal {
-                error: ErrorCode::None,
-                ..refusal
-            },
-            _ => refusal,
-        })
+        let is_heartbeat = matches!(request.body, Request::Heartbeat(_));
+        self.loaded_shard(group)
+            .map_err(|rejection| match rejection.error {
+                // Heartbeats succeed during loading, because sessions restart once the group is loaded.
+                ErrorCode::CoordinatorLoadInProgress if is_heartbeat => Rejection {
+                    error: ErrorCode::None,
+                    ..rejection
+                },
+                _ => rejection,
+            })
     }
 
     /// Handles the APIs that do not address exactly one group.
-    fn answer_many(
+    fn handle_batch(
         &mut self,
-        turn: &mut HandlerContext<'_>,
-        ask: &InboundRequest,
+        context: &mut HandlerContext<'_>,
+        request: &InboundRequest,
         topics: &Topics,
     ) {
-        let (response, rule) = match &ask.request {
-            Request::OffsetFetch(body) => {
-                (self.handle_offset_fetch(body, ask.version), rules::FETCH)
-            }
+        let (response, rule) = match &request.body {
+            Request::OffsetFetch(body) => (
+                self.handle_offset_fetch(body, request.version),
+                rules::FETCH,
+            ),
             Request::DescribeGroups(groups) => {
                 (self.handle_describe_groups(groups), rules::DESCRIBE)
             }
             Request::ListGroups(body) => (self.handle_list_groups(body), rules::DESCRIBE),
             Request::DeleteGroups(groups) => {
-                (self.handle_delete_groups(turn, groups), rules::DELETE)
+                (self.handle_delete_groups(context, groups), rules::DELETE)
             }
             Request::WriteTxnMarkers(markers) => (
-                self.handle_write_txn_markers(turn, markers, topics),
+                self.handle_write_txn_markers(context, markers, topics),
                 rules::TRANSACTION,
             ),
             _ => return,
         };
-        turn.answer(&ask.ticket, None, response, rule, Vec::new());
+        context.respond(&request.correlation_id, None, response, rule, Vec::new());
     }
 }
 
@@ -195,12 +213,12 @@ fn has_partition(topics: &Topics, topic: &str, partition: i32) -> bool {
 }
 
 /// Builds the error response for a single-group request.
-fn error_answer(
-    ask: &InboundRequest,
+fn error_response(
+    request: &InboundRequest,
     error: ErrorCode,
     is_known: &dyn Fn(&str, i32) -> bool,
 ) -> Response {
-    match &ask.request {
+    match &request.body {
         Request::JoinGroup(body) => {
             let keeps_id = matches!(
                 error,
@@ -215,18 +233,18 @@ fn error_answer(
             members: Vec::new(),
         }),
         Request::OffsetDelete(_) => Response::OffsetDelete(error, Vec::new()),
-        request => match commit_of(request) {
-            Some(commit) => commit.refused(is_known, error),
+        body => match commit_of(body) {
+            Some(commit) => commit.error_response(is_known, error),
             None => Response::Heartbeat(error),
         },
     }
 }
 
-fn no_group(
-    turn: &mut HandlerContext<'_>,
+fn respond_unknown_group(
+    context: &mut HandlerContext<'_>,
     to: &CorrelationId,
     group: &Arc<str>,
     response: Response,
 ) {
-    turn.answer(to, Some(group), response, rules::GROUP_EXISTS, Vec::new());
+    context.respond(to, Some(group), response, rules::GROUP_EXISTS, Vec::new());
 }

@@ -10,18 +10,18 @@
 
 use std::sync::Arc;
 
-use super::no_group;
+use super::respond_unknown_group;
 use crate::base::messages::Arg;
+use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
 use crate::kafka::offsets::offsets_stored;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::store::{At, Offset};
-use crate::kafka::turn::{GroupContext, HandlerContext};
+use crate::kafka::store::{Offset, TopicPartition};
 use crate::protocol::api::{
     CommittedOffset, ErrorCode, Identity, PartitionError, Request, Response, Topic,
 };
-use crate::protocol::handler::{CorrelationId, Refusal};
+use crate::protocol::handler::{CorrelationId, Rejection};
 
 /// The fields that OffsetCommit and TxnOffsetCommit share.
 pub(super) struct Commit<'c> {
@@ -35,7 +35,7 @@ pub(super) struct Commit<'c> {
 
 impl Commit<'_> {
     /// Builds a response with `error` for every existing partition.
-    pub(super) fn refused(
+    pub(super) fn error_response(
         &self,
         is_known: &dyn Fn(&str, i32) -> bool,
         error: ErrorCode,
@@ -72,26 +72,28 @@ impl Shard {
     /// Handles a commit. A commit without a generation creates a group that only stores offsets.
     pub(super) fn commit(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         to: &CorrelationId,
         version: i16,
         group: &Arc<str>,
-        ask: &Commit<'_>,
+        request: &Commit<'_>,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) {
         if self.group(group).is_none() {
-            if ask.who.generation_id >= 0 {
-                let error = if ask.producer.is_none() && version >= GROUP_ID_NOT_FOUND_SINCE {
+            if request.who.generation_id >= 0 {
+                let error = if request.producer.is_none() && version >= GROUP_ID_NOT_FOUND_SINCE {
                     ErrorCode::GroupIdNotFound
                 } else {
                     ErrorCode::IllegalGeneration
                 };
-                let response = ask.refused(is_known, error);
-                return no_group(turn, to, group, response);
+                let response = request.error_response(is_known, error);
+                return respond_unknown_group(context, to, group, response);
             }
-            self.create(turn, group);
+            self.create(context, group);
         }
-        self.work(group, turn, |work| work.commit(to, ask, is_known));
+        self.with_group(group, context, |handler| {
+            handler.commit(to, request, is_known)
+        });
     }
 }
 
@@ -99,35 +101,35 @@ impl GroupContext<'_, '_> {
     pub(super) fn commit(
         &mut self,
         to: &CorrelationId,
-        ask: &Commit<'_>,
+        request: &Commit<'_>,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) {
-        if let Err(refusal) = self.may_commit(ask.who, ask.producer.is_some()) {
-            let response = ask.refused(is_known, refusal.error);
-            return self.answer(to, response, refusal.rule, refusal.inputs);
+        if let Err(rejection) = self.validate_commit(request.who, request.producer.is_some()) {
+            let response = request.error_response(is_known, rejection.error);
+            return self.respond(to, response, rejection.rule, rejection.inputs);
         }
         let keeps_session = matches!(
             self.group.state(),
             State::Stable | State::PreparingRebalance
         );
-        if keeps_session && ask.producer.is_none() {
-            self.restart_session(&ask.who.member_id, None);
+        if keeps_session && request.producer.is_none() {
+            self.restart_session(&request.who.member_id, None);
         }
-        let limit = crate::base::cast::usize_of(self.turn.place.config.offset_metadata_max_bytes);
+        let limit = crate::base::cast::usize_of(self.context.env.config.offset_metadata_max_bytes);
         let is_too_long = |partition: &CommittedOffset| {
             let metadata = partition.committed_metadata.as_deref().unwrap_or_default();
             metadata.encode_utf16().count() > limit
         };
-        let offsets = self.accepted(ask, &|topic, partition| {
+        let offsets = self.accepted(request, &|topic, partition| {
             is_known(topic, partition.partition_index) && !is_too_long(partition)
         });
         if !offsets.is_empty() {
             let stored = offsets.iter().map(|(at, offset)| (at, offset));
-            self.event(offsets_stored(stored, ask.producer), rules::COMMIT);
+            self.emit(offsets_stored(stored, request.producer), rules::COMMIT);
             self.store
-                .put_offsets(&self.group.id, offsets, ask.producer);
+                .put_offsets(&self.group.id, offsets, request.producer);
         }
-        let response = ask.response(&|topic, partition| {
+        let response = request.response(&|topic, partition| {
             if !is_known(topic, partition.partition_index) {
                 ErrorCode::UnknownTopicOrPartition
             } else if is_too_long(partition) {
@@ -137,26 +139,27 @@ impl GroupContext<'_, '_> {
             }
         });
         let (rule, inputs) = if response.error() == ErrorCode::OffsetMetadataTooLarge {
-            let limit = Arg::from(self.turn.place.config.offset_metadata_max_bytes);
+            let limit = Arg::from(self.context.env.config.offset_metadata_max_bytes);
             (rules::METADATA_SIZE, vec![("limit", limit)])
         } else {
             (rules::COMMIT, Vec::new())
         };
-        self.answer(to, response, rule, inputs);
+        self.respond(to, response, rule, inputs);
     }
 
     /// Validates a commit. Non-members may commit while the group is Empty, and members in every
     /// state except CompletingRebalance. Transactional commits skip the state checks.
-    fn may_commit(&self, who: &Identity, in_transaction: bool) -> Result<(), Refusal> {
+    fn validate_commit(&self, who: &Identity, in_transaction: bool) -> Result<(), Rejection> {
         let state = self.group.state();
         if who.generation_id < 0 && state == State::Empty {
             return Ok(());
         }
-        let refuse = |error| Err(Refusal::new(error, rules::COMMIT).with("state", state.as_str()));
+        let refuse =
+            |error| Err(Rejection::new(error, rules::COMMIT).with("state", state.as_str()));
         let is_anonymous =
             who.generation_id < 0 && who.member_id.is_empty() && who.group_instance_id.is_none();
         if !is_anonymous {
-            self.verify(who)?;
+            self.validate_generation(who)?;
         } else if !in_transaction && state != State::Empty {
             return refuse(ErrorCode::UnknownMemberId);
         }
@@ -168,16 +171,16 @@ impl GroupContext<'_, '_> {
 
     fn accepted(
         &self,
-        ask: &Commit<'_>,
-        is_fine: &dyn Fn(&str, &CommittedOffset) -> bool,
-    ) -> Vec<(At, Offset)> {
-        let now = self.turn.wall;
+        request: &Commit<'_>,
+        is_valid: &dyn Fn(&str, &CommittedOffset) -> bool,
+    ) -> Vec<(TopicPartition, Offset)> {
+        let now = self.context.unix_ms;
         let mut offsets = Vec::new();
-        for topic in ask.topics {
+        for topic in request.topics {
             for partition in topic
                 .partitions
                 .iter()
-                .filter(|part| is_fine(&topic.name, part))
+                .filter(|part| is_valid(&topic.name, part))
             {
                 let offset = Offset {
                     offset: partition.committed_offset,
@@ -185,9 +188,9 @@ impl GroupContext<'_, '_> {
                     metadata: partition.committed_metadata.clone().unwrap_or_default(),
                     committed: match partition.commit_timestamp {
                         -1 => now,
-                        said => said,
+                        timestamp => timestamp,
                     },
-                    expires: match ask.retention_time_ms {
+                    expires: match request.retention_time_ms {
                         -1 => None,
                         kept => Some(now.saturating_add(kept)),
                     },
@@ -216,7 +219,10 @@ pub(super) fn commit_of(request: &Request) -> Option<Commit<'_>> {
 
 /// Returns whether a commit has no existing partition. Such a request never reaches the
 /// coordinator.
-pub(super) fn is_unheard(request: &Request, is_known: &dyn Fn(&str, i32) -> bool) -> bool {
+pub(super) fn has_no_known_partition(
+    request: &Request,
+    is_known: &dyn Fn(&str, i32) -> bool,
+) -> bool {
     commit_of(request).is_some_and(|commit| {
         let mut all = commit.topics.iter().flat_map(|topic| {
             topic

@@ -6,11 +6,11 @@
 //! Source: apache/kafka 1eb7644, OffsetMetadataManager.java, ClassicGroup.java.
 
 use crate::base::messages::Arg;
+use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
-use crate::kafka::offsets::told;
+use crate::kafka::offsets::partition_offset;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::turn::{GroupContext, HandlerContext};
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::CorrelationId;
@@ -18,12 +18,12 @@ use crate::protocol::handler::CorrelationId;
 impl Shard {
     pub(super) fn delete_offsets(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         to: &CorrelationId,
-        ask: &OffsetDelete,
+        request: &OffsetDelete,
         is_known: &dyn Fn(&str, i32) -> bool,
     ) {
-        let group = &ask.group_id;
+        let group = &request.group_id;
         let found = self.group(group);
         let refused = match found.map(|group| (group.state(), group.is_consumer())) {
             None => Some((ErrorCode::GroupIdNotFound, "Dead")),
@@ -35,12 +35,12 @@ impl Shard {
         if let Some((error, state)) = refused {
             let response = Response::OffsetDelete(error, Vec::new());
             let inputs = vec![("state", Arg::from(state))];
-            return turn.answer(to, Some(group), response, rules::DELETE, inputs);
+            return context.respond(to, Some(group), response, rules::DELETE, inputs);
         }
-        self.work(group, turn, |work| {
-            let topics = work.delete_offsets(&ask.topics, is_known);
+        self.with_group(group, context, |handler| {
+            let topics = handler.delete_offsets(&request.topics, is_known);
             let response = Response::OffsetDelete(ErrorCode::None, topics);
-            work.answer(to, response, rules::DELETE, Vec::new());
+            handler.respond(to, response, rules::DELETE, Vec::new());
         });
     }
 }
@@ -66,7 +66,7 @@ impl GroupContext<'_, '_> {
                 } else {
                     let at = (topic.name.clone(), partition_index);
                     if self.store.remove_offset(&self.group.id, &at) {
-                        removed.push(told(&at, None));
+                        removed.push(partition_offset(&at, None));
                     }
                     ErrorCode::None
                 };
@@ -81,7 +81,7 @@ impl GroupContext<'_, '_> {
             });
         }
         if !removed.is_empty() {
-            self.event(
+            self.emit(
                 EventKind::OffsetsRemoved { offsets: removed },
                 rules::DELETE,
             );

@@ -16,32 +16,38 @@ use crate::protocol::api::{
 };
 
 impl Coordinator {
-    pub(super) fn handle_offset_fetch(&mut self, ask: &OffsetFetch, version: i16) -> Response {
-        let groups = ask
-            .groups
-            .iter()
-            .map(|asked| match self.open(&asked.group_id) {
-                Ok(shard) => {
-                    let exists = shard.group(&asked.group_id).is_some();
-                    fetch(&shard.store, asked, exists, ask.require_stable)
-                }
-                Err(refusal) => no_offsets(asked, refusal.error, version),
-            });
+    pub(super) fn handle_offset_fetch(&mut self, request: &OffsetFetch, version: i16) -> Response {
+        let groups =
+            request
+                .groups
+                .iter()
+                .map(|requested| match self.loaded_shard(&requested.group_id) {
+                    Ok(shard) => {
+                        let exists = shard.group(&requested.group_id).is_some();
+                        fetch(&shard.store, requested, exists, request.require_stable)
+                    }
+                    Err(rejection) => fetch_error(requested, rejection.error, version),
+                });
         Response::OffsetFetch(groups.collect())
     }
 }
 
 /// Returns a group's committed offsets. A group that does not exist has none.
-fn fetch(store: &Store, ask: &FetchedGroup, exists: bool, require_stable: bool) -> GroupOffsets {
+fn fetch(
+    store: &Store,
+    request: &FetchedGroup,
+    exists: bool,
+    require_stable: bool,
+) -> GroupOffsets {
     let offsets = if exists {
-        store.offsets(&ask.group_id)
+        store.offsets(&request.group_id)
     } else {
         Arc::default()
     };
     let one = |topic: &Arc<str>, partition: i32| {
         let at = (topic.clone(), partition);
         // This applies even if the group no longer exists.
-        let is_unstable = require_stable && store.is_pending(&ask.group_id, &at);
+        let is_unstable = require_stable && store.is_pending(&request.group_id, &at);
         let offset = offsets.get(&at).filter(|_| !is_unstable);
         FetchedOffset {
             partition_index: partition,
@@ -60,8 +66,8 @@ fn fetch(store: &Store, ask: &FetchedGroup, exists: bool, require_stable: bool) 
         }
     };
     let mut topics: Vec<Topic<FetchedOffset>> = Vec::new();
-    match &ask.topics {
-        Some(asked) => topics.extend(asked.iter().map(|topic| {
+    match &request.topics {
+        Some(requested) => topics.extend(requested.iter().map(|topic| {
             Topic {
                 name: topic.name.clone(),
                 partitions: topic
@@ -85,7 +91,7 @@ fn fetch(store: &Store, ask: &FetchedGroup, exists: bool, require_stable: bool) 
         }
     }
     GroupOffsets {
-        group_id: ask.group_id.clone(),
+        group_id: request.group_id.clone(),
         error_code: ErrorCode::None,
         topics,
     }
@@ -93,7 +99,7 @@ fn fetch(store: &Store, ask: &FetchedGroup, exists: bool, require_stable: bool) 
 
 /// Builds a group's error result. Before v2 there is no top-level error code, so each partition
 /// carries it.
-fn no_offsets(asked: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffsets {
+fn fetch_error(requested: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffsets {
     let each = |topic: &Topic<i32>| Topic {
         name: topic.name.clone(),
         partitions: topic
@@ -108,9 +114,9 @@ fn no_offsets(asked: &FetchedGroup, error: ErrorCode, version: i16) -> GroupOffs
             })
             .collect(),
     };
-    let topics = asked.topics.iter().flatten().filter(|_| version < 2);
+    let topics = requested.topics.iter().flatten().filter(|_| version < 2);
     GroupOffsets {
-        group_id: asked.group_id.clone(),
+        group_id: requested.group_id.clone(),
         error_code: error,
         topics: topics.map(each).collect(),
     }

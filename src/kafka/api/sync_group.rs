@@ -9,41 +9,44 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::no_group;
+use super::respond_unknown_group;
+use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::turn::{GroupContext, HandlerContext};
 use crate::protocol::api::{Bytes, ErrorCode, Request, Response, SyncGroup, Synced};
 use crate::protocol::event::EventKind;
-use crate::protocol::handler::{CorrelationId, InboundRequest, Refusal};
+use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
 
 impl Shard {
     pub(super) fn sync(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         to: &CorrelationId,
-        ask: &SyncGroup,
+        request: &SyncGroup,
     ) {
-        let group = &ask.group_id;
-        if self.work(group, turn, |work| work.sync(to, ask)).is_none() {
+        let group = &request.group_id;
+        if self
+            .with_group(group, context, |handler| handler.sync(to, request))
+            .is_none()
+        {
             let response = Response::SyncGroup(Synced::error(ErrorCode::UnknownMemberId));
-            no_group(turn, to, group, response);
+            respond_unknown_group(context, to, group, response);
         }
     }
 }
 
 impl GroupContext<'_, '_> {
-    pub(super) fn sync(&mut self, to: &CorrelationId, ask: &SyncGroup) {
-        if let Err(refusal) = self.may_sync(ask) {
-            let response = Response::SyncGroup(Synced::error(refusal.error));
-            return self.answer(to, response, refusal.rule, refusal.inputs);
+    pub(super) fn sync(&mut self, to: &CorrelationId, request: &SyncGroup) {
+        if let Err(rejection) = self.validate_sync(request) {
+            let response = Response::SyncGroup(Synced::error(rejection.error));
+            return self.respond(to, response, rejection.rule, rejection.inputs);
         }
-        let member = &ask.who.member_id;
+        let member = &request.who.member_id;
         if self.group.state() == State::Stable {
-            self.synced(member);
+            self.mark_synced(member);
             let response = Response::SyncGroup(self.assignment_of(member));
-            return self.answer(to, response, rules::SYNC, Vec::new());
+            return self.respond(to, response, rules::SYNC, Vec::new());
         }
         self.group
             .members
@@ -52,39 +55,39 @@ impl GroupContext<'_, '_> {
             request: to.name.clone(),
             api: "SyncGroup",
         };
-        self.event(what, rules::SYNC);
-        self.synced(member);
+        self.emit(what, rules::SYNC);
+        self.mark_synced(member);
         if self.group.leader.as_ref() == Some(member) {
-            self.assign(ask);
+            self.assign(request);
         }
     }
 
-    fn may_sync(&self, ask: &SyncGroup) -> Result<(), Refusal> {
+    fn validate_sync(&self, request: &SyncGroup) -> Result<(), Rejection> {
         if self.group.state() == State::Empty {
-            return Err(Refusal::new(ErrorCode::UnknownMemberId, rules::SYNC));
+            return Err(Rejection::new(ErrorCode::UnknownMemberId, rules::SYNC));
         }
-        self.verify(&ask.who)?;
-        let differs = |asked: &Option<Arc<str>>, own: &Option<Arc<str>>| {
-            asked.is_some() && own.is_some() && asked != own
+        self.validate_generation(&request.who)?;
+        let differs = |requested: &Option<Arc<str>>, own: &Option<Arc<str>>| {
+            requested.is_some() && own.is_some() && requested != own
         };
-        if differs(&ask.protocol_type, &self.group.protocol_type)
-            || differs(&ask.protocol_name, &self.group.protocol)
+        if differs(&request.protocol_type, &self.group.protocol_type)
+            || differs(&request.protocol_name, &self.group.protocol)
         {
             let own = self.group.protocol.as_deref().unwrap_or_default();
-            let refusal =
-                Refusal::new(ErrorCode::InconsistentGroupProtocol, rules::COMMON_PROTOCOL);
-            return Err(refusal.with("protocolName", own));
+            let rejection =
+                Rejection::new(ErrorCode::InconsistentGroupProtocol, rules::COMMON_PROTOCOL);
+            return Err(rejection.with("protocolName", own));
         }
         match self.group.state() {
             State::CompletingRebalance | State::Stable => Ok(()),
-            _ => Err(Refusal::new(ErrorCode::RebalanceInProgress, rules::SYNC)),
+            _ => Err(Rejection::new(ErrorCode::RebalanceInProgress, rules::SYNC)),
         }
     }
 
-    fn synced(&mut self, member: &Arc<str>) {
+    fn mark_synced(&mut self, member: &Arc<str>) {
         self.group.unsynced.remove(member);
         if self.group.unsynced.is_empty() {
-            self.turn.out.timers.cancel(self.group.sync_timer.take());
+            self.context.out.timers.cancel(self.group.sync_timer.take());
         }
     }
 
@@ -101,8 +104,8 @@ impl GroupContext<'_, '_> {
     }
 
     /// Stores and distributes the leader's assignments. Omitted members get an empty one.
-    fn assign(&mut self, ask: &SyncGroup) {
-        let given: BTreeMap<&Arc<str>, &Bytes> = ask
+    fn assign(&mut self, request: &SyncGroup) {
+        let given: BTreeMap<&Arc<str>, &Bytes> = request
             .assignments
             .iter()
             .map(|(id, bytes)| (id, bytes))
@@ -115,7 +118,7 @@ impl GroupContext<'_, '_> {
         }
         self.store.put_group(self.group, self.group.assignments());
         for id in self.group.members.ids() {
-            if self.release_sync(&id, self.assignment_of(&id), rules::SYNC) {
+            if self.complete_pending_sync(&id, self.assignment_of(&id), rules::SYNC) {
                 self.restart_session(&id, None);
             }
         }
@@ -124,9 +127,9 @@ impl GroupContext<'_, '_> {
 }
 
 /// Returns whether a SyncGroup request omits the protocol type or name, which v5+ requires.
-pub(super) fn lacks_protocol(ask: &InboundRequest) -> bool {
-    match &ask.request {
-        Request::SyncGroup(body) if ask.version >= 5 => {
+pub(super) fn lacks_protocol(request: &InboundRequest) -> bool {
+    match &request.body {
+        Request::SyncGroup(body) if request.version >= 5 => {
             body.protocol_type.is_none() || body.protocol_name.is_none()
         }
         _ => false,

@@ -8,11 +8,11 @@
 //! Source: apache/kafka 1eb7644, KafkaApis.scala, OffsetMetadataManager.java.
 
 use super::has_partition;
+use crate::kafka::context::HandlerContext;
 use crate::kafka::coordinator::{Coordinator, Topics};
 use crate::kafka::offsets::offsets_stored;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::kafka::turn::HandlerContext;
 use crate::protocol::api::offsets_topic::OFFSETS_TOPIC;
 use crate::protocol::api::{ErrorCode, Marker, PartitionError, Response, Topic};
 use crate::protocol::event::EventKind;
@@ -20,19 +20,19 @@ use crate::protocol::event::EventKind;
 impl Coordinator {
     pub(super) fn handle_write_txn_markers(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         markers: &[Marker],
         topics: &Topics,
     ) -> Response {
         let results = markers
             .iter()
-            .map(|marker| self.end_transaction(turn, marker, topics));
+            .map(|marker| self.end_transaction(context, marker, topics));
         Response::WriteTxnMarkers(results.collect())
     }
 
     fn end_transaction(
         &mut self,
-        turn: &mut HandlerContext<'_>,
+        context: &mut HandlerContext<'_>,
         marker: &Marker,
         topics: &Topics,
     ) -> (i64, Vec<Topic<PartitionError>>) {
@@ -47,8 +47,12 @@ impl Coordinator {
                     shard.and_then(|partition| Some((partition, self.shards.get_mut(&partition)?)));
                 let error_code = match shard {
                     Some((partition, shard)) if shard.is_loaded() => {
-                        turn.place.partition = partition;
-                        shard.end_transaction(turn, marker.producer_id, marker.transaction_result);
+                        context.env.partition = partition;
+                        shard.end_transaction(
+                            context,
+                            marker.producer_id,
+                            marker.transaction_result,
+                        );
                         ErrorCode::None
                     }
                     _ if *topic.name == *OFFSETS_TOPIC => ErrorCode::NotLeaderOrFollower,
@@ -70,16 +74,16 @@ impl Coordinator {
 }
 
 impl Shard {
-    fn end_transaction(&mut self, turn: &mut HandlerContext<'_>, producer: i64, commit: bool) {
+    fn end_transaction(&mut self, context: &mut HandlerContext<'_>, producer: i64, commit: bool) {
         for (group, offsets) in self.store.end_transaction(producer, commit) {
             let what = EventKind::TransactionEnded {
                 producer: Some(producer),
                 commit,
             };
-            turn.event(Some(&group), what, rules::TRANSACTION);
+            context.emit(Some(&group), what, rules::TRANSACTION);
             if !offsets.is_empty() {
                 let what = offsets_stored(offsets.iter(), None);
-                turn.event(Some(&group), what, rules::TRANSACTION);
+                context.emit(Some(&group), what, rules::TRANSACTION);
             }
         }
     }

@@ -23,14 +23,14 @@ impl Cluster {
     /// loaded by a running broker.
     #[must_use]
     pub fn reference(&self) -> Option<&Arc<View>> {
-        self.file_view().or_else(|| self.taken_up())
+        self.file_view().or_else(|| self.newest_loaded())
     }
 
     /// Returns the assignment that currently routes clients: the newest one loaded by a running
     /// broker. The file may be newer, and is used only if no broker has loaded any.
     #[must_use]
     pub fn in_force(&self) -> Option<&Arc<View>> {
-        self.taken_up().or_else(|| self.file_view())
+        self.newest_loaded().or_else(|| self.file_view())
     }
 
     /// Returns the broker to which the group's clients are currently routed.
@@ -39,7 +39,7 @@ impl Cluster {
         self.in_force()?.coordinator(group)
     }
 
-    fn taken_up(&self) -> Option<&Arc<View>> {
+    fn newest_loaded(&self) -> Option<&Arc<View>> {
         let live = self.brokers.values().filter(|b| b.up);
         let applied = live.filter_map(|b| b.applied.as_ref());
         applied.max_by_key(|view| {
@@ -59,13 +59,13 @@ impl Cluster {
     /// Looks up a group's coordinator according to broker `via`, or else to [`Self::reference`].
     #[must_use]
     pub fn owner(&self, group: &str, via: Option<&str>) -> Answer {
-        self.answer(via, |view| view.owner(group))
+        self.lookup(via, |view| view.owner(group))
     }
 
     /// Like [`Self::owner`], for a transactional id, which is always placed by hash.
     #[must_use]
     pub fn transaction_owner(&self, transactional_id: &str, via: Option<&str>) -> Answer {
-        self.answer(via, |view| view.transaction_owner(transactional_id))
+        self.lookup(via, |view| view.transaction_owner(transactional_id))
     }
 
     /// Returns the running brokers that consider themselves the group's coordinator, sorted.
@@ -104,16 +104,16 @@ impl Cluster {
         self.brokers.get(broker).map_or(&[], |b| b.log.as_slice())
     }
 
-    fn answer<'a>(
+    fn lookup<'a>(
         &'a self,
         via: Option<&str>,
-        ask: impl FnOnce(&'a View) -> Ownership<'a>,
+        query: impl FnOnce(&'a View) -> Ownership<'a>,
     ) -> Answer {
         let view = match via {
             None => self.reference(),
             Some(via) => self.applied(via),
         };
-        let owner = view.map(|view| ask(view));
+        let owner = view.map(|view| query(view));
         Answer {
             broker: owner.and_then(|owner| owner.broker).map(Arc::from),
             tier: owner.map_or(Tier::None, |owner| owner.tier),

@@ -13,7 +13,7 @@ use crate::protocol::event::Cause;
 impl Cluster {
     /// Runs everything due up to and including `t`. Within an instant, timers precede periodic
     /// tasks.
-    pub(super) fn play(&mut self, t: Millis) -> Result<(), ModelError> {
+    pub(super) fn run_until(&mut self, t: Millis) -> Result<(), ModelError> {
         let shortest = self.intervals().min();
         let instants = shortest.map_or(0, |interval| (t - self.now) / interval);
         let most = |instants| within("instants at which something is due", instants, INSTANTS_MAX);
@@ -49,8 +49,8 @@ impl Cluster {
             return false;
         };
         self.now = due;
-        self.phases();
-        self.phased = Some(due);
+        self.run_periodic_tasks();
+        self.last_periodic_time = Some(due);
         true
     }
 
@@ -61,18 +61,20 @@ impl Cluster {
     }
 
     pub(crate) fn next_phase(&self) -> Option<Millis> {
-        let due = self.intervals().filter_map(|interval| match self.phased {
-            None => Some(0),
-            // A deadline that overflows never arrives.
-            Some(done) => (done / interval).checked_add(1)?.checked_mul(interval),
-        });
+        let due = self
+            .intervals()
+            .filter_map(|interval| match self.last_periodic_time {
+                None => Some(0),
+                // A deadline that overflows never arrives.
+                Some(done) => (done / interval).checked_add(1)?.checked_mul(interval),
+            });
         due.min()
     }
 
     /// Returns the intervals in ms of the enabled tasks. Clock `manual` enables none.
     fn intervals(&self) -> impl Iterator<Item = Millis> {
         let is_auto = self.clock == Clock::Auto;
-        let configs = self.own_configs.values().chain([&self.config]);
+        let configs = self.config_overrides.values().chain([&self.config]);
         let intervals = configs.flat_map(|config| {
             [
                 config.status_ms,
@@ -86,11 +88,11 @@ impl Cluster {
 
     /// Runs the tasks due now, each in broker order: status reports, liveness check, file polls,
     /// reaper.
-    fn phases(&mut self) {
-        self.pump_reports(&self.due(|config| config.status_ms));
-        let office = self.lease.holder.as_deref().unwrap_or_default();
-        if is_due(self.config_of(office).alive_check_ms, self.now) {
-            let alive = self.known_brokers().alive();
+    fn run_periodic_tasks(&mut self) {
+        self.send_reports(&self.due(|config| config.status_ms));
+        let controller = self.lease.holder.as_deref().unwrap_or_default();
+        if is_due(self.config_of(controller).alive_check_ms, self.now) {
+            let alive = self.controller_view().alive();
             let seen = self.controller.as_ref().map(|controller| &controller.alive);
             if seen.is_some_and(|seen| *seen != alive) {
                 // This fails only if the controller is down, in which case there is no check to
@@ -112,14 +114,18 @@ impl Cluster {
     pub(super) fn reap(&mut self, brokers: &[Arc<str>]) {
         for id in brokers {
             let because = Cause::Timer { timer: "reaper" };
-            self.turn(id, because, |broker, turn| broker.reap(turn));
+            self.with_broker(id, because, |broker, context| broker.reap(context));
         }
     }
 
-    fn pump_reports(&mut self, brokers: &[Arc<str>]) {
+    fn send_reports(&mut self, brokers: &[Arc<str>]) {
         for id in brokers {
-            if let Some(broker) = self.brokers.get_mut(id).filter(|broker| broker.linked()) {
-                broker.pump();
+            if let Some(broker) = self
+                .brokers
+                .get_mut(id)
+                .filter(|broker| broker.reaches_controller())
+            {
+                broker.send_report();
             }
         }
     }

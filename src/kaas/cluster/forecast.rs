@@ -77,7 +77,7 @@ mod tests {
     use crate::kaas::command::{Apply, ApplyWord, Command, Setup};
 
     #[test]
-    fn a_version_that_nobody_read_and_a_sweep_that_nobody_did_are_still_to_come() {
+    fn upcoming_lists_pending_loads_and_sweeps() {
         let mut cluster = Cluster::new(&Setup::default()).unwrap();
         assert_eq!(cluster.upcoming(), []);
         for command in [
@@ -94,7 +94,7 @@ mod tests {
         ] {
             cluster.apply(&command).unwrap();
         }
-        let told = |cluster: &Cluster| -> Vec<_> {
+        let pending = |cluster: &Cluster| -> Vec<_> {
             let upcoming = cluster.upcoming().into_iter();
             upcoming
                 .map(|next| (next.broker.to_string(), next.version, next.drops, next.at))
@@ -102,21 +102,21 @@ mod tests {
         };
         let read = |broker: &str, drops| (broker.to_owned(), Some(2), drops, None);
         assert_eq!(
-            told(&cluster),
+            pending(&cluster),
             [read("kaas-0", 0), read("kaas-1", 1), read("kaas-2", 0)]
         );
         cluster.apply(&Command::Read).unwrap();
         let sweep = |broker: &str, drops| (broker.to_owned(), None, drops, None);
         assert_eq!(
-            told(&cluster),
+            pending(&cluster),
             [sweep("kaas-0", 0), sweep("kaas-1", 1), sweep("kaas-2", 0)]
         );
         cluster.apply(&Command::Sweep).unwrap();
-        assert_eq!(told(&cluster), []);
+        assert_eq!(pending(&cluster), []);
     }
 
     #[test]
-    fn with_the_clock_running_a_read_has_its_time() {
+    fn auto_clock_schedules_the_load_at_the_next_poll() {
         let setup = Setup {
             clock: Clock::Auto,
             ..Setup::default()

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::error::ModelError;
-use crate::kaas::coordinator::Source;
+use crate::kaas::coordinator::OwnershipSource;
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
 
@@ -14,8 +14,8 @@ impl Cluster {
             group: group.to_owned(),
         };
         let id = match broker {
-            Some(broker) => self.running(broker)?,
-            None => self.server_of(group).ok_or_else(unserved)?,
+            Some(broker) => self.require_running(broker)?,
+            None => self.discover_coordinator(group).ok_or_else(unserved)?,
         };
         let Some(broker) = self.brokers.get(&id) else {
             return Err(unserved());
@@ -37,26 +37,28 @@ impl Cluster {
             );
             return Ok(());
         }
-        self.turn(&id, Cause::Join, |broker, turn| broker.create(turn, &name));
+        self.with_broker(&id, Cause::Join, |broker, context| {
+            broker.create(context, &name)
+        });
         Ok(())
     }
 
     /// Returns the running broker that would accept the group's first JoinGroup, if any.
     #[must_use]
     pub fn takes_join(&self, group: &str) -> Option<Arc<str>> {
-        let id = self.server_of(group)?;
+        let id = self.discover_coordinator(group)?;
         let accepts = self.brokers.get(&id)?.accepts(group);
         accepts.then_some(id)
     }
 
     /// Returns the coordinator that a client would discover through the first running broker, if
     /// that coordinator is running. A broker in bootstrap mode returns itself.
-    fn server_of(&self, group: &str) -> Option<Arc<str>> {
+    fn discover_coordinator(&self, group: &str) -> Option<Arc<str>> {
         let lowest = self.brokers.values().find(|b| b.up)?;
         let named = match (&lowest.applied, lowest.source) {
             (Some(view), _) => view.owner(group).broker.map(Arc::from),
-            (None, Source::AlwaysTrue) => Some(lowest.id.clone()),
-            (None, Source::Cluster { .. }) => None,
+            (None, OwnershipSource::AlwaysTrue) => Some(lowest.id.clone()),
+            (None, OwnershipSource::Cluster { .. }) => None,
         };
         named.filter(|id| self.is_up(id))
     }

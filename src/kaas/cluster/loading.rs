@@ -6,10 +6,10 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::kaas::command::{Apply, ApplyWord, Clock};
-use crate::kaas::coordinator::{Moved, Source};
+use crate::kaas::coordinator::{Moved, OwnershipSource};
 use crate::kaas::files::AssignmentFile;
 use crate::kaas::{rules, takeover};
-use crate::protocol::event::{Cause, EventKind, Refusal};
+use crate::protocol::event::{Cause, EventKind, RejectionReason};
 use crate::protocol::rules::{RuleId, Sweep};
 
 impl Cluster {
@@ -39,9 +39,9 @@ impl Cluster {
     }
 
     pub(super) fn hot_swap(&mut self, broker: &str) -> Result<(), ModelError> {
-        let id = self.running(broker)?;
+        let id = self.require_running(broker)?;
         if let Some(broker) = self.brokers.get_mut(&id) {
-            broker.source = Source::Cluster { swapped: true };
+            broker.source = OwnershipSource::Cluster { swapped: true };
         }
         self.emit(
             Some(&id),
@@ -58,22 +58,22 @@ impl Cluster {
     /// sweeping.
     pub(super) fn read(&mut self, id: &Arc<str>, sweep_later: bool) {
         if self.clock == Clock::Manual || self.now.is_multiple_of(MARKER_POLL_MS) {
-            self.turn(id, Cause::FileRead, |broker, turn| {
-                broker.take_markers(turn)
+            self.with_broker(id, Cause::FileRead, |broker, context| {
+                broker.take_markers(context)
             });
         }
         let Some(broker) = self.brokers.get_mut(id).filter(|b| b.reads()) else {
             return;
         };
         let verdict = match &self.files.assignment {
-            AssignmentFile::Missing => Err(Refusal::Missing),
-            AssignmentFile::Unreadable => Err(Refusal::Unreadable),
+            AssignmentFile::Missing => Err(RejectionReason::Missing),
+            AssignmentFile::Unreadable => Err(RejectionReason::Unreadable),
             AssignmentFile::Read(view) => broker
                 .accepts_file(view.assignment(), self.lease.epoch)
                 .map(|()| view.clone()),
         };
         match verdict {
-            Err(reason) => self.refuse(id, reason),
+            Err(reason) => self.reject_assignment(id, reason),
             Ok(view) => {
                 let assignment = view.assignment();
                 let what = EventKind::AssignmentApplied {
@@ -90,15 +90,15 @@ impl Cluster {
     }
 
     /// Records a rejected file. Emits an event only when the reason changes.
-    fn refuse(&mut self, id: &Arc<str>, reason: Refusal) {
+    fn reject_assignment(&mut self, id: &Arc<str>, reason: RejectionReason) {
         let Some(broker) = self.brokers.get_mut(id) else {
             return;
         };
         broker.first_read = false;
-        if reason == Refusal::NotNewer || broker.refusal == Some(reason) {
+        if reason == RejectionReason::NotNewer || broker.rejection == Some(reason) {
             return;
         }
-        broker.refusal = Some(reason);
+        broker.rejection = Some(reason);
         let what = EventKind::AssignmentRefused { reason };
         self.emit(Some(id), None, what, &Cause::FileRead, RuleId::Acceptance);
     }
@@ -134,8 +134,8 @@ impl Cluster {
                 broker.log_line(Moved::Away, &group, Some(id.clone()), to, version);
             }
             self.emit(Some(id), Some(&group), what, &because, RuleId::Sweep);
-            self.turn(id, because.clone(), |broker, turn| {
-                broker.relinquish(turn, &group, rules::RELINQUISH);
+            self.with_broker(id, because.clone(), |broker, context| {
+                broker.relinquish(context, &group, rules::RELINQUISH);
             });
         }
         // The older sweep does not log gained groups either.

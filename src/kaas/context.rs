@@ -16,25 +16,26 @@ use crate::protocol::rules::{RuleRef, Rules};
 #[derive(Clone, Debug)]
 pub(crate) struct Timer {
     pub(crate) broker: Arc<str>,
-    pub(crate) what: Due,
+    pub(crate) kind: TimerKind,
 }
 
 /// What happens when a timer fires.
 #[derive(Clone, Debug)]
-pub(crate) enum Due {
+pub(crate) enum TimerKind {
     /// A member's session expires.
     Session { group: Arc<str>, member: Arc<str> },
     /// A group's join phase times out.
-    Round { group: Arc<str> },
+    JoinPhase { group: Arc<str> },
     /// A delayed request reaches the broker.
     Arrival(Box<InboundRequest>),
 }
 
 /// The context of one request or timer on a kaas broker.
-pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
+pub(crate) type HandlerContext<'t> =
+    crate::protocol::handler::HandlerContext<'t, BrokerEnv<'t>, Timer>;
 
 /// The shared volume and the settings available to a handler.
-pub(crate) struct Place<'t> {
+pub(crate) struct BrokerEnv<'t> {
     pub(crate) files: &'t mut Files,
     pub(crate) rules: &'t Rules,
     /// Number of transaction slots.
@@ -47,17 +48,17 @@ pub(crate) struct Place<'t> {
 pub(crate) struct GroupContext<'w, 't> {
     pub(crate) id: &'w Arc<str>,
     pub(crate) group: &'w mut Group,
-    pub(crate) turn: &'w mut HandlerContext<'t>,
+    pub(crate) context: &'w mut HandlerContext<'t>,
 }
 
-impl Due {
+impl TimerKind {
     /// Returns the timer's name in traces, its group and its member.
-    pub(crate) fn told(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
+    pub(crate) fn describe(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
                 ("session", Some(group.clone()), Some(member.clone()))
             }
-            Self::Round { group } => ("round", Some(group.clone()), None),
+            Self::JoinPhase { group } => ("round", Some(group.clone()), None),
             Self::Arrival(_) => ("arrival", None, None),
         }
     }
@@ -65,20 +66,20 @@ impl Due {
 
 impl HandlerContext<'_> {
     /// Schedules a timer to fire in `after` ms.
-    pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
+    pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
         let timer = Timer {
             broker: self.broker.clone(),
-            what,
+            kind,
         };
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
     /// Reads a file. Returns `None` if it is missing or the broker has lost the volume.
     pub(crate) fn read(&self, path: &str) -> Option<Arc<str>> {
-        if self.place.volume_lost {
+        if self.env.volume_lost {
             return None;
         }
-        self.place.files.text(path)
+        self.env.files.text(path)
     }
 
     /// Writes a file and returns whether that succeeded. The event cites `rule` on success and
@@ -90,44 +91,45 @@ impl HandlerContext<'_> {
         text: &str,
         [rule, failure]: [&'static RuleRef; 2],
     ) -> bool {
-        let works = !self.place.volume_lost && !self.place.files.fails(self.broker, path);
+        let works = !self.env.volume_lost && !self.env.files.fails(self.broker, path);
         let path: Arc<str> = Arc::from(path);
         let what = if works {
-            self.place.files.put_text(&path, text, self.place.rules);
+            self.env.files.put_text(&path, text, self.env.rules);
             EventKind::FileWritten { path }
         } else {
             EventKind::FileWriteFailed { path }
         };
-        self.event(group, what, if works { rule } else { failure });
+        self.emit(group, what, if works { rule } else { failure });
         works
     }
 
     /// Generates a member id in kaas' format: the principal, a dash and 16 hexadecimal digits.
     ///
     /// kaas restarts its counters with each process; simulated ids never repeat.
-    pub(crate) fn member_id(&mut self) -> Arc<str> {
+    pub(crate) fn new_member_id(&mut self) -> Arc<str> {
         let (number, _) = self.out.random();
         Arc::from(format!("ANONYMOUS-{number:016x}"))
     }
 }
 
 impl GroupContext<'_, '_> {
-    pub(crate) fn event(&mut self, what: EventKind, rule: &'static RuleRef) {
-        self.turn.event(Some(self.id), what, rule);
+    pub(crate) fn emit(&mut self, what: EventKind, rule: &'static RuleRef) {
+        self.context.emit(Some(self.id), what, rule);
     }
 
-    pub(crate) fn answer(
+    pub(crate) fn respond(
         &mut self,
         to: &CorrelationId,
         response: Response,
         rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
-        self.turn.answer(to, Some(self.id), response, rule, inputs);
+        self.context
+            .respond(to, Some(self.id), response, rule, inputs);
     }
 
     /// Changes the group state and emits the event. All transitions go through here.
-    pub(crate) fn become_state(&mut self, next: State, rule: &'static RuleRef) {
+    pub(crate) fn transition(&mut self, next: State, rule: &'static RuleRef) {
         let from = std::mem::replace(&mut self.group.state, next);
         if from != next {
             let what = EventKind::StateChanged {
@@ -135,14 +137,14 @@ impl GroupContext<'_, '_> {
                 to: next.as_str(),
                 generation: self.group.generation,
             };
-            self.event(what, rule);
+            self.emit(what, rule);
         }
     }
 
     /// Reschedules the end of the join phase to `after` ms from now.
-    pub(crate) fn restart_round(&mut self, after: u32) {
+    pub(crate) fn reset_join_timer(&mut self, after: u32) {
         let group = self.id.clone();
-        self.turn.out.timers.cancel(self.group.round);
-        self.group.round = Some(self.turn.timer(after, Due::Round { group }));
+        self.context.out.timers.cancel(self.group.join_timer);
+        self.group.join_timer = Some(self.context.schedule(after, TimerKind::JoinPhase { group }));
     }
 }

@@ -17,12 +17,12 @@ use crate::protocol::rules::RuleRef;
 pub(crate) struct Timer {
     pub(crate) broker: Arc<str>,
     pub(crate) partition: u32,
-    pub(crate) what: Due,
+    pub(crate) kind: TimerKind,
 }
 
 /// What happens when a timer fires.
 #[derive(Clone, Debug)]
-pub(crate) enum Due {
+pub(crate) enum TimerKind {
     /// The session of a member or pending member expires.
     Session { group: Arc<str>, member: Arc<str> },
     /// One `step` of the initial delay ends, with `rest` of the rebalance timeout remaining. Both
@@ -49,9 +49,9 @@ pub(crate) enum Due {
     },
 }
 
-impl Due {
+impl TimerKind {
     /// Returns the timer's name in traces, its group and its member.
-    pub(crate) fn told(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
+    pub(crate) fn describe(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
                 ("session", Some(group.clone()), Some(member.clone()))
@@ -68,10 +68,11 @@ impl Due {
 }
 
 /// The context of one request or timer on a Kafka broker.
-pub(crate) type HandlerContext<'t> = crate::protocol::handler::HandlerContext<'t, Place<'t>, Timer>;
+pub(crate) type HandlerContext<'t> =
+    crate::protocol::handler::HandlerContext<'t, ShardEnv<'t>, Timer>;
 
 /// The offsets partition being handled and the broker's settings.
-pub(crate) struct Place<'t> {
+pub(crate) struct ShardEnv<'t> {
     pub(crate) partition: u32,
     pub(crate) config: &'t Config,
 }
@@ -80,22 +81,22 @@ pub(crate) struct Place<'t> {
 pub(crate) struct GroupContext<'w, 't> {
     pub(crate) group: &'w mut Group,
     pub(crate) store: &'w mut Store,
-    pub(crate) turn: &'w mut HandlerContext<'t>,
+    pub(crate) context: &'w mut HandlerContext<'t>,
 }
 
 impl HandlerContext<'_> {
     /// Schedules a timer to fire in `after` ms.
-    pub(crate) fn timer(&mut self, after: u32, what: Due) -> TimerId {
+    pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
         let timer = Timer {
             broker: self.broker.clone(),
-            partition: self.place.partition,
-            what,
+            partition: self.env.partition,
+            kind,
         };
         self.out.timers.set(self.now + u64::from(after), timer)
     }
 
     /// Generates a member id in Kafka's format, `<name>-<UUID>`, from the seed and a counter.
-    pub(crate) fn member_id(&mut self, name: &str) -> Arc<str> {
+    pub(crate) fn new_member_id(&mut self, name: &str) -> Arc<str> {
         let (high, low) = self.out.random();
         // Set version 4 and variant 1, as Java's `UUID.randomUUID` does.
         let high = high & !0xf000 | 0x4000;
@@ -114,19 +115,19 @@ impl HandlerContext<'_> {
 }
 
 impl GroupContext<'_, '_> {
-    pub(crate) fn event(&mut self, what: EventKind, rule: &'static RuleRef) {
-        self.turn.event(Some(&self.group.id), what, rule);
+    pub(crate) fn emit(&mut self, what: EventKind, rule: &'static RuleRef) {
+        self.context.emit(Some(&self.group.id), what, rule);
     }
 
-    pub(crate) fn answer(
+    pub(crate) fn respond(
         &mut self,
         to: &CorrelationId,
         response: Response,
         rule: &'static RuleRef,
         inputs: Vec<(&'static str, Arg)>,
     ) {
-        self.turn
-            .answer(to, Some(&self.group.id), response, rule, inputs);
+        self.context
+            .respond(to, Some(&self.group.id), response, rule, inputs);
     }
 
     /// Changes the group state and emits the event.
@@ -138,19 +139,19 @@ impl GroupContext<'_, '_> {
             from.as_str(),
             next.as_str()
         );
-        if self.group.transition(next, self.turn.wall) {
+        if self.group.transition(next, self.context.unix_ms) {
             let what = EventKind::StateChanged {
                 from: from.as_str(),
                 to: next.as_str(),
                 generation: self.group.generation,
             };
-            self.event(what, rule);
+            self.emit(what, rule);
         }
     }
 
     /// Restarts a member's session timer. `timeout` in ms overrides the member's own.
     pub(crate) fn restart_session(&mut self, member: &Arc<str>, timeout: Option<u32>) {
-        let due = Due::Session {
+        let due = TimerKind::Session {
             group: self.group.id.clone(),
             member: member.clone(),
         };
@@ -159,9 +160,9 @@ impl GroupContext<'_, '_> {
         }) else {
             return;
         };
-        self.turn.out.timers.cancel(old);
+        self.context.out.timers.cancel(old);
         let own = u32::try_from(own).unwrap_or_default();
-        let timer = self.turn.timer(timeout.unwrap_or(own), due);
+        let timer = self.context.schedule(timeout.unwrap_or(own), due);
         self.group
             .members
             .change(member, |known| known.timer = Some(timer));

@@ -61,7 +61,7 @@ impl Cluster {
     }
 
     /// Emits an event caused by an external command.
-    pub(super) fn note(&mut self, broker: Option<&str>, what: EventKind) {
+    pub(super) fn emit_external(&mut self, broker: Option<&str>, what: EventKind) {
         let broker = broker.map(Arc::from);
         self.emit(
             broker.as_ref(),
