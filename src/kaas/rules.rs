@@ -1,12 +1,13 @@
-//! The rules of kaas' group and transaction coordinators, as far as an answer or an event names them,
-//! with a verdict on those that surprise.
+//! The kaas coordinator rules that responses and events cite. Unexpected behaviour is classified as
+//! by design or as a defect.
 //!
-//! `docs/MODEL.md` has a line for each, with the scenario that fails without it.
+//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
 
 use crate::base::messages::{Catalogue, Key, Message};
 use crate::protocol::rules::{RuleRef, Verdict};
 
-/// What a rule says; `None` for one of another system. In a catalogue its key is `rule-` and the id.
+/// Returns the user-facing description of a kaas rule, or `None` for any other rule. Its catalogue
+/// key is `rule-<id>`.
 #[must_use]
 pub fn sentence(rule: &RuleRef) -> Option<Message> {
     let at = ALL.iter().position(|known| known.id == rule.id)?;
@@ -22,121 +23,144 @@ macro_rules! define_rules {
             verdict: define_rules!(@ $($verdict)?),
         };)+
 
-        /// All of them, in the order of `docs/MODEL.md`.
+        /// All kaas rules, in the order of `docs/MODEL.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];
 
         const SENTENCES: &[Key] = &[$(Key::new(Catalogue::Rules, concat!("rule-", $id)),)+];
+
+        #[cfg(test)]
+        const DOCS: &[&str] = &[$(concat!($($doc),+),)+];
     };
     (@) => { None };
     (@ $verdict:ident) => { Some(Verdict::$verdict) };
 }
 
 define_rules! {
-    /// A broker that is down or dies closes its connections.
+    /// A broker that stops or is down closes its connections.
     CLOSED = "closed-connection", "kafka_server.rs";
-    /// Only the broker that both tiers of its own assignment name answers for a group.
+    /// A broker serves a group only if its own loaded assignment makes it the coordinator.
     COORDINATES = "coordinates", "coordinator.rs";
-    /// FindCoordinator: entry, then hash; for transactional ids the hash alone.
+    /// FindCoordinator uses the group's entry, or else hash placement; transactional ids always use
+    /// hash placement.
     FIND = "find-coordinator", "find_coordinator.rs";
-    /// The coordinator has no address, or there is none: an error with node id 0, which is also kaas-0.
+    /// If the coordinator is missing or unregistered, the error response has node id 0, which is
+    /// also the id of kaas-0.
     NO_ADDRESS = "no-address", "find_coordinator.rs", Defect;
 
-    /// A group comes into memory with its first JoinGroup.
+    /// A group is created in memory by its first JoinGroup.
     LAZY_CREATION = "lazy-creation", "manager.rs";
-    /// JoinGroup: a member is added or renewed, its session begins, then the group rebalances.
+    /// JoinGroup adds or updates the member, restarts its session and starts a rebalance.
     JOIN = "join-group", "group.rs";
-    /// An empty member id gets one inline and an unknown one is admitted; Kafka sends both away (KIP-394).
+    /// An empty member id is assigned immediately and an unknown one is admitted; Kafka returns an
+    /// error for both (KIP-394).
     ANY_MEMBER_ID = "any-member-id", "group.rs, gh #98", Defect;
-    /// The first round of a group in memory waits 3 s from the last newcomer, at most the first
-    /// joiner's rebalance timeout; later lives of the group do not wait.
+    /// Only a group's first join phase in memory is delayed: until 3 s after the last new member,
+    /// capped by the first member's rebalance timeout.
     INITIAL_DELAY = "first-life", "group.rs", ByDesign;
-    /// A round ends when as many JoinGroup requests wait as there are members, or at its timer.
+    /// The join phase ends when there are as many pending JoinGroup requests as members, or on
+    /// timeout.
     JOIN_PHASE = "round", "group.rs";
-    /// A member with two waiting requests counts twice, so that somebody else is left out.
+    /// Two pending JoinGroup requests from one member count as two members, which leaves another
+    /// member out.
     COUNTED_TWICE = "counted-twice", "group.rs", Defect;
-    /// At the timer members without instance id that did not join again go.
+    /// On timeout, dynamic members that have not rejoined are removed.
     EVICTION = "eviction", "group.rs, gh #113";
-    /// A timer that fires while nobody waits ends for good: no later JoinGroup starts one.
+    /// If the rebalance timer fires with no JoinGroup pending, later JoinGroup requests do not
+    /// restart it.
     EMPTY_TIMER = "empty-timer", "group.rs", Defect;
-    /// No protocol that all list: the answer is NONE, with an empty protocol and no metadata.
+    /// Without a common protocol, JoinGroup succeeds with an empty protocol name and no metadata.
     NO_PROTOCOL = "no-common-protocol", "group.rs", Defect;
-    /// The first who waits leads, even one who has left the group since.
+    /// The sender of the first pending JoinGroup becomes leader, even if it has since left the
+    /// group.
     NON_MEMBER_LEADS = "stranger-leads", "group.rs", Defect;
 
-    /// A request of a member needs a member of that id.
+    /// SyncGroup and Heartbeat require a known member id.
     MEMBER = "known-member", "group.rs";
-    /// Then the present generation.
+    /// SyncGroup and Heartbeat from a known member require the current generation.
     PRESENT_GENERATION = "present-generation", "group.rs";
-    /// SyncGroup: the leader's assignments make the group Stable; sent again they replace the old ones.
+    /// The leader's SyncGroup makes the group Stable; a repeated one replaces the assignments.
     ASSIGN = "assign", "group.rs";
-    /// Heartbeat: fine while Stable only; in CompletingRebalance Kafka says NONE.
+    /// Heartbeat succeeds only in Stable; Kafka also accepts it in CompletingRebalance.
     HEARTBEAT = "beat", "group.rs", ByDesign;
-    /// A session ends after its timeout without JoinGroup or Heartbeat.
+    /// A member is removed after a session timeout without JoinGroup or Heartbeat.
     SESSION_TIMEOUT = "session-timeout", "group.rs";
-    /// The session also runs while the member's own JoinGroup waits.
+    /// A session can expire while the member's JoinGroup is pending.
     SESSION_WHILE_WAITING = "session-while-waiting", "group.rs, gh #111", Defect;
-    /// Whoever goes before the leader has synced starts no rebalance: followers wait until somebody joins.
+    /// Removing a member in CompletingRebalance starts no rebalance, so followers of a removed
+    /// leader wait until the next JoinGroup.
     FOLLOWERS_WAIT = "followers-wait", "group.rs, gh #111", Defect;
-    /// Once all members are gone, a SyncGroup that still waits is never answered if the group lives again.
+    /// A SyncGroup still pending when the group becomes Empty gets no response if the group is used
+    /// again.
     FORGOTTEN_SYNC = "forgotten-sync", "group.rs", Defect;
-    /// LeaveGroup: the member goes; a Stable group rebalances, one without members is Empty.
+    /// LeaveGroup removes the member; a Stable group rebalances, or becomes Empty if no member
+    /// remains.
     LEAVE_GROUP = "leave-group", "group.rs";
-    /// LeaveGroup rebalances a Stable group even if it names nobody who is in it.
+    /// LeaveGroup rebalances a Stable group even if it names no current member.
     NON_MEMBER_LEAVES = "stranger-leaves", "group.rs", Defect;
-    /// LeaveGroup by instance id alone finds nobody.
+    /// LeaveGroup cannot identify a member by instance id alone.
     NO_INSTANCES = "no-instances", "group.rs", Defect;
-    /// A group that the broker no longer coordinates leaves memory; its waiting requests are answered.
+    /// A broker drops a group that it no longer coordinates and fails its pending requests.
     RELINQUISH = "relinquish", "manager.rs";
 
-    /// ListGroups and DescribeGroups: groups in memory and coordinated here.
+    /// ListGroups and DescribeGroups report only groups that the broker coordinates and holds in
+    /// memory.
     DESCRIBE = "show", "manager.rs";
-    /// DeleteGroups: the group, its offsets and its file go. The fence is not asked.
+    /// DeleteGroups removes the group, its offsets and its file without checking the fence.
     DELETE_GROUP = "delete-group", "manager.rs", Defect;
-    /// Deleting a group with members answers 67, which is another error in Kafka.
+    /// Deleting a non-empty group returns error code 67, which Kafka defines as
+    /// INVALID_PRINCIPAL_TYPE.
     WIRE_67 = "wire-code-67", "errors.rs", Defect;
-    /// DeleteGroups sees memory only: a group that has but a file is not found.
+    /// DeleteGroups does not find a group that exists only as an offsets file.
     UNSEEN_FILE = "unseen-file", "manager.rs", Defect;
 
-    /// OffsetCommit asks for neither member nor generation.
+    /// OffsetCommit validates neither the member nor the generation.
     COMMIT_UNCHECKED = "commit-unchecked", "offset_store.rs", ByDesign;
-    /// A file with a newer stamp than the broker's assignment is not overwritten; memory has the offsets.
+    /// A file whose fence is newer than the broker's assignment is not overwritten, but the cache
+    /// is still updated.
     FENCE = "offset-fence", "offset_store.rs, gh #167";
-    /// Any other write error is answered NONE.
+    /// A commit whose write fails for any reason except the fence is reported as successful.
     WRITE_ERROR = "write-error", "offset_store.rs", ByDesign;
-    /// OffsetFetch reads memory, which a JoinGroup fills: before it there are no offsets.
+    /// OffsetFetch reads only the cache, so stored offsets are invisible until a JoinGroup loads
+    /// them.
     COLD_CACHE = "cold-cache", "offset_store.rs", ByDesign;
-    /// The file is read when a JoinGroup creates the group; one that does not load counts as none.
+    /// The offsets file is loaded when JoinGroup creates the group; an invalid file is treated as
+    /// missing.
     LOAD_OFFSETS = "load-offsets", "offset_store.rs", ByDesign;
-    /// OffsetDelete writes memory to the file, whatever it removed.
+    /// OffsetDelete rewrites the file from the cache, even if it removed nothing.
     OFFSET_DELETE = "offset-delete", "offset_store.rs, gh #240";
-    /// The offsets of a deleted topic go in all groups coordinated here.
+    /// Deleting a topic removes its offsets from every group that the broker coordinates.
     TOPIC_PURGE = "topic-purge", "offset_store.rs, gh #240";
 
-    /// Only the broker that the hash names answers for a transactional id.
+    /// Only the broker selected by hash placement serves a transactional id.
     COORDINATES_TXN = "coordinates-transaction", "txn_coordinator.rs, gh #91";
-    /// A slot file that does not decode refuses every id in it.
+    /// An invalid slot file fails the requests of every transactional id in that slot.
     SLOT = "unreadable-slot", "txn_state.rs";
-    /// Producer id, then epoch, then state.
+    /// Transaction requests validate the producer id, then the epoch, then the state.
     PRODUCER = "producer", "txn_coordinator.rs";
-    /// InitProducerId: same id, next epoch.
+    /// InitProducerId for a known transactional id keeps the producer id and increments the epoch.
     NEXT_EPOCH = "next-epoch", "txn_coordinator.rs";
-    /// The open transaction of the instance before stays open, with its start time.
+    /// A new producer instance inherits the previous instance's open transaction and its start
+    /// time.
     INHERITED = "inherited-transaction", "txn_coordinator.rs", Defect;
-    /// Adding partitions or a group opens a transaction.
+    /// AddPartitionsToTxn and AddOffsetsToTxn open a transaction.
     TXN_ADD = "transaction-add", "txn_coordinator.rs";
-    /// A state in which a request makes no sense answers 50, which is another error in Kafka.
+    /// An invalid transaction state returns error code 50, which Kafka defines as
+    /// INVALID_TRANSACTION_TIMEOUT.
     WIRE_50 = "wire-code-50", "errors.rs", Defect;
-    /// EndTxn: decided, markers, done; then the offsets.
+    /// EndTxn prepares the transaction, writes markers, completes it and then resolves its offsets.
     TXN_END = "transaction-end", "txn_coordinator.rs, gh #225";
-    /// Markers for partitions that another broker leads are files, which that broker takes up every 2 s.
+    /// Markers for partitions led by another broker are queued as files, which that broker polls
+    /// every 2 s.
     MARKERS = "markers", "marker_queue.rs, gh #175";
-    /// Offsets wait in memory for their transaction, by group and producer id; the epoch is not asked.
+    /// Transactional offsets are held in memory by group and producer id, without checking the
+    /// producer epoch.
     STAGED = "staged-offsets", "offset_store.rs", Defect;
-    /// They are settled in the memory of the transaction's coordinator, not of the group's.
+    /// Pending offsets are resolved on the transaction coordinator, so they are lost if another
+    /// broker coordinates the group.
     STAGED_ELSEWHERE = "staged-elsewhere", "txn_coordinator.rs, gh #114", Defect;
-    /// Every 10 s open transactions past their timeout are aborted, and prepared ones completed.
+    /// Every 10 s, the reaper aborts timed-out transactions and completes prepared ones.
     REAPER = "reaper", "txn_reaper.rs, gh #91";
-    /// A prepared transaction without partitions is never completed.
+    /// The reaper never completes a prepared transaction that has no partitions.
     STUCK = "stuck-transaction", "txn_reaper.rs", Defect;
 }
 
@@ -145,11 +169,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rule_says_what_the_documentation_says() {
+    fn every_rule_has_a_message_and_matches_the_model_page() {
         let model = include_str!("../../docs/MODEL.md");
-        for rule in ALL {
-            let sentence = sentence(rule).unwrap().text();
-            let row = format!("\n| `{}` | {} | ", rule.id, sentence.trim_end_matches('.'));
+        for (rule, doc) in ALL.iter().zip(DOCS) {
+            let message = sentence(rule).unwrap().text();
+            assert!(message.ends_with('.'), "{}: {message}", rule.id);
+            let row = format!("\n| `{}` |{} | ", rule.id, doc.trim_end_matches('.'));
             assert!(model.contains(&row), "{row}");
         }
     }

@@ -82,13 +82,13 @@ type FailoverCase = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimat
 type Event = (&'static str, &'static str, fn(&str) -> Vec<Value>);
 
 const EVENTS: &[Event] = &[
-    ("kaas", "kaas: dies", |broker| {
+    ("kaas", "kaas: crash", |broker| {
         vec![match broker {
             "kaas-0" => json!({"at": 60_000, "cluster": "crashController", "to": "kaas-1"}),
             _ => json!({"at": 60_000, "cluster": "kill", "broker": broker}),
         }]
     }),
-    ("kaas", "kaas: drains for 10 s, then ends", |broker| {
+    ("kaas", "kaas: drain for 10 s, then stop", |broker| {
         vec![
             json!({"at": 60_000, "cluster": "drain", "broker": broker}),
             match broker {
@@ -97,13 +97,13 @@ const EVENTS: &[Event] = &[
             },
         ]
     }),
-    ("kafka", "Kafka: dies, another leads after 9 s", |broker| {
+    ("kafka", "Kafka: crash, new leader after 9 s", |broker| {
         vec![
             json!({"at": 60_000, "cluster": "kill", "broker": broker}),
             lead_instead_of(broker, 69_000),
         ]
     }),
-    ("kafka", "Kafka: hands over, then ends", |broker| {
+    ("kafka", "Kafka: controlled shutdown", |broker| {
         vec![
             lead_instead_of(broker, 60_000),
             json!({"at": 60_000, "cluster": "kill", "broker": broker}),
@@ -214,4 +214,4 @@ impl std::fmt::Display for Cost {
     }
 }
 
-const START: &str = "| event | broker | groups that rebalance | most without a reader, of any partition | read by two | refused |\n|---|---|---|---|---|---|";
+const START: &str = "| Event | Broker | Groups rebalanced | Longest time unconsumed | Duplicate consumption | Error responses |\n|---|---|---|---|---|---|";

@@ -48,7 +48,7 @@ fn every_rule_is_documented_and_exercised() {
                 .lines()
                 .any(is_decided)
         {
-            wrong.push(format!("{}: it decides nothing in {}", rule.id, cells[6]));
+            wrong.push(format!("{}: not exercised by {}", rule.id, cells[6]));
         }
     }
     assert_eq!(wrong, Vec::<String>::new());

@@ -72,7 +72,7 @@ fn every_rule_is_documented_and_exercised() {
                 .lines()
                 .any(|line| line.ends_with(&decides))
         {
-            wrong.push(format!("{}: it decides nothing in {}", rule.id, cells[5]));
+            wrong.push(format!("{}: not exercised by {}", rule.id, cells[5]));
         }
     }
     assert_eq!(wrong, Vec::<String>::new());

@@ -4,7 +4,7 @@
 
 use orrery::protocol::rules::RULES;
 use orrery::scenario::{self, Outcome, Scenario};
-use support::{files, parse, stem, table_of_model, tests};
+use support::{files, parse, read, stem, table_of_model, tests};
 
 use crate::support;
 
@@ -26,7 +26,7 @@ fn each_faulty_variant_fails_its_scenario() {
             let broken = Scenario::compose(&head, &scenario.steps).unwrap();
             let report = scenario::run(&broken, None);
             let Some(failure) = report.failures.first() else {
-                wrong.push(format!("{name} hurts nobody"));
+                wrong.push(format!("{name} passes with the faulty variant"));
                 continue;
             };
             let difference = &failure.differences[0];
@@ -53,6 +53,29 @@ fn each_faulty_variant_fails_its_scenario() {
     table_of_model(START, &rows);
 }
 
+#[test]
+fn documented_paths_exist() {
+    let root = tests().join("..");
+    for page in ["docs/MODEL.md", "docs/VECTORS.md"] {
+        let text = read(&root.join(page));
+        let missing: Vec<_> = text
+            .split([' ', '\n', '`', '(', ')', ',', ';'])
+            .map(|word| word.trim_end_matches('.'))
+            .filter(|path| match path.split_once('/') {
+                Some(("src" | "tests", _)) => !root.join(path).exists(),
+                Some(("vectors" | "scenarios", _)) => {
+                    !tests().join(format!("{path}.json")).exists()
+                }
+                _ => false,
+            })
+            .collect();
+        assert!(
+            missing.is_empty(),
+            "{page} cites missing files: {missing:?}"
+        );
+    }
+}
+
 /// Converts camelCase to kebab-case.
 fn kebab(id: &str) -> String {
     let parts = id.chars().map(|c| match c.is_ascii_uppercase() {
@@ -63,4 +86,4 @@ fn kebab(id: &str) -> String {
 }
 
 const START: &str =
-    "| rule | wrong variant | what somebody sees | what differs |\n|---|---|---|---|";
+    "| Rule | Faulty variant | Symptom | First failed assertion |\n|---|---|---|---|";

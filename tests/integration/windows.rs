@@ -41,8 +41,8 @@ type Window = (&'static str, &'static str, fn(u64) -> u64);
 
 const WINDOWS: &[Window] = &[
     (
-        "The coordinator's process dies",
-        "connections end, FindCoordinator names the dead broker, others say NOT_COORDINATOR",
+        "The coordinator crashes",
+        "Connections close, FindCoordinator returns the dead broker and other brokers return NOT_COORDINATOR",
         |at| {
             let mut cluster = served(at);
             cluster
@@ -54,8 +54,8 @@ const WINDOWS: &[Window] = &[
         },
     ),
     (
-        "The first JoinGroup at the new coordinator",
-        "it waits",
+        "The first JoinGroup reaches the new coordinator",
+        "The response waits for the initial delay",
         |at| {
             let mut cluster = served(at);
             cluster
@@ -70,8 +70,8 @@ const WINDOWS: &[Window] = &[
         },
     ),
     (
-        "The dead coordinator is back",
-        "the new one serves on, then NOT_COORDINATOR: a second rebuild",
+        "The crashed coordinator restarts",
+        "The fallback keeps serving, then returns NOT_COORDINATOR and the group is rebuilt again",
         |at| {
             let mut cluster = served(at);
             cluster
@@ -92,7 +92,7 @@ const WINDOWS: &[Window] = &[
     ),
     (
         "The coordinator announces its shutdown",
-        "it serves on, then NOT_COORDINATOR",
+        "It keeps serving, then returns NOT_COORDINATOR",
         |at| {
             let mut cluster = served(at);
             cluster
@@ -115,8 +115,8 @@ const WINDOWS: &[Window] = &[
         },
     ),
     (
-        "A transaction is past its timeout",
-        "it stays open, then PRODUCER_FENCED",
+        "A transaction times out",
+        "It stays open, then requests fail with PRODUCER_FENCED",
         |at| {
             let mut cluster = cluster();
             cluster.advance_to(at).unwrap();
@@ -200,7 +200,10 @@ fn send(cluster: &mut Cluster, broker: &str, request: Request) {
 fn until(cluster: &mut Cluster, condition: impl Fn(&mut Cluster) -> bool) -> u64 {
     let start = cluster.now();
     while !condition(cluster) {
-        assert!(cluster.now() < start + 60_000, "it never is");
+        assert!(
+            cluster.now() < start + 60_000,
+            "the condition did not hold within 60 s"
+        );
         cluster.advance_to(cluster.now() + 1).unwrap();
     }
     cluster.now() - start
@@ -208,4 +211,4 @@ fn until(cluster: &mut Cluster, condition: impl Fn(&mut Cluster) -> bool) -> u64
 
 const GROUP: &str = "search";
 const HOME: &str = "kaas-1";
-const START: &str = "| event | what clients hear | for |\n|---|---|---|";
+const START: &str = "| Event | Effect on clients | Duration |\n|---|---|---|";
