@@ -1,9 +1,7 @@
 // What the commands show: a document of a few kinds of blocks, written as text or as Markdown.
-import width from "string-width";
-
 import { Groups } from "../lib/groups.js";
 import { sentence } from "../lib/messages.js";
-import { count, counted, named, safe } from "./words.js";
+import { count, counted, named, safe, width } from "./words.js";
 
 /** The report of `analyze`. */
 export function reportDocument(report, where, all) {

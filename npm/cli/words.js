@@ -26,4 +26,10 @@ export function counted(number, one, many = `${one}s`) {
   return `${count(number)} ${number === 1 ? one : many}`;
 }
 
+/** Columns that a text takes in a terminal. */
+export function width(text) {
+  // string-width compiles large Unicode patterns when it loads. The bundler defers that until `require` is called.
+  return /^[ -~]*$/.test(text) ? text.length : require("string-width").default(text);
+}
+
 const NAME_MAX = 60;
