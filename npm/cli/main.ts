@@ -37,12 +37,9 @@ const COMMANDS = [
 ];
 
 async function main(args: string[]): Promise<void> {
-  // commander would ignore the COMMAND of `--help COMMAND`.
-  const normalized = args[0] === "--help" || args[0] === "-h" ? ["help", ...args.slice(1)] : args;
   try {
-    await createProgram()
-      .hook("preAction", (_, command) => rejectOptionsAsValues(command, args))
-      .parseAsync(normalized, { from: "user" });
+    const program = createProgram().hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
+    await program.parseAsync(resolveHelpTopic(program, args), { from: "user" });
   } catch (error) {
     process.exitCode = reportError(error, args[0]);
   }
@@ -63,6 +60,13 @@ function createProgram(): Command {
     program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
   }
   return program;
+}
+
+/** Makes `--help COMMAND` mean `help COMMAND`, and lets commander suggest a name if there is no such command. */
+function resolveHelpTopic(program: Command, args: string[]): string[] {
+  const [first, topic] = args;
+  if (!topic || !["help", "--help", "-h"].includes(first)) return args;
+  return program.commands.some((command) => command.name() === topic) ? ["help", topic] : [topic];
 }
 
 /** Prints the error, unless commander already has, and returns its exit code. */
