@@ -107,7 +107,7 @@ const REJECTED = [
   "run credentials.json --format json",
   "run passes.json --record --seed 1",
   "twin torn.json",
-  "twin endless.json",
+  "twin oversized.json",
   "explore --depth 0",
   "open nowhere",
   "open --port 65536",

@@ -60,7 +60,7 @@ const BAD_ARGUMENTS = {
   },
   compareAssignors: { assignor: ["range", "greedy", group] },
   explore: { brokers: [{}, { brokers: 5 }], rule: [{ rules: { divisor: "half" } }] },
-  twins: { limit: [scenarios.endless], syntax: ["{"] },
+  twins: { limit: [scenarios.oversized], syntax: ["{"] },
   recheck: { empty: [{}] },
   recordScenario: { hole: [scenario([{ expectOwner: "g", never: "?", until: 5 }])] },
   runScenario: { seed: [scenarios.passes, { seed: -1 }], size: [`${" ".repeat(2 ** 20)}{}`] },

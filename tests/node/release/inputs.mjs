@@ -51,6 +51,7 @@ export const scenarios = {
   snapshot: scenario([{ expectOwner: "orders", is: { tier: "explicit" } }], { snapshot: "volume" }),
   rules: scenario([owner("kaas-1")], { rules: { divisor: "alive-count" } }),
   endless: scenario([{ at: 6000000, request: "ListGroups" }], { clock: "auto", config: { statusMs: 1 } }),
+  oversized: scenario([consumer], { flavor: "kafka", config: { offsetsTopicNumPartitions: 2 ** 31 - 1 } }),
   clients: scenario([consumer, { at: 5500, cluster: "drain", broker: "kaas-1" }, { at: 15000, cluster: "recompute" }], {
     clock: "auto",
   }),
