@@ -60,7 +60,7 @@ writeFileSync(join(work, "bad/torn.json"), "{");
 writeFileSync(join(work, "bad/latin-1.json"), Buffer.from('{"title":"\xe9"}', "latin1"));
 
 const CASES = {
-  help: [["--help"], ["help", "plan"], ["analyze", "--help"], ["explain", "-h"], ["diff", "--help"], ["run", "--help"], ["learn", "--help"], ["twin", "--help"], ["explore", "--help"], ["claims", "--help"]],
+  help: [["--help"], ["help", "plan"], ["analyze", "--help"], ["explain", "-h"], ["diff", "--help"], ["run", "--help"], ["learn", "--help"], ["twin", "--help"], ["explore", "--help"], ["claims", "--help"], ["assign", "--help"], ["open", "--help"], ["export", "--help"]],
   usage: [
     [],
     ["help", "constructor"],
@@ -106,6 +106,12 @@ const CASES = {
     ["run", "bad"],
     ["run", "scenarios", "--seed", "x"],
     ["run", "scenarios", "--all"],
+    ["run", "scenarios", "--trac"],
+    ["plan", "mid-rollout", "--add", "--all"],
+    ["open", "--port", "9-8"],
+    ["export"],
+    ["\u001b[31m"],
+    ["analyze", "--\u001b[31m"],
   ],
   analyze: [
     ["analyze", "healthy"],
@@ -320,11 +326,11 @@ test("analyze --explain says what a finding is, why it matters and what to do", 
   const { status, stdout, stderr } = explained("entry-names-ded-broker");
   assert.deepEqual([status, stdout], [2, ""]);
   const [first, ...listed] = stderr.split("\n");
-  assert.equal(first, 'there is no finding "entry-names-ded-broker"; the closest is entry-names-dead-broker. All of them:');
+  assert.equal(first, 'error: unknown finding "entry-names-ded-broker". Did you mean entry-names-dead-broker? Known codes:');
   for (const code of codes) assert.ok(listed.includes(`  ${code}`), code);
-  assert.match(explained("slot-empty", work).stderr, / does not go with --explain, which reads no volume\n/);
-  assert.match(explained("slot-empty", "--all").stderr, /^--all does not go with --explain/);
-  assert.match(cli(["analyze", work, "--lang", "zh"]).stderr, /^--lang goes with --explain/);
+  assert.match(explained("slot-empty", work).stderr, /--explain cannot be used with a path/);
+  assert.match(explained("slot-empty", "--all").stderr, /'--explain <code>' cannot be used with option '--all'/);
+  assert.match(cli(["analyze", work, "--lang", "zh"]).stderr, /--lang requires --explain/);
 });
 
 test("--redact leaves no name in any format, and the same answers", () => {
@@ -347,4 +353,28 @@ test("--redact leaves no name in any format, and the same answers", () => {
   }
   const loads = (...args) => JSON.parse(cli(["analyze", before, "--format", "json", ...args]).stdout).brokers.map(({ groups, transactions }) => [groups, transactions]);
   assert.deepEqual(loads("--redact"), loads());
+});
+
+test("the command line uses every message of its catalogue and no missing one", () => {
+  const read = (path) => readFileSync(join(tests, "..", path), "utf8");
+  const keys = (name) => read(`src/base/messages/${name}.ftl`).match(/^[a-z0-9-]+(?= =)/gm);
+  const sources = readdirSync(join(tests, "../npm/cli"), { recursive: true }).filter((name) => /\.[jt]s$/.test(name));
+  const code = sources.map((name) => read(`npm/cli/${name}`)).join("\n");
+  const english = keys("en/cli");
+  const byTier = ["show-by-explicit", "show-by-hash"];
+  assert.deepEqual(english.filter((key) => !code.includes(`"${key}"`)), byTier, "unused");
+  const used = code.match(/(?<=(sentence|refuse)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
+  const known = [...english, ...keys("en/package")];
+  assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
+  assert.deepEqual(keys("zh/cli"), english.filter((key) => /^(learn|claims)-/.test(key)), "translated");
+});
+
+test("the manual documents every command and option", () => {
+  const sections = readFileSync(join(tests, "../docs/CLI.md"), "utf8").split(/^## /m);
+  const commands = cli(["--help"]).stdout.match(/(?<=^  )[a-z]+(?= \[options\])/gm);
+  for (const command of commands) {
+    const section = sections.find((text) => text.startsWith(`${command}\n`)) ?? "";
+    const options = cli([command, "--help"]).stdout.match(/(?<=^  )--[a-z-]+/gm);
+    assert.deepEqual(options.filter((option) => !section.includes(option)), [], command);
+  }
 });

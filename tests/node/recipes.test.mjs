@@ -22,7 +22,7 @@ test("recipes in JavaScript", () => {
 });
 
 test("commands", () => {
-  const [, group] = /^FILE is JSON: (.*)$/m.exec(cli(["assign", "--help"]).stdout);
+  const [, group] = /^ +(\{"topics".*)$/m.exec(cli(["assign", "--help"]).stdout);
   writeFileSync(join(volume, "group.json"), group);
   const lines = [...blocks("console"), ...blocks("")].flatMap((block) => block.split("\n"));
   const commands = lines.map((line) => /^(?:\$|npx) kaas-orrery (.*?)(?: > .*)?$/.exec(line)?.[1]).filter(Boolean);
