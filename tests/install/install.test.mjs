@@ -43,6 +43,12 @@ test("from the git URL without Rust, the install fails and says why", () => {
   assert.equal(existsSync(join(project, "node_modules/kaas-orrery")), false);
 });
 
+test("from the git URL with --global, the install fails instead of leaving a dangling link", () => {
+  const { status, stderr } = install(gitUrl, { npm_config_global: "true", npm_config_prefix: folder() });
+  assert.equal(status, 1);
+  assert.match(stderr, /npm cannot install kaas-orrery globally from a git URL/);
+});
+
 function assertUsable({ project, status, stderr }) {
   assert.equal(status, 0, stderr);
   const modules = join(project, "node_modules");

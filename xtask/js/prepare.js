@@ -2,6 +2,17 @@
 // npm runs this script when it installs the package from a git URL, where nothing is built yet.
 import { spawnSync } from "node:child_process";
 import { cpSync } from "node:fs";
+import { basename } from "node:path";
+
+// npm would link the global package to its temporary clone, delete the clone and report success.
+const isGlobal = process.env.npm_config_global === "true" || process.env.npm_config_location === "global";
+if (isGlobal && basename(process.cwd()).startsWith("git-clone")) {
+  console.error(
+    "npm cannot install kaas-orrery globally from a git URL.\n" +
+      "Run `npm pack GIT_URL`, then `npm install --global` with the tarball that it writes.",
+  );
+  process.exit(1);
+}
 
 if (spawnSync("cargo", ["--version"], { stdio: "inherit" }).status !== 0) {
   console.error(
