@@ -3,7 +3,7 @@
 //! Source: kaas-rs/kaas 44f5471, offset_store.rs. The file is decoded into offsets, metadata and a
 //! fence, all three optional: an object without `offsets`, such as the old plain map
 //! `{"t/0":5}`, loads as a group without offsets; an array gives the three by position; unknown
-//! fields are dropped; of a key that stands twice the last value wins. Keys are not checked:
+//! fields are dropped; the last value of a duplicate key wins. Keys are not checked:
 //! OffsetFetch asks for `topic/partition`, so a key of another form is stored and never found.
 
 mod anomalies;
