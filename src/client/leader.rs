@@ -10,7 +10,6 @@ use crate::protocol::consumer_protocol::{Assignment, Subscription};
 /// Computes each member's assignment, encoded in the consumer protocol.
 ///
 /// # Errors
-///
 /// Fails where the Java assignor throws an exception.
 pub(crate) fn assignments(
     assignor: Assignor,

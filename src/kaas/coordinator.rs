@@ -246,7 +246,6 @@ impl Broker {
     /// Checks whether the broker would load `file`.
     ///
     /// # Errors
-    ///
     /// Rejects a file whose epoch is below the lease epoch, or that has the loaded epoch and no
     /// higher version. Any other epoch is accepted, even one below the loaded epoch.
     pub(crate) fn accepts_file(

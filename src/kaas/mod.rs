@@ -1,7 +1,12 @@
-//! kaas: routing by hash, entries in `assignment.json`, the controller and the takeover sweep; and the
-//! coordinators of groups and transactions, with their offsets and slot files.
+//! The model of kaas, a Kafka-compatible broker that keeps its state in files on a shared volume.
 //!
-//! Source: kaas-rs/kaas 44f5471. One file per subject, so that each can be read beside its model.
+//! kaas has no `__consumer_offsets` topic. The [`controller`] writes `assignment.json`, and each
+//! broker derives a group's coordinator from it ([`ownership`], [`routing`]). Membership exists only
+//! in the coordinator's memory; committed offsets and transactions are files.
+//!
+//! Start at [`cluster::Cluster`]. The request handlers are in `api`, one file per Kafka API.
+//!
+//! Source: kaas-rs/kaas 44f5471. Each module names the upstream files that it follows.
 
 mod api;
 pub mod assignment;

@@ -11,7 +11,7 @@ use crate::protocol::rules::{RuleRef, Verdict};
 #[must_use]
 pub fn sentence(rule: &RuleRef) -> Option<Message> {
     let at = ALL.iter().position(|known| known.id == rule.id)?;
-    SENTENCES.get(at).copied().map(Message::new)
+    MESSAGE_KEYS.get(at).copied().map(Message::new)
 }
 
 /// Defines a constant and a catalogue key for each rule, and the list `ALL`.
@@ -26,7 +26,7 @@ macro_rules! define_rules {
         /// All kaas rules, in the order of `docs/MODEL.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];
 
-        const SENTENCES: &[Key] = &[$(Key::new(Catalogue::Rules, concat!("rule-", $id)),)+];
+        const MESSAGE_KEYS: &[Key] = &[$(Key::new(Catalogue::Rules, concat!("rule-", $id)),)+];
 
         #[cfg(test)]
         const DOCS: &[&str] = &[$(concat!($($doc),+),)+];

@@ -118,7 +118,7 @@ pub struct Cluster {
     pub(super) topics: Arc<Topics>,
     pub(super) out: Outbox<Timer>,
     /// The state after each timer, request and command, if intermediate states are being recorded.
-    pub(super) moments: Option<Vec<Cluster>>,
+    pub(super) recorded_states: Option<Vec<Cluster>>,
 }
 
 #[derive(Clone, Debug)]
@@ -135,7 +135,6 @@ impl Cluster {
     /// Creates a cluster with all brokers running and all offsets partitions loaded.
     ///
     /// # Errors
-    ///
     /// Fails on an invalid start time, too many brokers or partitions, a duplicate broker id or an
     /// unknown leader.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
@@ -172,7 +171,7 @@ impl Cluster {
                     .collect(),
             ),
             out: Outbox::new(setup.seed),
-            moments: None,
+            recorded_states: None,
         };
         for (partition, id) in (0..partitions).zip(ids.iter().cycle()) {
             let leader = match setup.leaders.get(&partition) {
@@ -186,11 +185,11 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Sends a request to a broker; its answer comes with [`Cluster::take_answers`], now or later.
-    /// Returns its number.
+    /// Sends a request and returns its sequence number. The response, which may be deferred, is
+    /// available from [`Cluster::take_answers`].
     ///
     /// # Errors
-    /// A broker that is not in the cluster.
+    /// Fails if the broker is unknown.
     pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
         let broker = self.require_broker(&message.broker)?;
         let delay = message.delay_ms;
@@ -206,7 +205,7 @@ impl Cluster {
             };
             self.out.timers.set(self.now.saturating_add(delay), timer);
         }
-        self.moment();
+        self.record_state();
         Ok(id)
     }
 
@@ -238,7 +237,6 @@ impl Cluster {
     /// Executes a command at the current virtual time.
     ///
     /// # Errors
-    ///
     /// Fails without changing the state if the command does not apply, for example to an unknown
     /// broker.
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
@@ -290,14 +288,15 @@ impl Cluster {
             } => self.set_topic(topic, *partitions, *create)?,
             Command::DeleteTopic { topic } => self.delete_topic(topic)?,
         }
-        self.moment();
+        self.record_state();
         Ok(())
     }
 
-    /// Plays everything that is due up to and at `t`, in virtual ms.
+    /// Runs everything that is due up to and including virtual time `t`.
     ///
     /// # Errors
-    /// Time that goes back or beyond [`TIME_MAX`], more than [`INSTANTS_MAX`] timers.
+    /// Fails if `t` is in the past or beyond [`TIME_MAX`], or if reaching it takes more than
+    /// [`INSTANTS_MAX`] timers.
     pub fn advance_to(&mut self, t: Millis) -> Result<(), ModelError> {
         if t < self.now {
             return Err(ModelError::TimeGoesBack {
@@ -334,48 +333,48 @@ impl Cluster {
         };
         self.now = due;
         self.fire(timer);
-        self.moment();
+        self.record_state();
         true
     }
 
-    /// Lets time pass in which nothing is due, so that somebody outside can act.
+    /// Sets the clock without firing any timer.
     pub(crate) const fn pass(&mut self, t: Millis) {
         self.now = t;
     }
 
-    /// Whether the state after each event is kept for [`Cluster::take_moments`].
+    /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
     pub fn keep_moments(&mut self, keep: bool) {
-        self.moments = keep.then(|| self.moments.take().unwrap_or_default());
+        self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());
     }
 
-    /// The states after each event since the last call, in order; none unless they are kept.
+    /// Drains the recorded intermediate states, oldest first.
     pub fn take_moments(&mut self) -> Vec<Self> {
-        self.moments
+        self.recorded_states
             .as_mut()
             .map(std::mem::take)
             .unwrap_or_default()
     }
 
-    fn moment(&mut self) {
-        if let Some(mut moments) = self.moments.take() {
+    fn record_state(&mut self) {
+        if let Some(mut recorded_states) = self.recorded_states.take() {
             let events = std::mem::take(&mut self.out.events);
-            moments.push(self.clone());
+            recorded_states.push(self.clone());
             self.out.events = events;
-            self.moments = Some(moments);
+            self.recorded_states = Some(recorded_states);
         }
     }
 
-    /// What happened since the last call, in order.
+    /// Drains the recorded events, oldest first.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.out.events)
     }
 
-    /// Adds what has happened to clients.
+    /// Appends client events to the cluster's events.
     pub(crate) fn tell(&mut self, events: Vec<Event>) {
         self.out.events.extend(events);
     }
 
-    /// Answers since the last call, in order.
+    /// Drains the responses, oldest first.
     pub fn take_answers(&mut self) -> Vec<Answer> {
         std::mem::take(&mut self.out.answers)
     }

@@ -1,6 +1,9 @@
-//! Apache Kafka's classic group coordinator, as the Java implementation of Kafka 4 behaves.
+//! The model of Apache Kafka's classic group coordinator, following the Java implementation in 4.0.
 //!
-//! Source: apache/kafka 1eb7644. One file per subject, so that each can be read beside its model.
+//! Start at [`cluster::Cluster`]. Each broker has one shard per `__consumer_offsets` partition that
+//! it leads. The request handlers are in `api`, one file per Kafka API.
+//!
+//! Source: apache/kafka 1eb7644. Each module names the upstream classes that it follows.
 
 mod api;
 pub mod cluster;

@@ -98,7 +98,6 @@ impl Subscription {
     /// Decodes a message of any version, ignoring unknown trailing fields.
     ///
     /// # Errors
-    ///
     /// Fails if the input is truncated or has an invalid version, length or string.
     pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
         let mut from = Reader(bytes);
@@ -137,7 +136,6 @@ impl Subscription {
     /// Decodes only the topics. Like Kafka's coordinator, it reads every version as version 0.
     ///
     /// # Errors
-    ///
     /// See [`Subscription::decode`].
     pub fn topics(bytes: &[u8]) -> Result<Vec<String>, ProtocolError> {
         let mut from = Reader(bytes);
@@ -163,7 +161,6 @@ impl Assignment {
     /// Decodes a message of any version, ignoring unknown trailing fields.
     ///
     /// # Errors
-    ///
     /// Fails if the input is truncated or has an invalid version, length or string.
     pub fn decode(bytes: &[u8]) -> Result<Self, ProtocolError> {
         let mut from = Reader(bytes);

@@ -22,7 +22,7 @@ pub(super) enum Trigger {
     /// An external command.
     Command,
     /// The response to the request with this number.
-    Answer(u64),
+    Response(u64),
     /// The consumer joining its group.
     Join,
     /// The timer with this name.
@@ -67,7 +67,7 @@ impl Consumer {
             what,
             because: match context.because {
                 Trigger::Command => Cause::Command,
-                Trigger::Answer(number) => Cause::Request {
+                Trigger::Response(number) => Cause::Request {
                     request: request_name(&self.id, number),
                 },
                 Trigger::Join => Cause::Join,

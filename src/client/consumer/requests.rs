@@ -127,7 +127,7 @@ impl Consumer {
         };
         let in_flight = self.in_flight.remove(at);
         let now = cluster.now;
-        let context = EventContext::new(now, Trigger::Answer(number), rules::of(response));
+        let context = EventContext::new(now, Trigger::Response(number), rules::of(response));
         let error_response = ErrorResponse::of(&in_flight.broker, in_flight.rpc, response);
         self.record_response(in_flight.rpc, error_response, context);
         // The member id or generation may have changed since the request was sent.

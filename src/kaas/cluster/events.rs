@@ -17,14 +17,14 @@ impl Cluster {
         self.out.events.extend(events);
     }
 
-    /// Whether the state after each event is kept for [`Cluster::take_moments`].
+    /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
     pub fn keep_moments(&mut self, keep: bool) {
-        self.moments = keep.then(|| self.moments.take().unwrap_or_default());
+        self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());
     }
 
-    /// The states after each event since the last call, in order; none unless they are kept.
+    /// Drains the recorded intermediate states, oldest first.
     pub fn take_moments(&mut self) -> Vec<Self> {
-        self.moments
+        self.recorded_states
             .as_mut()
             .map(std::mem::take)
             .unwrap_or_default()
@@ -47,16 +47,16 @@ impl Cluster {
             because: because.clone(),
             rule,
         });
-        self.moment();
+        self.record_state();
     }
 
     /// Saves a copy of the current state, if intermediate states are being recorded.
-    pub(super) fn moment(&mut self) {
-        if let Some(mut moments) = self.moments.take() {
+    pub(super) fn record_state(&mut self) {
+        if let Some(mut recorded_states) = self.recorded_states.take() {
             let events = std::mem::take(&mut self.out.events);
-            moments.push(self.clone());
+            recorded_states.push(self.clone());
             self.out.events = events;
-            self.moments = Some(moments);
+            self.recorded_states = Some(recorded_states);
         }
     }
 

@@ -198,8 +198,8 @@ mod tests {
         cluster.advance_to(3_000).unwrap();
         let group = cluster.group("search", None).unwrap();
         assert_eq!((group.protocol_name(), group.leader()), ("sticky", "a-1"));
-        let told: Vec<_> = group.told().iter().map(|m| &*m.member_id).collect();
-        assert_eq!(told, ["a-1", "b-1"]);
+        let joined: Vec<_> = group.told().iter().map(|m| &*m.member_id).collect();
+        assert_eq!(joined, ["a-1", "b-1"]);
     }
 
     #[test]

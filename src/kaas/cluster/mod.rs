@@ -70,7 +70,7 @@ pub struct Cluster {
     topics: Arc<BTreeMap<Arc<str>, u32>>,
     out: Outbox<Timer>,
     /// The state after each event, if intermediate states are being recorded.
-    moments: Option<Vec<Cluster>>,
+    recorded_states: Option<Vec<Cluster>>,
     /// A cache of all group ids, cleared on every change.
     groups: OnceLock<Arc<BTreeSet<Arc<str>>>>,
 
@@ -96,7 +96,6 @@ impl Cluster {
     /// Executes a command at the current virtual time.
     ///
     /// # Errors
-    ///
     /// Fails without changing the state if the command does not apply, for example to an unknown
     /// broker.
     pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
@@ -171,7 +170,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Plays everything that is due up to and at `t`, in virtual ms.
+    /// Runs everything that is due up to and including virtual time `t`.
     ///
     /// # Errors
     /// Time that goes back or beyond [`TIME_MAX`], a span with more than

@@ -23,11 +23,11 @@ pub struct GroupState<'g> {
 }
 
 impl Cluster {
-    /// Sends a request to a broker; its answer comes with [`Cluster::take_answers`], now or later.
-    /// Returns its number.
+    /// Sends a request and returns its sequence number. The response, which may be deferred, is
+    /// available from [`Cluster::take_answers`].
     ///
     /// # Errors
-    /// A broker that never was in the cluster.
+    /// Fails if the broker is unknown.
     pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
         let broker = if self.removed.contains(&*message.broker) {
             message.broker.clone()
@@ -112,7 +112,7 @@ impl Cluster {
         let outcome = run(broker, &mut context);
         self.out.complete_requests(answered);
         if self.out.events.len() > happened {
-            self.moment();
+            self.record_state();
         }
         Some(outcome)
     }

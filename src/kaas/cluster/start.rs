@@ -22,7 +22,6 @@ impl Cluster {
     /// Creates a cluster.
     ///
     /// # Errors
-    ///
     /// Fails on an invalid `startedAt`, too many brokers, a duplicate broker id or an unknown
     /// controller.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
@@ -32,7 +31,7 @@ impl Cluster {
             clock: setup.clock,
             topics: Arc::default(),
             out: Outbox::new(setup.seed),
-            moments: None,
+            recorded_states: None,
             groups: OnceLock::new(),
             config: setup.config,
             config_overrides: BTreeMap::new(),
