@@ -8,9 +8,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use serde::Serialize;
+
 use super::context::HandlerContext;
 use super::rules;
-use crate::base::json::Json;
 use crate::kaas::offsets::{Fence, OffsetsFile, place_of};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
@@ -357,32 +358,27 @@ impl Offsets {
 
     /// Serializes the offsets file with the fence of the writer's assignment.
     fn to_text(&self, fence: Fence) -> String {
-        let offsets = self
-            .offsets
-            .iter()
-            .map(|(key, offset)| (key.clone(), Json::integer(*offset)));
-        let mut members = vec![("offsets".to_owned(), Json::object(offsets.collect()))];
-        if !self.metadata.is_empty() {
-            let metadata = self
-                .metadata
-                .iter()
-                .map(|(key, text)| (key.clone(), Json::string(text)));
-            members.push(("metadata".to_owned(), Json::object(metadata.collect())));
+        #[derive(Serialize)]
+        struct File<'a> {
+            offsets: &'a BTreeMap<String, i64>,
+            #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+            metadata: &'a BTreeMap<String, String>,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            fence: Option<serde_json::Value>,
         }
-        if fence.is_set() {
-            let fence = vec![
-                (
-                    "controller_epoch".to_owned(),
-                    Json::integer(fence.controller_epoch),
-                ),
-                (
-                    "assignment_version".to_owned(),
-                    Json::integer(fence.assignment_version),
-                ),
-            ];
-            members.push(("fence".to_owned(), Json::object(fence)));
-        }
-        Json::object(members).to_text()
+
+        let file = File {
+            offsets: &self.offsets,
+            metadata: &self.metadata,
+            fence: fence.is_set().then(|| {
+                serde_json::json!({
+                    "controller_epoch": fence.controller_epoch,
+                    "assignment_version": fence.assignment_version,
+                })
+            }),
+        };
+        // Cannot fail: all map keys are strings.
+        serde_json::to_string(&file).unwrap_or_default()
     }
 }
 
@@ -405,5 +401,30 @@ fn parse_key(key: &str, offset: Option<i64>) -> PartitionOffset {
         topic: Arc::from(topic),
         partition,
         offset,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_omit_empty_metadata_and_an_unset_fence() {
+        let mut offsets = Offsets::default();
+        offsets.offsets.insert("t/0".to_owned(), 5);
+        assert_eq!(
+            offsets.to_text(Fence::default()),
+            r#"{"offsets":{"t/0":5}}"#
+        );
+
+        offsets.metadata.insert("t/0".to_owned(), "a\n".to_owned());
+        let fence = Fence {
+            controller_epoch: 1,
+            assignment_version: 2,
+        };
+        assert_eq!(
+            offsets.to_text(fence),
+            r#"{"offsets":{"t/0":5},"metadata":{"t/0":"a\n"},"fence":{"controller_epoch":1,"assignment_version":2}}"#
+        );
     }
 }

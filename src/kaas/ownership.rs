@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::lookup::Lookup;
@@ -17,7 +17,8 @@ use crate::kaas::routing::Brokers;
 use crate::protocol::rules::{OwnershipCheck, Rules};
 
 /// How the coordinator was determined.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames, Serialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Tier {
     /// Pinned by an entry in `consumerGroups`.
     Explicit,
@@ -64,12 +65,6 @@ impl Tier {
     /// Returns the tier for a result of hash placement.
     fn of_hash(broker: Option<&str>) -> Self {
         broker.map_or(Self::None, |_| Self::Hash)
-    }
-}
-
-impl Serialize for Tier {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.as_str())
     }
 }
 

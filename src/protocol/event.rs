@@ -5,7 +5,6 @@
 use std::fmt;
 use std::sync::Arc;
 
-use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
 use crate::base::messages::{Arg, Message, disturbs, joined};
@@ -386,11 +385,7 @@ pub struct Inputs(pub Vec<(&'static str, Arg)>);
 /// Serializes as an object. The keys are constants, never user data.
 impl Serialize for Inputs {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(Some(self.0.len()))?;
-        for (name, value) in &self.0 {
-            map.serialize_entry(name, value)?;
-        }
-        map.end()
+        serializer.collect_map(self.0.iter().map(|(name, value)| (name, value)))
     }
 }
 

@@ -17,18 +17,13 @@ pub struct RuleRef {
 }
 
 /// How an unexpected behaviour is classified.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     /// Intended, or a known trade-off.
     ByDesign,
     /// Violates the design or the protocol, or causes unintended loss.
     Defect,
-}
-
-impl Serialize for Verdict {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.as_str())
-    }
 }
 
 impl Verdict {
