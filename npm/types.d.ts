@@ -4,7 +4,7 @@
 // type has a question mark. Offsets, producer ids and other 64-bit values are decimal strings. Names of groups,
 // brokers and topics are never keys of objects. Misuse throws OrreryError, whatever a volume holds does not.
 
-/** Makes the module ready. Needed once in browsers; returns at once in Node and for `kaas-orrery/inline`. */
+/** Makes the module ready. Needed once in browsers, where earlier calls throw `not-initialized`; returns at once in Node and for `kaas-orrery/inline`. */
 export function init(): Promise<void>;
 
 // ---------------------------------------------------------------------------------------------- hash and routing
@@ -865,12 +865,13 @@ export interface Failure {
  * A cluster with one virtual clock: apply commands, let time pass, take the events. The same commands give the same
  * events everywhere. With `flavor: "kafka"` it is one of Apache Kafka. Free it, or declare it with `using`.
  *
+ * @typeParam State The result of `state()`. Pass {@link KafkaClusterState} together with `flavor: "kafka"`.
  * @example
- * const cluster = new Cluster({ flavor: "kafka" });
+ * const cluster = new Cluster<KafkaClusterState>({ flavor: "kafka" });
  * cluster.apply({ as: "j", request: "JoinGroup", apiVersion: 3, body: { groupId: "g" } }).advanceTo(3000);
  * cluster.answers()[0].response.generationId; // 1
  */
-export class Cluster {
+export class Cluster<State extends ClusterState | KafkaClusterState = ClusterState> {
   /** @param head Head of a scenario (JSON text or object): `brokers`, `topics`, `rules`, `clock`, `volume`, ... All may be left out. */
   constructor(head: string | object);
   /**
@@ -879,7 +880,7 @@ export class Cluster {
    *
    * @throws OrreryError where it is no command or cannot be carried out; then nothing has changed.
    */
-  apply(command: string | ClusterCommand): this;
+  apply(command: string | ClusterCommand | ClusterRequest): this;
   /** Lets time pass up to this virtual ms; it never goes back. */
   advanceTo(ms: number): this;
   /** What happened since the last call. */
@@ -887,7 +888,7 @@ export class Cluster {
   /** Answers since the last call, in the order in which brokers gave them. */
   answers(): ClusterAnswer[];
   /** Brokers and groups as they are; and what will happen if nobody speaks. */
-  state(): ClusterState;
+  state(): State;
   /** Gives the memory back; the cluster cannot be used any more. */
   free(): void;
   /** The same, for `using`. */
@@ -903,6 +904,9 @@ declare global {
 
 /** `{cluster: "kill", broker: "kaas-1"}`, as in the scenario format; `{cluster: "touch", group: "g"}` is a first join. */
 export type ClusterCommand = { cluster: string; [field: string]: unknown };
+
+/** A request step of the scenario format, e.g. `{request: "Heartbeat", member: "join"}`. */
+export type ClusterRequest = { request: string; [field: string]: unknown };
 
 /** An answer, and the check that produced it. */
 export interface ClusterAnswer {
@@ -931,7 +935,7 @@ export interface ClusterEvent {
   /** Group concerned, if one. */
   group: string | null;
   what: What;
-  because: { cause: Cause; version?: number | string };
+  because: { cause: Cause; version?: number | string; request?: string; timer?: string };
   rule: RuleId;
   /** Its line in a trace. */
   text: string;
@@ -1022,7 +1026,32 @@ export type Cause =
   | "request"
   | "timer";
 
-/** A cluster at one moment. */
+/** An Apache Kafka cluster at one moment. */
+export interface KafkaClusterState extends Pick<ClusterState, "at" | "next"> {
+  brokers: { id: string; up: boolean }[];
+  groups: {
+    id: string;
+    /** Leader of the group's offsets partition, if it has one. */
+    coordinator: string | null;
+    /** The group's partition of `__consumer_offsets`. */
+    partition: number;
+    /** Kafka's name of the state. This field and the following exist only while the coordinator has the group loaded. */
+    state?: string;
+    generationId?: number;
+    protocolType?: string | null;
+    protocolName?: string | null;
+    /** Member id of the leader. */
+    leader?: string | null;
+    /** Member ids. */
+    members?: string[];
+    /** Committed offsets by `topic/partition`. Unlike other offsets these are numbers, exact up to 2^53. */
+    offsets?: Record<string, number>;
+    /** Offsets of open transactions by producer id, then as in `offsets`. */
+    pendingOffsets?: Record<string, Record<string, number>>;
+  }[];
+}
+
+/** A kaas cluster at one moment. */
 export interface ClusterState {
   /** Virtual ms. */
   at: number;

@@ -20,7 +20,7 @@ import {
   recordScenario,
   runScenario,
 } from "kaas-orrery";
-import type { Assignment, Finding, FindingCode, Move, Verdict, VolumeFile, What } from "kaas-orrery";
+import type { Assignment, Finding, FindingCode, KafkaClusterState, Move, Verdict, VolumeFile, What } from "kaas-orrery";
 import { fnv1a32 as inlined } from "kaas-orrery/inline";
 
 const ready: Promise<void> = init();
@@ -66,6 +66,9 @@ const cluster = new Cluster({ brokers: ["kaas-0", "kaas-1"] });
 const events: What[] = cluster.apply({ cluster: "kill", broker: "kaas-1" }).advanceTo(1000).events().map((event) => event.what);
 const up: boolean[] = cluster.state().brokers.map((broker) => broker.up);
 cluster.free();
+
+const kafka = new Cluster<KafkaClusterState>({ flavor: "kafka" }).apply({ request: "JoinGroup", body: { groupId: "g" } });
+kafka.state().groups.map((group) => group.partition) satisfies number[];
 
 try {
   const ok: boolean = runScenario("{", { seed: 7 }).ok;
