@@ -20,4 +20,5 @@ mod plan;
 mod policy;
 mod routing;
 mod scenarios;
+mod vocabulary;
 mod volume;

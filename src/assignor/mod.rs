@@ -109,7 +109,7 @@ pub struct AssignedPartition {
 }
 
 /// Why a partition was assigned to its member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::VariantNames)]
 pub enum Why {
     /// The member already owned it.
     Kept,
@@ -128,7 +128,7 @@ pub enum Why {
 }
 
 /// An exception thrown by Kafka's assignor. The group receives no assignment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::VariantNames)]
 pub enum Exception {
     /// java.lang.IllegalStateException
     IllegalState,

@@ -1,0 +1,51 @@
+//! The closed sets of names that results can contain.
+//!
+//! tests/node compares them with the unions of types.d.ts and with package.ftl. Sample results
+//! alone would miss a variant that no scenario produces.
+
+use std::collections::BTreeMap;
+
+use orrery::assignment::Health;
+use orrery::assignor::{Assignor, Exception, Why};
+use orrery::explain::Change;
+use orrery::input::archive::Refusal;
+use orrery::input::policy::Problem;
+use orrery::kaas::controller::Verdict;
+use orrery::ownership::Tier;
+use orrery::protocol::event::{Cause, EventKind};
+use orrery::protocol::rules::{RULES, RuleId};
+use orrery::volume::finding_kinds;
+use orrery::{kaas, kafka};
+use serde_json::json;
+use strum::VariantNames as _;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_json;
+
+/// Returns the sets as JSON. Those under `variants` are spelled as in Rust, the others as in results.
+#[wasm_bindgen]
+pub fn vocabulary() -> Result<String, JsValue> {
+    let coordinator_rules = kaas::rules::ALL.iter().chain(kafka::rules::ALL);
+    let coordinator_rules: Vec<_> = coordinator_rules.map(|rule| rule.id).collect();
+    let rule_variants: BTreeMap<_, _> = RULES.iter().map(|rule| (rule.id, rule.variants)).collect();
+    let finding_codes: Vec<_> = finding_kinds().iter().map(|kind| kind.code()).collect();
+    to_json(&json!({
+        "assignors": Assignor::ALL,
+        "coordinatorRules": coordinator_rules,
+        "findingCodes": finding_codes,
+        "ruleVariants": rule_variants,
+        "variants": {
+            "archiveError": Refusal::VARIANTS,
+            "assignReason": Why::VARIANTS,
+            "cause": Cause::VARIANTS,
+            "change": Change::VARIANTS,
+            "event": EventKind::VARIANTS,
+            "exception": Exception::VARIANTS,
+            "health": Health::VARIANTS,
+            "readProblem": Problem::VARIANTS,
+            "rule": RuleId::VARIANTS,
+            "tier": Tier::VARIANTS,
+            "verdict": Verdict::VARIANTS,
+        },
+    }))
+}

@@ -1,0 +1,159 @@
+// Checks types.d.ts with the TypeScript compiler. Real results are written out as literals that must satisfy the
+// declared types, so a missing, undeclared or mistyped field fails, as does a string outside its union.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { test } from "node:test";
+
+import * as orrery from "kaas-orrery";
+import { json, tests } from "./support/project.mjs";
+import { assertCompiles, isUnion, Samples, satisfies } from "./types/compiler.mjs";
+import { camel, kebab, vocabulary } from "./types/vocabulary.mjs";
+
+const volumes = new Map();
+for (const name of ["healthy", "mid-rollout", "messy"]) volumes.set(name, await orrery.readVolume(archive(name)));
+
+test("the compiler rejects wrong results and unions", () => {
+  const route = orrery.coordinatorFor("g", { brokers: [], alive: [] });
+  const { hash, ...incomplete } = route;
+  const report = orrery.analyze(volumes.get("healthy"));
+  const wrong = [
+    satisfies(incomplete, "api.Route"),
+    satisfies({ ...route, hash: String(hash) }, "api.Route"),
+    satisfies({ ...route, slot: undefined }, "api.Route"),
+    satisfies({ ...report, groups: [{ ...report.groups[0], extra: 1 }] }, "api.Report"),
+    satisfies({ ...report, groups: [{ ...report.groups[0], tier: "other" }] }, "api.Report"),
+    isUnion(["explicit", "hash"], "api.Tier"),
+    isUnion(["explicit", "hash", "none", "other"], "api.Tier"),
+  ];
+  assertCompiles(wrong.map((statement) => `// @ts-expect-error\n${statement}`));
+});
+
+test("the string unions have exactly the core's values", () => {
+  const { assignors, coordinatorRules, findingCodes, ruleVariants, variants } = vocabulary;
+  const designRules = variants.rule.filter((name) => name !== "Coordinator").map(kebab);
+  const exceptions = variants.exception.map((name) => `${name}Exception`);
+  assertCompiles([
+    isUnion(variants.event.map(camel), "api.What"),
+    isUnion(variants.cause.map(camel), "api.Cause"),
+    isUnion([...designRules, ...coordinatorRules], "api.RuleId"),
+    isUnion(variants.verdict.map(kebab), "api.Verdict"),
+    isUnion(variants.tier.map(camel), "api.Tier"),
+    isUnion(variants.health.map(camel), "api.Health"),
+    isUnion(variants.change.map(kebab), 'api.Counterfactual["changes"][number]["kind"]'),
+    isUnion(variants.assignReason.map(kebab), "api.AssignedWhy"),
+    isUnion(exceptions, 'api.Assigned["exception"]'),
+    isUnion(assignors, "api.Assignor"),
+    isUnion(findingCodes, "api.FindingCode"),
+    isUnion(Object.keys(ruleVariants), "keyof api.RuleVariants"),
+    ...Object.entries(ruleVariants).map(([rule, names]) => isUnion(names, `api.RuleVariants["${rule}"]`)),
+  ]);
+});
+
+test("every export is declared, and its results satisfy the declaration", async () => {
+  const samples = new Samples();
+  await sampleRouting(samples);
+  await sampleVolumes(samples);
+  sampleAssignors(samples);
+  sampleScenarios(samples);
+  sampleClaims(samples);
+  assert.deepEqual([...samples.exports].sort(), Object.keys(orrery).sort(), "every export needs a sample");
+  const source = [...samples.statements].join("\n");
+  for (const type of ['Cluster["state"]', 'KafkaClusterState>["state"]', 'Cluster["events"]', 'Cluster["answers"]']) {
+    assert.ok(source.includes(type), `no sample of ${type}`);
+  }
+  assertCompiles([isUnion(Object.keys(orrery), "keyof typeof api"), source]);
+});
+
+async function sampleRouting(samples) {
+  samples.add("init", await orrery.init());
+  for (const name of ["fnv1a32", "javaHashCode", "partitionFor"]) samples.call(name, "search");
+  const placement = new orrery.Placement(["search"]);
+  const all = ["kaas-0", "kaas-1", "kaas-2"];
+  for (const brokers of [all, []]) {
+    for (const alive of [all, ["kaas-0"], []]) {
+      samples.call("coordinatorFor", "search", { brokers, alive });
+      samples.call("coordinatorsFor", ["search"], { brokers, alive });
+      samples.add("Placement", placement.coordinators({ brokers, alive }), 'ReturnType<api.Placement["coordinators"]>');
+    }
+  }
+  placement.free();
+}
+
+async function sampleVolumes(samples) {
+  samples.call("analyze", []);
+  samples.attempt(() => orrery.explain("g", "{"));
+  for (const [name, files] of volumes) {
+    samples.add("readVolume", files);
+    samples.add("readVolume", await orrery.readVolume(archive(name), { limits: { fileBytes: 10 } }));
+    const { groups, ...report } = await orrery.analyzeVolume(archive(name));
+    samples.add("analyzeVolume", report, 'Omit<api.VolumeReport, "groups">');
+    samples.add("analyzeVolume", groups.slice(), 'ReturnType<api.Groups["slice"]>');
+    for (const { groupId } of groups) samples.call("explain", groupId, files);
+    for (const redact of [false, true]) samples.call("analyze", files, { redact });
+    for (const other of [...volumes.values(), []]) samples.call("diff", files, other);
+    samples.call("plan", files, { restart: "all", how: "drain" });
+    const rule = { rule: "divisor", variant: "alive-count" };
+    samples.call("plan", files, [{ add: "kaas-90" }, rule, { down: "kaas-90" }, { remove: "kaas-90" }]);
+  }
+  const previous = volumes.get("healthy").find(({ path }) => path === "assignment.json").text;
+  const { brokers, consumerGroups } = JSON.parse(previous);
+  brokers[0].health = "dead";
+  for (const reported of [[], consumerGroups.map(({ groupId }) => groupId)]) {
+    for (const before of [null, previous]) samples.call("recompute", before, { brokers, reported });
+  }
+}
+
+function sampleAssignors(samples) {
+  for (const assignor of vocabulary.assignors) {
+    for (const { topics, partitionRacks, topicIds, members } of json(`tables/assignors/${assignor}.json`)) {
+      const group = { topics, partitionRacks, topicIds, members };
+      for (const member of members) delete member.subscriptionVersion;
+      samples.call("assign", assignor, group);
+      samples.call("compareAssignors", assignor, "range", group);
+    }
+  }
+}
+
+function sampleScenarios(samples) {
+  const paths = readdirSync(join(tests, "scenarios"), { recursive: true }).filter((path) => path.endsWith(".json"));
+  for (const path of paths.sort()) {
+    const text = readFileSync(join(tests, "scenarios", path), "utf8");
+    const { steps, snapshot, ...head } = JSON.parse(text);
+    samples.call("runScenario", text, { snapshot: snapshot && volumes.get(basename(snapshot)) });
+    // Some scenarios have no equivalent in the other system.
+    samples.attempt(() => samples.call("twins", text));
+    sampleCluster(samples, head, steps);
+  }
+  samples.call("recordScenario", json("scenarios/leader-assigns.json"), { all: true });
+}
+
+/** Sends a scenario's commands and requests to a Cluster, which rejects those that need simulated clients. */
+function sampleCluster(samples, head, steps) {
+  const cluster = new orrery.Cluster(JSON.stringify(head));
+  const type = head.flavor === "kafka" ? "api.Cluster<api.KafkaClusterState>" : "api.Cluster";
+  for (const { at, response: _response, pending: _pending, ...command } of steps) {
+    if (!command.cluster && !command.request) continue;
+    samples.attempt(() => {
+      if (at !== undefined) cluster.advanceTo(at);
+      cluster.apply(command);
+      samples.add("Cluster", command, 'Parameters<api.Cluster["apply"]>[0]');
+      samples.add("Cluster", cluster.state(), `ReturnType<${type}["state"]>`);
+    });
+  }
+  for (const method of ["events", "answers"]) {
+    for (const item of cluster[method]()) samples.add("Cluster", [item], `ReturnType<api.Cluster["${method}"]>`);
+  }
+  cluster.free();
+}
+
+function sampleClaims(samples) {
+  samples.call("explore", { rules: { divisor: "alive-count" } }, { depth: 3 });
+  const evidence = samples.call("claims").flatMap((claim) => claim.evidence);
+  const movement = evidence.find(({ moved }) => moved > 0);
+  samples.call("recheck", { evidence: [{ ...movement, moved: 0 }] });
+}
+
+function archive(name) {
+  return join(tests, `snapshots/${name}.tar`);
+}
