@@ -1,6 +1,6 @@
 //! Random groups that grow and shrink: what holds for every assignment, whoever computes it.
 //!
-//! `SEED=7 cargo test --test assignors_random` plays one run and prints it; `RUNS=100000` plays more of them.
+//! `SEED=7 cargo test --test integration assignors_random` plays one run and prints it; `RUNS=100000` plays more of them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

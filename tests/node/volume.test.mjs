@@ -101,7 +101,7 @@ test("what is wrong with an archive as a whole is told", async () => {
   assert.equal(refused(tar("a", "b")), '-: several volumes in one archive ("a/__cluster", "b/__cluster"); pack the one that is meant\n');
   assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: nothing in this archive belongs to a __cluster directory\n");
   assert.equal(refused(""), "-: no bytes came\n");
-  assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "only one of the two can come from stdin\nSee kaas-orrery diff --help\n");
+  assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "error: only one of the two volumes can be read from stdin\nSee kaas-orrery diff --help\n");
   assert.equal(cli(["analyze", "-", "--fail-on", "none"], { input: tar("c") }).status, 0);
 
   // As after a lost connection: what came is read, and what did not is not passed over in silence.

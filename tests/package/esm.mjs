@@ -21,7 +21,7 @@ assert.equal(require("kaas-orrery").fnv1a32, orrery.fnv1a32, "import and require
 const manifest = require("kaas-orrery/package.json");
 const folder = new URL("node_modules/kaas-orrery/", import.meta.url);
 const command = new URL(manifest.bin["kaas-orrery"], folder).pathname;
-assert.match(execFileSync(process.execPath, [command, "--help"], { encoding: "utf8" }), /kaas-orrery analyze PATH/);
+assert.match(execFileSync(process.execPath, [command, "--help"], { encoding: "utf8" }), /^ +analyze /m);
 assert.equal(execFileSync(process.execPath, [command, "--version"], { encoding: "utf8" }), `${manifest.version}\n`);
 assert.match(execFileSync(process.execPath, [command, "explain", "search", "--brokers", "kaas-0,kaas-1,kaas-2"], { encoding: "utf8" }), /^search\n  kaas-1 coordinates it/);
 for (const file of ["LICENSE", "THIRD_PARTY_NOTICES.txt", "README.md", "CHANGELOG.md", "dist/site/index.html"]) {
