@@ -11,8 +11,6 @@ use std::{env, fs};
 
 #[path = "src/base/messages/codegen.rs"]
 mod codegen;
-#[path = "build/schema.rs"]
-mod schema;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
@@ -36,10 +34,5 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let ids = codegen::read_ids(&root.join("src/base/messages/en/core.ftl"))?;
     fs::write(out.join("keys.rs"), codegen::constants("Core", &ids))?;
-
-    let schema = "src/scenario/scenario.schema.json";
-    println!("cargo::rerun-if-changed={schema}");
-    let schema = schema::terse(&fs::read_to_string(schema)?);
-    fs::write(out.join("scenario.schema.json"), schema)?;
     Ok(())
 }
