@@ -444,7 +444,7 @@ test("a phone has a menu for what its top bar has no room for", async (t) => {
   const page = await start(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   assert.ok(!(await page.getByRole("button", { name: "Copy link" }).isVisible()));
   await page.getByRole("button", { name: "More" }).tap();
-  await page.getByText("Editing needs a wider screen.").waitFor();
+  await page.getByRole("menu").getByText("Editing needs a wider screen.").waitFor();
   assert.deepEqual(await serious(page), []);
   const small = await page.getByRole("menuitem").evaluateAll((items) => items.filter((item) => item.offsetHeight < 44));
   assert.deepEqual(small, []);

@@ -125,7 +125,7 @@ fn opens(
     html! {
         <>
             <button type="button" {class} title={label.clone()} aria-label={label} aria-haspopup="menu" aria-expanded={open.to_string()} {onclick}>{ content }</button>
-            { for popup }
+            { popup.unwrap_or_default() }
         </>
     }
 }
