@@ -344,6 +344,7 @@ for (const [width, colorScheme] of [
     await page.getByRole("heading", { name: "Open a snapshot" }).waitFor();
     await fits();
     await page.getByRole("button", { name: "Try an example" }).click();
+    await page.getByRole("heading", { name: "messy/__cluster" }).waitFor();
     await finding(page, '"roaster-ctl" names kaas-3').click();
     await fits();
     await page.getByRole("button", { name: "Show the group" }).click();

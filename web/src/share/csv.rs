@@ -56,15 +56,25 @@ impl Table {
 
     /// Adds a row.
     pub fn row(&mut self, cells: &[&str]) {
-        // Some spreadsheets trim unquoted cells or split them at `;` and tabs, which could expose a formula.
-        let is_ambiguous = |cell: &&str| cell.contains([';', '\t']) || cell.trim() != *cell;
-        let quoting = match cells.iter().any(is_ambiguous) {
-            true => QuoteStyle::Always,
-            false => QuoteStyle::Necessary,
-        };
+        // Some spreadsheets trim unquoted cells or split them at tabs, which could expose a formula.
+        let is_ambiguous = |cell: &&str| cell.contains('\t') || cell.trim() != *cell;
+        match cells.iter().any(is_ambiguous) {
+            true => self.quoted_row(cells),
+            false => self.write(cells, QuoteStyle::Necessary),
+        }
+    }
+
+    /// Adds a row with every cell in quotes.
+    pub fn quoted_row(&mut self, cells: &[&str]) {
+        self.write(cells, QuoteStyle::Always);
+    }
+
+    fn write(&mut self, cells: &[&str], quoting: QuoteStyle) {
         WriterBuilder::new()
             .terminator(Terminator::CRLF)
             .quote_style(quoting)
+            // Quotes cells that contain `;`, the delimiter of spreadsheets in many locales.
+            .comment(Some(b';'))
             .from_writer(&mut self.0)
             .write_record(cells.iter().map(|cell| guarded(cell)))
             .expect("writing to memory does not fail");

@@ -82,7 +82,7 @@ fn csv(findings: &[Finding]) -> String {
             Value::String(text) => text.clone(),
             number => number.to_string(),
         });
-        table.row(&cells.each_ref().map(String::as_str));
+        table.quoted_row(&cells.each_ref().map(String::as_str));
     }
     table.finish()
 }

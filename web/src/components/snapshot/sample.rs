@@ -1,6 +1,7 @@
 //! A volume to try, for a person who has none at hand: the sample `messy`, as the tests know it.
 
-use orrery::volume::File;
+use orrery::input::policy::ROOT_DIR;
+use orrery::volume::{File, FileKind};
 
 use crate::archive;
 
@@ -10,13 +11,26 @@ pub const NAME: &str = "messy";
 /// Its files.
 pub fn files() -> Vec<File> {
     let tar = include_bytes!("../../../../tests/snapshots/messy.tar");
-    archive::files(NAME, tar).expect("the sample is a constant, and a test reads it")
+    let mut files =
+        archive::files(NAME, tar).expect("the sample is a constant, and a test reads it");
+    // Paths in an archive are relative to its volume; the sample is shown like an opened folder.
+    let root = format!("{NAME}/{ROOT_DIR}");
+    for file in &mut files {
+        file.path = format!("{root}/{}", file.path);
+    }
+    files.push(File {
+        path: root,
+        kind: FileKind::Dir,
+        text: None,
+        problem: None,
+    });
+    files
 }
 
 #[cfg(test)]
 mod tests {
+    use orrery::volume::Volume;
     use orrery::volume::report::analyze;
-    use orrery::volume::{FileKind, Volume};
 
     use super::*;
 
