@@ -6,8 +6,9 @@ use std::rc::Rc;
 use orrery::analysis::arguments::{self, RequestError};
 use orrery::analysis::inspect::RolloutStart;
 use orrery::base::error::ModelError;
-use orrery::base::json::quoted;
+use orrery::base::json::Json;
 use orrery::plan::{Change, Cost, How, Order, Rollout};
+use serde_json::{Value, json};
 
 use crate::messages::{Say, keys, say, tell};
 use crate::same::Same;
@@ -74,8 +75,8 @@ pub fn own(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, Str
 }
 
 fn play(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, RequestError> {
-    let acts: Vec<String> = acts.iter().map(Act::json).collect();
-    let changes = arguments::changes_of(&format!("[{}]", acts.join(",")), &start.assignment)?;
+    let changes: Value = acts.iter().flat_map(Act::changes).collect();
+    let changes = arguments::changes_from_json(&Json::from(changes), &start.assignment)?;
     Ok(way(start, title, changes)?)
 }
 
@@ -125,46 +126,33 @@ pub struct Act {
 
 impl Act {
     /// As `kaas-orrery` and its package take it; a step that takes one broker stands there once for each.
-    fn json(&self) -> String {
-        let Self { command, what, .. } = self;
-        let what = what.trim();
-        match command.as_str() {
+    fn changes(&self) -> Vec<Value> {
+        let what = self.what.trim();
+        let ids = what.split(',').map(str::trim);
+        match self.command.as_str() {
             "restart" => {
-                let ids = match what {
-                    "all" => quoted(what),
-                    _ => format!("[{}]", names(what).join(",")),
+                let brokers = if what == "all" {
+                    json!(what)
+                } else {
+                    ids.collect()
                 };
-                let batch = count(&self.batch);
-                let how = quoted(&self.how);
-                format!("{{\"restart\":{ids},\"how\":{how},\"batch\":{batch}}}")
+                vec![json!({"restart": brokers, "how": self.how, "batch": count(&self.batch)})]
             }
-            "scale" => format!("{{\"scale\":{}}}", count(what)),
+            "scale" => vec![json!({"scale": count(what)})],
             "rule" => {
                 let (rule, variant) = what.split_once('=').unwrap_or_default();
-                let [rule, variant] = [rule, variant].map(quoted);
-                format!("{{\"rule\":{rule},\"variant\":{variant}}}")
+                vec![json!({"rule": rule, "variant": variant})]
             }
-            _ => {
-                let command = quoted(command);
-                let each = names(what)
-                    .into_iter()
-                    .map(|id| format!("{{{command}:{id}}}"));
-                each.collect::<Vec<_>>().join(",")
-            }
+            command => ids.map(|id| json!({command: id})).collect(),
         }
     }
 }
 
-/// Names with commas between them, as JSON.
-fn names(text: &str) -> Vec<String> {
-    text.split(',').map(|name| quoted(name.trim())).collect()
-}
-
-/// Whatever is no number goes along as it is, so that the error can name it.
-fn count(text: &str) -> String {
+/// Text that is not a number stays text, so that the error can quote it.
+fn count(text: &str) -> Value {
     let text = text.trim();
-    let number = text.parse::<u32>();
-    number.map_or_else(|_| quoted(text), |number| number.to_string())
+    text.parse::<u32>()
+        .map_or_else(|_| text.into(), Value::from)
 }
 
 impl Default for Act {
