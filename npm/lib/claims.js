@@ -3,6 +3,7 @@ import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
+import { filesOf } from "./scenarios.js";
 
 /** See types.d.ts. */
 export function claims() {
@@ -17,6 +18,9 @@ export function recheck(claim) {
 function isReproduced(evidence, name) {
   const { before, after, ...fields } = evidence ?? {};
   const scenario = check.optionalJson(fields.scenario, "scenario");
+  // The same argument checks, and so the same error codes, as runScenario() and explore().
+  if (scenario.text !== undefined) filesOf(scenario.text);
+  else if (fields.invariant !== undefined) check.integer(fields.breaks ?? fields.holds ?? 0, "depth", 0, 1000);
   const { text } = check.json({ ...fields, scenario: scenario.text, before: asLists(before), after: asLists(after) }, name);
   try {
     return ask(() => core().recheckEvidence(text), { scenario: scenario.written });

@@ -19,7 +19,7 @@ export function play(scenario, { seed, snapshot, stem, file, trace = false }) {
 }
 
 /** The files that the scenario starts from; without them it would be another story. */
-function filesOf(text, snapshot) {
+export function filesOf(text, snapshot) {
   const folder = snapshot === undefined ? snapshotOf(text) : undefined;
   if (folder !== undefined) refuse("snapshot-missing", { folder }, { path: "$.snapshot" });
   return check.volume(snapshot ?? [], "snapshot").files;

@@ -29,6 +29,8 @@ test("malformed evidence is reported with its index", () => {
     assert.throws(() => recheck({ evidence: [evidence] }), { code: "argument-invalid", message: /^claim\.evidence\[0\] is invalid: / });
   }
   assert.throws(() => recheck({ evidence: [{ scenario: "{" }] }), { name: "OrreryError", line: 1 });
+  assert.throws(() => recheck({ evidence: [{ scenario: '{"snapshot":"x"}' }] }), { code: "snapshot-missing" });
+  assert.throws(() => recheck({ evidence: [{ invariant: "x", holds: 1001 }] }), { code: "argument-range" });
 });
 
 test("evidence accepts every form of BrokerSet", () => {
