@@ -140,3 +140,93 @@ pub fn command_from_json(step: &Json) -> Result<Command, ScenarioError> {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::setup;
+
+    #[test]
+    fn a_head_may_be_empty_and_a_command_is_a_cluster_step() {
+        assert!(setup("{}").is_ok());
+        assert!(setup(r#"{"brokers":["a"]}"#).is_err());
+        assert_eq!(
+            command(r#"{"cluster":"kill","broker":"kaas-1"}"#),
+            Ok(Command::Kill {
+                broker: "kaas-1".to_owned()
+            })
+        );
+        assert_eq!(
+            command(r#"{"cluster":"putFile","path":"x.json","json":{"a":1}}"#),
+            Ok(Command::PutFile {
+                path: "x.json".to_owned(),
+                text: "{\"a\":1}".to_owned()
+            })
+        );
+    }
+
+    #[test]
+    fn commands_are_read_as_the_steps_of_a_scenario() {
+        let read = |text: &str| command(text).map_err(|error| error.to_string());
+        assert_eq!(
+            read(r#"{"cluster":"apply","broker":"a0"}"#),
+            Ok(Command::Apply {
+                broker: Some(vec!["a0".to_owned()])
+            })
+        );
+        assert_eq!(
+            read(r#"{"cluster":"createTopic","topic":"u"}"#),
+            Ok(Command::CreateTopic {
+                topic: "u".to_owned(),
+                partitions: 1
+            })
+        );
+        assert_eq!(
+            read(r#"{"cluster":"putFile","path":"x","json":"a"}"#),
+            Ok(Command::PutFile {
+                path: "x".to_owned(),
+                text: "\"a\"".to_owned()
+            })
+        );
+        assert_eq!(
+            read(r#"{"cluster":"touch","group":""}"#),
+            Ok(Command::Touch {
+                group: String::new(),
+                broker: None
+            })
+        );
+        assert_eq!(read(r#"{"cluster":"read"}"#), Ok(Command::Read));
+        assert_eq!(read(r#"{"cluster":"sweep"}"#), Ok(Command::Sweep));
+        let refused = [
+            r#"{"cluster":"createTopic","topic":"u","partitions":0}"#,
+            r#"{"cluster":"putFile","path":"../x","text":""}"#,
+            r#"{"cluster":"kill","broker":"a0","x":1}"#,
+            r#"{"cluster":"touch","x":1}"#,
+            r#"{"cluster":"kill","broker":"a0","at":5}"#,
+            r#"{"request":"Heartbeat"}"#,
+        ];
+        let places: Vec<_> = refused
+            .iter()
+            .map(|text| {
+                let error = command(text).unwrap_err();
+                let first = error.problems.first().cloned().unwrap();
+                (first.path, first.at.line, first.at.column)
+            })
+            .collect();
+        let at = |path: &str, column| (path.to_owned(), 1, column);
+        assert_eq!(
+            places,
+            [
+                at("$.partitions", 51),
+                at("$.path", 29),
+                at("$.x", 33),
+                at("$.x", 20),
+                at("$.at", 38),
+                at("$", 1),
+            ]
+        );
+        let head = setup("{\n \"brokers\": [\"a\"]\n}").unwrap_err();
+        let at = head.problems.first().map(|problem| problem.at);
+        assert_eq!(at.map(|at| at.line), Some(2));
+    }
+}

@@ -460,10 +460,8 @@ fn commands_read_back() {
     let lines = written
         .lines()
         .filter_map(|line| line.strip_prefix("  {\"at\": 0, "));
-    let read = lines.map(|line| {
-        orrery::analysis::arguments::command_of(&format!("{{{}", line.trim_end_matches(',')))
-            .unwrap()
-    });
+    let read =
+        lines.map(|line| scenario::command(&format!("{{{}", line.trim_end_matches(','))).unwrap());
     assert_eq!(read.collect::<Vec<_>>(), commands);
     let several = Step::of(
         0,
