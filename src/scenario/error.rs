@@ -1,4 +1,4 @@
-//! What is wrong with a scenario file, and where.
+//! Validation errors and their locations.
 
 use std::fmt::{self, Display};
 
@@ -6,10 +6,10 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::json::{Json, Pos, Step};
 use crate::base::messages::Message;
 
-/// Why a text is no scenario: every problem found, in file order.
+/// Every problem found in an invalid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError {
-    /// At least one.
+    /// The problems; never empty.
     pub problems: Vec<Problem>,
 }
 
@@ -20,9 +20,9 @@ pub struct Problem {
     pub path: String,
     /// Step number from 0, if it is a problem of a step.
     pub step: Option<u32>,
-    /// Where the value stands in the text.
+    /// The position of the value in the text.
     pub at: Pos,
-    /// What is wrong: names the thing, the value and the limit.
+    /// The description. Its key is the error code.
     pub message: Message,
 }
 
@@ -78,7 +78,7 @@ impl Display for ScenarioError {
 
 impl std::error::Error for ScenarioError {}
 
-/// The way from the root of a file to a value; costs nothing until somebody prints it.
+/// A JSON path that borrows its parent, so that building it allocates nothing.
 #[derive(Clone, Copy)]
 pub(crate) enum Path<'p> {
     /// The whole file.
@@ -100,12 +100,12 @@ impl<'p> Path<'p> {
         Self::Index(self, index)
     }
 
-    /// The problem that `json`, which stands here, has.
+    /// A problem with `json`, the value at this path.
     pub(crate) fn problem(&self, json: &Json, message: Message) -> Problem {
         self.problem_at(json.at, message)
     }
 
-    /// The problem of something that stands here.
+    /// A problem at this path and position.
     pub(crate) fn problem_at(&self, at: Pos, message: Message) -> Problem {
         Problem {
             path: self.to_string(),

@@ -22,20 +22,20 @@ use crate::base::cast::u64_of;
 use crate::base::json::{self, Json, Kind, Member};
 use crate::base::messages::{Key, Message, keys};
 
-/// A request of the group or transaction protocol, as Kafka's message definitions describe it.
+/// The definition of an API of the group or transaction protocol.
 #[derive(Debug, Deserialize)]
 pub struct Api {
-    /// Kafka's name of the request.
+    /// The API name, such as `JoinGroup`.
     #[serde(skip)]
     pub name: String,
     /// First and last version.
     pub versions: (u64, u64),
-    /// Version that a scenario means when it names none.
+    /// The version of a step without `apiVersion`.
     pub default: u64,
     /// Fields of the request.
     #[serde(deserialize_with = "named_fields")]
     pub request: Vec<Field>,
-    /// Fields of the answer.
+    /// Fields of the response.
     #[serde(deserialize_with = "named_fields")]
     pub response: Vec<Field>,
 }
@@ -43,7 +43,7 @@ pub struct Api {
 /// A field of a message.
 #[derive(Debug, Deserialize)]
 pub struct Field {
-    /// Kafka's name of it.
+    /// The field name.
     #[serde(skip)]
     pub name: String,
     /// First and last version that has it.
@@ -57,7 +57,7 @@ pub struct Field {
     /// Type of its value, or of each element.
     #[serde(rename = "type")]
     pub kind: Type,
-    /// What a request carries that leaves it out.
+    /// The value of an omitted request field.
     #[serde(default = "empty_array")]
     pub default: Json,
     /// The fields of a [`Type::Struct`].
@@ -65,13 +65,13 @@ pub struct Field {
     pub fields: Vec<Field>,
 }
 
-/// The requests that brokers of one of the two systems take, in the order of the format.
+/// The APIs that a system supports.
 pub fn requests(flavor: Flavor) -> impl Iterator<Item = &'static Api> {
     let apis = TABLES.apis.iter();
     apis.filter(move |api| !is_foreign(&api.name, flavor))
 }
 
-/// Whether only the other system takes such a request.
+/// Whether only the other system supports the API.
 pub(crate) fn is_foreign(request: &str, flavor: Flavor) -> bool {
     match flavor {
         Flavor::Kaas => KAFKA_ONLY.contains(&request),
@@ -79,7 +79,7 @@ pub(crate) fn is_foreign(request: &str, flavor: Flavor) -> bool {
     }
 }
 
-/// The request of that name.
+/// Looks up an API by name.
 pub(crate) fn api(name: &str) -> Option<&'static Api> {
     TABLES.apis.iter().find(|api| api.name == name)
 }
@@ -104,12 +104,12 @@ impl Api {
             .any(|known| known.name == field && known.is_in(version))
     }
 
-    /// Takes out of an answer what this version does not have.
-    pub(crate) fn trim(&self, answer: &mut Json, version: u64) {
-        trim(answer, &self.response, version);
+    /// Removes the response fields that this version lacks.
+    pub(crate) fn trim(&self, response: &mut Json, version: u64) {
+        trim(response, &self.response, version);
     }
 
-    /// Whether an answer of this version has the value that a reference names.
+    /// Whether the path of a reference exists in a response of this version.
     pub(crate) fn has_response_path(&self, path: &str, version: u64) -> bool {
         let mut fields = Some(&self.response);
         let mut in_array = false;
@@ -182,12 +182,13 @@ fn needs_escaping(value: &Json) -> bool {
     }
 }
 
-/// What a message body is checked against.
+/// Validates a message body against its field definitions.
 #[derive(Clone, Copy)]
 pub(crate) struct Body {
     /// Version of the message.
     pub(crate) version: u64,
-    /// An expected answer: matchers, `null`, holes and error names are welcome.
+    /// Whether it is an expected response, which may hold matchers, `null`, placeholders and error
+    /// names.
     pub(crate) is_pattern: bool,
 }
 
@@ -215,7 +216,7 @@ impl Body {
     ) -> Result<(), Problem> {
         for given in members(body) {
             let path = path.key(&given.key);
-            if BYTES.iter().any(|(_, meaning)| *meaning == given.key) {
+            if BYTES.iter().any(|(_, decoded)| *decoded == given.key) {
                 self.decoded(given, body, fields, &path)?;
                 continue;
             }
@@ -235,7 +236,7 @@ impl Body {
         Ok(())
     }
 
-    /// What stands for the bytes of a consumer, which must not be there as well.
+    /// Checks `subscription` or `assignedPartitions`, which exclude the byte field they replace.
     fn decoded(
         self,
         given: &Member,
@@ -243,7 +244,7 @@ impl Body {
         fields: &[Field],
         path: &Path<'_>,
     ) -> Result<(), Problem> {
-        let mut bytes = BYTES.iter().filter(|(_, meaning)| *meaning == given.key);
+        let mut bytes = BYTES.iter().filter(|(_, decoded)| *decoded == given.key);
         let Some((bytes, _)) =
             bytes.find(|(bytes, _)| fields.iter().any(|known| known.name == *bytes))
         else {
@@ -429,19 +430,19 @@ pub(crate) fn pattern(value: &Json, path: &Path<'_>) -> Result<(), Problem> {
     Ok(())
 }
 
-/// Whether an object means to be a matcher: a field of it starts with `$`.
+/// Whether an object has a key that starts with `$`, and so must be a valid matcher.
 pub(crate) fn looks_like_matcher(value: &Json) -> bool {
     members(value)
         .iter()
         .any(|field| field.key.starts_with('$'))
 }
 
-/// The sentence for a text that names no Kafka error.
+/// The message for an unknown error name.
 pub(crate) fn error_name(value: &Json) -> Message {
     Message::new(keys::SCENARIO_ERROR_NAME).with("value", brief(value))
 }
 
-/// The sentence for a value of the wrong type.
+/// The message for a value of the wrong type.
 pub(crate) fn wrong_type(value: &Json, expected: &str) -> Message {
     Message::new(keys::SCENARIO_TYPE)
         .with("value", brief(value))
@@ -461,7 +462,7 @@ pub(super) fn out_of_range(key: Key, value: i128, range: &RangeInclusive<i128>) 
         .with("limit", limit.to_string())
 }
 
-/// A problem unless something holds.
+/// Returns a problem with `value` unless the condition holds.
 pub(crate) fn need(
     holds: bool,
     path: &Path<'_>,
@@ -475,7 +476,7 @@ pub(crate) fn need(
     }
 }
 
-/// Adds the versions `from` and `to` to a sentence.
+/// Adds the arguments `from` and `to` to a message.
 pub(crate) fn versions(message: Message, (from, to): (u64, u64)) -> Message {
     message.with("from", from).with("to", to)
 }
@@ -584,11 +585,11 @@ pub enum Type {
     Bool,
     /// An object with fields of its own.
     Struct,
-    /// A whole number.
+    /// An integer.
     Int {
-        /// The smallest.
+        /// The minimum.
         low: i128,
-        /// The largest.
+        /// The maximum.
         high: i128,
         /// Whether it may be written as a string of digits.
         is_64: bool,
@@ -624,7 +625,7 @@ impl TryFrom<String> for Type {
 }
 
 impl Type {
-    /// What JSON calls its values.
+    /// The name of the JSON type.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {

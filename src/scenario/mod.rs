@@ -1,8 +1,8 @@
-//! Scenarios, format version 1: a head that sets the stage and steps at virtual times.
+//! Scenarios, format version 1: a head that configures a cluster, and steps at virtual times.
 //!
-//! The same file is a test vector, a story to play, a slide and a link. [`parse`] accepts and
-//! refuses what the format's own checker does and says where; [`Scenario::to_text`] writes one
-//! step a line; [`run`] plays it, [`record`] fills expectations in.
+//! [`parse`] validates a file, [`Scenario::to_text`] writes it, [`run`] executes it and [`record`]
+//! fills in its expectations. [`StepParser`] parses single steps. docs/SCENARIO.md describes the
+//! format.
 
 mod check;
 mod error;
@@ -45,12 +45,12 @@ use crate::base::json::Json;
 use crate::kaas::command::Setup;
 use crate::kafka::cluster as kafka;
 
-/// A checked scenario.
+/// A valid scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
-    /// The stage.
+    /// The initial configuration.
     pub head: Head,
-    /// What happens, in order.
+    /// The steps in file order.
     pub steps: Vec<Step>,
     /// The head as written, without the steps.
     source: Json,
@@ -61,19 +61,19 @@ pub struct Scenario {
 pub struct Head {
     /// Kebab-case, equals the file name without `.json`.
     pub name: String,
-    /// One line.
+    /// A one-line title.
     pub title: String,
-    /// What it shows and why that outcome is right.
+    /// A description of what the scenario shows.
     pub about: String,
-    /// Which of the two systems.
+    /// The system to simulate.
     pub flavor: Flavor,
-    /// How a `kaas` cluster starts.
+    /// The setup for flavor `kaas`.
     pub setup: Setup,
-    /// How a `kafka` cluster starts.
+    /// The setup for flavor `kafka`.
     pub kafka: kafka::Setup,
-    /// Directory that the volume is laid over, relative to the file.
+    /// A directory of initial volume files, relative to the scenario file.
     pub snapshot: Option<String>,
-    /// Decides the random part of member ids and nothing else; `None`: any must do.
+    /// Determines the random part of member ids. Without it, the scenario should pass with any seed.
     pub seed: Option<u64>,
 }
 
@@ -108,7 +108,7 @@ impl Flavor {
         }
     }
 
-    /// The word in scenarios.
+    /// The value of `flavor` in a file.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -119,20 +119,18 @@ impl Flavor {
 }
 
 impl Scenario {
-    /// A scenario from a head and steps, e.g. what somebody did in a session.
-    ///
-    /// The result is what [`parse`] makes of its text.
+    /// Builds a scenario from a head and steps. The result equals that of [`parse`] on its text.
     ///
     /// # Errors
-    /// Where the head or the steps break a rule or a limit of the format.
+    /// The head or a step violates a rule or limit of the format.
     pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
         parse(&to_text(&write::head_json(head), steps))
     }
 
-    /// The same story without one of its steps, or with another one, which stands after those of its time.
+    /// Removes the step at index `drop` and inserts `add` after the other steps of its time.
     ///
     /// # Errors
-    /// A step that does not fit, also a later one that needs what is gone. Places count in the new story.
+    /// The edited scenario is invalid. Paths refer to the edited scenario.
     pub fn edited(&self, drop: Option<usize>, add: Option<&str>) -> Result<Self, ScenarioError> {
         self.edited_with_json(drop, add.map(read_json).transpose()?)
     }
@@ -175,12 +173,12 @@ impl Scenario {
         checked(&file, options)
     }
 
-    /// The file: one member of the head and one step a line. Parsing it gives this scenario back.
+    /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.
     #[must_use]
     pub fn to_text(&self) -> String {
         to_text(&self.source, &self.steps)
     }
 }
 
-/// Bytes of a scenario file, docs/SCENARIO.md, Limits.
+/// The maximum size of a scenario file in bytes. docs/SCENARIO.md, Limits.
 pub const FILE_MAX: usize = 1 << 20;

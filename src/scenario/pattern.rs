@@ -1,4 +1,4 @@
-//! Matching: what an expectation's pattern says about a value. docs/SCENARIO.md, Matching.
+//! Matches values against patterns. docs/SCENARIO.md, Matching.
 
 use super::error::Path;
 use super::value::{
@@ -7,14 +7,14 @@ use super::value::{
 use crate::base::cast::u64_of;
 use crate::base::json::{Json, Kind};
 
-/// One point in which a value is not what the pattern says.
+/// A mismatch between a pattern and a value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Difference {
-    /// JSON path in the value looked at; `$` is all of it.
+    /// The JSON path within the value.
     pub path: String,
-    /// The pattern there.
+    /// The pattern at that path.
     pub expected: Json,
-    /// The value there; `null` also stands for nothing at all.
+    /// The value at that path; `null` if it is missing.
     pub got: Json,
 }
 
@@ -71,7 +71,7 @@ fn matches_fields(pattern: &Json, actual: &Json, exact: bool) -> bool {
             .all(|field| member(pattern, &field.key).is_some()))
 }
 
-/// Whether a value that is neither object nor list is what the pattern says.
+/// Whether a scalar matches.
 fn is_same_scalar(pattern: &Json, actual: &Json) -> bool {
     match (&pattern.kind, &actual.kind) {
         (Kind::String(wanted), Kind::String(text)) => literal(wanted) == text,
@@ -85,8 +85,8 @@ fn is_same_scalar(pattern: &Json, actual: &Json) -> bool {
     }
 }
 
-/// The pattern with its holes (`"?"`) filled from a value, which `write` makes a pattern of; `None` where a hole has no one place
-/// in the value, as below a matcher.
+/// Replaces each `"?"` by the corresponding part of `actual`, converted by `write`. Returns `None` if
+/// a placeholder has no single counterpart, as inside a matcher.
 pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Json) -> Option<Json> {
     match &pattern.kind {
         Kind::String(text) if text == "?" => Some(write(actual)),
@@ -130,7 +130,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
     }
 }
 
-/// Whether a pattern has a hole.
+/// Whether a pattern contains a `"?"` placeholder.
 pub(crate) fn has_hole(pattern: &Json) -> bool {
     match &pattern.kind {
         Kind::String(text) => text == "?",
@@ -140,7 +140,7 @@ pub(crate) fn has_hole(pattern: &Json) -> bool {
     }
 }
 
-/// The value as a step writes it, so that no text in it is taken for a reference: a `$` at its start is doubled.
+/// Doubles the leading `$` of each string, so that none is read as a reference.
 #[must_use]
 pub fn escaped(value: &Json) -> Json {
     match &value.kind {
@@ -214,12 +214,12 @@ fn compare_set(
         .filter_map(|(at, item)| Some((at, (*item)?)))
         .collect();
     match (missing.as_slice(), left.as_slice()) {
-        // One that is not there and one left over: say in what they differ.
+        // With one missing and one unexpected element, report how they differ.
         ([wanted], [(at, left)]) => compare(wanted, left, exact, &path.index(*at), out),
         (missing, left) => {
             let got = array(left.iter().take(LISTED).map(|(_, item)| (*item).clone()));
-            let told = missing.iter().take(LISTED);
-            out.extend(told.map(|wanted| difference(wanted, &got, path)));
+            let listed = missing.iter().take(LISTED);
+            out.extend(listed.map(|wanted| difference(wanted, &got, path)));
         }
     }
 }
@@ -291,7 +291,7 @@ fn is_matcher(pattern: &Json) -> bool {
     matcher(pattern).is_some()
 }
 
-/// What a string of a pattern or a body stands for: `$$` at the start is one `$`.
+/// Unescapes a string of a pattern or body: a leading `$$` is one `$`.
 #[must_use]
 pub fn literal(pattern: &str) -> &str {
     match pattern.strip_prefix('$') {
@@ -308,7 +308,7 @@ fn difference(pattern: &Json, actual: &Json, path: &Path<'_>) -> Difference {
     }
 }
 
-/// The text of a string pattern, for messages.
+/// Formats a difference for assertions.
 #[cfg(test)]
 fn shown(difference: &Difference) -> String {
     use super::value::OneLine;
@@ -320,7 +320,7 @@ fn shown(difference: &Difference) -> String {
     )
 }
 
-/// Missing elements of a set that are told, and elements left over that are told with each.
+/// The maximum number of missing, and of unexpected, array elements in a report.
 const LISTED: usize = 20;
 
 #[cfg(test)]
@@ -464,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn holes_are_filled_where_they_have_one_place() {
+    fn unambiguous_placeholders_are_filled() {
         let fill = |pattern: &str, value: &str| {
             filled(&parse(pattern).unwrap(), &parse(value).unwrap(), &escaped)
                 .map(|json| super::super::value::OneLine(&json).to_string())

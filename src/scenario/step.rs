@@ -14,7 +14,7 @@ use crate::kafka::cluster as kafka;
 pub struct Step {
     /// Virtual time.
     pub at: Millis,
-    /// What happens.
+    /// The parsed action.
     pub action: Action,
     /// The step as written.
     pub source: Json,
@@ -23,26 +23,26 @@ pub struct Step {
 /// What happens in a step.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Something happens to a kaas cluster.
+    /// A command for a kaas cluster.
     Cluster(Command),
-    /// Something happens to a Kafka cluster.
+    /// A command for a Kafka cluster.
     Kafka(kafka::Command),
-    /// Somebody does something to a client that acts by itself.
+    /// A command for a simulated client.
     Client {
-        /// Its id.
+        /// The client id.
         id: String,
-        /// What.
+        /// The command.
         command: Box<client::Command>,
     },
-    /// Something goes wrong between clients and brokers from now on.
+    /// Starts a network fault between clients and brokers.
     NetworkFault(client::Fault),
-    /// It goes right again.
+    /// Ends network faults.
     Heal(client::Between),
     /// A client sends a request to a broker.
     Request(Box<Request>),
-    /// Something is expected of the state.
+    /// An assertion on state.
     Expect(Expectation),
-    /// Something is expected of the answer to an earlier request.
+    /// An assertion on the response to an earlier request.
     Answer(Answer),
     /// A step that is checked but not played yet.
     Later(Later),
@@ -60,69 +60,70 @@ pub struct Later {
 /// A request with its defaults.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Request {
-    /// Kafka's name of the request.
+    /// The API name, such as `JoinGroup`.
     pub rpc: String,
-    /// Its name in the file.
+    /// The name given by `as`.
     pub name: Option<String>,
-    /// Version of the message.
+    /// The API version.
     pub version: u64,
-    /// Who asks.
+    /// The sender's client id.
     pub client_id: String,
-    /// Who is asked.
+    /// The receiving broker.
     pub broker: String,
     /// The body, with what `member` and the format's defaults add.
     pub body: Json,
-    /// An assignor, and the JoinGroup whose answer it works on: the leader's own work.
+    /// For a leader's SyncGroup: the assignor to run, and the JoinGroup whose response lists the
+    /// members.
     pub leads: Option<(Assignor, String)>,
-    /// What is expected of the answer directly after this step.
+    /// The inline `response` or `pending`.
     pub expected: Option<Answer>,
-    /// What never arrives.
+    /// The message that the network drops.
     pub lose: Option<Lost>,
-    /// How much later the request reaches the broker, in ms.
+    /// The network delay of the request in ms.
     pub request_delay_ms: Millis,
-    /// How much later its answer arrives, in ms.
+    /// The network delay of the response in ms.
     pub answer_delay_ms: Millis,
 }
 
-/// What gets lost on the way.
+/// The direction of a network fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Lost {
     /// The request.
     Request,
-    /// The answer.
+    /// The response.
     Answer,
 }
 
-/// What is expected of the answer to a request.
+/// An assertion on the response to a named request.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answer {
     /// Name of the request.
     pub name: String,
-    /// How it must be.
+    /// The expected state of the response.
     pub expected: Reply,
 }
 
-/// How an answer must be.
+/// The expected state of a response.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Reply {
-    /// Received by now, matching, and perhaps at an exact ms.
+    /// The client has received a matching response.
     Received {
         /// The pattern.
         response: Json,
-        /// The pattern of the ms at which it arrived.
+        /// The pattern for its arrival time.
         at: Option<Json>,
     },
-    /// Not received: now, or at any moment up to then.
+    /// The client has no response, now or until the given time.
     Pending(Option<Until>),
-    /// Given by the broker, and lost on the way; perhaps with a pattern.
+    /// The broker sent a response, matching the pattern if given, and it was lost.
     Lost(Option<Json>),
 }
 
-/// What is looked at, and what it must be.
+/// An assertion that a value matches a pattern.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expectation {
-    /// What is looked at.
+    /// The query that yields the value.
     pub look: StateQuery,
     /// The pattern.
     pub pattern: Json,
@@ -130,14 +131,14 @@ pub struct Expectation {
     pub moment: Moment,
 }
 
-/// What an expectation looks at.
+/// The value that an expectation checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StateQuery {
-    /// Who coordinates a group, or a transactional id.
+    /// The coordinator of a group or transactional id.
     Owner {
         /// The group or transactional id.
         id: String,
-        /// In whose view; `None`: all that are up must agree.
+        /// The broker to ask. With `None`, all live brokers must agree.
         via: Option<String>,
         /// Whether it is a transactional id.
         txn: bool,
@@ -146,32 +147,32 @@ pub enum StateQuery {
     Group {
         /// The group.
         group: String,
-        /// Whose memory; `None`: its coordinator's.
+        /// The broker; defaults to the coordinator.
         broker: Option<String>,
     },
-    /// Its entry in assignment.json.
+    /// A group's entry in `assignment.json`.
     Entry {
         /// The group.
         group: String,
     },
     /// Group ids in memory.
     Resident {
-        /// Whose memory.
+        /// The broker.
         broker: String,
     },
-    /// Group ids in a ListGroups answer.
+    /// Group ids in a ListGroups response.
     List {
-        /// Whose answer.
+        /// The broker.
         broker: String,
     },
     /// Moves logged so far; the pattern has `contains` and `absent`.
     Log {
-        /// Whose log.
+        /// The broker.
         broker: String,
     },
-    /// The assignment it works with.
+    /// The assignment that a broker has loaded.
     Applied {
-        /// Which broker.
+        /// The broker.
         broker: String,
     },
     /// A file.
@@ -181,12 +182,12 @@ pub enum StateQuery {
         /// No fields beyond those named.
         exact: bool,
     },
-    /// A client that acts by itself.
+    /// The state of a simulated client.
     Client {
-        /// Its id.
+        /// The client id.
         id: String,
     },
-    /// Which clients read which partitions.
+    /// The consumers of each partition.
     Readers {
         /// The group.
         group: String,
@@ -197,14 +198,14 @@ pub enum StateQuery {
         follow: Follow,
         /// Virtual ms at which the timeline begins.
         from: Millis,
-        /// Only how often it changed.
+        /// Yield the number of changes instead of the values.
         changes: bool,
     },
-    /// How often something happened.
+    /// A count of requests or events.
     Count {
-        /// What.
+        /// What is counted.
         what: Counted,
-        /// Virtual ms from which on it counts.
+        /// The virtual time at which counting starts.
         from: Millis,
     },
 }
@@ -216,7 +217,7 @@ pub enum StateQuery {
     reason = "`of` is a group, `broker` whom is asked; the fields are those of the step"
 )]
 pub enum Follow {
-    /// Who coordinates; the lowest live broker is asked unless one is named.
+    /// The coordinator as seen by `broker`, by default the lowest live one.
     Coordinator { of: String, broker: Option<String> },
     /// Live brokers that would accept the group.
     Claimants { of: String },
@@ -228,14 +229,14 @@ pub enum Follow {
     Client { of: String },
 }
 
-/// What is counted. A filter that is not there lets everything through.
+/// What `expectCount` counts. An absent filter matches everything.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Counted {
     /// Requests that reached a broker.
     Requests(Asked),
     /// Events.
     Events {
-        /// Which.
+        /// The kind of event.
         kind: EventFilter,
         /// Only at this broker.
         broker: Option<String>,
@@ -247,15 +248,15 @@ pub enum Counted {
 /// Which requests are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
-    /// Kafka's name of the request.
+    /// The API name, such as `JoinGroup`.
     pub rpc: String,
     /// Client id.
     pub client: Option<String>,
-    /// Who was asked.
+    /// The receiving broker.
     pub broker: Option<String>,
-    /// The group that it is about.
+    /// The request's group id.
     pub group: Option<String>,
-    /// Error of the answer, with Kafka's name.
+    /// The name of the response's error code.
     pub error: Option<String>,
 }
 
@@ -263,11 +264,11 @@ pub struct Asked {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum EventFilter {
-    /// A group calls its members to join.
+    /// A group starts a rebalance.
     Rebalance,
-    /// The controller computes a version.
+    /// The controller computes a new assignment.
     Recompute,
-    /// A broker gives a group up to another one.
+    /// A group moves to another broker.
     Move,
 }
 
@@ -277,7 +278,7 @@ impl StateQuery {
         matches!(self, Self::Client { .. } | Self::Readers { .. })
     }
 
-    /// Who coordinates a group.
+    /// The query for a group's coordinator.
     pub(crate) fn owner(group: &str, via: Option<String>) -> Self {
         Self::Owner {
             id: group.to_owned(),
@@ -292,9 +293,9 @@ impl StateQuery {
 pub enum Moment {
     /// Now.
     Now,
-    /// At every moment up to then.
+    /// After every event and step until the given time.
     Always(Until),
-    /// At no moment up to then.
+    /// After no event or step until the given time.
     Never(Until),
 }
 

@@ -7,11 +7,10 @@ use crate::kaas::cluster::Cluster;
 use crate::kaas::group::State;
 
 impl Scenario {
-    /// The group and the broker if the steps at `index` and after it are how files write a touch.
+    /// Returns the touch that the steps at `index` and `index + 1` stand for.
     ///
-    /// A touch is the session command that makes a group resident and Empty without members. In
-    /// a file it is a JoinGroup with a member id that starts with `touch-`, followed in the same
-    /// ms by the LeaveGroup of that member at the same broker.
+    /// A touch leaves a group in memory and Empty. A file writes it as a JoinGroup whose member id
+    /// starts with `touch-`, then that member's LeaveGroup at the same broker and time.
     #[must_use]
     pub fn touch_at(&self, index: usize) -> Option<Touch<'_>> {
         let (join, leave) = (
@@ -25,7 +24,7 @@ impl Scenario {
             && (joined.rpc.as_str(), left.rpc.as_str()) == ("JoinGroup", "LeaveGroup")
             && join.at == leave.at
             && joined.broker == left.broker
-            // Whoever asks for an answer, or loses it, means the requests themselves.
+            // With an expectation or a fault, they are ordinary requests.
             && [join, leave].into_iter().all(|step| {
                 NO_TOUCH.iter().all(|field| member(&step.source, field).is_none())
             });
@@ -33,7 +32,7 @@ impl Scenario {
         let touch = text_of(&joined.body, "memberId").filter(|id| id.starts_with(TOUCH))?;
         (is_touch
             && text_of(&left.body, "groupId") == Some(group)
-            && leaver(joined, left)? == touch)
+            && leaving_member(joined, left)? == touch)
             .then_some(Touch {
                 broker: &joined.broker,
                 group: pattern::literal(group),
@@ -41,17 +40,17 @@ impl Scenario {
     }
 }
 
-/// What a pair of steps touches.
+/// The target of a touch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Touch<'s> {
-    /// The broker that is asked.
+    /// The broker that receives the requests.
     pub broker: &'s str,
     /// The group that becomes resident.
     pub group: &'s str,
 }
 
 impl Touch<'_> {
-    /// Whether the group is as a touch leaves it, or not there: else its members notice the join.
+    /// Whether the group is absent or has never had members. Otherwise the join would affect it.
     #[must_use]
     pub fn is_first(&self, cluster: &Cluster) -> bool {
         let group = cluster.group(self.group, Some(self.broker));
@@ -59,8 +58,8 @@ impl Touch<'_> {
     }
 }
 
-/// Who leaves: by its own id, or as the member of the request before.
-fn leaver<'l>(joined: &'l Request, left: &'l Request) -> Option<&'l str> {
+/// The id of the leaving member, given literally or as a reference to the JoinGroup.
+fn leaving_member<'l>(joined: &'l Request, left: &'l Request) -> Option<&'l str> {
     let own = text_of(&joined.body, "memberId");
     let written = match member(&left.body, "members").and_then(value::list) {
         Some([only]) => text_of(only, "memberId"),

@@ -1,4 +1,4 @@
-//! Reading and building JSON values the way a scenario means them.
+//! Helpers for the untyped JSON of scenarios: message bodies, patterns and the values they match.
 
 use std::fmt::{self, Display};
 
@@ -6,7 +6,7 @@ use indexmap::IndexMap;
 
 use crate::base::json::{Json, Kind, Member, Pos, quoted};
 
-/// The last member of that name: of duplicates the last one counts, as everywhere in JSON's world.
+/// The member with this key. Of duplicates, the last counts.
 pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
     json.get(key)
 }
@@ -36,7 +36,7 @@ pub(crate) const fn is_true(json: &Json) -> bool {
     matches!(json.kind, Kind::Bool(true))
 }
 
-/// The whole number that a JSON number stands for: `3`, `3.0` and `30e-1` are the same one.
+/// The value of an integer in any notation: `3`, `3.0` and `30e-1` are equal.
 pub(crate) fn integer(json: &Json) -> Option<i128> {
     match &json.kind {
         Kind::Number(text) => whole(text),
@@ -44,7 +44,7 @@ pub(crate) fn integer(json: &Json) -> Option<i128> {
     }
 }
 
-/// The whole number as `u64`, for times, counts and limits.
+/// The value of an integer that fits `u64`.
 pub(crate) fn unsigned(json: &Json) -> Option<u64> {
     integer(json).and_then(|number| u64::try_from(number).ok())
 }
@@ -54,7 +54,7 @@ pub(crate) fn text_of<'j>(json: &'j Json, key: &str) -> Option<&'j str> {
     member(json, key).and_then(text)
 }
 
-/// Whether two values are the same, wherever they stand and however their numbers are written.
+/// Whether two values are equal, ignoring member order and the notation of integers.
 pub(crate) fn same(left: &Json, right: &Json) -> bool {
     match (&left.kind, &right.kind) {
         (Kind::Null, Kind::Null) => true,
@@ -83,7 +83,7 @@ pub(crate) fn same_number(left: &str, right: &str) -> bool {
     left == right || whole(left).is_some_and(|number| whole(right) == Some(number))
 }
 
-/// The value with every duplicate member dropped but the last.
+/// Merges duplicate keys as `JSON.parse` does: the first position with the last value.
 pub(crate) fn without_duplicates(mut json: Json) -> Json {
     remove_duplicates(&mut json);
     json
@@ -116,25 +116,25 @@ fn remove_duplicates(json: &mut Json) {
     }
 }
 
-/// The `null` that stands nowhere.
+/// JSON `null`.
 pub(crate) const NULL: Json = Json::new(Kind::Null);
 
-/// A string that stands nowhere.
+/// Builds a string.
 pub(crate) fn string(text: impl Into<String>) -> Json {
     Json::new(Kind::String(text.into()))
 }
 
-/// A number that stands nowhere.
+/// Builds a number.
 pub(crate) fn number(number: impl Display) -> Json {
     Json::new(Kind::Number(number.to_string()))
 }
 
-/// An array that stands nowhere.
+/// Builds an array.
 pub(crate) fn array(items: impl IntoIterator<Item = Json>) -> Json {
     Json::new(Kind::Array(items.into_iter().collect()))
 }
 
-/// An object that stands nowhere.
+/// Builds an object.
 pub(crate) fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)>) -> Json {
     Json::new(Kind::Object(
         fields
@@ -153,12 +153,12 @@ pub(crate) fn string_or_null(text: Option<&str>) -> Json {
     text.map_or_else(|| NULL, string)
 }
 
-/// A truth value that stands nowhere.
+/// Builds a boolean.
 pub(crate) fn truth(truth: bool) -> Json {
     Json::new(Kind::Bool(truth))
 }
 
-/// The value as JavaScript can read it: whole numbers beyond 2^53-1 are strings of digits.
+/// Converts integers beyond 2^53-1 to decimal strings, which JavaScript reads without loss.
 pub(crate) fn for_javascript(value: &Json) -> Json {
     Json::new(match &value.kind {
         Kind::Number(digits) => match integer(value) {
@@ -185,12 +185,12 @@ impl Display for OneLine<'_> {
     }
 }
 
-/// A value for a sentence: on one line, cut at 80 characters.
+/// Formats a value for a message: one line of at most 80 characters.
 pub(crate) fn brief(json: &Json) -> String {
     cut(&OneLine(json).to_string())
 }
 
-/// Text for a sentence: quoted, cut at 80 characters.
+/// Quotes text for a message, in at most 80 characters.
 pub(crate) fn brief_text(text: &str) -> String {
     cut(&quoted(text))
 }
@@ -202,7 +202,7 @@ fn cut(text: &str) -> String {
     text.chars().take(SHOWN - 3).chain("...".chars()).collect()
 }
 
-/// The whole number that a JSON number as written stands for, if it is one and fits.
+/// Parses a JSON number that is an integer. Parsing it as `f64` would round 64-bit offsets.
 fn whole(text: &str) -> Option<i128> {
     if let Ok(number) = text.parse() {
         return Some(number);
@@ -222,7 +222,7 @@ fn whole(text: &str) -> Option<i128> {
         let scale = 10_i128.checked_pow(u32::try_from(shift).ok()?)?;
         return number.parse::<i128>().ok()?.checked_mul(scale);
     }
-    // Not zero: it is whole if as many zeros as the exponent takes away stand at its end.
+    // With a negative exponent, it is an integer only if it has enough trailing zeros.
     let significant = number.trim_end_matches('0');
     let zeros = number.len().checked_sub(significant.len())?;
     let taken = usize::try_from(shift.unsigned_abs()).ok()?;
@@ -263,7 +263,7 @@ fn write(out: &mut fmt::Formatter<'_>, json: &Json) -> fmt::Result {
     }
 }
 
-/// The largest whole number that JavaScript tells from its neighbours; larger ones are written as digits.
+/// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub(crate) const SAFE_INTEGER: u128 = (1 << 53) - 1;
 const SHOWN: usize = 80;
 

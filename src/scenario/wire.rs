@@ -1,4 +1,5 @@
-//! Messages as scenarios write them, and as coordinators take and give them.
+//! Converts between the JSON of Kafka's versioned messages and the coordinators' version-independent
+//! types.
 
 use std::sync::Arc;
 
@@ -19,9 +20,8 @@ use crate::protocol::api::{
 };
 use crate::protocol::consumer_protocol::{Assignment, Partitions, Subscription};
 
-/// The request of a checked step; `None` for one that no group coordinator takes.
-///
-/// References must have been resolved. What the body leaves out has the default of Kafka's definition.
+/// Converts a valid body whose references are resolved. Omitted fields get Kafka's defaults. Returns
+/// `None` for an unknown API.
 pub(crate) fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
     let from = Body(body);
     let group_id = from.text("groupId");
@@ -43,7 +43,7 @@ pub(crate) fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
         }),
         "LeaveGroup" => Request::LeaveGroup(LeaveGroup {
             group_id,
-            members: from.leavers(version),
+            members: from.leaving_members(version),
         }),
         "OffsetCommit" => Request::OffsetCommit(OffsetCommit {
             group_id,
@@ -101,22 +101,22 @@ pub(crate) fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
     })
 }
 
-/// An answer with the fields that its version has. With `decoded` the bytes of consumers stand there
-/// a second time, as `subscription` and `assignedPartitions`.
+/// Converts a response to JSON with the fields of its version. `decoded` adds `subscription` and
+/// `assignedPartitions` beside the consumer protocol's bytes.
 pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json {
-    let mut answer = match response {
-        Response::JoinGroup(joined) => join_answer(joined, version),
-        Response::SyncGroup(synced) => sync_answer(synced),
+    let mut json = match response {
+        Response::JoinGroup(joined) => join_response(joined, version),
+        Response::SyncGroup(synced) => sync_response(synced),
         Response::Heartbeat(error) => object([error_field(*error)]),
-        Response::LeaveGroup(left) => leave_answer(left, version),
+        Response::LeaveGroup(left) => leave_response(left, version),
         Response::OffsetCommit(topics) | Response::TxnOffsetCommit(topics) => {
             object([("topics", topics_json(topics))])
         }
-        Response::OffsetFetch(groups) => fetch_answer(groups, version),
+        Response::OffsetFetch(groups) => fetch_response(groups, version),
         Response::OffsetDelete(error, topics) => {
             object([error_field(*error), ("topics", topics_json(topics))])
         }
-        Response::DescribeGroups(groups) => describe_answer(groups),
+        Response::DescribeGroups(groups) => describe_response(groups),
         Response::ListGroups(error, groups) => {
             let groups = groups.iter().map(|group| {
                 object([
@@ -134,7 +134,7 @@ pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json
                 .map(|(group, error)| object([("groupId", string(&**group)), error_field(*error)]));
             object([("results", array(results))])
         }
-        Response::FindCoordinator(keys) => find_answer(keys, version),
+        Response::FindCoordinator(keys) => find_response(keys, version),
         Response::WriteTxnMarkers(markers) => {
             let markers = markers.iter().map(|(producer, topics)| {
                 object([
@@ -169,15 +169,15 @@ pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json
         Response::Disconnected => return object([("disconnected", truth(true))]),
     };
     if let Some(api) = api(response.name()) {
-        api.trim(&mut answer, version);
+        api.trim(&mut json, version);
     }
     if decoded {
-        decode(&mut answer);
+        decode(&mut json);
     }
-    answer
+    json
 }
 
-/// The bytes that a string stands for.
+/// Decodes a byte field: UTF-8 text, or `base64:…`.
 pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
     match text.strip_prefix("base64:") {
         Some(code) => decode_base64(code).unwrap_or_default(),
@@ -200,7 +200,7 @@ pub(crate) fn bytes(bytes: &[u8]) -> Json {
     }
 }
 
-/// Fields that hold bytes, and the name of what a consumer means by them.
+/// Each byte field with the name of its decoded form.
 pub(crate) const BYTES: &[(&str, &str)] = &[
     ("metadata", "subscription"),
     ("memberMetadata", "subscription"),
@@ -212,7 +212,7 @@ fn error_field(error: ErrorCode) -> (&'static str, Json) {
     ("errorCode", string(error.as_str()))
 }
 
-fn join_answer(joined: &Joined, version: u64) -> Json {
+fn join_response(joined: &Joined, version: u64) -> Json {
     let members = joined.members.iter().map(|member| {
         object([
             ("memberId", string(&*member.member_id)),
@@ -223,7 +223,7 @@ fn join_answer(joined: &Joined, version: u64) -> Json {
             ("metadata", bytes(&member.metadata)),
         ])
     });
-    // There is no null in the protocol name of older versions.
+    // The protocol name is nullable only from v7.
     let protocol_name = match (&joined.protocol_name, version < 7) {
         (None, true) => Some(""),
         (name, _) => name.as_deref(),
@@ -243,7 +243,7 @@ fn join_answer(joined: &Joined, version: u64) -> Json {
     ])
 }
 
-fn sync_answer(synced: &Synced) -> Json {
+fn sync_response(synced: &Synced) -> Json {
     object([
         error_field(synced.error_code),
         (
@@ -258,8 +258,8 @@ fn sync_answer(synced: &Synced) -> Json {
     ])
 }
 
-fn leave_answer(left: &Left, version: u64) -> Json {
-    // Before v3 the error of the one member is that of the answer.
+fn leave_response(left: &Left, version: u64) -> Json {
+    // Before v3, the single member's error is the top-level error.
     let own = left
         .members
         .first()
@@ -280,7 +280,7 @@ fn leave_answer(left: &Left, version: u64) -> Json {
     ])
 }
 
-fn fetch_answer(groups: &[GroupOffsets], version: u64) -> Json {
+fn fetch_response(groups: &[GroupOffsets], version: u64) -> Json {
     let groups = groups.iter().map(|group| {
         let topics = group.topics.iter().map(|topic| {
             let partitions = topic.partitions.iter().map(|offset| {
@@ -309,7 +309,7 @@ fn fetch_answer(groups: &[GroupOffsets], version: u64) -> Json {
     one_or_all("groups", groups, version < 8)
 }
 
-fn describe_answer(groups: &[DescribedGroup]) -> Json {
+fn describe_response(groups: &[DescribedGroup]) -> Json {
     let groups = groups.iter().map(|group| {
         let members = group.members.iter().map(|member| {
             object([
@@ -335,7 +335,7 @@ fn describe_answer(groups: &[DescribedGroup]) -> Json {
     object([("groups", array(groups))])
 }
 
-fn find_answer(keys: &[Coordinator], version: u64) -> Json {
+fn find_response(keys: &[Coordinator], version: u64) -> Json {
     let found = keys.iter().map(|found| {
         object([
             ("key", string(&*found.key)),
@@ -346,7 +346,7 @@ fn find_answer(keys: &[Coordinator], version: u64) -> Json {
     one_or_all("coordinators", found, version < 4)
 }
 
-/// Old versions ask for exactly one thing, and their answer is what later ones list.
+/// Versions without batching return the single result at the top level.
 fn one_or_all(name: &str, all: impl Iterator<Item = Json>, is_one: bool) -> Json {
     let mut all: Vec<Json> = all.collect();
     match all.pop() {
@@ -370,12 +370,12 @@ fn topics_json(topics: &[Topic<PartitionError>]) -> Json {
     }))
 }
 
-/// Adds what the bytes of consumers mean beside them; nothing where they mean nothing.
-fn decode(answer: &mut Json) {
-    match &mut answer.kind {
+/// Adds the decoded form beside each byte field that holds a valid consumer protocol message.
+fn decode(json: &mut Json) {
+    match &mut json.kind {
         Kind::Array(items) => items.iter_mut().for_each(decode),
         Kind::Object(fields) => {
-            let mut meant = Vec::new();
+            let mut decoded = Vec::new();
             for field in fields.iter_mut() {
                 decode(&mut field.value);
                 let name = BYTES.iter().find(|(bytes, _)| *bytes == field.key);
@@ -388,14 +388,14 @@ fn decode(answer: &mut Json) {
                             .ok()
                             .map(|read| partitions(&read.partitions.into_iter().collect())),
                     };
-                    meant.extend(value.map(|value| Member {
+                    decoded.extend(value.map(|value| Member {
                         key: (*name).to_owned(),
                         at: field.at,
                         value,
                     }));
                 }
             }
-            fields.extend(meant);
+            fields.extend(decoded);
         }
         _ => {}
     }
@@ -483,8 +483,8 @@ impl<'b> Body<'b> {
         }
     }
 
-    /// Member and instance ids of those who leave.
-    fn leavers(&self, version: u64) -> Vec<(Arc<str>, Option<Arc<str>>)> {
+    /// The member id and instance id of each leaving member.
+    fn leaving_members(&self, version: u64) -> Vec<(Arc<str>, Option<Arc<str>>)> {
         if version < 3 {
             return vec![(self.text("memberId"), None)];
         }
@@ -556,7 +556,7 @@ impl<'b> Body<'b> {
     }
 
     fn fetched(&self) -> FetchedGroup {
-        // Null asks for all; nothing at all is an empty list.
+        // `null` requests all topics; an omitted field requests none.
         let is_null = member(self.0, "topics").is_some_and(|topics| topics.kind == Kind::Null);
         FetchedGroup {
             group_id: self.text("groupId"),
@@ -612,7 +612,7 @@ fn partitions_of(given: &Json) -> Partitions {
     all
 }
 
-/// As lenient as the format's own checker.
+/// Format 1 accepts non-zero trailing bits.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
     GeneralPurposeConfig::new()

@@ -1,4 +1,4 @@
-//! From types to a file: what [`super::read`] reads back.
+//! Writes heads and commands in the scenario format.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -102,7 +102,7 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
     settings
 }
 
-/// The rules that are not the real ones.
+/// The rule variants that differ from kaas' own.
 pub(crate) fn rules_json(rules: &Rules) -> Json {
     changed_rules(rules).into()
 }
@@ -114,7 +114,7 @@ fn changed_rules(rules: &Rules) -> Value {
         .collect()
 }
 
-/// A file of the volume: as JSON where that gives the same bytes back, else as text.
+/// A volume file as JSON if that preserves its bytes, otherwise as a string.
 fn file_value(text: &str) -> Json {
     match json::parse(text) {
         Ok(value)
@@ -139,12 +139,11 @@ impl Step {
         }
     }
 
-    /// The steps that stand for a command; `number` makes the member id of a touch unique.
+    /// Converts a command to steps. `number` makes the member id of a touch unique.
     ///
-    /// `None` for what a file cannot say: a touch without its broker, and the moments between
-    /// reading and sweeping. An assignment that is no JSON object, or that would lose something
-    /// when it is written as one, becomes the file it is; who reads it is then the default of
-    /// the clock `manual`.
+    /// Returns `None` for `read`, `sweep` and a touch without a broker, which files cannot express. An
+    /// assignment that is not a JSON object with unique keys becomes `putFile` and `apply` steps,
+    /// where `apply` defaults to all brokers.
     #[must_use]
     pub fn of(at: Millis, command: &Command, number: u64) -> Option<Vec<Self>> {
         match command {
@@ -230,7 +229,7 @@ impl Step {
     }
 }
 
-/// Whether a text survives as an object of a scenario file, which has no field twice.
+/// Whether the text is a JSON object without duplicate keys.
 fn is_plain_object(text: &str) -> bool {
     json::parse(text).is_ok_and(|file| is_object(&file) && has_no_duplicates(&file))
 }

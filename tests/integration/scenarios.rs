@@ -12,7 +12,7 @@ use support::{files, golden, parse, read, stem, tests, try_parse};
 use crate::support;
 
 #[test]
-fn valid_files_are_accepted_and_invalid_ones_refused_with_their_place() {
+fn format_cases_keep_their_verdicts() {
     let mut told = String::new();
     for kind in ["invalid", "valid"] {
         for file in files(&format!("format-cases/{kind}")) {
@@ -63,7 +63,7 @@ fn a_written_scenario_reads_back_as_the_same() {
 
 /// What a run tells, in text and as JSON, of files that fail or cannot be played to their end.
 #[test]
-fn failing_runs_tell_what_and_where() {
+fn failed_runs_report_step_and_differences() {
     let mut told = String::new();
     let mut reports = Vec::new();
     for file in files("scenarios/failing") {
@@ -84,7 +84,7 @@ fn failing_runs_tell_what_and_where() {
 }
 
 #[test]
-fn recording_fills_holes_with_what_is_there() {
+fn recording_fills_placeholders() {
     let file = read(&tests().join("scenarios/matchers-on-real-state.json"));
     let recorded = scenario::record(&file, false, ParseOptions::default()).unwrap();
     assert_eq!(
@@ -154,7 +154,7 @@ fn recording_fills_holes_with_what_is_there() {
 
 /// The new text would have one of the two values.
 #[test]
-fn a_file_with_a_key_twice_is_not_recorded() {
+fn recording_rejects_duplicate_keys() {
     let text = r#"{"scenario":1,"name":"twice","title":"Twice","about":"a","about":"b","flavor":"kaas","steps":[
 {"cluster":"kill","broker":"kaas-1","broker":"kaas-1"}]}"#;
     assert!(scenario::parse(text).is_ok());
@@ -218,7 +218,7 @@ fn own_scenarios_pass_and_leave_the_same_trace() {
 
 /// One scenario for each thing that consumers do by themselves.
 #[test]
-fn clients_do_what_those_of_java_do() {
+fn clients_behave_like_java_consumers() {
     let mut failures = String::new();
     let mut traces = String::new();
     let mut reports = String::new();
@@ -249,7 +249,7 @@ fn clients_do_what_those_of_java_do() {
 }
 
 #[test]
-fn what_clients_tell_is_documented_with_a_scenario_that_needs_it() {
+fn each_client_rule_is_documented_with_a_scenario() {
     let model = read(&tests().join("../docs/MODEL.md"));
     let mut wrong = Vec::new();
     for rule in client::rules::ALL {

@@ -1,4 +1,4 @@
-//! Why a request is refused, and where it is at fault.
+//! The error for an invalid argument.
 
 use std::fmt;
 
@@ -7,21 +7,21 @@ use crate::base::json::{JsonError, Pos};
 use crate::base::messages::Message;
 use crate::scenario::{self, LiveError, ScenarioError};
 
-/// Why a request cannot be answered: one problem or, of a scenario, several.
+/// An invalid argument. Only scenarios can have several problems.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestError {
-    /// At least one.
+    /// The problems; never empty.
     pub problems: Vec<Problem>,
 }
 
-/// One problem and where it is.
+/// A problem and its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     /// What is wrong; its key is the stable code.
     pub message: Message,
-    /// JSON path of the value, if a text is at fault.
+    /// The JSON path, if the argument is JSON.
     pub path: Option<String>,
-    /// Place in the text, if a text is at fault.
+    /// The position, if the argument is text.
     pub at: Option<Pos>,
 }
 
@@ -81,7 +81,7 @@ impl From<ScenarioError> for RequestError {
     }
 }
 
-/// One problem a line: the sentence, then its path and place.
+/// One line for each problem: message, path and position.
 impl fmt::Display for RequestError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, problem) in self.problems.iter().enumerate() {

@@ -1,5 +1,5 @@
-//! What callers hand over as JSON text: inputs of a recompute, rule variants, changes of a plan, groups for
-//! an assignor, commands and heads of scenarios. Everything unknown is refused, with its JSON path.
+//! Parses the JSON arguments of the library's functions: rule variants, recompute inputs, planned
+//! changes and assignor groups. Unknown fields are errors.
 
 mod assignor;
 mod error;
@@ -15,10 +15,10 @@ pub use recompute::{for_javascript, recompute_text};
 use crate::base::json;
 use crate::protocol::rules::{RULES, Rules};
 
-/// Rule variants from `{rule: variant}`; the real ones where nothing is said.
+/// Parses `{rule: variant}`. Omitted rules keep kaas' behaviour.
 ///
 /// # Errors
-/// An unknown rule or variant, with what is known.
+/// A rule or variant is unknown.
 pub fn rules_of(text: Option<&str>) -> Result<Rules, RequestError> {
     let mut rules = Rules::default();
     let Some(text) = text else {

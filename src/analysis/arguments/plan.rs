@@ -1,4 +1,4 @@
-//! Changes of a plan, and the volume that it is made for.
+//! The arguments of a rollout plan: its changes, active groups and volume.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -19,12 +19,13 @@ use crate::kaas::assignment::Assignment;
 use crate::kaas::command::Setup;
 use crate::protocol::rules::{RULES, Rules};
 
-/// Changes of a plan from one change or a list of them: `{"restart":"all","how":"drain","batch":2}`,
-/// `{"restart":["b"]}`, `{"down":"b"}`, `{"drain":"b"}`, `{"add":"b"}`, `{"remove":"b"}`, `{"scale":5}`,
-/// `{"rule":"divisor","variant":"alive-count"}`.
+/// Parses one change or a list of changes: `{"restart":"all","how":"drain","batch":2}`,
+/// `{"restart":["b"]}`, `{"down":"b"}`, `{"drain":"b"}`, `{"add":"b"}`, `{"remove":"b"}`,
+/// `{"scale":5}`, `{"rule":"divisor","variant":"alive-count"}`.
 ///
 /// # Errors
-/// Anything else, with its place; a number of brokers where they have no numbers; an assignment without brokers.
+/// A change is malformed, the assignment has no brokers, or `scale` is used with broker ids that have
+/// no ordinals.
 pub fn changes_of(text: &str, assignment: &Assignment) -> Result<Vec<Change>, RequestError> {
     changes_from_json(&json::parse(text)?, assignment)
 }
@@ -64,10 +65,10 @@ pub fn changes_from_json(
     Ok(changes)
 }
 
-/// Which groups have members: `"entries"`, `"all"` or a list of group ids.
+/// Parses which groups have members: `"entries"`, `"all"` or a list of group ids.
 ///
 /// # Errors
-/// Anything else, with its place.
+/// The text is none of these.
 pub fn active_of(text: Option<&str>) -> Result<Active, RequestError> {
     let Some(text) = text else {
         return Ok(Active::default());
@@ -80,10 +81,10 @@ pub fn active_of(text: Option<&str>) -> Result<Active, RequestError> {
     })
 }
 
-/// The assignment of a volume, which must be there and be one that brokers accept.
+/// The `assignment.json` of a volume.
 ///
 /// # Errors
-/// It is not there, or brokers refuse it: why and where.
+/// The file is missing or unreadable, or brokers would reject it.
 pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, RequestError> {
     match &volume.assignment {
         Some(Content::Loaded(file)) => Ok(file),
@@ -101,11 +102,10 @@ pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, RequestError> {
     }
 }
 
-/// What changes do to a volume: its assignment, all groups with an entry or a file, and those
-/// that are said to have members.
+/// Plans changes for the groups that have an entry or an offsets file, or are listed as active.
 ///
 /// # Errors
-/// An assignment that brokers refuse, and what [`rollout`] refuses.
+/// Those of [`assignment_of`] and [`rollout`].
 pub fn plan_of_volume(
     volume: &Volume,
     changes: &[Change],
@@ -138,7 +138,7 @@ pub fn plan_of_volume(
 
 enum Operation {
     Change(Change),
-    /// So many brokers in the end.
+    /// Scale to this number of brokers.
     Scale(NonZeroU32),
 }
 
@@ -229,7 +229,8 @@ fn rule_change(node: Node<'_>) -> Option<Change> {
     Some(Change::Rule { rule, variant })
 }
 
-/// What makes so many brokers of these: as in a StatefulSet they have the numbers from 0, and the highest go first.
+/// The changes that scale to `count` brokers. As in a StatefulSet, ordinals start at 0 and the highest
+/// are removed first.
 fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, RequestError> {
     within("brokers", count.into(), BROKERS_MAX.into())?;
     let stem = brokers.first().and_then(|id| id.rsplit_once('-'));
@@ -266,7 +267,7 @@ mod tests {
     use crate::kaas::assignment::{BrokerRow, Health};
 
     #[test]
-    fn what_is_no_change_is_refused_with_its_path() {
+    fn invalid_changes_are_rejected_with_their_path() {
         let row = BrokerRow {
             id: "a".to_owned(),
             health: Health::Alive,
@@ -277,18 +278,18 @@ mod tests {
             brokers: vec![row],
             ..Assignment::default()
         };
-        let told = |text: &str| changes_of(text, &assignment).unwrap_err().to_string();
+        let outcome = |text: &str| changes_of(text, &assignment).unwrap_err().to_string();
         assert_eq!(
             [
-                told(r#"[{"down":"a"},{"down":7}]"#),
-                told(r#"{"down":"a","how":"drain"}"#),
-                told(r#"{"restart":"some"}"#),
-                told(r#"{"restart":"all","batch":0}"#),
-                told(r#"{"restart":"all","how":"gently"}"#),
-                told(r#"{"rule":"divisor","variant":"any"}"#),
-                told(r#"{"scale":65}"#),
-                told("{}"),
-                told(r#"{"constructor":1}"#),
+                outcome(r#"[{"down":"a"},{"down":7}]"#),
+                outcome(r#"{"down":"a","how":"drain"}"#),
+                outcome(r#"{"restart":"some"}"#),
+                outcome(r#"{"restart":"all","batch":0}"#),
+                outcome(r#"{"restart":"all","how":"gently"}"#),
+                outcome(r#"{"rule":"divisor","variant":"any"}"#),
+                outcome(r#"{"scale":65}"#),
+                outcome("{}"),
+                outcome(r#"{"constructor":1}"#),
                 changes_of(r#"{"down":"a"}"#, &Assignment::default())
                     .unwrap_err()
                     .to_string(),
@@ -322,7 +323,7 @@ mod tests {
                 ..Assignment::default()
             }
         };
-        let told = |ids: &[&str], text: &str| match changes_of(text, &named(ids)) {
+        let outcome = |ids: &[&str], text: &str| match changes_of(text, &named(ids)) {
             Ok(changes) => {
                 let changes = changes.iter().map(|change| match change {
                     Change::Add { add } => format!("+{add}"),
@@ -338,11 +339,11 @@ mod tests {
         let eleven: Vec<&str> = eleven.iter().map(String::as_str).collect();
         assert_eq!(
             [
-                told(&three, r#"{"scale":5}"#),
-                told(&three, r#"[{"add":"eu-kaas-4"},{"scale":5},{"scale":2}]"#),
-                told(&eleven, r#"{"scale":8}"#),
-                told(&three, r#"{"scale":3}"#),
-                told(&["kaas-0", "spare"], r#"{"scale":3}"#),
+                outcome(&three, r#"{"scale":5}"#),
+                outcome(&three, r#"[{"add":"eu-kaas-4"},{"scale":5},{"scale":2}]"#),
+                outcome(&eleven, r#"{"scale":8}"#),
+                outcome(&three, r#"{"scale":3}"#),
+                outcome(&["kaas-0", "spare"], r#"{"scale":3}"#),
             ],
             [
                 "+eu-kaas-3 +eu-kaas-4",

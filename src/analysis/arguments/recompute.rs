@@ -1,4 +1,4 @@
-//! The inputs of a recompute, and its outcome.
+//! The arguments and result of an assignment recompute.
 
 use std::sync::Arc;
 
@@ -12,14 +12,14 @@ use crate::kaas::controller::{Inputs, Recompute, recompute};
 use crate::protocol::rules::Rules;
 use crate::scenario;
 
-/// Computes the next assignment from inputs in JSON:
+/// Computes the next assignment from
 /// `{brokers: [{id, health, lastSeen?}], reported: [groupId], generatedAt?, controller?}`.
 ///
-/// The version is one above the previous one; the controller epoch and what is not given are those
-/// of the previous assignment, and its partitions are carried over untouched.
+/// The version is incremented. The controller epoch, the partitions and omitted fields are carried
+/// over from `previous`.
 ///
 /// # Errors
-/// Whatever is wrong with the inputs, with its place.
+/// The inputs are malformed.
 pub fn recompute_text(
     previous: Option<&Assignment>,
     inputs: &str,

@@ -1,4 +1,5 @@
-//! Reading structs as serde does, with errors that name value and place.
+//! Reads the structs of kaas' files with the verdicts of its derived parsers. Unlike a derived parser,
+//! this keeps positions and unknown members.
 
 use std::fmt;
 
@@ -53,7 +54,7 @@ impl<'a> Fields<'a> {
         self.values.get(index).copied().flatten()
     }
 
-    /// Where a field stands.
+    /// The path of a field.
     pub fn path_of(&self, name: &str) -> Path {
         match self.names.iter().position(|known| *known == name) {
             Some(index) if self.by_position => self.path.element(index),
@@ -61,7 +62,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    /// A field that must be there.
+    /// A required field.
     pub fn required(&self, name: &str) -> Result<&'a Json, JsonError> {
         self.get(name).ok_or_else(|| {
             let message = Message::new(keys::JSON_FIELD_MISSING).with("field", name);
@@ -69,7 +70,7 @@ impl<'a> Fields<'a> {
         })
     }
 
-    /// A field that may be left out, but not be null.
+    /// An optional field that is not nullable.
     pub fn optional<T>(
         &self,
         name: &str,
@@ -81,17 +82,17 @@ impl<'a> Fields<'a> {
             .transpose()
     }
 
-    /// A string that must be there.
+    /// A required string.
     pub fn string(&self, name: &str) -> Result<String, JsonError> {
         string(self.required(name)?, &self.path_of(name))
     }
 
-    /// An integer that must be there and fit.
+    /// A required integer.
     pub fn integer<T: Integer>(&self, name: &str) -> Result<T, JsonError> {
         integer(self.required(name)?, &self.path_of(name))
     }
 
-    /// A list that must be there: every element read by `read`.
+    /// A required array whose elements `read` parses.
     pub fn list<T>(
         &self,
         name: &str,
@@ -178,7 +179,7 @@ pub(crate) fn string(json: &Json, path: &Path) -> Result<String, JsonError> {
 pub(crate) fn variant(json: &Json) -> Option<&str> {
     match &json.kind {
         Kind::String(word) => Some(word),
-        // serde's other spelling.
+        // serde also accepts `{"variant": null}`.
         Kind::Object(members) => match members.as_slice() {
             [only] if only.value.kind == Kind::Null => Some(&only.key),
             _ => None,

@@ -1,19 +1,21 @@
-//! JSON text with the place of every value.
+//! A JSON reader that keeps the position of every value.
 //!
-//! [`parse`] accepts and refuses exactly what `serde_json::from_str::<serde_json::Value>` does
-//! (serde_json 1.0.154 without `arbitrary_precision`), because that is what kaas reads its files
-//! with. In particular it refuses an empty text, a byte order mark, anything after the value,
-//! raw control characters in strings, escapes of lone surrogates, more than 127 levels of arrays
-//! and objects, and numbers beyond a 64-bit float (`1e400`).
+//! serde_json cannot replace it: findings and validation errors need the line and column of values
+//! that parsed successfully, duplicate keys must be reported, and rewritten files must keep the exact
+//! text of their numbers.
 //!
-//! [`parse_skipping`] accepts and refuses what serde_json does when it only skips the text
-//! (`serde::de::IgnoredAny`): numbers of any size, any `\u` escape and any depth pass. That is
-//! what happens to fields a reader does not know. What cannot be held as a value becomes
-//! [`Kind::Raw`]; readers of known fields refuse it.
+//! [`parse`] accepts exactly what `serde_json::from_str::<Value>` accepts (1.0.154, without
+//! `arbitrary_precision`), because kaas reads its files that way. It rejects empty text, a byte order
+//! mark, trailing characters, raw control characters in strings, escaped lone surrogates, more than
+//! 127 levels of nesting, and numbers beyond `f64`.
 //!
-//! Places: lines count from 1 and end at LF; columns count characters from 1 and point at the
-//! first character of the value, or at the first character that cannot be right. (serde_json
-//! counts bytes, and reports the last character it had read, so its columns differ.)
+//! [`parse_skipping`] accepts what serde_json accepts in a field that it ignores: numbers of any size,
+//! any `\u` escape and any depth. Such values become [`Kind::Raw`], which readers of known fields
+//! reject.
+//!
+//! Lines and columns count from 1, and lines end at LF. A column counts characters and points at the
+//! start of the value or at the first invalid character. serde_json's columns differ: it counts bytes
+//! and reports the last one read.
 
 pub(crate) mod de;
 mod fields;

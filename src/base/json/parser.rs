@@ -1,36 +1,37 @@
-//! The parser: serde_json's grammar and limits, with the place of every value and fault.
+//! A parser with serde_json's grammar and limits that tracks positions.
 
 use super::{Json, JsonError, Kind, Member, Path, Pos, Step, shortened};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Key, Message, keys};
 
-/// Reads a text as `serde_json::from_str::<Value>` would, keeping places, duplicate members and
-/// the text of numbers.
+/// Parses text like `serde_json::from_str::<Value>`, but keeps positions, duplicate keys and the text
+/// of numbers.
 ///
 /// # Errors
-/// Where serde_json refuses the text.
+/// serde_json would reject the text.
 pub fn parse(text: &str) -> Result<Json, JsonError> {
     Parser::new(text, false)
         .document()
-        .map_err(|fault| fault.into_error())
+        .map_err(|failure| failure.into_error())
 }
 
-/// Reads a text as serde_json skips it: see the module's notes.
+/// Parses text as leniently as serde_json skips an ignored value.
 ///
 /// # Errors
-/// Where `serde_json::from_str::<IgnoredAny>` refuses the text.
+/// `serde_json::from_str::<IgnoredAny>` would reject the text.
 pub fn parse_skipping(text: &str) -> Result<Json, JsonError> {
     Parser::new(text, true)
         .document()
-        .map_err(|fault| fault.into_error())
+        .map_err(|failure| failure.into_error())
 }
 
-/// The members of a long object, the elements of its lists some at a time: in between a caller can do something else.
+/// Parses a large object incrementally, so that the caller can yield between batches of array
+/// elements.
 #[derive(Default)]
 pub(crate) struct Members {
-    /// Where to read on.
+    /// The byte offset at which to resume.
     next: usize,
-    place: Pos,
+    position: Pos,
     at: Pos,
     members: Vec<Member>,
     /// Whether the value of the last member is a list with more to come.
@@ -38,16 +39,16 @@ pub(crate) struct Members {
 }
 
 impl Members {
-    /// Reads on in a text, which is always the same. False: it is read. `None`: no object, or a fault in it, which
-    /// [`parse_skipping`] tells.
+    /// Parses the next batch; every call must pass the same text. Returns whether more remains, or
+    /// `None` if the text is not a valid object, for which [`parse_skipping`] gives the error.
     pub(crate) fn step(&mut self, text: &str) -> Option<bool> {
         let mut parser = Parser::new(text, true);
         if self.next == 0 {
             parser.white_space();
-            self.at = parser.place;
+            self.at = parser.position;
             (parser.peek() == Some(b'{')).then(|| parser.bump())?;
         } else {
-            (parser.next, parser.place) = (self.next, self.place);
+            (parser.next, parser.position) = (self.next, self.position);
         }
         for _ in 0..ELEMENTS {
             parser.depth = 1 + u32::from(self.in_list);
@@ -56,7 +57,7 @@ impl Members {
                 return parser.peek().is_none().then_some(false);
             }
         }
-        (self.next, self.place) = (parser.next, parser.place);
+        (self.next, self.position) = (parser.next, parser.position);
         Some(true)
     }
 
@@ -69,7 +70,7 @@ impl Members {
     }
 
     /// One element or member; true if the object ends behind it.
-    fn one(&mut self, parser: &mut Parser<'_>) -> Result<Option<bool>, Fault> {
+    fn one(&mut self, parser: &mut Parser<'_>) -> Result<Option<bool>, SyntaxError> {
         parser.white_space();
         if self.in_list {
             let element = parser.value()?;
@@ -80,12 +81,12 @@ impl Members {
             }
             self.in_list = !parser.comma_or(b']', keys::JSON_EXPECTED_COMMA_OR_BRACKET)?;
         } else {
-            let at = parser.place;
+            let at = parser.position;
             let Some(key) = parser.name()? else {
                 return Ok(None);
             };
             parser.white_space();
-            let start = parser.place;
+            let start = parser.position;
             self.in_list = parser.list_ahead();
             let value = if self.in_list {
                 parser.bump();
@@ -112,7 +113,7 @@ struct Parser<'a> {
     text: &'a str,
     /// Byte index of the next character.
     next: usize,
-    place: Pos,
+    position: Pos,
     /// Arrays and objects that are open.
     depth: u32,
     skipping: bool,
@@ -123,27 +124,27 @@ impl<'a> Parser<'a> {
         Self {
             text,
             next: 0,
-            place: Pos { line: 1, column: 1 },
+            position: Pos { line: 1, column: 1 },
             depth: 0,
             skipping,
         }
     }
 
-    fn document(mut self) -> Result<Json, Fault> {
+    fn document(mut self) -> Result<Json, SyntaxError> {
         self.white_space();
         if self.peek().is_none() {
-            return Err(self.fault(Message::new(keys::JSON_EMPTY)));
+            return Err(self.failure(Message::new(keys::JSON_EMPTY)));
         }
         let value = self.value()?;
         self.white_space();
         match self.peek() {
             None => Ok(value),
-            Some(_) => Err(self.fault_here(keys::JSON_TRAILING_CHARACTERS)),
+            Some(_) => Err(self.error_here(keys::JSON_TRAILING_CHARACTERS)),
         }
     }
 
-    fn value(&mut self) -> Result<Json, Fault> {
-        let at = self.place;
+    fn value(&mut self) -> Result<Json, SyntaxError> {
+        let at = self.position;
         let start = self.next;
         let kind = match self.peek() {
             Some(b'n') => self.word("null", Kind::Null)?,
@@ -165,7 +166,7 @@ impl<'a> Parser<'a> {
         Ok(Json { kind, at })
     }
 
-    fn array(&mut self) -> Result<Kind, Fault> {
+    fn array(&mut self) -> Result<Kind, SyntaxError> {
         self.depth += 1;
         self.bump();
         let mut elements = Vec::new();
@@ -178,7 +179,7 @@ impl<'a> Parser<'a> {
                 let index = u32_of(elements.len());
                 elements.push(
                     self.value()
-                        .map_err(|fault| fault.inside(Step::Element(index)))?,
+                        .map_err(|failure| failure.inside(Step::Element(index)))?,
                 );
                 if self.comma_or(b']', keys::JSON_EXPECTED_COMMA_OR_BRACKET)? {
                     break;
@@ -190,7 +191,7 @@ impl<'a> Parser<'a> {
     }
 
     /// `None` if a name cannot be held as text.
-    fn object(&mut self) -> Result<Option<Vec<Member>>, Fault> {
+    fn object(&mut self) -> Result<Option<Vec<Member>>, SyntaxError> {
         self.depth += 1;
         self.bump();
         let mut members = Some(Vec::new());
@@ -214,33 +215,33 @@ impl<'a> Parser<'a> {
         Ok(members)
     }
 
-    fn member(&mut self) -> Result<Option<Member>, Fault> {
-        let at = self.place;
+    fn member(&mut self) -> Result<Option<Member>, SyntaxError> {
+        let at = self.position;
         let key = self.name()?;
         self.white_space();
-        let value = self.value().map_err(|fault| match &key {
-            Some(key) => fault.inside(Step::Member(key.clone())),
-            None => fault,
+        let value = self.value().map_err(|failure| match &key {
+            Some(key) => failure.inside(Step::Member(key.clone())),
+            None => failure,
         })?;
         Ok(key.map(|key| Member { key, at, value }))
     }
 
     /// The name of a member and its colon; `None` if the name cannot be held as text.
-    fn name(&mut self) -> Result<Option<String>, Fault> {
+    fn name(&mut self) -> Result<Option<String>, SyntaxError> {
         if self.peek() != Some(b'"') {
-            return Err(self.fault_here(keys::JSON_EXPECTED_NAME));
+            return Err(self.error_here(keys::JSON_EXPECTED_NAME));
         }
         let name = self.string()?;
         self.white_space();
         if self.peek() != Some(b':') {
-            return Err(self.fault_here(keys::JSON_EXPECTED_COLON));
+            return Err(self.error_here(keys::JSON_EXPECTED_COLON));
         }
         self.bump();
         Ok(name)
     }
 
     /// After an element: true at the closing sign, false after a comma that another follows.
-    fn comma_or(&mut self, close: u8, otherwise: Key) -> Result<bool, Fault> {
+    fn comma_or(&mut self, close: u8, otherwise: Key) -> Result<bool, SyntaxError> {
         self.white_space();
         match self.peek() {
             Some(byte) if byte == close => {
@@ -248,19 +249,22 @@ impl<'a> Parser<'a> {
                 Ok(true)
             }
             Some(b',') => {
-                let comma = self.place;
+                let comma = self.position;
                 self.bump();
                 self.white_space();
                 if self.peek() == Some(close) {
-                    return Err(Fault::new(Message::new(keys::JSON_TRAILING_COMMA), comma));
+                    return Err(SyntaxError::new(
+                        Message::new(keys::JSON_TRAILING_COMMA),
+                        comma,
+                    ));
                 }
                 Ok(false)
             }
-            _ => Err(self.fault_here(otherwise)),
+            _ => Err(self.error_here(otherwise)),
         }
     }
 
-    fn word(&mut self, word: &str, kind: Kind) -> Result<Kind, Fault> {
+    fn word(&mut self, word: &str, kind: Kind) -> Result<Kind, SyntaxError> {
         for byte in word.bytes() {
             if self.peek() != Some(byte) {
                 return Err(self.unexpected_value());
@@ -270,8 +274,8 @@ impl<'a> Parser<'a> {
         Ok(kind)
     }
 
-    fn number(&mut self) -> Result<Kind, Fault> {
-        let (start, at) = (self.next, self.place);
+    fn number(&mut self) -> Result<Kind, SyntaxError> {
+        let (start, at) = (self.next, self.position);
         if self.peek() == Some(b'-') {
             self.bump();
         }
@@ -292,11 +296,11 @@ impl<'a> Parser<'a> {
         let text = self.since(start);
         if !well_formed {
             if self.peek().is_none() {
-                return Err(self.fault(Message::new(keys::JSON_UNEXPECTED_END)));
+                return Err(self.failure(Message::new(keys::JSON_UNEXPECTED_END)));
             }
             let message =
                 Message::new(keys::JSON_NUMBER_MALFORMED).with("number", shortened(&text));
-            return Err(Fault::new(message, at));
+            return Err(SyntaxError::new(message, at));
         }
         if fits_f64(&text) {
             Ok(Kind::Number(text))
@@ -305,7 +309,7 @@ impl<'a> Parser<'a> {
         } else {
             let message =
                 Message::new(keys::JSON_NUMBER_TOO_LARGE).with("number", shortened(&text));
-            Err(Fault::new(message, at))
+            Err(SyntaxError::new(message, at))
         }
     }
 
@@ -319,7 +323,7 @@ impl<'a> Parser<'a> {
     }
 
     /// A string at its opening quote. `None` if it has a lone surrogate and the text is skipped.
-    fn string(&mut self) -> Result<Option<String>, Fault> {
+    fn string(&mut self) -> Result<Option<String>, SyntaxError> {
         self.bump();
         let mut out = Some(String::new());
         loop {
@@ -343,16 +347,16 @@ impl<'a> Parser<'a> {
                     let code = format!("U+{byte:04X}");
                     let message =
                         Message::new(keys::JSON_CONTROL_CHARACTER).with("character", code);
-                    return Err(self.fault(message));
+                    return Err(self.failure(message));
                 }
-                None => return Err(self.fault(Message::new(keys::JSON_UNEXPECTED_END))),
+                None => return Err(self.failure(Message::new(keys::JSON_UNEXPECTED_END))),
             }
         }
     }
 
     /// An escape at its backslash; `None` for a lone surrogate in a skipped text.
-    fn escape(&mut self) -> Result<Option<char>, Fault> {
-        let at = self.place;
+    fn escape(&mut self) -> Result<Option<char>, SyntaxError> {
+        let at = self.position;
         self.bump();
         let sign = match self.peek() {
             Some(b'"') => '"',
@@ -364,15 +368,15 @@ impl<'a> Parser<'a> {
             Some(b'r') => '\r',
             Some(b't') => '\t',
             Some(b'u') => return self.unicode_escape(at),
-            Some(_) => return Err(self.fault_here(keys::JSON_ESCAPE_UNKNOWN)),
-            None => return Err(self.fault(Message::new(keys::JSON_UNEXPECTED_END))),
+            Some(_) => return Err(self.error_here(keys::JSON_ESCAPE_UNKNOWN)),
+            None => return Err(self.failure(Message::new(keys::JSON_UNEXPECTED_END))),
         };
         self.bump();
         Ok(Some(sign))
     }
 
     /// At the `u` of an escape that began at `at`.
-    fn unicode_escape(&mut self, at: Pos) -> Result<Option<char>, Fault> {
+    fn unicode_escape(&mut self, at: Pos) -> Result<Option<char>, SyntaxError> {
         self.bump();
         let first = self.hex()?;
         if let Some(sign) = char::from_u32(first) {
@@ -384,13 +388,13 @@ impl<'a> Parser<'a> {
         let pair = if self.rest().starts_with("\\u") && first < SURROGATE_LOW {
             self.bump();
             self.bump();
-            joined(first, self.hex()?)
+            surrogate_pair(first, self.hex()?)
         } else {
             None
         };
         pair.map(Some).ok_or_else(|| {
             let escape = format!("\\u{first:04x}");
-            Fault::new(
+            SyntaxError::new(
                 Message::new(keys::JSON_LONE_SURROGATE).with("escape", escape),
                 at,
             )
@@ -401,20 +405,20 @@ impl<'a> Parser<'a> {
     fn low_surrogate_ahead(&mut self, first: u32) -> Option<char> {
         let digits = self.rest().strip_prefix("\\u")?.get(..4)?;
         let second = hex_value(digits)?;
-        let sign = joined(first, second)?;
+        let sign = surrogate_pair(first, second)?;
         for _ in 0..6 {
             self.bump();
         }
         Some(sign)
     }
 
-    fn hex(&mut self) -> Result<u32, Fault> {
+    fn hex(&mut self) -> Result<u32, SyntaxError> {
         let Some(digits) = self.rest().get(..4) else {
             // The text ends, or a longer character stands within the next four bytes.
-            return Err(self.fault_at_bad_hex());
+            return Err(self.bad_hex_error());
         };
         let Some(value) = hex_value(digits) else {
-            return Err(self.fault_at_bad_hex());
+            return Err(self.bad_hex_error());
         };
         for _ in 0..4 {
             self.bump();
@@ -422,18 +426,18 @@ impl<'a> Parser<'a> {
         Ok(value)
     }
 
-    fn fault_at_bad_hex(&mut self) -> Fault {
+    fn bad_hex_error(&mut self) -> SyntaxError {
         while self.peek().is_some_and(|byte| byte.is_ascii_hexdigit()) {
             self.bump();
         }
-        self.fault_here(keys::JSON_ESCAPE_HEX)
+        self.error_here(keys::JSON_ESCAPE_HEX)
     }
 
     /// At an array or object that would be one level too many.
-    fn too_deep(&mut self) -> Result<Kind, Fault> {
+    fn too_deep(&mut self) -> Result<Kind, SyntaxError> {
         if !self.skipping {
             let message = Message::new(keys::JSON_TOO_DEEP).with("limit", DEPTH_MAX);
-            return Err(self.fault(message));
+            return Err(self.failure(message));
         }
         let start = self.next;
         self.skip_nested()?;
@@ -441,7 +445,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Skips one array or object of any depth, with a list of open signs instead of the stack.
-    fn skip_nested(&mut self) -> Result<(), Fault> {
+    fn skip_nested(&mut self) -> Result<(), SyntaxError> {
         let mut open = Vec::new();
         loop {
             // At the start of a value.
@@ -506,13 +510,13 @@ impl<'a> Parser<'a> {
     fn bump(&mut self) {
         match self.peek() {
             Some(b'\n') => {
-                self.place = Pos {
-                    line: self.place.line.saturating_add(1),
+                self.position = Pos {
+                    line: self.position.line.saturating_add(1),
                     column: 1,
                 };
             }
             Some(byte) if !is_continuation(byte) => {
-                self.place.column = self.place.column.saturating_add(1);
+                self.position.column = self.position.column.saturating_add(1);
             }
             _ => {}
         }
@@ -530,30 +534,30 @@ impl<'a> Parser<'a> {
             .to_owned()
     }
 
-    fn fault(&self, message: Message) -> Fault {
-        Fault::new(message, self.place)
+    fn failure(&self, message: Message) -> SyntaxError {
+        SyntaxError::new(message, self.position)
     }
 
-    /// A fault that names the next character.
-    fn fault_here(&self, key: Key) -> Fault {
+    /// A failure that names the next character.
+    fn error_here(&self, key: Key) -> SyntaxError {
         match self.rest().chars().next() {
-            Some(sign) => self.fault(Message::new(key).with("found", visible(sign))),
-            None => self.fault(Message::new(keys::JSON_UNEXPECTED_END)),
+            Some(sign) => self.failure(Message::new(key).with("found", visible(sign))),
+            None => self.failure(Message::new(keys::JSON_UNEXPECTED_END)),
         }
     }
 
-    fn unexpected_value(&self) -> Fault {
+    fn unexpected_value(&self) -> SyntaxError {
         if self.next == 0 && self.rest().starts_with('\u{feff}') {
-            return self.fault(Message::new(keys::JSON_BYTE_ORDER_MARK));
+            return self.failure(Message::new(keys::JSON_BYTE_ORDER_MARK));
         }
-        self.fault_here(keys::JSON_EXPECTED_VALUE)
+        self.error_here(keys::JSON_EXPECTED_VALUE)
     }
 }
 
-/// An error on its way up: the steps are collected from the innermost outwards.
-struct Fault(Box<(Message, Pos, Vec<Step>)>);
+/// A syntax error. Its path is collected while returning, innermost step first.
+struct SyntaxError(Box<(Message, Pos, Vec<Step>)>);
 
-impl Fault {
+impl SyntaxError {
     fn new(message: Message, at: Pos) -> Self {
         Self(Box::new((message, at, Vec::new())))
     }
@@ -580,7 +584,7 @@ fn fits_f64(number: &str) -> bool {
     number.parse::<i64>().is_ok() || serde_json::from_str::<f64>(number).is_ok()
 }
 
-fn joined(first: u32, second: u32) -> Option<char> {
+fn surrogate_pair(first: u32, second: u32) -> Option<char> {
     let is_pair = (SURROGATE_HIGH..SURROGATE_LOW).contains(&first)
         && (SURROGATE_LOW..=SURROGATE_LAST).contains(&second);
     if !is_pair {
@@ -629,7 +633,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_name_the_value_and_the_place() {
+    fn errors_have_path_and_position() {
         let cases = [
             (
                 "",
@@ -752,7 +756,7 @@ mod tests {
     }
 
     #[test]
-    fn places_count_characters() {
+    fn columns_count_characters() {
         let json = parse("{\n \"😀\": [true,\r\n null] }").unwrap();
         let list = json.get("😀").unwrap();
         let places = [

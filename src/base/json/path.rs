@@ -1,11 +1,11 @@
-//! The way to a value.
+//! JSON paths.
 
 use std::fmt;
 
 use super::quoted;
 use crate::base::cast::u32_of;
 
-/// The way from the whole text to one of its values; `Display` renders it.
+/// The path from the root of a document to a value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct Path {
     pub(super) steps: Vec<Step>,
@@ -21,19 +21,19 @@ pub enum Step {
 }
 
 impl Path {
-    /// The whole text, `$`.
+    /// The root, `$`.
     #[must_use]
     pub const fn root() -> Self {
         Self { steps: Vec::new() }
     }
 
-    /// This path and then a member.
+    /// The path of a member of this value.
     #[must_use]
     pub fn member(&self, name: &str) -> Self {
         self.then(Step::Member(name.to_owned()))
     }
 
-    /// This path and then an element, from 0.
+    /// The path of an element of this value.
     #[must_use]
     pub fn element(&self, index: usize) -> Self {
         self.then(Step::Element(u32_of(index)))
@@ -52,7 +52,7 @@ impl Path {
     }
 }
 
-/// `$.consumerGroups[3].broker`; names that are no plain words as `["odd key"]`, in JSON's spelling.
+/// `$.consumerGroups[3].broker`. Keys that are not identifiers are quoted: `["odd key"]`.
 impl fmt::Display for Path {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("$")?;

@@ -1,4 +1,4 @@
-//! Values with their places, and errors about them.
+//! JSON values with positions, and errors that point at them.
 
 use std::fmt;
 
@@ -10,13 +10,13 @@ use super::{Path, Step};
 use crate::base::cast::usize_of;
 use crate::base::messages::{Message, keys};
 
-/// A JSON value and where it stands. Equality looks at the value only, not at the place.
+/// A JSON value and its position. Equality ignores the position.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "Value")]
 pub struct Json {
     /// The value.
     pub kind: Kind,
-    /// Where its first character stands.
+    /// The position of its first character.
     pub at: Pos,
 }
 
@@ -29,7 +29,7 @@ pub struct Pos {
     pub column: u32,
 }
 
-/// What a JSON value is.
+/// The type and content of a JSON value.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
     /// `null`
@@ -44,27 +44,27 @@ pub enum Kind {
     Array(Vec<Json>),
     /// An object: members in file order, duplicates kept.
     Object(Vec<Member>),
-    /// Text that serde_json skips but could not hold as a value: a string or a member name with
-    /// a lone surrogate, a number beyond a float, nesting beyond 127 levels.
-    /// Only [`parse_skipping`] makes it.
+    /// Text that serde_json can skip but not represent: a lone surrogate in a string or key, a number
+    /// beyond `f64`, or more than 127 levels. Produced only by
+    /// [`parse_skipping`](super::parse_skipping).
     Raw(String),
 }
 
-/// A member of an object. Equality looks at name and value, not at the place.
+/// A member of an object. Equality ignores the position.
 #[derive(Clone, Debug)]
 pub struct Member {
     /// The name, unescaped.
     pub key: String,
-    /// Where the name stands.
+    /// The position of the key.
     pub at: Pos,
     /// The value.
     pub value: Json,
 }
 
-/// Why a text was refused, and where.
+/// An error in a JSON document, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JsonError {
-    /// What is wrong, naming the thing, the value and the limit.
+    /// The description. Its key is the error code.
     pub message: Message,
     /// Path of the value, e.g. `$.consumerGroups[3].broker` or `$["odd key"]`.
     pub path: String,
@@ -75,7 +75,7 @@ pub struct JsonError {
 }
 
 impl Json {
-    /// A value that stands nowhere.
+    /// Creates a value without a position.
     #[must_use]
     pub const fn new(kind: Kind) -> Self {
         Self {
@@ -84,19 +84,19 @@ impl Json {
         }
     }
 
-    /// A string that stands nowhere.
+    /// Creates a string.
     #[must_use]
     pub fn string(text: &str) -> Self {
         Self::new(Kind::String(text.to_owned()))
     }
 
-    /// An integer that stands nowhere.
+    /// Creates an integer.
     #[must_use]
     pub fn integer(number: impl Into<i64>) -> Self {
         Self::new(Kind::Number(number.into().to_string()))
     }
 
-    /// An object that stands nowhere.
+    /// Creates an object.
     #[must_use]
     pub fn object(members: Vec<(String, Self)>) -> Self {
         let member = |(key, value)| Member {
@@ -107,7 +107,7 @@ impl Json {
         Self::new(Kind::Object(members.into_iter().map(member).collect()))
     }
 
-    /// The member with this name. Of several the last, as maps of serde_json keep it.
+    /// The member with this key. Of duplicates the last counts, as in serde_json's maps.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&Self> {
         let members = self.as_object()?;

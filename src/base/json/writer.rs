@@ -1,4 +1,4 @@
-//! Writing: text of values, and numbers that JavaScript holds exactly.
+//! Writes JSON text, and serializes 64-bit integers for JavaScript.
 
 use serde::Serializer;
 
@@ -52,7 +52,7 @@ pub(crate) fn shortened(text: &str) -> String {
     short
 }
 
-/// `indent` is `None` for compact text. Recursion is as deep as the value, which [`parse`] limits.
+/// `indent` is `None` for compact text. The parser limits the depth of the recursion.
 pub(super) fn write_value(out: &mut String, json: &Json, indent: Option<usize>) {
     match &json.kind {
         Kind::Null => out.push_str("null"),

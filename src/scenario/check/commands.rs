@@ -1,4 +1,4 @@
-//! What is done to the cluster and by clients.
+//! Checks of `cluster` and `client` steps.
 
 use super::context::{Checked, Context, field};
 use super::escapes_volume;

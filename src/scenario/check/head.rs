@@ -1,4 +1,4 @@
-//! The head against the volume and the brokers.
+//! Checks of the head: its name, brokers, volume and settings.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::{brief, brief_text, member, members, text, text_of, unsigned};
 use crate::scenario::{Head, ParseOptions};
 
-/// Says that the value of a field is wrong.
+/// Reports a problem with a field of the head.
 type Report<'f> = dyn FnMut(&str, &Json, Message) + 'f;
 
 pub(crate) fn head(file: &Json, head: &Head, options: ParseOptions<'_>, out: &mut Vec<Problem>) {

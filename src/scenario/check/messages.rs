@@ -1,4 +1,4 @@
-//! Sentences that several checks say.
+//! Messages that several checks share.
 
 use std::collections::BTreeSet;
 

@@ -1,11 +1,11 @@
-//! Holes that only a recording fills.
+//! `"?"` placeholders require `--record`. docs/SCENARIO.md, Recording.
 
 use crate::base::json::{Json, Kind};
 use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::member;
 
-/// Holes (`"?"`) that a plain run refuses.
+/// Reports each placeholder in a step.
 pub(crate) fn placeholders(step: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
     for field in HOLDERS {
         if let Some(value) = member(step, field) {
@@ -33,5 +33,5 @@ fn find(value: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
     }
 }
 
-/// Where a hole may stand.
+/// The fields that may contain placeholders.
 pub(crate) const HOLDERS: &[&str] = &["response", "is", "always", "never", "answeredAt"];
