@@ -55,24 +55,29 @@ pub(crate) struct HeadSyntax {
 pub(super) fn parse(node: Node<'_>) -> Option<HeadSyntax> {
     let head = node.parse::<HeadSyntax>();
     node.sort_issues();
-    let (flavor, foreign_fields) = match text_of(node.json, "flavor")? {
-        "kafka" => (Flavor::Kafka, KAAS_ONLY),
-        "kaas" => (Flavor::Kaas, KAFKA_ONLY),
-        _ => return None,
-    };
-    let mut settings = Vec::new();
-    for (member, field) in node.members() {
-        if foreign_fields.contains(&member.key.as_str()) {
-            field
-                .report(Message::new(keys::SCENARIO_OTHER_FLAVOR).with("value", brief(field.json)));
-        } else if member.key == "config" && is_object(field.json) {
-            types::settings(field, flavor);
-            if field.issue_count() == 0 {
-                settings = field.parse::<Entries<u64>>()?.0;
-            }
+    for (flavor, foreign_fields) in [(Flavor::Kafka, KAAS_ONLY), (Flavor::Kaas, KAFKA_ONLY)] {
+        // As in the schema, a head without a flavor is checked against both.
+        let given = node.json.get("flavor");
+        if given.is_none_or(|given| given.as_str() == Some(flavor.as_str())) {
+            check_flavor(node, flavor, foreign_fields);
         }
     }
-    Some(HeadSyntax { settings, ..head? })
+    let mut head = head.filter(|_| node.issue_count() == 0)?;
+    if let Some(config) = node.get("config") {
+        head.settings = config.parse::<Entries<u64>>()?.0;
+    }
+    Some(head)
+}
+
+fn check_flavor(head: Node<'_>, flavor: Flavor, foreign_fields: &[&str]) {
+    for (member, field) in head.members() {
+        if foreign_fields.contains(&member.key.as_str()) {
+            let message = Message::new(keys::SCENARIO_OTHER_FLAVOR);
+            field.report(message.with("value", brief(field.json)));
+        } else if member.key == "config" && is_object(field.json) {
+            types::settings(field, flavor);
+        }
+    }
 }
 
 impl HeadSyntax {
