@@ -25,7 +25,7 @@ pub use error::{Problem, ScenarioError};
 pub use fields::{Api, Field, Type, check_resolved, requests};
 pub use pattern::{Difference, escaped, literal};
 pub use play::*;
-pub use read::{ParseOptions, parse, parse_head, parse_with, setup, snapshot_of};
+pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
 pub(crate) use read::{as_written, checked, read_json, with_defaults};
 pub use reference::reference;
 use serde::Deserialize;

@@ -68,7 +68,10 @@ pub fn snapshot_of(text: &str) -> Option<String> {
 }
 
 /// Validates a head in which every field is optional.
-pub(crate) fn head_from_json(head: Json) -> Result<Head, ScenarioError> {
+///
+/// # Errors
+/// Every problem found, each with its JSON path.
+pub fn head_from_json(head: Json) -> Result<Head, ScenarioError> {
     Ok(checked(&with_defaults(head), ParseOptions::default())?.head)
 }
 
