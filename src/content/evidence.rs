@@ -1,13 +1,12 @@
 //! Evidence for or against a claim: a result that the model can reproduce.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
 
 use crate::analysis::arguments::RequestError;
 use crate::analysis::explore::{Bounds, Explorer};
 use crate::base::cast::u32_of;
-use crate::base::json::{self, Json};
+use crate::base::json;
 use crate::base::limits;
 use crate::kaas::routing::Brokers;
 use crate::scenario::{self, Outcome};
@@ -43,9 +42,9 @@ pub enum Check {
 pub struct InvariantCheck {
     /// The id of the invariant.
     pub invariant: String,
-    /// The rule variants that differ from the default, by rule id.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub rules: BTreeMap<String, String>,
+    /// The rule variants that differ from the default, as in a scenario's `rules`.
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    pub rules: Map<String, Value>,
     /// The search depth and the expected result.
     #[serde(flatten)]
     pub expected: SearchOutcome,
@@ -124,21 +123,12 @@ impl InvariantCheck {
             depth,
             states: 5_000_000,
         };
-        let rules = scenario::setup(&self.scenario_head().to_text())?.rules;
-        let mut explorer = Explorer::new(bounds, rules)?;
+        let head = scenario::head_from_json(json!({"rules": self.rules}).into())?;
+        let mut explorer = Explorer::new(bounds, head.setup.rules)?;
         explorer.search(bounds.states);
         let mut verdicts = explorer.report().verdicts.into_iter();
         Ok(verdicts
             .any(|found| found.invariant == self.invariant && found.steps.is_empty() == holds))
-    }
-
-    /// The rules as the head of a scenario, which is where they are validated.
-    fn scenario_head(&self) -> Json {
-        let rules = self
-            .rules
-            .iter()
-            .map(|(id, variant)| (id.clone(), Json::string(variant)));
-        Json::object(vec![("rules".to_owned(), Json::object(rules.collect()))])
     }
 }
 
@@ -164,7 +154,7 @@ fn coordinator<'a>(brokers: &'a Brokers, group: &str) -> Option<&'a str> {
 struct CheckFields {
     scenario: Option<String>,
     invariant: Option<String>,
-    rules: Option<BTreeMap<String, String>>,
+    rules: Option<Map<String, Value>>,
     holds: Option<u32>,
     breaks: Option<u32>,
     groups: Option<u32>,

@@ -184,7 +184,9 @@ fn told(shared: &Shared, evidence: &'static Evidence, title: &str) -> Html {
             let rules = if rules.is_empty() {
                 t(keys::PROVE_REAL)
             } else {
-                let variants = rules.iter().map(|(id, variant)| format!("{id} {variant}"));
+                let variants = rules
+                    .iter()
+                    .map(|(id, variant)| format!("{id} {}", variant.as_str().unwrap_or_default()));
                 variants.collect::<Vec<_>>().join(", ")
             };
             html! {
