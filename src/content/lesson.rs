@@ -7,9 +7,9 @@ use std::error::Error;
 use std::sync::LazyLock;
 
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use super::{Translated, embed, load};
-use crate::base::json::{self, Json, Kind};
 use crate::base::time::Millis;
 use crate::scenario::{self, Outcome, ParseOptions, Scenario, ScenarioError};
 
@@ -28,6 +28,7 @@ pub fn lesson(name: &str) -> Option<&'static Lesson> {
 
 /// A troubleshooting lesson. Serializes without its scenario.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Lesson {
     /// A unique kebab-case name.
     pub name: String,
@@ -45,15 +46,21 @@ pub struct Lesson {
     pub question: Translated,
     /// The possible answers. Exactly one is correct.
     pub answers: Vec<Answer>,
+    #[serde(skip_serializing)]
+    scenario: Value,
 }
 
 /// A possible answer to the question of a lesson.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Answer {
     /// The text of the answer.
     pub text: Translated,
-    #[serde(skip, default = "null")]
-    scenario: Json,
+    #[serde(skip_serializing)]
+    expect: Value,
+    /// The lesson's scenario with `expect` appended.
+    #[serde(skip)]
+    scenario: Value,
 }
 
 impl Lesson {
@@ -72,12 +79,14 @@ impl Lesson {
 
     fn parse(text: &str) -> Result<Self, Box<dyn Error>> {
         let mut lesson: Self = serde_json::from_str(text)?;
-        // Scenarios need the position-keeping reader: their errors then point into the lesson file,
-        // and their fields keep their order when a user opens them in the editor.
-        let file = json::parse(text)?;
-        for (index, answer) in lesson.answers.iter_mut().enumerate() {
-            answer.scenario = answer_scenario(&file, index)
-                .ok_or_else(|| format!("missing `scenario.steps` or `answers[{index}].expect`"))?;
+        for answer in &mut lesson.answers {
+            answer.scenario = lesson.scenario.clone();
+            answer
+                .scenario
+                .get_mut("steps")
+                .and_then(Value::as_array_mut)
+                .ok_or("missing array `scenario.steps`")?
+                .push(answer.expect.clone());
         }
         Ok(lesson)
     }
@@ -89,13 +98,13 @@ impl Answer {
     /// # Errors
     /// The scenario or the expectation is invalid.
     pub fn scenario(&self) -> Result<Scenario, ScenarioError> {
-        scenario::checked(&self.scenario, ParseOptions::default())
+        scenario::checked(&self.scenario.clone().into(), ParseOptions::default())
     }
 
     /// Returns [`Self::scenario`] as the text of a scenario file.
     #[must_use]
     pub fn scenario_text(&self) -> String {
-        self.scenario.to_text()
+        self.scenario.to_string()
     }
 
     /// Returns the virtual times at which the question is asked and the expectation is checked.
@@ -117,25 +126,6 @@ impl Answer {
     pub fn is_correct(&self) -> Result<bool, ScenarioError> {
         Ok(scenario::run(&self.scenario()?, None).outcome() == Outcome::Passed)
     }
-}
-
-/// Appends the expectation of one answer to the scenario of a lesson file.
-fn answer_scenario(file: &Json, index: usize) -> Option<Json> {
-    let expectation = file.get("answers")?.as_array()?.get(index)?.get("expect")?;
-    let mut scenario = file.get("scenario")?.clone();
-    let Kind::Object(fields) = &mut scenario.kind else {
-        return None;
-    };
-    let steps = fields.iter_mut().find(|field| field.key == "steps")?;
-    let Kind::Array(steps) = &mut steps.value.kind else {
-        return None;
-    };
-    steps.push(expectation.clone());
-    Some(scenario)
-}
-
-fn null() -> Json {
-    Json::new(Kind::Null)
 }
 
 const FILES: &[(&str, &str)] = embed!(
