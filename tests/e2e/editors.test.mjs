@@ -32,6 +32,22 @@ for (const [name, url] of [
   });
 }
 
+test("the first click into the text puts the cursor on the clicked line", async (t) => {
+  const page = await start(t);
+  await page.locator("textarea#assignment").click({ position: { x: 100, y: 12 } });
+  await page.locator(".cm-content:focus").waitFor();
+  await page.keyboard.type("x");
+  assert.equal((await page.locator("textarea#assignment").inputValue()).split("\n")[0], "{x");
+  quiet(page);
+});
+
+test("J moves the focus into the text when its section is behind the rail", async (t) => {
+  const page = await start(t, { viewport: { width: 1280, height: 800 } });
+  await page.keyboard.press("j");
+  await page.locator(".cm-content:focus").waitFor();
+  quiet(page);
+});
+
 test("problems are marked at their place, F8 goes through them, and Ctrl+Enter applies what is valid", async (t) => {
   const page = await start(t);
   const verdict = page.locator("#file-state");

@@ -12,7 +12,7 @@ use super::{Open, summary};
 use crate::components::Shared;
 use crate::messages::{keys, say, t};
 use crate::state::{Action, Problem};
-use crate::{text, ui};
+use crate::{browser, text, ui};
 
 /// The section.
 #[component]
@@ -22,7 +22,11 @@ pub fn File(props: &Open) -> Html {
     let wanted = use_state_eq(|| false);
     let want = {
         let wanted = wanted.setter();
-        Callback::from(move |_: FocusEvent| wanted.set(true))
+        Callback::from(move |_: FocusEvent| {
+            // A click places the cursor only after the focus event, and the editor takes that position over.
+            let wanted = wanted.clone();
+            browser::after_paint(move || wanted.set(true));
+        })
     };
     let comparing = state.against().is_some();
     let meta = match state.scene.0.version {
