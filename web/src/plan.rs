@@ -114,7 +114,7 @@ impl Way {
 /// A step of a rollout as a person puts it together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Act {
-    /// One of [`COMMANDS`].
+    /// The kind of change, such as `restart` or `scale`.
     pub command: String,
     /// To which broker; of a restart several or `all`; how many brokers; or `rule=variant`.
     pub what: String,
