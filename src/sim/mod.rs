@@ -1,3 +1,22 @@
 //! The simulation engine.
+//!
+//! A [`Simulation`] joins the brokers of either system, simulated clients and the network between
+//! them. A [`History`] adds undo, redo, seek and branch. Everything that runs a cluster over time
+//! calls these two.
 
-pub mod session;
+mod command;
+mod history;
+mod network;
+mod simulation;
+mod snapshot;
+mod system;
+
+pub use command::{Command, ScriptedRequest};
+pub use history::{History, Replay};
+pub(crate) use network::{Exchange, SentRequest};
+pub use simulation::{DeadlineSource, NextDeadline, Simulation};
+pub(crate) use simulation::{Observer, Output};
+pub use snapshot::{BrokerSnapshot, ClientSnapshot, GroupSnapshot, Snapshot};
+pub use system::{Setup, System};
+
+pub use crate::scenario::session;

@@ -3,48 +3,48 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::look::Seen;
-use super::world::World;
-use crate::base::json::{Json, Kind, Member};
+use super::query::Observed;
+use crate::base::json::{Json, Kind};
 use crate::base::time::Millis;
 use crate::scenario::pattern::escaped;
-use crate::scenario::step::{Action, Expectation, Moment, StateQuery, Step};
-use crate::scenario::value::{NULL, array, list, member, number, object, string, truth};
+use crate::scenario::step::StateQuery;
+use crate::scenario::value::{NULL, array, list, member, number, object, string};
+use crate::sim::System;
 
 /// What was written last, so that only changes are written.
-pub(crate) struct Recorder {
+pub(crate) struct ChangeTracker {
     groups: BTreeSet<Arc<str>>,
     brokers: BTreeSet<Arc<str>>,
     written: BTreeMap<(&'static str, String), Json>,
 }
 
-impl Recorder {
-    pub(crate) fn new(world: &World) -> Self {
-        let mut recorder = Self {
+impl ChangeTracker {
+    pub(crate) fn new(system: &System) -> Self {
+        let mut tracker = Self {
             groups: BTreeSet::new(),
             brokers: BTreeSet::new(),
             written: BTreeMap::new(),
         };
         // How everything starts is not worth a step, but who coordinates which group is.
-        for look in recorder.looks(world) {
-            if !matches!(look, StateQuery::Owner { .. }) {
-                let value = world.look(&look).value().clone();
-                recorder.written.insert(look.key(), value);
+        for query in tracker.queries(system) {
+            if !matches!(query, StateQuery::Owner { .. }) {
+                let value = query.on_system(system).value().clone();
+                tracker.written.insert(query.key(), value);
             }
         }
-        recorder
+        tracker
     }
 
     /// Expectations of everything that is not as it was written last.
-    pub(crate) fn changes(&mut self, world: &World) -> Vec<Step> {
-        let at = world.now();
+    pub(crate) fn changes(&mut self, system: &System) -> Vec<Json> {
+        let at = system.cluster().now();
         let mut steps = Vec::new();
-        for look in self.looks(world) {
-            let seen = world.look(&look);
-            let value = seen.value().clone();
-            let before = self.written.insert(look.key(), value.clone());
+        for query in self.queries(system) {
+            let observed = query.on_system(system);
+            let value = observed.value().clone();
+            let before = self.written.insert(query.key(), value.clone());
             // Of a group or a broker that was not there: nothing said means nothing there.
-            let nothing = match &look {
+            let nothing = match &query {
                 StateQuery::Owner { .. } => None,
                 StateQuery::Resident { .. } | StateQuery::List { .. } | StateQuery::Log { .. } => {
                     Some(array([]))
@@ -54,16 +54,16 @@ impl Recorder {
             if before.clone().or(nothing).as_ref() == Some(&value) {
                 continue;
             }
-            match (&look, &seen) {
-                (StateQuery::Owner { id, .. }, Seen::Split(_)) => {
-                    steps.extend(world.live().into_iter().map(|via| {
-                        let look = StateQuery::Owner {
+            match (&query, &observed) {
+                (StateQuery::Owner { id, .. }, Observed::Split(_)) => {
+                    steps.extend(system.cluster().live_brokers().into_iter().map(|via| {
+                        let query = StateQuery::Owner {
                             id: id.clone(),
                             via: Some(via.to_string()),
                             txn: false,
                         };
-                        let view = world.look(&look);
-                        look.step(at, escaped(view.value()))
+                        let view = query.on_system(system);
+                        query.step(at, escaped(view.value()))
                     }));
                 }
                 (StateQuery::Log { .. }, _) => {
@@ -73,64 +73,64 @@ impl Recorder {
                         .iter()
                         .skip(known)
                         .map(escaped);
-                    steps.push(look.step(at, object([("contains", array(new))])));
+                    steps.push(query.step(at, array(new)));
                 }
                 (StateQuery::Applied { .. }, _) if value.kind != Kind::Null => {
                     let fields = ["controllerEpoch", "assignmentVersion", "controller"];
                     let fields = fields
                         .into_iter()
                         .filter_map(|key| Some((key, member(&value, key)?.clone())));
-                    steps.push(look.step(at, object(fields)));
+                    steps.push(query.step(at, object(fields)));
                 }
-                _ => steps.push(look.step(at, escaped(&value))),
+                _ => steps.push(query.step(at, escaped(&value))),
             }
         }
         steps
     }
 
     /// How everything ends, except versions and logs.
-    pub(crate) fn ending(&mut self, world: &World) -> Vec<Step> {
-        let looks = self.looks(world).into_iter();
-        let looks = looks
-            .filter(|look| !matches!(look, StateQuery::Applied { .. } | StateQuery::Log { .. }));
-        let seen = looks.filter_map(|look| match world.look(&look) {
-            Seen::One(value) => Some(look.step(world.now(), escaped(&value))),
+    pub(crate) fn final_state(&mut self, system: &System) -> Vec<Json> {
+        let queries = self.queries(system).into_iter();
+        let queries = queries
+            .filter(|query| !matches!(query, StateQuery::Applied { .. } | StateQuery::Log { .. }));
+        let observed = queries.filter_map(|query| match query.on_system(system) {
+            Observed::One(value) => Some(query.step(system.cluster().now(), escaped(&value))),
             // Written broker by broker when it came to that.
-            Seen::Split(_) => None,
+            Observed::Split(_) => None,
         });
-        seen.collect()
+        observed.collect()
     }
 
     /// Everything that is looked at, in the order in which it is written.
-    fn looks(&mut self, world: &World) -> Vec<StateQuery> {
-        self.groups.extend(world.group_ids());
-        self.brokers.extend(world.broker_ids());
-        let mut looks = Vec::new();
+    fn queries(&mut self, system: &System) -> Vec<StateQuery> {
+        self.groups.extend(system.cluster().all_groups());
+        self.brokers.extend(system.cluster().all_brokers());
+        let mut queries = Vec::new();
         for group in &self.groups {
-            looks.push(StateQuery::Owner {
+            queries.push(StateQuery::Owner {
                 id: group.to_string(),
                 via: None,
                 txn: false,
             });
-            looks.push(StateQuery::Entry {
+            queries.push(StateQuery::Entry {
                 group: group.to_string(),
             });
         }
         for broker in &self.brokers {
-            looks.push(StateQuery::Applied {
+            queries.push(StateQuery::Applied {
                 broker: broker.to_string(),
             });
-            looks.push(StateQuery::Resident {
+            queries.push(StateQuery::Resident {
                 broker: broker.to_string(),
             });
-            looks.push(StateQuery::List {
+            queries.push(StateQuery::List {
                 broker: broker.to_string(),
             });
-            looks.push(StateQuery::Log {
+            queries.push(StateQuery::Log {
                 broker: broker.to_string(),
             });
         }
-        looks
+        queries
     }
 }
 
@@ -159,71 +159,19 @@ impl StateQuery {
         }
     }
 
-    /// The step that expects a value now.
-    fn step(&self, at: Millis, pattern: Json) -> Step {
-        let mut fields = vec![("at", number(at))];
+    /// The step that expects `pattern` at a time.
+    fn step(&self, at: Millis, pattern: Json) -> Json {
         let (kind, subject) = self.subject();
-        fields.push((kind, string(subject)));
-        if let Self::Group {
-            broker: Some(broker),
-            ..
-        } = self
-        {
-            fields.push(("broker", string(&**broker)));
-        }
+        let mut fields = vec![("at", number(at)), (kind, string(subject))];
         if let Self::Owner { via: Some(via), .. } = self {
             fields.push(("via", string(&**via)));
         }
-        if matches!(self, Self::Owner { txn: true, .. }) {
-            fields.push(("txn", truth(true)));
-        }
-        if matches!(self, Self::File { exact: true, .. }) {
-            fields.push(("exact", truth(true)));
-        }
-        match self {
-            Self::Log { .. } => {
-                let lists = crate::scenario::value::members(&pattern).iter().cloned();
-                let mut source = object(fields);
-                if let Kind::Object(fields) = &mut source.kind {
-                    fields.extend(lists);
-                }
-                self.of_source(at, pattern, source)
-            }
-            _ => {
-                fields.push(("is", pattern.clone()));
-                self.of_source(at, pattern, object(fields))
-            }
-        }
-    }
-
-    fn of_source(&self, at: Millis, pattern: Json, source: Json) -> Step {
-        let expectation = Expectation {
-            look: self.clone(),
-            pattern,
-            moment: Moment::Now,
+        let key = if matches!(self, Self::Log { .. }) {
+            "contains"
+        } else {
+            "is"
         };
-        Step {
-            at,
-            action: Action::Expect(expectation),
-            source,
-        }
-    }
-}
-
-impl Step {
-    /// The step with another pattern.
-    pub(crate) fn with_pattern(&self, pattern: Json) -> Self {
-        let mut step = self.clone();
-        if let Kind::Object(fields) = &mut step.source.kind {
-            let holders =
-                |field: &&mut Member| crate::scenario::check::HOLDERS.contains(&field.key.as_str());
-            if let Some(field) = fields.iter_mut().find(holders) {
-                field.value = pattern.clone();
-            }
-        }
-        if let Action::Expect(expectation) = &mut step.action {
-            expectation.pattern = pattern;
-        }
-        step
+        fields.push((key, pattern));
+        object(fields)
     }
 }

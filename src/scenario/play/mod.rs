@@ -1,30 +1,34 @@
-//! Runs scenarios.
+//! Runs scenarios on the simulation engine.
+//!
+//! `apply` is the only place that turns a step into a command. `player` feeds a whole scenario to a
+//! simulation while the assertions (`run`) or the recorder observe it.
 
+mod apply;
 mod changes;
-mod film;
-mod hand;
-mod heard;
-mod live;
-mod look;
-mod mail;
-mod past;
-mod picture;
-mod post;
+mod compare;
+mod event_log;
+mod interpreter;
+mod mismatch;
+mod playback;
+mod player;
+mod query;
 mod record;
+mod recorder;
 mod report;
+mod resolve;
 mod run;
-mod scribe;
-mod sent;
-mod twin;
-mod world;
+pub mod session;
+mod translate;
 
-pub use film::{Film, Frame, PLAYED_ON_MS, Parting, Stride};
-pub use hand::{answer, request};
-pub use heard::{Heard, Twins, heard, twins};
-pub use live::{Live, LiveError};
-pub use picture::{BrokerAt, ClientAt, GroupAt, Picture};
-pub use post::posted;
+pub use crate::sim::{
+    BrokerSnapshot as BrokerAt, ClientSnapshot as ClientAt, GroupSnapshot as GroupAt,
+    Snapshot as Picture,
+};
+pub use compare::{Heard, Twins, heard, twins};
+pub use interpreter::{Live, LiveError};
+pub use playback::{Film, Frame, PLAYED_ON_MS, Parting, Stride};
 pub use record::record;
 pub use report::{Failure, NotSupported, Outcome, RunReport, total, total_of};
 pub use run::run;
-pub use twin::{ELECTED_AFTER_MS, Twin, twin};
+pub use session::{answer, posted, request};
+pub use translate::{ELECTED_AFTER_MS, Twin, twin};

@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::run::not_supported;
-use super::scribe;
-use crate::base::cast::usize_of;
-use crate::base::error::ModelError;
+use super::recorder::record_steps;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem, ScenarioError};
@@ -25,7 +22,7 @@ use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text, with
 pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String, ScenarioError> {
     let file = as_written(text)?;
     let mut problems = Vec::new();
-    each_twice(&file, &Path::Root, &mut problems);
+    find_duplicate_keys(&file, &Path::Root, &mut problems);
     if !problems.is_empty() {
         return Err(ScenarioError { problems });
     }
@@ -36,45 +33,25 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
             ..options
         },
     )?;
-    let later = not_supported(&scenario);
-    let later = later.iter().map(|later| {
-        let message = Message::new(keys::SCENARIO_RECORD_LATER).with("kind", later.kind);
-        problem(
-            &scenario,
-            usize_of(later.step),
-            message.with("what", later.what.as_str()),
-        )
-    });
-    let problems: Vec<_> = later.collect();
-    if !problems.is_empty() {
-        return Err(ScenarioError { problems });
-    }
-    match scribe::written(&scenario, all) {
-        Ok(steps) => Ok(to_text(&scenario.source, &steps)),
-        Err(problem) => Err(ScenarioError {
-            problems: vec![problem],
-        }),
-    }
+    let steps = record_steps(&scenario, all)
+        .map_err(|aborted| ScenarioError::of(problem(&scenario, aborted.step, aborted.reason)))?;
+    Ok(to_text(&scenario.source, &steps))
 }
 
 /// Keys that are there twice: of their values the new text would have one.
-fn each_twice(json: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
-    let mut seen = BTreeSet::new();
+fn find_duplicate_keys(json: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
+    let mut observed = BTreeSet::new();
     for given in members(json) {
         let path = path.key(&given.key);
-        if !seen.insert(given.key.as_str()) {
+        if !observed.insert(given.key.as_str()) {
             let message = Message::new(keys::JSON_FIELD_TWICE);
             out.push(path.problem_at(given.at, message.with("field", given.key.as_str())));
         }
-        each_twice(&given.value, &path, out);
+        find_duplicate_keys(&given.value, &path, out);
     }
     for (at, element) in list(json).unwrap_or_default().iter().enumerate() {
-        each_twice(element, &path.index(at), out);
+        find_duplicate_keys(element, &path.index(at), out);
     }
-}
-
-pub(crate) fn not_possible(scenario: &Scenario, index: usize, error: &ModelError) -> Problem {
-    problem(scenario, index, error.message())
 }
 
 pub(crate) fn problem(scenario: &Scenario, index: usize, message: Message) -> Problem {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::world::World;
+use super::System;
 use crate::assignor::Partition;
 use crate::base::cast::u32_of;
 use crate::base::time::Millis;
@@ -15,22 +15,22 @@ use crate::protocol::handler::Deadline;
 
 /// Everything as it is at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Picture {
+pub struct Snapshot {
     /// Virtual time in ms.
     pub at: Millis,
     /// Brokers in slot order.
-    pub brokers: Vec<BrokerAt>,
+    pub brokers: Vec<BrokerSnapshot>,
     /// Groups that anybody knows, by id.
-    pub groups: Vec<GroupAt>,
+    pub groups: Vec<GroupSnapshot>,
     /// Clients that act by themselves, by id.
-    pub clients: Vec<ClientAt>,
+    pub clients: Vec<ClientSnapshot>,
     /// What happens at brokers if nobody speaks, in order.
     pub next: Vec<Deadline>,
 }
 
 /// A broker at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BrokerAt {
+pub struct BrokerSnapshot {
     /// Its id.
     pub id: Arc<str>,
     /// What its process does.
@@ -43,7 +43,7 @@ pub struct BrokerAt {
 
 /// A group at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct GroupAt {
+pub struct GroupSnapshot {
     /// Its id.
     pub id: Arc<str>,
     /// Who coordinates it: as the file says in kaas, by partition leadership in Kafka.
@@ -60,7 +60,7 @@ pub struct GroupAt {
 
 /// A client at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClientAt {
+pub struct ClientSnapshot {
     /// Its id.
     pub id: Arc<str>,
     /// Its group.
@@ -75,11 +75,11 @@ pub struct ClientAt {
     pub last_error: Option<&'static str>,
 }
 
-impl Picture {
-    pub(crate) fn of(world: &World, clients: &Clients) -> Self {
-        let (brokers, mut groups, next) = match world {
-            World::Kaas(cluster) => of_kaas(cluster),
-            World::Kafka(cluster) => of_kafka(cluster),
+impl Snapshot {
+    pub(crate) fn of(system: &System, clients: &Clients) -> Self {
+        let (brokers, mut groups, next) = match system {
+            System::Kaas(cluster) => of_kaas(cluster),
+            System::Kafka(cluster) => of_kafka(cluster),
         };
         // Clients know their group also while no broker does.
         let wanted: BTreeSet<&Arc<str>> = clients
@@ -88,24 +88,27 @@ impl Picture {
             .collect();
         for group in wanted {
             if let Err(at) = groups.binary_search_by(|known| known.id.cmp(group)) {
-                groups.insert(at, GroupAt::unknown(group, world.coordinator(group)));
+                groups.insert(
+                    at,
+                    GroupSnapshot::unknown(group, system.cluster().coordinator_of(group)),
+                );
             }
         }
         Self {
-            at: world.now(),
+            at: system.cluster().now(),
             brokers,
             groups,
-            clients: clients.iter().map(ClientAt::of).collect(),
+            clients: clients.iter().map(ClientSnapshot::of).collect(),
             next,
         }
     }
 }
 
-type Shown = (Vec<BrokerAt>, Vec<GroupAt>, Vec<Deadline>);
+type Parts = (Vec<BrokerSnapshot>, Vec<GroupSnapshot>, Vec<Deadline>);
 
-fn of_kaas(cluster: &Cluster) -> Shown {
+fn of_kaas(cluster: &Cluster) -> Parts {
     let (brokers, groups) = cluster.views();
-    let brokers = brokers.into_iter().map(|broker| BrokerAt {
+    let brokers = brokers.into_iter().map(|broker| BrokerSnapshot {
         health: match (broker.up, broker.draining) {
             (false, _) => Health::Dead,
             (true, true) => Health::Draining,
@@ -117,7 +120,7 @@ fn of_kaas(cluster: &Cluster) -> Shown {
     });
     let groups = groups.into_iter().map(|group| {
         let life = group.life.as_ref();
-        GroupAt {
+        GroupSnapshot {
             state: life.map(|life| life.state),
             generation_id: life.map_or(0, |life| life.generation_id),
             members: life.map_or(0, |life| u32_of(life.members.len())),
@@ -130,9 +133,9 @@ fn of_kaas(cluster: &Cluster) -> Shown {
     (brokers.collect(), groups.collect(), next)
 }
 
-fn of_kafka(cluster: &kafka::Cluster) -> Shown {
+fn of_kafka(cluster: &kafka::Cluster) -> Parts {
     let live: Vec<_> = cluster.live().collect();
-    let brokers = cluster.broker_ids().map(|id| BrokerAt {
+    let brokers = cluster.broker_ids().map(|id| BrokerSnapshot {
         id: id.clone(),
         health: match live.contains(&id) {
             true => Health::Alive,
@@ -145,7 +148,7 @@ fn of_kafka(cluster: &kafka::Cluster) -> Shown {
         let coordinator = cluster.leader(&id);
         let holds = |broker: &&&Arc<str>| cluster.group(&id, Some(broker)).is_some();
         let group = cluster.group(&id, None);
-        GroupAt {
+        GroupSnapshot {
             coordinator: coordinator.cloned(),
             resident_on: live.iter().filter(holds).map(|id| (*id).clone()).collect(),
             state: group.map(|group| group.state().as_str()),
@@ -158,7 +161,7 @@ fn of_kafka(cluster: &kafka::Cluster) -> Shown {
     (brokers.collect(), groups.collect(), next)
 }
 
-impl GroupAt {
+impl GroupSnapshot {
     /// A group that no broker has in memory.
     fn unknown(id: &Arc<str>, coordinator: Option<Arc<str>>) -> Self {
         Self {
@@ -172,7 +175,7 @@ impl GroupAt {
     }
 }
 
-impl ClientAt {
+impl ClientSnapshot {
     fn of((id, consumer): (&Arc<str>, &Consumer)) -> Self {
         Self {
             id: id.clone(),

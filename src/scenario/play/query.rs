@@ -20,16 +20,17 @@ use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind, PartitionOffset};
 use crate::scenario::step::{Counted, Follow, StateQuery};
 use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
+use crate::sim::System;
 
 /// The value looked at.
-pub(crate) enum Seen {
+pub(crate) enum Observed {
     /// The value.
     One(Json),
     /// Brokers that are up see different coordinators; all their views.
     Split(Json),
 }
 
-impl Seen {
+impl Observed {
     /// The value, or the differing views.
     pub(crate) const fn value(&self) -> &Json {
         match self {
@@ -39,9 +40,16 @@ impl Seen {
 }
 
 impl StateQuery {
-    /// The present value.
-    pub(crate) fn at(&self, cluster: &Cluster) -> Seen {
-        Seen::One(match self {
+    /// Evaluates the query on the brokers.
+    pub(super) fn on_system(&self, system: &System) -> Observed {
+        match system {
+            System::Kaas(cluster) => self.on_kaas(cluster),
+            System::Kafka(cluster) => self.on_kafka(cluster),
+        }
+    }
+
+    fn on_kaas(&self, cluster: &Cluster) -> Observed {
+        Observed::One(match self {
             Self::Owner { id, via, txn } => return owner(cluster, id, via.as_deref(), *txn),
             Self::Group { group, broker } => {
                 let group = cluster.group(group, broker.as_deref());
@@ -72,8 +80,8 @@ impl StateQuery {
     }
 
     /// The present value at clients; what is not about them is not there.
-    pub(crate) fn at_clients(&self, clients: &Clients, now: Millis) -> Seen {
-        Seen::One(match self {
+    pub(crate) fn on_clients(&self, clients: &Clients, now: Millis) -> Observed {
+        Observed::One(match self {
             Self::Client { id } => clients
                 .get(id)
                 .map_or(NULL, |client| client_json(client, now)),
@@ -83,8 +91,8 @@ impl StateQuery {
     }
 
     /// The present value in a Kafka cluster; what only kaas has is not there.
-    pub(crate) fn at_kafka(&self, cluster: &kafka::Cluster) -> Seen {
-        Seen::One(match self {
+    fn on_kafka(&self, cluster: &kafka::Cluster) -> Observed {
+        Observed::One(match self {
             Self::Owner { id, via, .. } => return kafka_owner(cluster, id, via.as_deref()),
             Self::Group { group, broker } => {
                 let group = cluster.group(group, broker.as_deref());
@@ -146,7 +154,7 @@ fn is_of_client(event: &Event, id: &str) -> bool {
     rest.is_some_and(|rest| rest.starts_with('/'))
 }
 
-fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Seen {
+fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Observed {
     let ask = |via: &str| {
         if txn {
             cluster.transaction_owner(id, Some(via))
@@ -174,15 +182,15 @@ fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Seen {
     let first = answers.first().unwrap_or(&nobody);
     if answers.iter().all(|answer| answer == first) {
         let [broker, tier] = answer_fields(first);
-        return Seen::One(object([broker, tier, ("claimants", claimants)]));
+        return Observed::One(object([broker, tier, ("claimants", claimants)]));
     }
     let views = live.iter().zip(&answers).map(|(via, answer)| {
         object(std::iter::once(("via", string(&**via))).chain(answer_fields(answer)))
     });
-    Seen::Split(object([("views", array(views)), ("claimants", claimants)]))
+    Observed::Split(object([("views", array(views)), ("claimants", claimants)]))
 }
 
-fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Seen {
+fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Observed {
     let live: Vec<_> = match via {
         Some(via) => vec![via],
         None => cluster.live().map(|id| &**id).collect(),
@@ -194,11 +202,11 @@ fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Seen {
     let first = answers.first().copied().flatten();
     if answers.iter().all(|answer| *answer == first) {
         let partition = ("partition", number(cluster.partition(id)));
-        return Seen::One(object([broker(first), partition, claimants]));
+        return Observed::One(object([broker(first), partition, claimants]));
     }
     let views = live.iter().zip(answers);
     let views = views.map(|(via, leader)| object([("via", string(*via)), broker(leader)]));
-    Seen::Split(object([("views", array(views)), claimants]))
+    Observed::Split(object([("views", array(views)), claimants]))
 }
 
 /// A group of kaas as `expectGroup` looks at it.

@@ -1,22 +1,26 @@
-//! Requests written by hand: a step that follows what was done in a session.
+//! Requests that a user writes while editing.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
-use super::live::needs;
-use super::post::posted;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::json::{Json, Kind, Member};
+use super::{Edit, Session};
+use crate::base::cast::usize_of;
+use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::protocol::handler;
-use crate::scenario::check::check;
 use crate::scenario::error::{Path, ScenarioError};
-use crate::scenario::expand::Start;
 use crate::scenario::pattern::literal;
 use crate::scenario::schema::reference;
-use crate::scenario::step::Request;
-use crate::scenario::value::{array, list, member, number, object, string, text, text_of};
-use crate::scenario::{ParseOptions, read, read_json, wire};
-use crate::sim::session::{Edit, Session};
+use crate::scenario::step::{Action, Request, Step};
+use crate::scenario::value::{list, member, number, text, text_of};
+use crate::scenario::{Flavor, StepParser, read_json, wire};
+
+/// The edit that sends a step's request. `None` for any other kind of step.
+#[must_use]
+pub fn posted(step: &Step) -> Option<Edit> {
+    matches!(step.action, Action::Request(_)).then(|| Edit::Request {
+        request: Arc::new(step.clone()),
+    })
+}
 
 /// Reads a `request` step that is to be sent now. It may refer to the requests of the session up to its
 /// cursor, as a later step of a file may.
@@ -38,42 +42,28 @@ pub fn request(step: &str, session: &Session) -> Result<Edit, ScenarioError> {
         let message = Message::new(keys::SCENARIO_FIELD_MISSING).with("field", "request");
         return refuse(&Path::Root, &step, message);
     }
-    let earlier = match earlier(&step, session) {
-        Ok(earlier) => earlier,
-        Err(taken) => {
-            let message = Message::new(keys::SCENARIO_NAME_TWICE);
-            let message = message.with("value", text(taken).unwrap_or_default());
-            return refuse(&Path::Root.key("as"), taken, message);
+    let request = Arc::new(Step {
+        at: session.cluster().now(),
+        action: parser_at_cursor(session).parse(&step)?,
+        source: step,
+    });
+    Ok(Edit::Request { request })
+}
+
+fn parser_at_cursor(session: &Session) -> StepParser {
+    let mut parser = StepParser::for_flavor(Flavor::Kaas);
+    // A removed broker can still be addressed.
+    parser.add_brokers(&session.setup().brokers);
+    parser.add_brokers(session.cluster().broker_ids());
+    parser.set_topics(session.cluster().topics());
+    for step in session.steps().iter().take(usize_of(session.cursor())) {
+        if let Edit::Request { request } = &step.edit
+            && let Action::Request(request) = &request.action
+        {
+            parser.remember(request);
         }
-    };
-    let index = u32_of(earlier.len());
-    let steps = earlier.into_iter().chain([sent_now(&step, session)]);
-    let file = object([
-        ("scenario", number(1)),
-        ("name", string("session")),
-        ("title", string("session")),
-        ("flavor", string("kaas")),
-        ("steps", array(steps)),
-    ]);
-    let mut problems = check(&file, &start(session), ParseOptions::default());
-    // The stage is what it is: only the new step is judged.
-    problems.retain(|problem| problem.step == Some(index));
-    if !problems.is_empty() {
-        let place = format!("$.steps[{index}]");
-        for problem in &mut problems {
-            problem.step = None;
-            if let Some(rest) = problem.path.strip_prefix(&place) {
-                problem.path = format!("${rest}");
-            }
-        }
-        return Err(ScenarioError { problems });
     }
-    let mut scenario = read::scenario(&file, start(session));
-    let edit = scenario.steps.pop().and_then(|step| posted(&step));
-    edit.ok_or_else(|| {
-        let message = Message::new(keys::SCENARIO_FIELD_MISSING).with("field", "request");
-        ScenarioError::of(Path::Root.problem(&step, message))
-    })
+    parser
 }
 
 /// An answer as the version of its request writes it; beside the bytes of consumers stands what they mean.
@@ -108,70 +98,11 @@ const GROUP_FIELDS: &[(&str, bool)] = &[
     ("coordinatorKeys", true),
 ];
 
-/// The steps that a new one refers to, and those that they refer to, oldest first; or where it says a name
-/// that is taken.
-fn earlier<'s>(step: &'s Json, session: &Session) -> Result<Vec<Json>, &'s Json> {
-    let mut needed = BTreeSet::new();
-    needs(step, &mut needed);
-    let mut steps = Vec::new();
-    let done = session.steps().iter().take(usize_of(session.cursor()));
-    for done in done.rev() {
-        let Edit::Request { request } = &done.edit else {
-            continue;
-        };
-        let sent = request.step();
-        let name = text_of(&sent.source, "as");
-        if let Some(own) = member(step, "as").filter(|own| name.is_some() && text(own) == name) {
-            return Err(own);
-        }
-        if name.is_some_and(|name| needed.contains(name)) {
-            needs(&sent.source, &mut needed);
-            steps.push(sent.moved_to(done.at).source);
-        }
-    }
-    steps.reverse();
-    Ok(steps)
-}
-
-fn sent_now(step: &Json, session: &Session) -> Json {
-    let mut step = step.clone();
-    if let Kind::Object(fields) = &mut step.kind {
-        fields.push(Member {
-            key: "at".to_owned(),
-            at: step.at,
-            value: number(session.cluster().now()),
-        });
-    }
-    step
-}
-
-/// The stage as it is now. Brokers that were removed can still be asked, and do not answer.
-fn start(session: &Session) -> Start {
-    let cluster = session.cluster();
-    let mut brokers: Vec<String> = Vec::new();
-    let present = cluster.broker_ids();
-    let present = present.iter().map(|id| id.to_string());
-    for id in session.setup().brokers.iter().cloned().chain(present) {
-        if !brokers.contains(&id) {
-            brokers.push(id);
-        }
-    }
-    Start {
-        brokers,
-        topics: cluster
-            .topics()
-            .map(|(topic, partitions)| (topic.to_string(), partitions.into()))
-            .collect(),
-        files: BTreeMap::new(),
-        volume_bytes: 0,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::kaas::command::Setup;
-    use crate::scenario::{Action, Flavor, requests};
+    use crate::scenario::requests;
 
     fn sent(steps: &[&str]) -> Session {
         let mut session = Session::new(Setup::default()).unwrap();
@@ -262,7 +193,7 @@ mod tests {
             let Edit::Request { request } = request(step, &session).unwrap() else {
                 return Vec::new();
             };
-            match &request.step().action {
+            match &request.action {
                 Action::Request(sent) => sent.groups().iter().map(|id| id.to_string()).collect(),
                 _ => Vec::new(),
             }

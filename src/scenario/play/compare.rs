@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::film::{Film, PLAYED_ON_MS};
-use super::live::LiveError;
-use super::twin::{Twin, twin};
+use super::interpreter::LiveError;
+use super::playback::{Film, PLAYED_ON_MS};
+use super::translate::{Twin, twin};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::rules::{RuleId, Verdict};

@@ -2,60 +2,73 @@
 
 use std::sync::Arc;
 
-use super::look::Seen;
-use super::mail::Mail;
-use super::world::World;
+use super::query::Observed;
 use crate::base::cast::u64_of;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::client::positions::name;
 use crate::client::{Clients, Consumer};
+use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Scenario;
-use crate::scenario::step::{Action, Counted, Follow, StateQuery};
+use crate::scenario::step::{Action, Asked, Counted, Follow, StateQuery};
 use crate::scenario::value::{NULL, array, member, number, string, string_or_null};
+use crate::sim::{SentRequest, Simulation, System};
 
 /// Everything that happened, and the values that a file's timelines ask for.
 #[derive(Debug, Default)]
-pub(crate) struct Past {
+pub(crate) struct EventLog {
     /// In order.
     pub(crate) events: Vec<Event>,
-    followed: Vec<(Follow, Vec<(Millis, Json)>)>,
+    timelines: Vec<(Follow, Vec<(Millis, Json)>)>,
     /// What the clients were when they were looked at last.
     revision: u64,
 }
 
-impl Past {
+impl EventLog {
     /// Follows what the expectations of a scenario ask for, from now on.
-    pub(crate) fn of(scenario: &Scenario, world: &World) -> Self {
-        let mut past = Self::default();
+    pub(crate) fn of(scenario: &Scenario, system: &System) -> Self {
+        let mut log = Self::default();
         for step in &scenario.steps {
             if let Action::Expect(expectation) = &step.action
                 && let StateQuery::Timeline { follow, .. } = &expectation.look
-                && past.followed.iter().all(|(known, _)| known != follow)
+                && log.timelines.iter().all(|(known, _)| known != follow)
             {
-                past.followed.push((follow.clone(), Vec::new()));
+                log.timelines.push((follow.clone(), Vec::new()));
             }
         }
-        past.see(world, &Clients::default());
-        past
+        log.sample(system, &Clients::default());
+        log
     }
 
     /// Whether it must see every moment.
-    pub(crate) const fn follows(&self) -> bool {
-        !self.followed.is_empty()
+    pub(crate) const fn has_timelines(&self) -> bool {
+        !self.timelines.is_empty()
+    }
+
+    /// Appends events, and samples the timelines in each intermediate state and the current one.
+    pub(crate) fn append(
+        &mut self,
+        events: Vec<Event>,
+        states: &[System],
+        simulation: &Simulation,
+    ) {
+        self.events.extend(events);
+        for state in states.iter().chain([simulation.system()]) {
+            self.sample(state, simulation.clients());
+        }
     }
 
     /// Takes down the values at one moment. Only the last one of a ms counts.
-    pub(crate) fn see(&mut self, world: &World, clients: &Clients) {
-        let now = world.now();
+    fn sample(&mut self, system: &System, clients: &Clients) {
+        let now = system.cluster().now();
         let before = std::mem::replace(&mut self.revision, clients.revision());
-        for (follow, values) in &mut self.followed {
+        for (follow, values) in &mut self.timelines {
             let is_known = matches!(follow, Follow::Readers { .. }) && !values.is_empty();
             if is_known && before == self.revision {
                 continue;
             }
-            let value = follow.value(world, clients);
+            let value = follow.value(system, clients);
             if values.last().is_some_and(|(at, _)| *at == now) {
                 values.pop();
             }
@@ -66,15 +79,16 @@ impl Past {
     }
 
     /// What an expectation looks at: in the past, or in the present.
-    pub(crate) fn look(&self, look: &StateQuery, world: &World, mail: &Mail) -> Seen {
-        match look {
+    pub(crate) fn evaluate(&self, query: &StateQuery, simulation: &Simulation) -> Observed {
+        let now = simulation.now();
+        match query {
             StateQuery::Timeline {
                 follow,
                 from,
                 changes,
             } => {
                 let values = self.values(follow, *from);
-                Seen::One(if *changes {
+                Observed::One(if *changes {
                     number(values.len().saturating_sub(1))
                 } else {
                     array(
@@ -84,8 +98,13 @@ impl Past {
                     )
                 })
             }
-            StateQuery::Count { what, from } => Seen::One(number(match what {
-                Counted::Requests(asked) => mail.count(asked, *from, world.now()),
+            StateQuery::Count { what, from } => Observed::One(number(match what {
+                Counted::Requests(filter) => {
+                    let counts = |sent: &&SentRequest| {
+                        (*from..=now).contains(&sent.arrives_at) && matches_request(filter, sent)
+                    };
+                    u64_of(simulation.network().requests().filter(counts).count())
+                }
                 Counted::Events {
                     kind,
                     broker,
@@ -94,20 +113,20 @@ impl Past {
                     let counts = |event: &&Event| {
                         event.at >= *from
                             && kind.is(&event.what)
-                            && is_asked(broker.as_deref(), event.broker.as_ref())
-                            && is_asked(group.as_deref(), event.group.as_ref())
+                            && passes(broker.as_deref(), event.broker.as_ref())
+                            && passes(group.as_deref(), event.group.as_ref())
                     };
                     u64_of(self.events.iter().filter(counts).count())
                 }
             })),
-            look if look.is_of_clients() => look.at_clients(&mail.clients, world.now()),
-            _ => world.look(look),
+            query if query.is_of_clients() => query.on_clients(simulation.clients(), now),
+            _ => query.on_system(simulation.system()),
         }
     }
 
     /// The value at `from`, and each change since.
     fn values(&self, follow: &Follow, from: Millis) -> Vec<(Millis, Json)> {
-        let own = self.followed.iter().find(|(known, _)| known == follow);
+        let own = self.timelines.iter().find(|(known, _)| known == follow);
         let values = own.map(|(_, values)| values.as_slice()).unwrap_or_default();
         let (before, after): (Vec<_>, Vec<_>) =
             values.iter().cloned().partition(|(at, _)| *at <= from);
@@ -119,19 +138,33 @@ impl Past {
     }
 }
 
-fn is_asked(asked: Option<&str>, own: Option<&Arc<str>>) -> bool {
-    asked.is_none_or(|asked| own.is_some_and(|own| **own == *asked))
+fn matches_request(filter: &Asked, sent: &SentRequest) -> bool {
+    filter.rpc == sent.api
+        && passes(filter.client.as_deref(), Some(&sent.client))
+        && passes(filter.broker.as_deref(), Some(&sent.broker))
+        && passes(filter.group.as_deref(), sent.group.as_ref())
+        && (filter.error.is_none() || filter.error.as_deref() == sent.error.map(ErrorCode::as_str))
+}
+
+fn passes(filter: Option<&str>, own: Option<&Arc<str>>) -> bool {
+    filter.is_none_or(|filter| own.is_some_and(|own| **own == *filter))
 }
 
 impl Follow {
-    fn value(&self, world: &World, clients: &Clients) -> Json {
-        let field = |look: &StateQuery, field: &str| {
-            let seen = world.look(look);
-            member(seen.value(), field).cloned().unwrap_or(NULL)
+    fn value(&self, system: &System, clients: &Clients) -> Json {
+        let field = |query: &StateQuery, field: &str| {
+            let observed = query.on_system(system);
+            member(observed.value(), field).cloned().unwrap_or(NULL)
         };
         match self {
             Self::Coordinator { of, broker } => {
-                let lowest = || world.live().first().map(ToString::to_string);
+                let lowest = || {
+                    system
+                        .cluster()
+                        .live_brokers()
+                        .first()
+                        .map(ToString::to_string)
+                };
                 match broker.clone().or_else(lowest) {
                     None => string_or_null(None),
                     Some(via) => field(&StateQuery::owner(of, Some(via)), "broker"),
@@ -139,20 +172,20 @@ impl Follow {
             }
             Self::Claimants { of } => field(&StateQuery::owner(of, None), "claimants"),
             Self::State { of, broker } => {
-                let look = StateQuery::Group {
+                let query = StateQuery::Group {
                     group: of.clone(),
                     broker: broker.clone(),
                 };
-                field(&look, "state")
+                field(&query, "state")
             }
             Self::Client { of } => clients
                 .get(of)
                 .map_or(NULL, |client| string(client.state().as_str())),
             Self::Readers { of, group } => {
                 let reads = |client: &Consumer| {
-                    let is_asked = |group: &String| *client.settings().group == **group;
+                    let passes = |group: &String| *client.settings().group == **group;
                     let mut held = client.held().partitions();
-                    group.as_ref().is_none_or(is_asked) && held.any(|at| name(at) == *of)
+                    group.as_ref().is_none_or(passes) && held.any(|at| name(at) == *of)
                 };
                 let readers = clients.iter().filter(|(_, client)| reads(client));
                 array(readers.map(|(id, _)| string(&**id)))

@@ -1,0 +1,151 @@
+//! Turns the steps of a scenario into commands of the simulation engine.
+
+use std::sync::Arc;
+
+use super::resolve::{Usage, resolve};
+use crate::assignor::Assignor;
+use crate::base::error::ModelError;
+use crate::base::messages::{Message, keys};
+use crate::client::leader;
+use crate::protocol::api::{self, Bytes, Response};
+use crate::protocol::handler;
+use crate::scenario::step::{Action, Lost, Request};
+use crate::scenario::value::text_of;
+use crate::scenario::{Flavor, Head, Scenario, fields, wire};
+use crate::sim::{Command, Exchange, Observer, ScriptedRequest, Setup, Simulation};
+use crate::{kaas, kafka};
+
+/// The outcome of [`Scenario::apply_step`].
+pub(super) struct AppliedStep {
+    /// The number of steps consumed: two for a touch, otherwise one.
+    pub(super) steps: usize,
+    /// The command that took effect, if any.
+    pub(super) result: Result<Option<Command>, ModelError>,
+}
+
+impl Head {
+    /// Starts the cluster that this head describes. The seed defaults to the head's, then to 0.
+    ///
+    /// # Errors
+    /// As [`Simulation::new`].
+    pub fn start(&self, seed: Option<u64>) -> Result<Simulation, ModelError> {
+        let seed = seed.or(self.seed).unwrap_or_default();
+        Simulation::new(&match self.flavor {
+            Flavor::Kaas => Setup::Kaas(kaas::command::Setup {
+                seed,
+                ..self.setup.clone()
+            }),
+            Flavor::Kafka => Setup::Kafka(kafka::cluster::Setup {
+                seed,
+                ..self.kafka.clone()
+            }),
+        })
+    }
+}
+
+impl Scenario {
+    /// Applies the step at `index` at the simulation's current time.
+    pub(super) fn apply_step(
+        &self,
+        index: usize,
+        simulation: &mut Simulation,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> AppliedStep {
+        if let Some(touch) = self.touch_command(index, simulation) {
+            let result = match simulation.apply_observed(&touch, observer) {
+                // A broker that is down closes the connection, which changes nothing.
+                Err(ModelError::BrokerDown { .. } | ModelError::UnknownBroker { .. }) => Ok(None),
+                result => result.map(|()| Some(touch)),
+            };
+            return AppliedStep { steps: 2, result };
+        }
+        let step = self.steps.get(index);
+        let result = step.map_or(Ok(None), |step| step.action.apply(simulation, observer));
+        AppliedStep { steps: 1, result }
+    }
+
+    fn touch_command(&self, index: usize, simulation: &Simulation) -> Option<Command> {
+        let cluster = simulation.system().kaas().ok()?;
+        let touch = self
+            .touch_at(index)
+            .filter(|touch| touch.is_first(cluster))?;
+        Some(Command::Kaas(kaas::command::Command::Touch {
+            group: touch.group.to_owned(),
+            broker: Some(touch.broker.to_owned()),
+        }))
+    }
+}
+
+impl Action {
+    /// Applies the action and returns its command. An expectation has none.
+    pub(super) fn apply(
+        &self,
+        simulation: &mut Simulation,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<Option<Command>, ModelError> {
+        let command = match self {
+            Self::Cluster(command) => Command::Kaas(command.clone()),
+            Self::Kafka(command) => Command::Kafka(command.clone()),
+            Self::Client { id, command } => Command::Client {
+                id: id.clone(),
+                command: command.clone(),
+            },
+            Self::NetworkFault(fault) => Command::NetworkFault(fault.clone()),
+            Self::Heal(between) => Command::Heal(between.clone()),
+            Self::Request(request) => {
+                let request = scripted_request(request, simulation)
+                    .map_err(|reason| ModelError::Unsendable { reason })?;
+                Command::Request(Box::new(request))
+            }
+            Self::Expect(_) | Self::Answer(_) | Self::Later(_) => return Ok(None),
+        };
+        simulation.apply_observed(&command, observer)?;
+        Ok(Some(command))
+    }
+}
+
+/// Builds the typed request, with values from earlier responses in place of its references.
+fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedRequest, Message> {
+    let body = resolve(&step.body, Usage::RequestBody, simulation)?;
+    fields::check_resolved(step, &body)?;
+    let mut request = wire::request(&step.rpc, step.version, &body).ok_or_else(|| {
+        Message::new(keys::REQUEST_COMMAND_LATER).with("command", step.rpc.as_str())
+    })?;
+    if let (api::Request::SyncGroup(sync), Some((assignor, join))) = (&mut request, &step.leads) {
+        sync.assignments = leader_assignments(*assignor, join, simulation)?;
+    }
+    Ok(ScriptedRequest {
+        message: handler::Message {
+            broker: Arc::from(step.broker.as_str()),
+            name: step.name.as_deref().map(Arc::from),
+            version: i16::try_from(step.version).unwrap_or(i16::MAX),
+            client_id: Arc::from(step.client_id.as_str()),
+            request,
+            delay_ms: step.request_delay_ms,
+        },
+        group: text_of(&body, "groupId").map(Arc::from),
+        drop_request: step.lose == Some(Lost::Request),
+        drop_response: step.lose == Some(Lost::Answer),
+        response_delay_ms: step.answer_delay_ms,
+    })
+}
+
+/// Runs the assignor on the named JoinGroup's response, as the group leader does.
+fn leader_assignments(
+    assignor: Assignor,
+    join: &str,
+    simulation: &Simulation,
+) -> Result<Vec<(Arc<str>, Bytes)>, Message> {
+    let response = simulation
+        .network()
+        .exchange(join)
+        .and_then(Exchange::response);
+    let Some(Response::JoinGroup(joined)) = response else {
+        return Ok(Vec::new());
+    };
+    leader::assignments(assignor, joined, simulation.cluster().partition_counts()).map_err(
+        |exception| {
+            Message::new(keys::SCENARIO_RUN_LEADER_FAILS).with("exception", exception.as_str())
+        },
+    )
+}

@@ -1,0 +1,225 @@
+//! Applies scenario steps to a simulation one at a time. This is the package's `Cluster`.
+
+use super::query::group_json;
+use crate::base::error::ModelError;
+use crate::base::json::Json;
+use crate::base::messages::{Arg, Message, joined, keys};
+use crate::base::time::Millis;
+use crate::kaas::cluster::Cluster;
+use crate::kafka::cluster as kafka;
+use crate::protocol::event::Event;
+use crate::protocol::handler::Answer;
+use crate::protocol::rules::Verdict;
+use crate::scenario::error::{Path, ScenarioError};
+use crate::scenario::step::Action;
+use crate::scenario::value::{
+    array, brief, for_javascript, member, members, number, object, string, string_or_null, truth,
+};
+use crate::scenario::{StepParser, command_from_json, parse_head, read_json, wire};
+use crate::sim::{Simulation, System};
+
+/// A [`Simulation`] with input and output in the JSON of the scenario format.
+#[derive(Clone, Debug)]
+pub struct Live {
+    parser: StepParser,
+    simulation: Simulation,
+}
+
+/// Why a head or a step was rejected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LiveError {
+    /// The text breaks a rule of the format.
+    Form(ScenarioError),
+    /// The simulation rejects it.
+    Model(ModelError),
+}
+
+impl Live {
+    /// Starts a cluster from a scenario head in which every field is optional.
+    ///
+    /// # Errors
+    /// Every problem found, each with its JSON path, line and column.
+    pub fn new(head: &str) -> Result<Self, LiveError> {
+        let head = parse_head(head)?;
+        Ok(Self {
+            parser: StepParser::new(&head),
+            simulation: head.start(None)?,
+        })
+    }
+
+    /// Applies a `cluster` or `request` step now. kaas also accepts `touch`, `read` and `sweep`.
+    ///
+    /// # Errors
+    /// The step is invalid or the simulation rejects it. The state is then unchanged.
+    pub fn apply(&mut self, step: &str) -> Result<(), LiveError> {
+        let source = read_json(step)?;
+        let action = self.parse(&source)?;
+        action
+            .apply(&mut self.simulation, None)
+            .map_err(|error| match error {
+                ModelError::Unsendable { reason } => invalid(&Path::Root, &source, reason),
+                error => error.into(),
+            })?;
+        if let Action::Request(request) = &action {
+            self.parser.remember(request);
+        } else {
+            let cluster = self.simulation.cluster();
+            let topics = cluster.partition_counts().iter();
+            self.parser.add_brokers(cluster.all_brokers());
+            self.parser
+                .set_topics(topics.map(|(topic, count)| (topic, *count)));
+        }
+        Ok(())
+    }
+
+    fn parse(&self, source: &Json) -> Result<Action, LiveError> {
+        if self.kaas().is_some() && member(source, "request").is_none() {
+            return Ok(Action::Cluster(command_from_json(source)?));
+        }
+        for field in ["at", "response", "pending"] {
+            if let Some(value) = member(source, field) {
+                let message = Message::new(keys::REQUEST_STEP_FIELD).with("field", field);
+                return Err(invalid(&Path::Root.key(field), value, message));
+            }
+        }
+        match self.parser.parse(source)? {
+            action @ (Action::Request(_) | Action::Kafka(_)) => Ok(action),
+            _ => {
+                let message =
+                    Message::new(keys::REQUEST_COMMAND_LATER).with("command", brief(source));
+                Err(invalid(&Path::Root, source, message))
+            }
+        }
+    }
+
+    /// Runs everything that is due up to and including `time`.
+    ///
+    /// # Errors
+    /// As [`Simulation::advance_to`].
+    pub fn advance_to(&mut self, time: Millis) -> Result<(), LiveError> {
+        Ok(self.simulation.advance_to(time)?)
+    }
+
+    /// Takes the events since the last call, in order.
+    pub fn take_events(&mut self) -> Vec<Event> {
+        self.simulation.drain_events()
+    }
+
+    /// Takes the responses since the last call, in order, as JSON:
+    /// `[{request, at, response, rule, source, verdict, inputs}]`.
+    pub fn take_answers(&mut self) -> String {
+        let responses = self.simulation.drain_responses();
+        array(
+            responses
+                .iter()
+                .map(|response| self.response_json(response)),
+        )
+        .to_text()
+    }
+
+    fn response_json(&self, answer: &Answer) -> Json {
+        let sent = self.simulation.network().request(answer.request);
+        let name = sent.and_then(|sent| sent.name.as_deref());
+        let version = sent.map_or(u64::MAX, |sent| sent.version.unsigned_abs().into());
+        let response = wire::response(&answer.response, version, false);
+        let inputs = answer.inputs.0.iter().map(|(name, value)| {
+            let value = match value {
+                Arg::Text(text) => string(&**text),
+                Arg::Count(count) => number(count),
+                Arg::Sentences(sentences) => string(joined(sentences, Message::text)),
+            };
+            (*name, value)
+        });
+        object([
+            (
+                "request",
+                name.map_or_else(|| string(answer.request.to_string()), string),
+            ),
+            ("at", number(answer.at)),
+            ("response", for_javascript(&response)),
+            ("rule", string(answer.rule.id)),
+            ("source", string(answer.rule.source)),
+            (
+                "verdict",
+                string_or_null(answer.rule.verdict.map(Verdict::as_str)),
+            ),
+            ("inputs", object(inputs)),
+        ])
+    }
+
+    /// The cluster, if the system is kaas.
+    #[must_use]
+    pub fn kaas(&self) -> Option<&Cluster> {
+        self.simulation
+            .system()
+            .kaas()
+            .ok()
+            .map(|cluster| &**cluster)
+    }
+
+    /// The state of a Kafka cluster as JSON, `{at, brokers, groups, next}`; `null` for kaas.
+    #[must_use]
+    pub fn state(&self) -> String {
+        match self.simulation.system() {
+            System::Kafka(cluster) => kafka_state(cluster).to_text(),
+            System::Kaas(_) => "null".to_owned(),
+        }
+    }
+}
+
+fn kafka_state(cluster: &kafka::Cluster) -> Json {
+    let live: Vec<_> = cluster.live().collect();
+    let brokers = cluster.broker_ids().map(|id| {
+        let is_up = truth(live.contains(&id));
+        object([("id", string(&**id)), ("up", is_up)])
+    });
+    let groups = cluster.group_ids().into_iter().map(|id| {
+        let coordinator = cluster.leader(&id);
+        let own = cluster.group(&id, None).map(|group| group_json(&group));
+        let place = [
+            ("id".to_owned(), string(&*id)),
+            (
+                "coordinator".to_owned(),
+                string_or_null(coordinator.map(|id| &**id)),
+            ),
+            ("partition".to_owned(), number(cluster.partition(&id))),
+        ];
+        let own = own.as_ref().map(members).unwrap_or_default().iter();
+        object(
+            place
+                .into_iter()
+                .chain(own.map(|field| (field.key.clone(), field.value.clone()))),
+        )
+    });
+    let next = cluster.deadlines().map(|due| {
+        object([
+            ("at", number(due.at)),
+            ("broker", string(&*due.broker)),
+            ("what", string(due.what)),
+            ("group", string_or_null(due.group.as_deref())),
+            ("member", string_or_null(due.member.as_deref())),
+        ])
+    });
+    object([
+        ("at", number(cluster.now())),
+        ("brokers", array(brokers)),
+        ("groups", array(groups)),
+        ("next", array(next)),
+    ])
+}
+
+fn invalid(path: &Path<'_>, value: &Json, message: Message) -> LiveError {
+    ScenarioError::of(path.problem(value, message)).into()
+}
+
+impl From<ScenarioError> for LiveError {
+    fn from(error: ScenarioError) -> Self {
+        Self::Form(error)
+    }
+}
+
+impl From<ModelError> for LiveError {
+    fn from(error: ModelError) -> Self {
+        Self::Model(error)
+    }
+}

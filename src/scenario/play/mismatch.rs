@@ -1,0 +1,120 @@
+//! Compares an observed value with an expectation. See docs/SCENARIO.md, Matching.
+
+use super::query::Observed;
+use crate::base::json::{Json, Kind};
+use crate::scenario::fields::looks_like_matcher;
+use crate::scenario::pattern::{Difference, differences};
+use crate::scenario::step::{Expectation, Moment, StateQuery};
+use crate::scenario::value::{array, is_object, list, member, object};
+
+/// What is not as expected, and the value looked at.
+pub(super) struct Mismatch {
+    pub(super) differences: Vec<Difference>,
+    pub(super) actual: Json,
+}
+
+impl Mismatch {
+    pub(super) fn whole(expected: Json, actual: Json) -> Self {
+        Self::at("$", expected, actual)
+    }
+
+    pub(super) fn at(path: &str, expected: Json, actual: Json) -> Self {
+        let difference = Difference {
+            path: path.to_owned(),
+            expected,
+            got: actual.clone(),
+        };
+        Self {
+            differences: vec![difference],
+            actual,
+        }
+    }
+}
+
+pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mismatch> {
+    let (pattern, actual) = (
+        &with_exact_maps(&expectation.look, &expectation.pattern),
+        observed.value(),
+    );
+    let is_split = matches!(observed, Observed::Split(_));
+    let whole = |expected: Json| {
+        vec![Difference {
+            path: "$".to_owned(),
+            expected,
+            got: actual.clone(),
+        }]
+    };
+    let differences = match (&expectation.look, expectation.moment) {
+        (StateQuery::Log { .. }, _) => log_differences(pattern, actual),
+        // Brokers that disagree give no answer, so nothing is matched.
+        (_, Moment::Never(_)) if is_split => Vec::new(),
+        (_, Moment::Never(_))
+            if differences(pattern, actual, is_exact(&expectation.look)).is_empty() =>
+        {
+            whole(object([("$not", pattern.clone())]))
+        }
+        (_, Moment::Never(_)) => Vec::new(),
+        _ if is_split => whole(pattern.clone()),
+        (query, _) => differences(pattern, actual, is_exact(query)),
+    };
+    (!differences.is_empty()).then(|| Mismatch {
+        differences,
+        actual: actual.clone(),
+    })
+}
+
+/// Some maps are complete: they have no key beyond those named.
+fn with_exact_maps(query: &StateQuery, pattern: &Json) -> Json {
+    let mut pattern = pattern.clone();
+    let maps: &[&str] = match query {
+        StateQuery::Group { .. } => &["offsets", "pendingOffsets"],
+        StateQuery::Client { .. } => &["assignment"],
+        _ => &[],
+    };
+    if let Kind::Object(fields) = &mut pattern.kind {
+        for field in fields {
+            let is_map = is_object(&field.value) && !looks_like_matcher(&field.value);
+            if is_map && maps.contains(&field.key.as_str()) {
+                field.value = object([("$exactly", field.value.clone())]);
+            }
+        }
+    }
+    pattern
+}
+
+const fn is_exact(query: &StateQuery) -> bool {
+    matches!(query, StateQuery::File { exact: true, .. })
+}
+
+fn log_differences(pattern: &Json, actual: &Json) -> Vec<Difference> {
+    let lines = list(actual).unwrap_or_default();
+    let each = |key: &str| {
+        member(pattern, key)
+            .and_then(list)
+            .unwrap_or_default()
+            .iter()
+    };
+    let missing = each("contains").filter(|wanted| {
+        !lines
+            .iter()
+            .any(|line| differences(wanted, line, false).is_empty())
+    });
+    let missing = missing.map(|wanted| Difference {
+        path: "$".to_owned(),
+        expected: object([("$contains", wanted.clone())]),
+        got: actual.clone(),
+    });
+    let present = each("absent").filter_map(|unwanted| {
+        let found: Vec<_> = lines
+            .iter()
+            .filter(|line| differences(unwanted, line, false).is_empty())
+            .cloned()
+            .collect();
+        (!found.is_empty()).then(|| Difference {
+            path: "$".to_owned(),
+            expected: object([("$not", object([("$contains", unwanted.clone())]))]),
+            got: array(found),
+        })
+    });
+    missing.chain(present).collect()
+}

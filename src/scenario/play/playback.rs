@@ -1,0 +1,368 @@
+//! A scenario as a [`History`] of frames, to inspect any point of it and to branch from there.
+
+use std::collections::BTreeMap;
+use std::mem;
+use std::sync::Arc;
+
+use crate::base::cast::{u32_of, u64_of, usize_of};
+use crate::base::error::ModelError;
+use crate::base::limits::{EVENTS_MAX, within};
+use crate::base::messages::Message;
+use crate::base::time::Millis;
+use crate::client::Impact;
+use crate::protocol::api::ErrorCode;
+use crate::protocol::event::{Cause, Event, EventKind};
+use crate::scenario::Scenario;
+use crate::scenario::step::Action;
+use crate::sim::{Command, History, Replay, Simulation, Snapshot};
+
+/// How long to keep running after the last step, so that its consequences show.
+pub const PLAYED_ON_MS: Millis = 60_000;
+
+/// A scenario that has run up to a virtual time, divided into frames.
+///
+/// Expectations are skipped, and successful heartbeats are left out of the events. A position is a
+/// number of frames from the start.
+///
+/// ```
+/// use orrery::scenario::{self, Film};
+///
+/// let story = scenario::parse(r#"{"scenario":1,"name":"s","title":"s","flavor":"kafka",
+///     "steps":[{"client":"start","id":"c1","group":"g"}]}"#)?;
+/// let film = Film::new(story, 10_000)?;
+/// let last = film.picture(film.len());
+/// assert_eq!(last.clients.first().map(|client| client.reads.len()), Some(4));
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
+#[derive(Clone, Debug)]
+pub struct Film {
+    scenario: Arc<Scenario>,
+    history: History<Frame>,
+    events: Vec<Event>,
+    next_step: usize,
+    /// Deadlines run since the last frame.
+    deadlines: u64,
+    rejected: Vec<(u32, Message)>,
+}
+
+/// One step or deadline, with everything that it causes without delay.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Frame {
+    /// The virtual time.
+    pub at: Millis,
+    /// The index of the scenario step. `None` for a deadline.
+    pub step: Option<u32>,
+    /// Deadlines run since the previous frame, including those without events.
+    deadlines: u64,
+    command: Option<Arc<Command>>,
+    /// The index of the first step after this frame.
+    next_step: usize,
+    /// The number of events up to the end of this frame.
+    events: u32,
+}
+
+impl Replay for Frame {
+    fn replay(&self, simulation: &mut Simulation) -> Result<(), ModelError> {
+        for _ in 0..self.deadlines {
+            simulation.step(self.at)?;
+            simulation.drain_events();
+        }
+        if self.step.is_some() {
+            simulation.advance_to(self.at)?;
+        }
+        self.command
+            .as_ref()
+            .map_or(Ok(()), |command| simulation.apply(command))
+    }
+}
+
+/// How far one goes at a time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Stride {
+    /// To the next thing that happens.
+    #[default]
+    Frame,
+    /// To the next answer that a client gets.
+    Request,
+    /// To the next time that runs out.
+    Timer,
+    /// To the next change of a group's state.
+    State,
+    /// To the end of the next rebalance.
+    Rebalance,
+}
+
+/// Where two films part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Parting<'f> {
+    /// Frames that are the same.
+    pub frames: u32,
+    /// What happens next in the first one, if anything.
+    pub one: Option<&'f Event>,
+    /// What happens next in the other one, if anything.
+    pub other: Option<&'f Event>,
+}
+
+impl Film {
+    /// Runs a scenario up to `end`, with the file's seed.
+    ///
+    /// # Errors
+    /// The cluster cannot start, or the run exceeds a limit.
+    pub fn new(scenario: Scenario, end: Millis) -> Result<Self, ModelError> {
+        let mut playback = Self::start(scenario)?;
+        playback.go_on(end, u64::MAX)?;
+        Ok(playback)
+    }
+
+    /// Starts the scenario's cluster without running anything.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn start(scenario: Scenario) -> Result<Self, ModelError> {
+        Ok(Self {
+            history: History::new(scenario.head.start(None)?),
+            scenario: Arc::new(scenario),
+            events: Vec::new(),
+            next_step: 0,
+            deadlines: 0,
+            rejected: Vec::new(),
+        })
+    }
+
+    /// Continues towards `end` for at most `budget` steps and deadlines, so that a caller can show
+    /// progress. Returns whether it reached `end`.
+    ///
+    /// # Errors
+    /// The run exceeds a limit, such as [`EVENTS_MAX`].
+    pub fn go_on(&mut self, end: Millis, budget: u64) -> Result<bool, ModelError> {
+        for _ in 0..budget {
+            let simulation = self.history.head_mut();
+            let index = self.next_step;
+            let step = self.scenario.steps.get(index).filter(|step| step.at <= end);
+            let time = step.map_or(end, |step| step.at);
+            if simulation.step(time)? {
+                self.deadlines += 1;
+                self.end_frame(None, None)?;
+                continue;
+            }
+            simulation.advance_to(time.max(simulation.now()))?;
+            let Some(step) = step else {
+                return Ok(true);
+            };
+            let applied = self.scenario.apply_step(index, simulation, None);
+            self.next_step += applied.steps;
+            let command = applied.result.unwrap_or_else(|error| {
+                self.rejected.push((u32_of(index), error.message()));
+                None
+            });
+            if !matches!(step.action, Action::Expect(_) | Action::Answer(_)) {
+                self.end_frame(Some(u32_of(index)), command)?;
+            }
+        }
+        Ok(false)
+    }
+
+    /// Collects the new events into a frame. A deadline without events joins the next frame.
+    fn end_frame(&mut self, step: Option<u32>, command: Option<Command>) -> Result<(), ModelError> {
+        let simulation = self.history.head_mut();
+        simulation.drain_responses();
+        let mut events = simulation.drain_events();
+        events.retain(|event| !is_successful_heartbeat(event));
+        if step.is_none() && events.is_empty() {
+            return Ok(());
+        }
+        self.events.extend(events);
+        let frame = Frame {
+            at: simulation.now(),
+            step,
+            deadlines: mem::take(&mut self.deadlines),
+            command: command.map(Arc::new),
+            next_step: self.next_step,
+            events: u32_of(self.events.len()),
+        };
+        let cost = frame.deadlines + u64::from(step.is_some());
+        self.history.commit(frame, cost);
+        within("events", u64_of(self.events.len()), EVENTS_MAX)
+    }
+
+    /// Starts an edited scenario from the frames that it shares with this one.
+    /// [`Film::go_on`] runs the rest.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn retold(&self, scenario: Scenario) -> Result<Self, ModelError> {
+        if scenario.head != self.scenario.head {
+            return Self::start(scenario);
+        }
+        let steps = self.scenario.steps.iter().zip(&scenario.steps);
+        let same = steps.take_while(|(old, new)| old == new).count();
+        let differing = [&*self.scenario, &scenario].map(|version| version.steps.get(same));
+        let diverges_at = differing.iter().flatten().map(|step| step.at).min();
+        let shared = self
+            .frames()
+            .partition_point(|frame| diverges_at.is_none_or(|at| frame.at < at));
+        let history = self.history.branch(shared);
+        let next_step = history.entries().last().map_or(0, |frame| frame.next_step);
+        let events = self.events.iter().take(self.events_before(u32_of(shared)));
+        let rejected = self
+            .rejected
+            .iter()
+            .filter(|(step, _)| usize_of(*step) < next_step);
+        Ok(Self {
+            scenario: Arc::new(scenario),
+            history,
+            events: events.cloned().collect(),
+            next_step,
+            deadlines: 0,
+            rejected: rejected.cloned().collect(),
+        })
+    }
+
+    /// The story.
+    #[must_use]
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// Virtual time in ms up to which it is played.
+    #[must_use]
+    pub fn end(&self) -> Millis {
+        self.history.head().now()
+    }
+
+    /// Virtual time in ms after so many frames.
+    #[must_use]
+    pub fn time(&self, frames: u32) -> Millis {
+        match frames.checked_sub(1) {
+            _ if frames >= self.len() => self.end(),
+            Some(last) => self
+                .frames()
+                .get(usize_of(last))
+                .map_or(0, |frame| frame.at),
+            None => 0,
+        }
+    }
+
+    /// Number of frames.
+    #[must_use]
+    pub fn len(&self) -> u32 {
+        u32_of(self.frames().len())
+    }
+
+    /// Whether nothing happens in it.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.frames().is_empty()
+    }
+
+    /// All frames.
+    #[must_use]
+    pub fn frames(&self) -> &[Frame] {
+        self.history.entries()
+    }
+
+    /// Everything that happens, in order.
+    #[must_use]
+    pub fn events(&self) -> &[Event] {
+        &self.events
+    }
+
+    /// What happens in a frame, from 0.
+    #[must_use]
+    pub fn events_of(&self, frame: u32) -> &[Event] {
+        let range = self.events_before(frame)..self.events_before(frame.saturating_add(1));
+        self.events.get(range).unwrap_or_default()
+    }
+
+    /// How many events there are in so many frames.
+    #[must_use]
+    pub fn events_before(&self, frames: u32) -> usize {
+        let last = frames.min(self.len()).checked_sub(1);
+        let last = last.and_then(|last| self.frames().get(usize_of(last)));
+        last.map_or(0, |frame| usize_of(frame.events))
+    }
+
+    /// How many frames there are up to the end of a ms.
+    #[must_use]
+    pub fn frames_by(&self, at: Millis) -> u32 {
+        u32_of(self.frames().partition_point(|frame| frame.at <= at))
+    }
+
+    /// Steps that the model could not carry out: number in the scenario, and the reason.
+    #[must_use]
+    pub fn impossible(&self) -> &[(u32, Message)] {
+        &self.rejected
+    }
+
+    /// The state at a position, at most at the end.
+    #[must_use]
+    pub fn picture(&self, frames: u32) -> Snapshot {
+        self.history.state_at(usize_of(frames)).snapshot()
+    }
+
+    /// The impact on each group's consumers up to a position.
+    #[must_use]
+    pub fn bills(&self, frames: u32) -> BTreeMap<Arc<str>, Impact> {
+        self.history.state_at(usize_of(frames)).impact()
+    }
+
+    /// The number of frames after the next thing of this kind, or the last.
+    #[must_use]
+    pub fn next(&self, frames: u32, stride: Stride) -> u32 {
+        let mut later = frames..self.len();
+        let found = later.find(|frame| self.shows(*frame, stride));
+        found.map_or_else(|| self.len(), |frame| frame + 1)
+    }
+
+    /// The number of frames after the thing of this kind before, or none.
+    #[must_use]
+    pub fn previous(&self, frames: u32, stride: Stride) -> u32 {
+        let mut earlier = (0..frames.saturating_sub(1)).rev();
+        let found = earlier.find(|frame| self.shows(*frame, stride));
+        found.map_or(0, |frame| frame + 1)
+    }
+
+    fn shows(&self, frame: u32, stride: Stride) -> bool {
+        let mut events = self.events_of(frame).iter();
+        match stride {
+            Stride::Frame => true,
+            Stride::Request => events.any(|event| matches!(event.what, EventKind::Answered { .. })),
+            Stride::Timer => events.any(|event| matches!(event.because, Cause::Timer { .. })),
+            Stride::State => {
+                events.any(|event| matches!(event.what, EventKind::StateChanged { .. }))
+            }
+            Stride::Rebalance => events
+                .any(|event| matches!(event.what, EventKind::StateChanged { to: "Stable", .. })),
+        }
+    }
+
+    /// Where this film and another one part; `None`: both show the same.
+    #[must_use]
+    pub fn parts_from<'f>(&'f self, other: &'f Self) -> Option<Parting<'f>> {
+        let both = || self.events.iter().zip(&other.events);
+        let same = both().take_while(|(one, other)| one == other).count();
+        let [one, other] = [self, other].map(|film| film.events.get(same));
+        one.or(other)?;
+        let events = u32_of(same);
+        Some(Parting {
+            frames: u32_of(
+                self.frames()
+                    .partition_point(|frame| frame.events <= events),
+            ),
+            one,
+            other,
+        })
+    }
+}
+
+/// Thousands of consumers send little else, so these events are not kept.
+fn is_successful_heartbeat(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Answered {
+            api: "Heartbeat",
+            error: ErrorCode::None,
+            ..
+        }
+    )
+}

@@ -1,0 +1,123 @@
+//! Replaces references such as `$join.memberId` with values from responses and clients.
+
+use super::query::client_facts;
+use crate::base::json::{Json, Kind, Member};
+use crate::base::messages::{Message, keys};
+use crate::scenario::pattern::{escaped, literal};
+use crate::scenario::schema::{Part, path_parts, reference};
+use crate::scenario::value::{list, member};
+use crate::scenario::wire::{self, BYTES};
+use crate::sim::{Exchange, Simulation};
+
+/// What a resolved value is used for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Usage {
+    /// Strings come out as plain text.
+    RequestBody,
+    /// A leading `$` stays escaped.
+    Pattern,
+}
+
+/// Copies `value` with its references replaced. Fails on a reference that has no value yet.
+pub(super) fn resolve(
+    value: &Json,
+    usage: Usage,
+    simulation: &Simulation,
+) -> Result<Json, Message> {
+    let kind = match &value.kind {
+        Kind::String(text) => match reference(text) {
+            Some((name, path)) => {
+                let found = look_up(name, path, simulation).ok_or_else(|| {
+                    Message::new(keys::SCENARIO_RUN_UNRESOLVED).with("reference", text.as_str())
+                })?;
+                return Ok(match usage {
+                    Usage::RequestBody => found,
+                    Usage::Pattern => escaped(&found),
+                });
+            }
+            None if usage == Usage::RequestBody => Kind::String(literal(text).to_owned()),
+            None => Kind::String(text.clone()),
+        },
+        Kind::Array(items) => {
+            let items = items.iter().map(|item| resolve(item, usage, simulation));
+            Kind::Array(items.collect::<Result<_, _>>()?)
+        }
+        Kind::Object(fields) => {
+            let fields = fields.iter().map(|field| {
+                let is_bytes =
+                    usage == Usage::Pattern && BYTES.iter().any(|(name, _)| *name == field.key);
+                let value = if is_bytes {
+                    canonical_bytes(&field.value)
+                } else {
+                    resolve(&field.value, usage, simulation)?
+                };
+                Ok(Member {
+                    key: field.key.clone(),
+                    at: field.at,
+                    value,
+                })
+            });
+            Kind::Object(fields.collect::<Result<_, Message>>()?)
+        }
+        other => other.clone(),
+    };
+    Ok(Json { kind, at: value.at })
+}
+
+fn look_up(name: &str, path: &str, simulation: &Simulation) -> Option<Json> {
+    match simulation.clients().get(name) {
+        Some(client) => value_at(&client_facts(client), path).cloned(),
+        None => value_at(simulation.network().exchange(name)?.json()?, path).cloned(),
+    }
+}
+
+impl Exchange {
+    /// The response with the fields of the request's API version.
+    pub(super) fn json(&self) -> Option<&Json> {
+        let response = self.response()?;
+        let version = self.version.unsigned_abs().into();
+        Some(
+            self.rendered
+                .get_or_init(|| wire::response(response, version, false)),
+        )
+    }
+
+    /// The response, with consumer protocol bytes decoded if the pattern names the decoded fields.
+    pub(super) fn json_for(&self, pattern: &Json) -> Option<Json> {
+        let version = self.version.unsigned_abs().into();
+        Some(wire::response(
+            self.response()?,
+            version,
+            needs_decoding(pattern),
+        ))
+    }
+}
+
+/// Bytes can be written as text or as base64. Returns the form that responses use.
+fn canonical_bytes(value: &Json) -> Json {
+    match &value.kind {
+        Kind::String(text) if text != "?" && reference(text).is_none() => {
+            escaped(&wire::bytes(&wire::bytes_of(literal(text))))
+        }
+        _ => value.clone(),
+    }
+}
+
+fn needs_decoding(pattern: &Json) -> bool {
+    match &pattern.kind {
+        Kind::Array(items) => items.iter().any(needs_decoding),
+        Kind::Object(fields) => fields.iter().any(|field| {
+            BYTES.iter().any(|(_, decoded)| *decoded == field.key) || needs_decoding(&field.value)
+        }),
+        _ => false,
+    }
+}
+
+fn value_at<'j>(answer: &'j Json, path: &str) -> Option<&'j Json> {
+    path_parts(path)?
+        .into_iter()
+        .try_fold(answer, |value, part| match part {
+            Part::Field(name) => member(value, name),
+            Part::Element(digits) => list(value)?.get(digits.parse::<usize>().ok()?),
+        })
+}

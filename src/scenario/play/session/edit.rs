@@ -1,0 +1,159 @@
+//! The edits that a user can make, and the commands that each one expands to.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::base::error::ModelError;
+use crate::base::time::Millis;
+use crate::kaas::assignment::Health;
+use crate::kaas::cluster::{Cluster, offsets_path};
+use crate::kaas::command::Command;
+use crate::scenario;
+use crate::sim::{self, Simulation};
+
+/// What a person does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Edit {
+    /// One command as it is.
+    Command {
+        /// The command.
+        command: Command,
+    },
+    /// Instant mode: a broker's health changes, the controller recomputes, all read and sweep.
+    SetHealth {
+        /// The broker.
+        broker: String,
+        /// Its health from now on.
+        health: Health,
+    },
+    /// Registers and starts a broker, then recomputes.
+    AddBroker {
+        /// Its id.
+        broker: String,
+    },
+    /// Stops and deregisters a broker, then recomputes.
+    RemoveBroker {
+        /// Its id.
+        broker: String,
+    },
+    /// Groups join for the first time, each at its coordinator.
+    Touch {
+        /// The groups.
+        groups: Vec<String>,
+    },
+    /// Groups that nobody has joined yet: each gets an empty offsets file.
+    AddQuiet {
+        /// The groups.
+        groups: Vec<String>,
+    },
+    /// Lets virtual time pass.
+    Advance {
+        /// How long, in ms.
+        ms: Millis,
+    },
+    /// A client sends a request to a broker.
+    Request {
+        /// The request.
+        request: Arc<scenario::Step>,
+    },
+}
+
+impl Edit {
+    /// Applies the edit and returns the cluster commands that it expanded to.
+    pub(super) fn apply(&self, simulation: &mut Simulation) -> Result<Vec<Command>, ModelError> {
+        if let Self::Advance { ms } = self {
+            simulation.advance_to(simulation.now().saturating_add(*ms))?;
+        }
+        if let Self::Request { request } = self {
+            request.action.apply(simulation, None)?;
+        }
+        let mut commands = commands_of(simulation.system().kaas()?, self)?;
+        for command in &commands {
+            simulation.apply(&sim::Command::Kaas(command.clone()))?;
+        }
+        let brokers_changed = matches!(
+            self,
+            Self::SetHealth { .. } | Self::AddBroker { .. } | Self::RemoveBroker { .. }
+        );
+        if brokers_changed && let Some(command) = refresh(simulation.system().kaas()?) {
+            simulation.apply(&sim::Command::Kaas(command.clone()))?;
+            commands.push(command);
+        }
+        Ok(commands)
+    }
+}
+
+fn commands_of(cluster: &Cluster, edit: &Edit) -> Result<Vec<Command>, ModelError> {
+    Ok(match edit {
+        Edit::Command { command } => vec![command.clone()],
+        Edit::SetHealth { broker, health } => health_commands(cluster, broker, *health),
+        Edit::AddBroker { broker } => vec![Command::Add {
+            broker: broker.clone(),
+        }],
+        Edit::RemoveBroker { broker } => vec![Command::Remove {
+            broker: broker.clone(),
+        }],
+        Edit::Touch { groups } => groups
+            .iter()
+            .map(|group| Command::Touch {
+                group: group.clone(),
+                broker: None,
+            })
+            .collect(),
+        Edit::AddQuiet { groups } => quiet_commands(cluster, groups)?,
+        Edit::Advance { .. } | Edit::Request { .. } => Vec::new(),
+    })
+}
+
+/// Empty offsets files for the groups that have none.
+fn quiet_commands(cluster: &Cluster, groups: &[String]) -> Result<Vec<Command>, ModelError> {
+    let mut commands = Vec::new();
+    let mut observed = BTreeSet::new();
+    for group in groups {
+        let path = offsets_path(group).ok_or_else(|| ModelError::NoFileName {
+            group: group.clone(),
+        })?;
+        if cluster.file_text(&path).is_none() && observed.insert(group) {
+            let text = "{\"offsets\":{}}".to_owned();
+            commands.push(Command::PutFile { path, text });
+        }
+    }
+    Ok(commands)
+}
+
+/// Commands that give a broker this health. An unknown broker is left for the cluster to refuse,
+/// and one that was deregistered can be started again.
+#[must_use]
+pub fn health_commands(cluster: &Cluster, broker: &str, health: Health) -> Vec<Command> {
+    let broker = broker.to_owned();
+    let restart = Command::Restart {
+        broker: broker.clone(),
+    };
+    match (health, cluster.process(&broker)) {
+        (Health::Alive, Some((true, false))) | (Health::Dead, Some((false, _))) => Vec::new(),
+        // A drain cannot be taken back: the broker exits and a fresh process returns.
+        (Health::Alive, _) => vec![restart],
+        (Health::Draining, Some((true, _))) => vec![Command::Drain { broker }],
+        (Health::Draining, _) => vec![restart, Command::Drain { broker }],
+        (Health::Dead, _) => vec![Command::Kill { broker }],
+    }
+}
+
+/// What makes the cluster take notice: the controller recomputes and all read. A controller that
+/// drains stays in office; only if it is down does the lease move, to the lowest broker that does
+/// not drain, whose first act is to recompute. Nobody runs: nothing happens.
+pub(crate) fn refresh(cluster: &Cluster) -> Option<Command> {
+    let (holder, _) = cluster.lease();
+    let process = |id: &str| cluster.process(id);
+    if holder.is_some_and(|id| process(&id).is_some_and(|(up, _)| up)) {
+        return Some(Command::Recompute { apply: None });
+    }
+    let live = cluster.live();
+    let stays = live.iter().find(|id| process(id) == Some((true, false)));
+    stays
+        .or_else(|| live.first())
+        .map(|to| Command::MoveController {
+            to: to.to_string(),
+            apply: None,
+        })
+}

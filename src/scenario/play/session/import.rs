@@ -1,0 +1,73 @@
+//! Turns the steps of a scenario into edits.
+
+use std::ops::Range;
+
+use super::{Edit, Session, posted};
+use crate::base::error::ModelError;
+use crate::kaas::cluster::Cluster;
+use crate::scenario::{Action, Scenario, Touch};
+
+impl Session {
+    /// Applies a range of steps as edits. Consecutive touches become one edit, and expectations
+    /// are skipped. Returns the number of other steps that have no edit, such as network faults.
+    ///
+    /// # Errors
+    /// The simulation rejects a step. The edits before it stay.
+    pub fn import(
+        &mut self,
+        scenario: &Scenario,
+        mut steps: Range<usize>,
+    ) -> Result<usize, ModelError> {
+        let mut left_out = 0;
+        while let Some(step) = scenario
+            .steps
+            .get(steps.start)
+            .filter(|_| !steps.is_empty())
+        {
+            let groups = self.touched_groups(scenario, steps.clone());
+            if !groups.is_empty() {
+                steps.start += 2 * groups.len();
+                self.push(Edit::Touch { groups })?;
+                continue;
+            }
+            steps.start += 1;
+            let edit = match &step.action {
+                Action::Expect(_) | Action::Answer(_) => continue,
+                Action::Cluster(command) => Some(Edit::Command {
+                    command: command.clone(),
+                }),
+                _ => posted(step),
+            };
+            let Some(edit) = edit else {
+                left_out += 1;
+                continue;
+            };
+            let ms = step.at.saturating_sub(self.cluster().now());
+            if ms > 0 {
+                self.push(Edit::Advance { ms })?;
+            }
+            self.push(edit)?;
+        }
+        Ok(left_out)
+    }
+
+    /// The groups of the touches at the start of the range. A touch takes two steps.
+    fn touched_groups(&self, scenario: &Scenario, steps: Range<usize>) -> Vec<String> {
+        let cluster = self.cluster();
+        steps
+            .step_by(2)
+            .map_while(|index| scenario.touch_at(index))
+            .take_while(|touch| touch.is_first(cluster) && goes_to_coordinator(touch, cluster))
+            .map(|touch| touch.group.to_owned())
+            .collect()
+    }
+}
+
+/// Whether FindCoordinator would lead a client to the broker that the touch names.
+fn goes_to_coordinator(touch: &Touch<'_>, cluster: &Cluster) -> bool {
+    let lowest = cluster.live().into_iter().next();
+    let named = cluster.owner(touch.group, lowest.as_deref()).broker;
+    named
+        .or(lowest)
+        .is_some_and(|broker| *broker == *touch.broker)
+}

@@ -1,0 +1,264 @@
+
+use super::*;
+use crate::kaas::assignment::Health;
+use crate::kaas::cluster::offsets_path;
+use crate::kaas::command::{Apply, ApplyWord};
+
+#[test]
+fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    session
+        .push(Edit::Touch {
+            groups: vec!["search".to_owned()],
+        })
+        .unwrap();
+    let before = session.trace();
+    let edit = Edit::SetHealth {
+        broker: "kaas-1".to_owned(),
+        health: Health::Dead,
+    };
+    session.push(edit.clone()).unwrap();
+    assert_eq!(
+        session.trace(),
+        [
+            "t=0 kaas-1 GroupCreated search because=join rule=lazy-creation",
+            "t=0 kaas-1 BrokerStopped because=command rule=outside",
+            "t=0 kaas-0 Recomputed v2 because=command rule=report",
+            "t=0 FileWritten assignment.json because=recompute:v2 rule=outside",
+            "t=0 kaas-0 AssignmentApplied v2 epoch=1 because=file-read rule=acceptance",
+            "t=0 kaas-2 AssignmentApplied v2 epoch=1 because=file-read rule=acceptance",
+        ]
+    );
+    let moved: Vec<_> = session
+        .moved()
+        .into_iter()
+        .map(|m| {
+            (
+                m.group_id.to_string(),
+                m.from.clone(),
+                m.to.clone(),
+                m.reason.text(),
+            )
+        })
+        .collect();
+    assert_eq!(
+        moved,
+        [(
+            "search".to_owned(),
+            Some("kaas-1".into()),
+            Some("kaas-2".into()),
+            "kaas-1 in slot 1 is dead: the hash falls to alive[1 mod 2].".to_owned()
+        )]
+    );
+    let turnover = session.turnover();
+    assert_eq!(turnover.moved, 1);
+    let brokers: Vec<_> = turnover
+        .brokers
+        .into_iter()
+        .map(|own| (own.broker.to_string(), own.gained, own.lost))
+        .collect();
+    let balance = [("kaas-2", 1, 0), ("kaas-1", 0, 1)];
+    assert_eq!(
+        brokers,
+        balance.map(|(id, gained, lost)| (id.to_owned(), gained, lost))
+    );
+    assert!(session.undo());
+    assert_eq!(session.trace(), before);
+    assert!(session.redo());
+    assert!(!session.redo());
+}
+
+#[test]
+fn groups_change_hands_when_brokers_take_up_a_version_and_come_from_where_clients_were_sent() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    let mut moved = |command: Command| {
+        session.push(Edit::Command { command }).unwrap();
+        let moves = session.moved().into_iter();
+        let moves = moves.map(|own| format!("{:?} {:?}", own.from, own.to));
+        let moves: Vec<String> = moves.collect();
+        assert_eq!(usize_of(session.turnover().moved), moves.len());
+        moves
+    };
+    let broker = || "kaas-1".to_owned();
+    let unread = || Command::Recompute {
+        apply: Some(Apply::Word(ApplyWord::None)),
+    };
+    let nobody: [&str; 0] = [];
+    // "search" is at home in slot 1.
+    assert_eq!(
+        moved(Command::Touch {
+            group: "search".to_owned(),
+            broker: None
+        }),
+        nobody
+    );
+    assert_eq!(moved(Command::Drain { broker: broker() }), nobody);
+    assert_eq!(moved(unread()), nobody);
+    // A second version that nobody has read either.
+    let second = Command::Drain {
+        broker: "kaas-2".to_owned(),
+    };
+    assert_eq!(moved(second), nobody);
+    assert_eq!(moved(unread()), nobody);
+    assert_eq!(moved(Command::Read), [r#"Some("kaas-1") Some("kaas-0")"#]);
+    assert_eq!(moved(Command::Sweep), nobody);
+}
+
+#[test]
+fn a_group_outlives_its_last_trace_unless_somebody_deletes_it() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    let touch = |group: &str| Edit::Touch {
+        groups: vec![group.to_owned()],
+    };
+    let health = |health| Edit::SetHealth {
+        broker: "kaas-1".to_owned(),
+        health,
+    };
+    session.push(touch("search")).unwrap();
+    session.push(health(Health::Dead)).unwrap();
+    let known = |session: &Session| {
+        let groups = session.groups(session.cursor());
+        groups.map(ToString::to_string).collect::<Vec<_>>()
+    };
+    assert!(!session.cluster().has_group("search"));
+    assert_eq!(known(&session), ["search"]);
+    assert_eq!(session.turnover().moved, 1);
+    session.push(health(Health::Alive)).unwrap();
+    assert_eq!((known(&session).len(), session.turnover().moved), (1, 1));
+    let path = offsets_path("search").unwrap();
+    let command = Command::RemoveFile { path };
+    session.push(Edit::Command { command }).unwrap();
+    assert!(known(&session).is_empty());
+}
+
+#[test]
+fn killing_the_controller_moves_the_lease() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    let edit = Edit::SetHealth {
+        broker: "kaas-0".to_owned(),
+        health: Health::Dead,
+    };
+    session.push(edit).unwrap();
+    assert_eq!(session.cluster().lease(), (Some("kaas-1".into()), 2));
+    let view = session.cluster().file_view().cloned().unwrap();
+    assert_eq!(view.health("kaas-0"), Some(Health::Dead));
+}
+
+#[test]
+fn everybody_may_die_and_return() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    for health in [Health::Dead, Health::Draining, Health::Alive] {
+        for broker in ["kaas-0", "kaas-1", "kaas-2"] {
+            session
+                .push(Edit::SetHealth {
+                    broker: broker.to_owned(),
+                    health,
+                })
+                .unwrap();
+        }
+    }
+    let view = session.cluster().file_view().cloned().unwrap();
+    let health: Vec<_> = view
+        .assignment()
+        .brokers
+        .iter()
+        .map(|row| row.health)
+        .collect();
+    assert_eq!(health, [Health::Alive; 3]);
+}
+
+#[test]
+fn a_draining_controller_stays_in_office() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    let edit = Edit::SetHealth {
+        broker: "kaas-0".to_owned(),
+        health: Health::Draining,
+    };
+    session.push(edit).unwrap();
+    assert_eq!(session.cluster().lease(), (Some("kaas-0".into()), 1));
+    let view = session.cluster().file_view().cloned().unwrap();
+    assert_eq!(view.health("kaas-0"), Some(Health::Draining));
+}
+
+#[test]
+fn the_health_of_a_broker_that_is_not_there_cannot_be_set() {
+    for health in [Health::Alive, Health::Draining, Health::Dead] {
+        let mut session = Session::new(Setup::default()).unwrap();
+        let broker = "nope".to_owned();
+        let refused = session.push(Edit::SetHealth { broker, health });
+        assert_eq!(
+            refused.map_err(|error| error.to_string()),
+            Err("Broker \"nope\" is not in the cluster (kaas-0, kaas-1, kaas-2).".to_owned())
+        );
+        assert_eq!(session.cursor(), 0);
+    }
+}
+
+#[test]
+fn a_refused_edit_changes_nothing() {
+    let mut session = Session::new(Setup::default()).unwrap();
+    let edit = Edit::AddQuiet {
+        groups: vec!["fine".to_owned(), "../x".to_owned()],
+    };
+    let refused = session.push(edit);
+    assert_eq!(
+        refused,
+        Err(ModelError::NoFileName {
+            group: "../x".to_owned()
+        })
+    );
+    assert_eq!(
+        (session.cursor(), session.cluster().file_paths().len()),
+        (0, 1)
+    );
+}
+
+fn session(steps: &str) -> Result<Session, ModelError> {
+    let head = r#""scenario":1,"name":"n","title":"t","flavor":"kaas","topics":{"t":2}"#;
+    let text = format!("{{{head},\"steps\":[{steps}]}}");
+    let scenario = crate::scenario::parse(&text).unwrap();
+    let mut session = Session::new(Setup {
+        topics: scenario.head.setup.topics.clone(),
+        ..Setup::default()
+    })?;
+    for step in &scenario.steps {
+        let ms = step.at.saturating_sub(session.cluster().now());
+        if ms > 0 {
+            session.push(Edit::Advance { ms })?;
+        }
+        session.push(posted(step).unwrap())?;
+    }
+    Ok(session)
+}
+
+const JOIN: &str = r#"{"as":"j","broker":"kaas-1","request":"JoinGroup","apiVersion":5,"body":{"groupId":"search"}}"#;
+const SYNC: &str = r#"{"at":5000,"as":"s","broker":"kaas-1","request":"SyncGroup","assignor":"range","member":"j"}"#;
+
+#[test]
+fn a_request_takes_what_an_earlier_step_was_answered() {
+    let played = session(&format!("{JOIN},{SYNC}")).unwrap();
+    let answers: Vec<_> = played
+        .steps()
+        .iter()
+        .flat_map(|step| step.answers.iter())
+        .map(|answer| (answer.at, answer.response.error().as_str()))
+        .collect();
+    assert_eq!(answers, [(3000, "NONE"), (5000, "NONE")]);
+    let group = played.cluster().group("search", None).unwrap();
+    assert_eq!(
+        (group.state().as_str(), group.members().len()),
+        ("Stable", 1)
+    );
+    // Member ids are those of the other run, and the same steps lead there again.
+    let again = played.under(Rules::default()).unwrap();
+    assert_eq!(again.trace(), played.trace());
+}
+
+#[test]
+fn a_request_whose_value_is_missing_changes_nothing() {
+    let refused = session(&format!("{JOIN},{}", SYNC.replace("5000", "1"))).unwrap_err();
+    assert!(
+        matches!(refused, ModelError::Unsendable { .. }),
+        "{refused}"
+    );
+}

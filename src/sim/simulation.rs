@@ -1,0 +1,326 @@
+//! The event loop over brokers, clients and the network.
+
+use std::collections::BTreeMap;
+use std::mem;
+use std::sync::Arc;
+
+use super::network::Network;
+use super::{Command, Setup, Snapshot, System};
+use crate::base::error::ModelError;
+use crate::base::limits::{INSTANTS_MAX, TIME_MAX, within};
+use crate::base::time::Millis;
+use crate::client::{self, Clients, ClusterMetadata, Impact};
+use crate::protocol::Cluster;
+use crate::protocol::event::Event;
+use crate::protocol::handler::Answer;
+
+/// A cluster of either system and its simulated clients, in virtual time.
+///
+/// Call [`apply`](Self::apply) and [`advance_to`](Self::advance_to), then read
+/// [`drain_events`](Self::drain_events) or [`snapshot`](Self::snapshot). The same calls give the
+/// same events on every platform. Clones share unchanged state and are cheap.
+#[derive(Clone, Debug)]
+pub struct Simulation {
+    system: System,
+    clients: Clients,
+    network: Network,
+    events: Vec<Event>,
+    responses: Vec<Answer>,
+    /// Deadlines run by [`Simulation::step`], counted against [`INSTANTS_MAX`].
+    deadlines_run: u64,
+}
+
+/// When a simulation next has work, and why.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct NextDeadline {
+    /// The virtual time.
+    pub at: Millis,
+    /// What is due.
+    pub source: DeadlineSource,
+}
+
+/// The kinds of scheduled work, in the order in which they run within one millisecond.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DeadlineSource {
+    /// A coordinator's timer or a delayed request. [`Snapshot::next`] lists them.
+    BrokerTimer,
+    /// A simulated client's timer or a delayed response.
+    Client,
+    /// kaas' status reports, alive check, file poll or transaction reaper.
+    PeriodicTask,
+}
+
+/// Sees a simulation after each round of messages, without changing it.
+pub(crate) trait Observer {
+    /// Receives the output since the previous call, in place of the `drain_*` methods.
+    fn observe(&mut self, simulation: &Simulation, output: Output);
+}
+
+/// What a simulation produced between two observations.
+pub(crate) struct Output {
+    pub(crate) events: Vec<Event>,
+    /// Responses to scripted requests.
+    pub(crate) responses: Vec<Answer>,
+    /// The cluster after each change; see [`Simulation::keep_intermediate_states`].
+    pub(crate) states: Vec<System>,
+}
+
+impl Simulation {
+    /// Starts a cluster at time 0, without clients.
+    ///
+    /// # Errors
+    /// The setup is invalid or exceeds a limit.
+    pub fn new(setup: &Setup) -> Result<Self, ModelError> {
+        Ok(Self {
+            system: System::new(setup)?,
+            clients: Clients::default(),
+            network: Network::default(),
+            events: Vec::new(),
+            responses: Vec::new(),
+            deadlines_run: 0,
+        })
+    }
+
+    /// Applies a command and delivers the messages that it causes without delay.
+    ///
+    /// # Errors
+    /// The command belongs to the other system, or names a broker, topic or client that it cannot
+    /// apply to. The state is then unchanged.
+    pub fn apply(&mut self, command: &Command) -> Result<(), ModelError> {
+        self.apply_observed(command, None)
+    }
+
+    /// Runs everything that is due up to and including `time`.
+    ///
+    /// # Errors
+    /// `time` is in the past, or reaching it exceeds a limit.
+    pub fn advance_to(&mut self, time: Millis) -> Result<(), ModelError> {
+        self.advance_observed(time, None)
+    }
+
+    /// Runs the next deadline if it is due by `time`. Returns whether there was one.
+    ///
+    /// # Errors
+    /// The simulation has already run [`INSTANTS_MAX`] deadlines.
+    pub fn step(&mut self, time: Millis) -> Result<bool, ModelError> {
+        self.step_observed(time, None)
+    }
+
+    /// The next scheduled work. `None` if nothing happens without a command.
+    #[must_use]
+    pub fn next_deadline(&self) -> Option<NextDeadline> {
+        let cluster = self.cluster();
+        let deadlines = [
+            (cluster.next_timer(), DeadlineSource::BrokerTimer),
+            (self.clients.next_due(), DeadlineSource::Client),
+            (cluster.next_periodic_task(), DeadlineSource::PeriodicTask),
+        ];
+        deadlines
+            .into_iter()
+            .filter_map(|(at, source)| Some(NextDeadline { at: at?, source }))
+            .min()
+    }
+
+    /// Takes the events since the last call, in order.
+    pub fn drain_events(&mut self) -> Vec<Event> {
+        self.collect_broker_events();
+        mem::take(&mut self.events)
+    }
+
+    /// Takes the responses that brokers have sent to scripted requests since the last call.
+    pub fn drain_responses(&mut self) -> Vec<Answer> {
+        mem::take(&mut self.responses)
+    }
+
+    /// The current brokers, groups, clients and timers.
+    #[must_use]
+    pub fn snapshot(&self) -> Snapshot {
+        Snapshot::of(&self.system, &self.clients)
+    }
+
+    /// What failovers and rebalances have cost each group's simulated consumers so far.
+    #[must_use]
+    pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
+        self.clients.bills(self.now())
+    }
+
+    /// The virtual time.
+    #[must_use]
+    pub fn now(&self) -> Millis {
+        self.cluster().now()
+    }
+
+    /// The brokers, through the interface that both systems share.
+    #[must_use]
+    pub fn cluster(&self) -> &dyn Cluster {
+        self.system.cluster()
+    }
+
+    /// The brokers, as the type of their system.
+    #[must_use]
+    pub const fn system(&self) -> &System {
+        &self.system
+    }
+
+    pub(crate) const fn clients(&self) -> &Clients {
+        &self.clients
+    }
+
+    pub(crate) const fn network(&self) -> &Network {
+        &self.network
+    }
+
+    /// Sets whether observers get [`Output::states`], which costs a clone per change.
+    pub(crate) fn keep_intermediate_states(&mut self, keep: bool) {
+        self.system.keep_intermediate_states(keep);
+    }
+
+    pub(crate) fn apply_observed(
+        &mut self,
+        command: &Command,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<(), ModelError> {
+        match (command, &mut self.system) {
+            (Command::Kaas(command), System::Kaas(cluster)) => {
+                Arc::make_mut(cluster).apply(command)?
+            }
+            (Command::Kafka(command), System::Kafka(cluster)) => {
+                Arc::make_mut(cluster).apply(command)?
+            }
+            (Command::Kaas(_) | Command::Kafka(_), system) => return Err(system.unsupported()),
+            (Command::Client { id, command }, _) => self.control_client(id, command)?,
+            (Command::NetworkFault(fault), _) => self.clients.harm(fault.clone()),
+            (Command::Heal(between), _) => self.clients.heal(between),
+            (Command::Request(request), system) => {
+                self.network.send_scripted(request, system.cluster_mut())?
+            }
+        }
+        if matches!(command, Command::Kaas(_) | Command::Kafka(_)) {
+            self.clients.know_topics(&metadata(&self.system));
+        }
+        self.settle(observer);
+        Ok(())
+    }
+
+    pub(crate) fn advance_observed(
+        &mut self,
+        time: Millis,
+        mut observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<(), ModelError> {
+        within("ms of virtual time", time, TIME_MAX)?;
+        // Without clients nothing reacts to a response, so the cluster can run its timers alone.
+        if !self.clients.is_empty() {
+            while self.step_observed(time, observer.as_deref_mut())? {}
+        }
+        self.system.cluster_mut().advance_to(time)?;
+        self.settle(observer);
+        Ok(())
+    }
+
+    fn step_observed(
+        &mut self,
+        time: Millis,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<bool, ModelError> {
+        let Some(next) = self.next_deadline().filter(|next| next.at <= time) else {
+            return Ok(false);
+        };
+        self.deadlines_run += 1;
+        within(
+            "instants at which something is due",
+            self.deadlines_run,
+            INSTANTS_MAX,
+        )?;
+        if next.source == DeadlineSource::Client {
+            self.system.cluster_mut().skip_to(next.at);
+            self.clients.step(&metadata(&self.system));
+        } else {
+            self.system.cluster_mut().run_next(next.at);
+        }
+        self.settle(observer);
+        Ok(true)
+    }
+
+    fn control_client(&mut self, id: &str, command: &client::Command) -> Result<(), ModelError> {
+        let starts = matches!(
+            command,
+            client::Command::Start(_) | client::Command::StartAll(..)
+        );
+        if !starts && self.clients.get(id).is_none() {
+            return Err(ModelError::UnknownClient {
+                client: id.to_owned(),
+            });
+        }
+        self.clients.apply(id, command, &metadata(&self.system));
+        Ok(())
+    }
+
+    /// Exchanges messages until no client has another request at the current time.
+    fn settle(&mut self, mut observer: Option<&mut (dyn Observer + '_)>) {
+        loop {
+            self.deliver_responses();
+            let sent_any = self.send_client_requests();
+            if let Some(observer) = &mut observer {
+                let output = Output {
+                    states: self.system.drain_intermediate_states(),
+                    events: self.drain_events(),
+                    responses: self.drain_responses(),
+                };
+                observer.observe(self, output);
+            }
+            if !sent_any {
+                return;
+            }
+        }
+    }
+
+    fn deliver_responses(&mut self) {
+        for response in self.system.cluster_mut().drain_responses() {
+            if self.network.record_response(&response) {
+                self.responses.push(response);
+            } else {
+                self.clients.receive(&response, &metadata(&self.system));
+            }
+        }
+        let client_events = self.clients.take_events();
+        if !client_events.is_empty() {
+            // The brokers' events caused the clients' events and come first.
+            self.collect_broker_events();
+            self.events.extend(client_events);
+        }
+    }
+
+    /// Returns whether any client had a request.
+    fn send_client_requests(&mut self) -> bool {
+        let requests = self.clients.take_requests();
+        let has_requests = !requests.is_empty();
+        for (in_flight, message) in requests {
+            // A request to an unknown broker gets no response, and the client times out.
+            if let Ok(id) = self
+                .network
+                .send_from_client(message, self.system.cluster_mut())
+            {
+                self.clients.sent(id, in_flight);
+            }
+        }
+        has_requests
+    }
+
+    fn collect_broker_events(&mut self) {
+        let events = self.system.cluster_mut().drain_events();
+        if self.events.is_empty() {
+            self.events = events;
+        } else {
+            self.events.extend(events);
+        }
+    }
+}
+
+fn metadata(system: &System) -> ClusterMetadata<'_> {
+    let cluster = system.cluster();
+    ClusterMetadata {
+        now: cluster.now(),
+        topics: cluster.partition_counts(),
+        brokers: system,
+    }
+}
