@@ -1,4 +1,4 @@
-//! What a session has seen of one group: who coordinated it, and when it was there.
+//! The coordinators of one group over a sequence of edits.
 
 use std::sync::Arc;
 
@@ -10,25 +10,25 @@ use crate::kaas::ownership::Tier;
 use crate::protocol::event::EventKind;
 use crate::sim::session::Session;
 
-/// A broker coordinates a group, or nobody does, until the next term begins.
+/// A period in which a group has the same coordinator, or none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Term {
-    /// When it begins, in virtual ms.
+    /// The virtual time at which it starts.
     pub at: Millis,
-    /// Steps after which it has begun; 0: since the start.
+    /// The number of edits before it starts.
     pub steps: u32,
-    /// Version of the assignment in force; `None`: there is none.
+    /// The version of the assignment in force, if any.
     pub version: Option<i64>,
-    /// The coordinator; `None`: nobody.
+    /// The coordinator, if any.
     pub broker: Option<Arc<str>>,
-    /// The tier that names it.
+    /// Whether the group is pinned or placed by hash.
     pub tier: Tier,
-    /// What ended the term before; `None` for the first.
+    /// The move that ended the previous term. `None` for the first term.
     pub moved: Option<Move>,
 }
 
 impl Session {
-    /// To whom the clients of a group were sent up to the cursor, after each step, oldest first.
+    /// The group's coordinators up to the cursor, oldest first.
     #[must_use]
     pub fn terms(&self, group: &str) -> Vec<Term> {
         let id = [Arc::from(group)];
@@ -49,7 +49,7 @@ impl Session {
             }
             let owner = after.map(|view| view.owner(group));
             terms.push(Term {
-                at: self.taken_up(steps),
+                at: self.loaded_at(steps),
                 steps,
                 version: after.map(|view| view.assignment().assignment_version),
                 broker: owner.and_then(|owner| owner.broker).map(Arc::from),
@@ -60,7 +60,7 @@ impl Session {
         terms
     }
 
-    /// Number of steps after which this holds: the last ones before the cursor, else the first ones after it.
+    /// The nearest position at which the cluster satisfies `holds`, searching backwards first.
     #[must_use]
     pub fn nearest(&self, holds: impl Fn(&Cluster) -> bool) -> Option<u32> {
         let mut before = (0..=self.cursor()).rev();
@@ -69,16 +69,16 @@ impl Session {
         before.find(is_there).or_else(|| after.find(is_there))
     }
 
-    /// When a broker first took up an assignment in the step, else when the step was made.
-    fn taken_up(&self, steps: u32) -> Millis {
+    /// When a broker first loaded an assignment during the edit, otherwise the time of the edit.
+    fn loaded_at(&self, steps: u32) -> Millis {
         let step = steps.checked_sub(1).map(usize_of);
         let Some(step) = step.and_then(|at| self.steps().get(at)) else {
             return 0;
         };
         let mut events = step.events.iter();
-        let taken_up =
+        let loaded_at =
             events.find(|event| matches!(event.what, EventKind::AssignmentApplied { .. }));
-        taken_up.map_or(step.at, |event| event.at)
+        loaded_at.map_or(step.at, |event| event.at)
     }
 }
 

@@ -1,4 +1,4 @@
-//! A cluster with its clients at one moment: what pictures and tables show of either system.
+//! The state of a simulation in one shape for both systems.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,65 +13,65 @@ use crate::kaas::cluster::Cluster;
 use crate::kafka::cluster as kafka;
 use crate::protocol::handler::Deadline;
 
-/// Everything as it is at one moment.
+/// Brokers, groups, clients and timers at one virtual time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// Virtual time in ms.
     pub at: Millis,
     /// Brokers in slot order.
     pub brokers: Vec<BrokerSnapshot>,
-    /// Groups that anybody knows, by id.
+    /// Every group known to a broker or a client, sorted by id.
     pub groups: Vec<GroupSnapshot>,
-    /// Clients that act by themselves, by id.
+    /// Simulated clients, sorted by id.
     pub clients: Vec<ClientSnapshot>,
-    /// What happens at brokers if nobody speaks, in order.
+    /// Pending broker timers, earliest first.
     pub next: Vec<Deadline>,
 }
 
-/// A broker at one moment.
+/// The state of a broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerSnapshot {
-    /// Its id.
+    /// The broker id.
     pub id: Arc<str>,
-    /// What its process does.
+    /// The state of its process.
     pub health: Health,
     /// Whether it is kaas' controller.
     pub controller: bool,
-    /// Version of `assignment.json` that it works with; `None` in Kafka, and before its first one.
+    /// The `assignment.json` version that it has loaded. `None` in Kafka and before the first load.
     pub version: Option<i64>,
 }
 
-/// A group at one moment.
+/// The state of a consumer group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupSnapshot {
-    /// Its id.
+    /// The group id.
     pub id: Arc<str>,
-    /// Who coordinates it: as the file says in kaas, by partition leadership in Kafka.
+    /// The coordinator, by `assignment.json` in kaas and by partition leadership in Kafka.
     pub coordinator: Option<Arc<str>>,
     /// Brokers that have it in memory.
     pub resident_on: Vec<Arc<str>>,
-    /// Kafka's name of its state at its coordinator; `None`: not in that memory.
+    /// The group state at the coordinator. `None` if the coordinator has not loaded the group.
     pub state: Option<&'static str>,
-    /// Its generation there.
+    /// The generation at the coordinator.
     pub generation_id: i32,
-    /// Number of its members there.
+    /// The member count at the coordinator.
     pub members: u32,
 }
 
-/// A client at one moment.
+/// The state of a simulated consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientSnapshot {
-    /// Its id.
+    /// The client's id.
     pub id: Arc<str>,
-    /// Its group.
+    /// The group id.
     pub group: Arc<str>,
-    /// What it is doing.
+    /// The consumer state.
     pub state: State,
-    /// The broker that it takes for its coordinator.
+    /// The coordinator that it last discovered.
     pub coordinator: Option<Arc<str>>,
-    /// Partitions that it reads.
+    /// The partitions that it consumes.
     pub reads: Vec<Partition>,
-    /// Kafka's name of the last error that it was answered.
+    /// The name of the last error code that it received.
     pub last_error: Option<&'static str>,
 }
 
@@ -81,7 +81,7 @@ impl Snapshot {
             System::Kaas(cluster) => of_kaas(cluster),
             System::Kafka(cluster) => of_kafka(cluster),
         };
-        // Clients know their group also while no broker does.
+        // A client's group is listed even while no broker has it.
         let wanted: BTreeSet<&Arc<str>> = clients
             .iter()
             .map(|(_, client)| &client.settings().group)

@@ -1,4 +1,4 @@
-//! What changed in a kaas cluster, as expectations.
+//! Writes the changes in a kaas cluster as expectations.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use crate::scenario::step::StateQuery;
 use crate::scenario::value::{NULL, array, list, member, number, object, string};
 use crate::sim::System;
 
-/// What was written last, so that only changes are written.
+/// Remembers the last written value of each query.
 pub(crate) struct ChangeTracker {
     groups: BTreeSet<Arc<str>>,
     brokers: BTreeSet<Arc<str>>,
@@ -25,7 +25,7 @@ impl ChangeTracker {
             brokers: BTreeSet::new(),
             written: BTreeMap::new(),
         };
-        // How everything starts is not worth a step, but who coordinates which group is.
+        // Of the initial state, only the coordinators are written.
         for query in tracker.queries(system) {
             if !matches!(query, StateQuery::Owner { .. }) {
                 let value = query.on_system(system).value().clone();
@@ -35,7 +35,7 @@ impl ChangeTracker {
         tracker
     }
 
-    /// Expectations of everything that is not as it was written last.
+    /// An expectation for each value that has changed.
     pub(crate) fn changes(&mut self, system: &System) -> Vec<Json> {
         let at = system.cluster().now();
         let mut steps = Vec::new();
@@ -43,7 +43,7 @@ impl ChangeTracker {
             let observed = query.on_system(system);
             let value = observed.value().clone();
             let before = self.written.insert(query.key(), value.clone());
-            // Of a group or a broker that was not there: nothing said means nothing there.
+            // A new group or broker starts with empty values, which are not written.
             let nothing = match &query {
                 StateQuery::Owner { .. } => None,
                 StateQuery::Resident { .. } | StateQuery::List { .. } | StateQuery::Log { .. } => {
@@ -88,20 +88,20 @@ impl ChangeTracker {
         steps
     }
 
-    /// How everything ends, except versions and logs.
+    /// Expectations for the final state, except assignment versions and logs.
     pub(crate) fn final_state(&mut self, system: &System) -> Vec<Json> {
         let queries = self.queries(system).into_iter();
         let queries = queries
             .filter(|query| !matches!(query, StateQuery::Applied { .. } | StateQuery::Log { .. }));
         let observed = queries.filter_map(|query| match query.on_system(system) {
             Observed::One(value) => Some(query.step(system.cluster().now(), escaped(&value))),
-            // Written broker by broker when it came to that.
+            // `changes` has written each broker's view.
             Observed::Split(_) => None,
         });
         observed.collect()
     }
 
-    /// Everything that is looked at, in the order in which it is written.
+    /// The tracked queries, in output order.
     fn queries(&mut self, system: &System) -> Vec<StateQuery> {
         self.groups.extend(system.cluster().all_groups());
         self.brokers.extend(system.cluster().all_brokers());
@@ -140,7 +140,7 @@ impl StateQuery {
         (kind, subject.to_owned())
     }
 
-    /// Kind of the step that looks, and the name that stands there.
+    /// The step's key and its value.
     fn subject(&self) -> (&'static str, &str) {
         match self {
             Self::Owner { id, .. } => ("expectOwner", id),
@@ -153,7 +153,7 @@ impl StateQuery {
             Self::Log { broker } => ("expectLog", broker),
             Self::Applied { broker } => ("expectApplied", broker),
             Self::File { path, .. } => ("expectFile", path),
-            // Nothing records these: what they tell, the steps around them tell.
+            // These are never tracked.
             Self::Timeline { .. } => ("expectTimeline", ""),
             Self::Count { .. } => ("expectCount", ""),
         }

@@ -1,4 +1,4 @@
-//! What the clients of one story were told in each of the two systems.
+//! Compares the responses that clients receive in two runs.
 
 use std::collections::BTreeMap;
 
@@ -12,33 +12,33 @@ use crate::protocol::event::{Event, EventKind};
 use crate::protocol::rules::{RuleId, Verdict};
 use crate::scenario::Scenario;
 
-/// A story played in both systems.
+/// One scenario run on both systems.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Twins {
-    /// The system of the story, and the other one, as scenarios say it.
+    /// The flavors of the original and of the translation.
     pub flavors: [&'static str; 2],
-    /// What clients heard in both.
+    /// The response counts of both runs.
     pub heard: Vec<Heard>,
-    /// Steps, from 0, for which the other system has no word.
+    /// Indexes of the steps that have no equivalent in the other system.
     pub left_out: Vec<u32>,
-    /// The story in the other system, as text.
+    /// The text of the translated scenario.
     pub scenario: String,
 }
 
-/// Plays a scenario in both systems, up to a minute after its last step.
+/// Runs a scenario on both systems until one minute after its last step.
 ///
 /// # Errors
-/// What the other system cannot tell, or either cannot play.
+/// The scenario cannot be translated, or a run exceeds a limit.
 pub fn twins(scenario: &Scenario) -> Result<Twins, LiveError> {
     let Twin {
         scenario: other,
         left_out,
     } = twin(scenario)?;
-    let last = |story: &Scenario| story.steps.last().map_or(0, |step| step.at);
+    let last = |scenario: &Scenario| scenario.steps.last().map_or(0, |step| step.at);
     let end = last(scenario).max(last(&other)) + PLAYED_ON_MS;
     let text = other.to_text();
-    let flavors = [scenario, &other].map(|story| story.head.flavor.as_str());
+    let flavors = [scenario, &other].map(|scenario| scenario.head.flavor.as_str());
     Ok(Twins {
         heard: heard(&Film::new(scenario.clone(), end)?, &Film::new(other, end)?),
         flavors,
@@ -47,41 +47,40 @@ pub fn twins(scenario: &Scenario) -> Result<Twins, LiveError> {
     })
 }
 
-/// An answer that clients got, and how often, in two films of one story.
+/// How often one API returned one error code in each of two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Heard {
-    /// Kafka's name of the request.
+    /// The API name.
     pub request: &'static str,
-    /// Kafka's name of the error; `NONE`: it was done, `DISCONNECTED`: the connection ended.
+    /// The error name: `NONE` for success, `DISCONNECTED` for a closed connection.
     pub error: &'static str,
-    /// How often, in the first and in the other film.
+    /// The counts in the first and the second run.
     pub times: [u32; 2],
-    /// What to think of it, if both differ.
+    /// Whether a difference is by design or a defect. `None` if the counts are equal.
     pub differs: Option<Verdict>,
-    /// Rules that decided, where the first film has more of it, else those of the other.
+    /// The rules that produced these responses in the run with more of them.
     pub rules: Vec<RuleId>,
 }
 
-/// What clients were answered in two films of one story: requests by name, errors by name.
+/// Counts the responses of two runs, sorted by API and error name.
 ///
-/// What one system does by a rule that goes against the design, or loses something, differs by defect; all else
-/// differs by design.
+/// A difference is a defect if one of its rules is marked as a defect.
 #[must_use]
 pub fn heard(one: &Film, other: &Film) -> Vec<Heard> {
-    let mut told: BTreeMap<(&'static str, &'static str), [Tally; 2]> = BTreeMap::new();
-    for (side, film) in [one, other].into_iter().enumerate() {
-        for event in film.events() {
+    let mut counts: BTreeMap<(&'static str, &'static str), [Tally; 2]> = BTreeMap::new();
+    for (side, playback) in [one, other].into_iter().enumerate() {
+        for event in playback.events() {
             let Some((request, error)) = answer(event) else {
                 continue;
             };
-            let tallies = told.entry((request, error)).or_default();
+            let tallies = counts.entry((request, error)).or_default();
             if let Some(tally) = tallies.get_mut(side) {
                 tally.add(event);
             }
         }
     }
-    let heard = told.iter().map(|((request, error), [one, other])| {
+    let heard = counts.iter().map(|((request, error), [one, other])| {
         let more = if one.times >= other.times { one } else { other };
         let is_defect = |rule: &RuleId| rule.verdict() == Some(Verdict::Defect);
         Heard {
@@ -98,7 +97,7 @@ pub fn heard(one: &Film, other: &Film) -> Vec<Heard> {
     heard.collect()
 }
 
-/// How often clients heard something, and by which rules.
+/// The count and the rules of one kind of response.
 #[derive(Clone, Debug, Default)]
 struct Tally {
     times: u32,
@@ -114,7 +113,7 @@ impl Tally {
     }
 }
 
-/// The request that was answered, and the error.
+/// The API and error name, if the event is a response.
 fn answer(event: &Event) -> Option<(&'static str, &'static str)> {
     match &event.what {
         EventKind::Answered { api: "", .. } => Some(("", "DISCONNECTED")),

@@ -1,4 +1,4 @@
-//! What happened so far, for expectations that look back. docs/SCENARIO.md, Expectations.
+//! The history of a run, for `expectTimeline` and `expectCount`.
 
 use std::sync::Arc;
 
@@ -15,18 +15,18 @@ use crate::scenario::step::{Action, Asked, Counted, Follow, StateQuery};
 use crate::scenario::value::{NULL, array, member, number, string, string_or_null};
 use crate::sim::{SentRequest, Simulation, System};
 
-/// Everything that happened, and the values that a file's timelines ask for.
+/// All events so far, and the changes of each value that a timeline names.
 #[derive(Debug, Default)]
 pub(crate) struct EventLog {
-    /// In order.
+    /// Oldest first.
     pub(crate) events: Vec<Event>,
     timelines: Vec<(Follow, Vec<(Millis, Json)>)>,
-    /// What the clients were when they were looked at last.
+    /// The clients' revision at the last sample.
     revision: u64,
 }
 
 impl EventLog {
-    /// Follows what the expectations of a scenario ask for, from now on.
+    /// Starts tracking the scenario's timelines.
     pub(crate) fn of(scenario: &Scenario, system: &System) -> Self {
         let mut log = Self::default();
         for step in &scenario.steps {
@@ -41,7 +41,7 @@ impl EventLog {
         log
     }
 
-    /// Whether it must see every moment.
+    /// Whether any value is tracked.
     pub(crate) const fn has_timelines(&self) -> bool {
         !self.timelines.is_empty()
     }
@@ -59,7 +59,7 @@ impl EventLog {
         }
     }
 
-    /// Takes down the values at one moment. Only the last one of a ms counts.
+    /// Samples the tracked values. The last sample of a millisecond wins.
     fn sample(&mut self, system: &System, clients: &Clients) {
         let now = system.cluster().now();
         let before = std::mem::replace(&mut self.revision, clients.revision());
@@ -78,7 +78,7 @@ impl EventLog {
         }
     }
 
-    /// What an expectation looks at: in the past, or in the present.
+    /// Evaluates any query, on the log or on the current state.
     pub(crate) fn evaluate(&self, query: &StateQuery, simulation: &Simulation) -> Observed {
         let now = simulation.now();
         match query {

@@ -7,7 +7,7 @@ use crate::scenario::pattern::{Difference, differences};
 use crate::scenario::step::{Expectation, Moment, StateQuery};
 use crate::scenario::value::{array, is_object, list, member, object};
 
-/// What is not as expected, and the value looked at.
+/// How an observed value differs from its pattern.
 pub(super) struct Mismatch {
     pub(super) differences: Vec<Difference>,
     pub(super) actual: Json,
@@ -46,7 +46,7 @@ pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mi
     };
     let differences = match (&expectation.look, expectation.moment) {
         (StateQuery::Log { .. }, _) => log_differences(pattern, actual),
-        // Brokers that disagree give no answer, so nothing is matched.
+        // While brokers disagree there is no value that could match.
         (_, Moment::Never(_)) if is_split => Vec::new(),
         (_, Moment::Never(_))
             if differences(pattern, actual, is_exact(&expectation.look)).is_empty() =>
@@ -63,7 +63,7 @@ pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mi
     })
 }
 
-/// Some maps are complete: they have no key beyond those named.
+/// Maps of offsets and assignments match exactly: they may have no further keys.
 fn with_exact_maps(query: &StateQuery, pattern: &Json) -> Json {
     let mut pattern = pattern.clone();
     let maps: &[&str] = match query {

@@ -76,30 +76,30 @@ impl Replay for Frame {
     }
 }
 
-/// How far one goes at a time.
+/// The unit of stepping forward or back.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stride {
-    /// To the next thing that happens.
+    /// Any frame.
     #[default]
     Frame,
-    /// To the next answer that a client gets.
+    /// A response.
     Request,
-    /// To the next time that runs out.
+    /// An expired timer.
     Timer,
-    /// To the next change of a group's state.
+    /// A group state transition.
     State,
-    /// To the end of the next rebalance.
+    /// The end of a rebalance.
     Rebalance,
 }
 
-/// Where two films part.
+/// The first difference between two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parting<'f> {
-    /// Frames that are the same.
+    /// The number of frames before it.
     pub frames: u32,
-    /// What happens next in the first one, if anything.
+    /// The first run's next event, if any.
     pub one: Option<&'f Event>,
-    /// What happens next in the other one, if anything.
+    /// The second run's next event, if any.
     pub other: Option<&'f Event>,
 }
 
@@ -218,19 +218,19 @@ impl Film {
         })
     }
 
-    /// The story.
+    /// The scenario.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// Virtual time in ms up to which it is played.
+    /// The virtual time that the run has reached.
     #[must_use]
     pub fn end(&self) -> Millis {
         self.history.head().now()
     }
 
-    /// Virtual time in ms after so many frames.
+    /// The virtual time at a position.
     #[must_use]
     pub fn time(&self, frames: u32) -> Millis {
         match frames.checked_sub(1) {
@@ -249,7 +249,7 @@ impl Film {
         u32_of(self.frames().len())
     }
 
-    /// Whether nothing happens in it.
+    /// Whether there are no frames.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.frames().is_empty()
@@ -261,20 +261,20 @@ impl Film {
         self.history.entries()
     }
 
-    /// Everything that happens, in order.
+    /// All events, in order.
     #[must_use]
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// What happens in a frame, from 0.
+    /// The events of the frame at this index.
     #[must_use]
     pub fn events_of(&self, frame: u32) -> &[Event] {
         let range = self.events_before(frame)..self.events_before(frame.saturating_add(1));
         self.events.get(range).unwrap_or_default()
     }
 
-    /// How many events there are in so many frames.
+    /// The number of events before a position.
     #[must_use]
     pub fn events_before(&self, frames: u32) -> usize {
         let last = frames.min(self.len()).checked_sub(1);
@@ -282,13 +282,13 @@ impl Film {
         last.map_or(0, |frame| usize_of(frame.events))
     }
 
-    /// How many frames there are up to the end of a ms.
+    /// The position at the end of a millisecond.
     #[must_use]
     pub fn frames_by(&self, at: Millis) -> u32 {
         u32_of(self.frames().partition_point(|frame| frame.at <= at))
     }
 
-    /// Steps that the model could not carry out: number in the scenario, and the reason.
+    /// The index of each step that the simulation rejected, with the reason.
     #[must_use]
     pub fn impossible(&self) -> &[(u32, Message)] {
         &self.rejected
@@ -306,7 +306,7 @@ impl Film {
         self.history.state_at(usize_of(frames)).impact()
     }
 
-    /// The number of frames after the next thing of this kind, or the last.
+    /// The position after the next matching frame, or the end.
     #[must_use]
     pub fn next(&self, frames: u32, stride: Stride) -> u32 {
         let mut later = frames..self.len();
@@ -314,7 +314,7 @@ impl Film {
         found.map_or_else(|| self.len(), |frame| frame + 1)
     }
 
-    /// The number of frames after the thing of this kind before, or none.
+    /// The position after the previous matching frame, or the start.
     #[must_use]
     pub fn previous(&self, frames: u32, stride: Stride) -> u32 {
         let mut earlier = (0..frames.saturating_sub(1)).rev();
@@ -336,7 +336,7 @@ impl Film {
         }
     }
 
-    /// Where this film and another one part; `None`: both show the same.
+    /// The first difference from another run. `None` if their events are equal.
     #[must_use]
     pub fn parts_from<'f>(&'f self, other: &'f Self) -> Option<Parting<'f>> {
         let both = || self.events.iter().zip(&other.events);

@@ -1,4 +1,4 @@
-//! What an expectation looks at: the state of a cluster as JSON values.
+//! Evaluates the state queries of expectations to JSON values.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,11 +22,11 @@ use crate::scenario::step::{Counted, Follow, StateQuery};
 use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
 use crate::sim::System;
 
-/// The value looked at.
+/// The result of a query.
 pub(crate) enum Observed {
-    /// The value.
+    /// A single value.
     One(Json),
-    /// Brokers that are up see different coordinators; all their views.
+    /// Each live broker's view, because they name different coordinators.
     Split(Json),
 }
 
@@ -71,7 +71,7 @@ impl StateQuery {
                 .applied(broker)
                 .map_or(NULL, |view| Assignment::to_json(view.assignment())),
             Self::File { path, .. } => cluster.file_text(path).map_or(NULL, |text| file(&text)),
-            // Neither clients nor the past are in the cluster.
+            // These are evaluated on the clients or the event log.
             Self::Client { .. }
             | Self::Readers { .. }
             | Self::Timeline { .. }
@@ -79,7 +79,7 @@ impl StateQuery {
         })
     }
 
-    /// The present value at clients; what is not about them is not there.
+    /// Evaluates the query on the clients. Other queries give `null`.
     pub(crate) fn on_clients(&self, clients: &Clients, now: Millis) -> Observed {
         Observed::One(match self {
             Self::Client { id } => clients
@@ -90,7 +90,7 @@ impl StateQuery {
         })
     }
 
-    /// The present value in a Kafka cluster; what only kaas has is not there.
+    /// Queries that apply only to kaas give `null`.
     fn on_kafka(&self, cluster: &kafka::Cluster) -> Observed {
         Observed::One(match self {
             Self::Owner { id, via, .. } => return kafka_owner(cluster, id, via.as_deref()),
@@ -105,13 +105,13 @@ impl StateQuery {
         })
     }
 
-    /// Whether an event belongs to what is looked at.
+    /// Whether an event is related to the queried state.
     pub(crate) fn concerns(&self, event: &Event) -> bool {
         match self {
             Self::Owner { id, txn: false, .. }
             | Self::Entry { group: id }
             | Self::Group { group: id, .. } => event.group.as_deref() == Some(id),
-            // Transactional ids move with the rows alone.
+            // Transactional ids move only when the broker list changes.
             Self::Owner { .. } => matches!(
                 event.what,
                 EventKind::AssignmentApplied { .. } | EventKind::Recomputed { .. }
@@ -145,7 +145,7 @@ impl StateQuery {
     }
 }
 
-/// Whether it happened to this client, or is the answer to a request of it.
+/// Whether the event belongs to this client or responds to one of its requests.
 fn is_of_client(event: &Event, id: &str) -> bool {
     let EventKind::Answered { request, .. } = &event.what else {
         return event.client.as_deref() == Some(id);
@@ -171,7 +171,7 @@ fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Observed 
     } else {
         ids(&cluster.claimants(id))
     };
-    let nobody = Answer {
+    let unowned = Answer {
         broker: None,
         tier: Tier::None,
     };
@@ -179,7 +179,7 @@ fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Observed 
         Some(via) => vec![ask(via)],
         None => live.iter().map(|broker| ask(broker)).collect(),
     };
-    let first = answers.first().unwrap_or(&nobody);
+    let first = answers.first().unwrap_or(&unowned);
     if answers.iter().all(|answer| answer == first) {
         let [broker, tier] = answer_fields(first);
         return Observed::One(object([broker, tier, ("claimants", claimants)]));
@@ -209,7 +209,7 @@ fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Observe
     Observed::Split(object([("views", array(views)), claimants]))
 }
 
-/// A group of kaas as `expectGroup` looks at it.
+/// The `expectGroup` value in kaas.
 pub(crate) fn kaas_group_json(group: &GroupState<'_>) -> Json {
     let pending = group.pending_offsets().into_iter();
     object([
@@ -227,7 +227,7 @@ pub(crate) fn kaas_group_json(group: &GroupState<'_>) -> Json {
     ])
 }
 
-/// A group of Kafka as `expectGroup` looks at it.
+/// The `expectGroup` value in Kafka.
 pub(crate) fn group_json(group: &GroupView<'_>) -> Json {
     let pending = group.pending_offsets().into_iter();
     object([
@@ -245,7 +245,7 @@ pub(crate) fn group_json(group: &GroupView<'_>) -> Json {
     ])
 }
 
-/// A client as `expectClient` looks at it.
+/// The `expectClient` value.
 fn client_json(client: &Consumer, now: Millis) -> Json {
     let of_each = |offsets: Vec<(Partition, i64)>| {
         let offsets = offsets.into_iter();
@@ -275,7 +275,7 @@ fn client_json(client: &Consumer, now: Millis) -> Json {
     object(fields.into_iter().map(|field| (field.key, field.value)))
 }
 
-/// What requests can take from a client.
+/// The fields of a client that references can name.
 pub(crate) fn client_facts(client: &Consumer) -> Json {
     object([
         ("memberId", string(&**client.member_id())),

@@ -1,4 +1,4 @@
-//! Filling expectations in. docs/SCENARIO.md, Recording.
+//! Records a scenario's expectations from a run. See docs/SCENARIO.md, Recording.
 
 use std::collections::BTreeSet;
 
@@ -9,16 +9,15 @@ use crate::scenario::error::{Path, Problem, ScenarioError};
 use crate::scenario::value::{list, members};
 use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text, without_duplicates};
 
-/// Writes the real values where a file has holes (`"?"`).
+/// Replaces the `"?"` placeholders of a scenario with the observed values.
 ///
-/// With `all` the file's own expectations are dropped and new ones are written: each answer when it
-/// comes, each group when it changed, and in a kaas cluster who coordinates it, its entry, the groups
-/// in a broker's memory and in its lists, the version it works with and what it logged. At the end
-/// the groups are written once more, so that what did not change is said, too.
+/// With `all`, the file's expectations are replaced by one for each response and each change of a
+/// group. For kaas that includes coordinators, pins, each broker's loaded and listed groups, its
+/// assignment version and its log, and the final state.
 ///
 /// # Errors
-/// A text that is no scenario or has a key twice, steps that this version does not play, steps that the state does
-/// not allow, and holes that no single value fills.
+/// The text is invalid or has a duplicate key, the simulation rejects a step, or no single value
+/// fits a placeholder.
 pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String, ScenarioError> {
     let file = as_written(text)?;
     let mut problems = Vec::new();
@@ -38,7 +37,7 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
     Ok(to_text(&scenario.source, &steps))
 }
 
-/// Keys that are there twice: of their values the new text would have one.
+/// Reports duplicate keys, because rewriting the file would lose one of their values.
 fn find_duplicate_keys(json: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
     let mut observed = BTreeSet::new();
     for given in members(json) {

@@ -1,4 +1,4 @@
-//! What a run found, for people and for machines.
+//! The result of running a scenario, as JSON and as text.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -23,39 +23,39 @@ use crate::scenario::value::{
 pub struct RunReport {
     /// Name of the scenario.
     pub name: String,
-    /// What was not as expected.
+    /// The failed expectations and rejected steps.
     pub failures: Vec<Failure>,
     /// Steps that this version checks and does not play; nothing from the first of them on was
     /// played.
     pub not_supported: Vec<NotSupported>,
-    /// Why the run ended early: a limit.
+    /// Why the run ended early, such as a limit.
     pub stopped: Option<Message>,
-    /// What happened, in order.
+    /// All events, in order.
     pub events: Vec<Event>,
-    /// How many steps were played.
+    /// The number of steps that ran.
     pub played: u32,
-    /// What moves and rebalances have cost the consumers of each group, if the scenario has any.
+    /// The impact of failovers and rebalances on each group's simulated consumers.
     pub bills: BTreeMap<Arc<str>, Impact>,
 }
 
-/// An expectation that was not met, or a step that was not possible.
+/// A failed expectation or a rejected step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Failure {
-    /// Step number, from 0.
+    /// The index of the step.
     pub step: u32,
-    /// Its time.
+    /// The step's virtual time.
     pub at: Millis,
-    /// Its kind, e.g. `expectOwner`.
+    /// The kind of step, such as `expectOwner`.
     pub kind: &'static str,
-    /// In what the value differs.
+    /// Where the value differs from the pattern.
     pub differences: Vec<Difference>,
-    /// The whole value looked at.
+    /// The whole observed value.
     pub actual: Json,
     /// The step as written, on one line.
     pub written: String,
-    /// When it was not met, for an interval.
+    /// When an expectation over an interval first failed.
     pub moment: Option<Millis>,
-    /// The last events of what was looked at.
+    /// The most recent related events.
     pub last_events: Vec<String>,
 }
 
@@ -72,12 +72,12 @@ pub struct NotSupported {
     pub what: String,
 }
 
-/// The three ways a run can end.
+/// The verdict of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Played to its end and all as expected.
+    /// Every step ran and every expectation held.
     Passed,
-    /// Something was not as expected.
+    /// A step failed or the run ended early.
     Failed,
     /// Not played to its end: it has steps of a later version, and nothing before them failed.
     NotYetSupported,
@@ -96,7 +96,7 @@ impl RunReport {
         }
     }
 
-    /// What happened, one event a line. A long run has hundreds of thousands, so nobody keeps them as text.
+    /// The events as text, one per line.
     #[must_use]
     pub fn trace(&self) -> String {
         let mut lines = String::new();
@@ -152,7 +152,7 @@ impl RunReport {
         object(fields).to_text()
     }
 
-    /// The failures and the steps not yet supported, for a terminal. Empty if all went well.
+    /// The failures as text for a terminal. Empty if the run passed.
     #[must_use]
     pub fn to_text(&self, file: &str) -> String {
         let mut out = String::new();

@@ -1,4 +1,4 @@
-//! The same story in the other system: the same clients, brokers and failures, told in its words.
+//! Translates a scenario to the other system, with the same brokers, clients and failures.
 
 use super::record::problem;
 use crate::base::cast::{u32_of, usize_of};
@@ -10,25 +10,25 @@ use crate::scenario::step::Action;
 use crate::scenario::value::{self, array, number, object, string, text_of};
 use crate::scenario::{Flavor, ParseOptions, Scenario, ScenarioError, checked};
 
-/// A story in the other system.
+/// A scenario translated to the other system.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Twin {
-    /// The story.
+    /// The translation.
     pub scenario: Scenario,
-    /// Steps that only the first system has, by number. Expectations are not among them: each system has its own.
+    /// Indexes of the steps without an equivalent. Expectations are always dropped and not listed.
     pub left_out: Vec<u32>,
 }
 
-/// Tells a scenario in the other system.
+/// Translates a scenario to the other system.
 ///
-/// A broker that dies in Kafka loses its partitions after [`ELECTED_AFTER_MS`], unless it is back by then; one that
-/// drains in kaas hands them over at once in Kafka. Settings, files and rules of the first system are left out.
+/// In Kafka a killed broker loses its partitions after [`ELECTED_AFTER_MS`] unless it has restarted,
+/// and a drained broker hands them over at once. Settings, files and rule variants are dropped.
 ///
 /// # Errors
-/// A step that needs one that was left out, or nothing left to tell.
+/// A step refers to a dropped step, or no step has an equivalent.
 pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
     let brokers_of_kaas = scenario.head.setup.brokers.iter().cycle();
-    let mut story = Story {
+    let mut translator = Translator {
         scenario,
         down: Vec::new(),
         leaders: brokers_of_kaas
@@ -39,18 +39,18 @@ pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
     };
     let mut left_out = Vec::new();
     for index in 0..scenario.steps.len() {
-        if !story.tell(index) {
+        if !translator.translate(index) {
             left_out.push(u32_of(index));
         }
     }
-    let mut steps = story.steps;
+    let mut steps = translator.steps;
     if steps.is_empty() {
         let message = Message::new(keys::SCENARIO_TWIN_EMPTY);
         return Err(ScenarioError {
             problems: vec![problem(scenario, 0, message)],
         });
     }
-    // In the order of time, those of one ms as they were told.
+    // The sort is stable, so steps of one millisecond keep their order.
     steps.sort_by_key(|(one, _)| *one);
     let head = &scenario.head;
     let is_kafka = head.flavor == Flavor::Kafka;
@@ -83,18 +83,18 @@ pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
     })
 }
 
-struct Story<'s> {
+struct Translator<'s> {
     scenario: &'s Scenario,
-    /// Brokers that have died or drained and are not back.
+    /// Killed or drained brokers that have not restarted.
     down: Vec<&'s str>,
-    /// Who leads each offsets partition in Kafka.
+    /// The leader of each offsets partition in Kafka.
     leaders: Vec<&'s str>,
     steps: Vec<(Millis, Json)>,
 }
 
-impl<'s> Story<'s> {
-    /// Tells a step. False: the other system has no word for it.
-    fn tell(&mut self, index: usize) -> bool {
+impl<'s> Translator<'s> {
+    /// Translates one step. Returns false if it has no equivalent.
+    fn translate(&mut self, index: usize) -> bool {
         let Some(step) = self.scenario.steps.get(index) else {
             return true;
         };
@@ -108,7 +108,7 @@ impl<'s> Story<'s> {
                 Some("kill") => {
                     self.down.push(broker);
                     self.add(at, "kill", broker);
-                    if !self.returns(index, broker) {
+                    if !self.restarts_in_time(index, broker) {
                         self.hand_over(at + ELECTED_AFTER_MS, broker);
                     }
                     return true;
@@ -124,7 +124,7 @@ impl<'s> Story<'s> {
                     return true;
                 }
                 Some("leader") => {
-                    // In kaas others take over from a broker that is down without being told.
+                    // kaas fails over without an explicit step.
                     if let Some(from) = text_of(source, "from") {
                         self.add(at, "drain", from);
                     } else if self.down.is_empty() {
@@ -137,7 +137,7 @@ impl<'s> Story<'s> {
             },
             _ => return false,
         }
-        // What is expected of an answer belongs to one system, and so does the volume.
+        // Expected responses and the volume are specific to one system.
         let step = step.moved_to(at);
         let fields = value::members(&step.source).iter();
         let kept = fields.filter(|field| !["response", "pending", "volume"].contains(&&*field.key));
@@ -155,8 +155,8 @@ impl<'s> Story<'s> {
         self.steps.push((at, object(fields)));
     }
 
-    /// Whether the broker is started again before others take over.
-    fn returns(&self, killed: usize, broker: &str) -> bool {
+    /// Whether the broker restarts before its session expires.
+    fn restarts_in_time(&self, killed: usize, broker: &str) -> bool {
         let later = self.scenario.steps.iter().skip(killed);
         let by = later
             .clone()
@@ -168,7 +168,7 @@ impl<'s> Story<'s> {
         })
     }
 
-    /// In Kafka the next broker that runs leads the partitions from then on; in kaas nobody has to say so.
+    /// Moves the broker's offsets partitions to the next live broker. kaas needs no such step.
     fn hand_over(&mut self, at: Millis, broker: &str) {
         if self.scenario.head.flavor == Flavor::Kafka {
             return;
@@ -186,7 +186,7 @@ impl<'s> Story<'s> {
                 partitions.push(number(partition));
             }
         }
-        // It had handed them over before.
+        // An earlier step has moved them.
         if partitions.is_empty() {
             return;
         }
@@ -208,9 +208,9 @@ fn topics<'t>(topics: impl Iterator<Item = (&'t String, &'t u32)>) -> Json {
     object(topics.map(|(topic, partitions)| (topic.clone(), number(partitions))))
 }
 
-/// `broker.session.timeout.ms`: then Kafka's controller lets others lead.
+/// `broker.session.timeout.ms`, after which Kafka's controller elects new leaders.
 pub const ELECTED_AFTER_MS: Millis = 9_000;
-/// Requests that only one of the two takes in scenarios.
+/// APIs that scenarios support in only one system.
 const ONE_SYSTEM: &[&str] = &[
     "WriteTxnMarkers",
     "InitProducerId",

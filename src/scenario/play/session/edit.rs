@@ -11,19 +11,19 @@ use crate::kaas::command::Command;
 use crate::scenario;
 use crate::sim::{self, Simulation};
 
-/// What a person does.
+/// One undoable change to a kaas cluster.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
-    /// One command as it is.
+    /// A single cluster command.
     Command {
         /// The command.
         command: Command,
     },
-    /// Instant mode: a broker's health changes, the controller recomputes, all read and sweep.
+    /// Changes a broker's health. The controller then recomputes, and all brokers load and sweep.
     SetHealth {
         /// The broker.
         broker: String,
-        /// Its health from now on.
+        /// The new health.
         health: Health,
     },
     /// Registers and starts a broker, then recomputes.
@@ -41,12 +41,12 @@ pub enum Edit {
         /// The groups.
         groups: Vec<String>,
     },
-    /// Groups that nobody has joined yet: each gets an empty offsets file.
+    /// Adds inactive groups: each gets an empty offsets file.
     AddQuiet {
         /// The groups.
         groups: Vec<String>,
     },
-    /// Lets virtual time pass.
+    /// Advances virtual time.
     Advance {
         /// How long, in ms.
         ms: Millis,
@@ -100,13 +100,16 @@ fn commands_of(cluster: &Cluster, edit: &Edit) -> Result<Vec<Command>, ModelErro
                 broker: None,
             })
             .collect(),
-        Edit::AddQuiet { groups } => quiet_commands(cluster, groups)?,
+        Edit::AddQuiet { groups } => inactive_group_commands(cluster, groups)?,
         Edit::Advance { .. } | Edit::Request { .. } => Vec::new(),
     })
 }
 
 /// Empty offsets files for the groups that have none.
-fn quiet_commands(cluster: &Cluster, groups: &[String]) -> Result<Vec<Command>, ModelError> {
+fn inactive_group_commands(
+    cluster: &Cluster,
+    groups: &[String],
+) -> Result<Vec<Command>, ModelError> {
     let mut commands = Vec::new();
     let mut observed = BTreeSet::new();
     for group in groups {
@@ -121,8 +124,7 @@ fn quiet_commands(cluster: &Cluster, groups: &[String]) -> Result<Vec<Command>, 
     Ok(commands)
 }
 
-/// Commands that give a broker this health. An unknown broker is left for the cluster to refuse,
-/// and one that was deregistered can be started again.
+/// The commands that give a broker this health. The cluster rejects them for an unknown broker.
 #[must_use]
 pub fn health_commands(cluster: &Cluster, broker: &str, health: Health) -> Vec<Command> {
     let broker = broker.to_owned();
@@ -131,7 +133,7 @@ pub fn health_commands(cluster: &Cluster, broker: &str, health: Health) -> Vec<C
     };
     match (health, cluster.process(&broker)) {
         (Health::Alive, Some((true, false))) | (Health::Dead, Some((false, _))) => Vec::new(),
-        // A drain cannot be taken back: the broker exits and a fresh process returns.
+        // A drain cannot be cancelled: the broker has to restart.
         (Health::Alive, _) => vec![restart],
         (Health::Draining, Some((true, _))) => vec![Command::Drain { broker }],
         (Health::Draining, _) => vec![restart, Command::Drain { broker }],
@@ -139,9 +141,10 @@ pub fn health_commands(cluster: &Cluster, broker: &str, health: Health) -> Vec<C
     }
 }
 
-/// What makes the cluster take notice: the controller recomputes and all read. A controller that
-/// drains stays in office; only if it is down does the lease move, to the lowest broker that does
-/// not drain, whose first act is to recompute. Nobody runs: nothing happens.
+/// The command that publishes a new assignment after a broker change. `None` if all are down.
+///
+/// A draining controller keeps the lease. If the controller is down, the lease moves to the lowest
+/// broker that is not draining, which then recomputes.
 pub(crate) fn refresh(cluster: &Cluster) -> Option<Command> {
     let (holder, _) = cluster.lease();
     let process = |id: &str| cluster.process(id);

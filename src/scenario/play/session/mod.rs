@@ -41,24 +41,24 @@ pub struct Session {
     history: History<Step>,
 }
 
-/// One edit and what came of it.
+/// An edit and its result.
 #[derive(Clone, Debug)]
 pub struct Step {
     /// The edit.
     pub edit: Edit,
     /// Virtual time in ms at which it was made.
     pub at: Millis,
-    /// The commands that it took.
+    /// The cluster commands that it expanded to.
     pub commands: Arc<[Command]>,
-    /// What happened.
+    /// The events that it caused.
     pub events: Arc<[Event]>,
-    /// What brokers answered in this step, to requests of this step or of earlier ones.
+    /// The responses sent during this edit, including those to earlier requests.
     pub answers: Arc<[Answer]>,
-    /// The number of the request, if the step sent one that arrives.
+    /// The id of the request that it sent, unless the network dropped it.
     pub request: Option<u64>,
     after: Arc<Cluster>,
-    /// Groups that have no trace in the cluster after it although nobody deleted them.
-    untraced: Arc<BTreeSet<Arc<str>>>,
+    /// Groups that were not deleted but are no longer in any broker's memory or on the volume.
+    absent: Arc<BTreeSet<Arc<str>>>,
 }
 
 impl Step {
@@ -106,7 +106,7 @@ impl Session {
             _ => EDIT_COST,
         };
         let step = Step {
-            untraced: Arc::new(self.untraced_by(&edit, &events, &after)),
+            absent: Arc::new(self.absent_after(&edit, &events, &after)),
             edit,
             at,
             commands: commands.into(),
@@ -146,7 +146,7 @@ impl Session {
         self.history.entries()
     }
 
-    /// How the cluster started.
+    /// The initial state.
     #[must_use]
     pub const fn setup(&self) -> &Setup {
         &self.setup
@@ -184,10 +184,10 @@ impl Session {
         self.events().map(ToString::to_string).collect()
     }
 
-    /// The same edits under other rules, with the cursor where it was.
+    /// Replays all edits under other rule variants, keeping the cursor.
     ///
     /// # Errors
-    /// A command that is refused under these rules; the session is unchanged.
+    /// The simulation rejects an edit under these rules.
     pub fn under(&self, rules: Rules) -> Result<Self, ModelError> {
         let mut session = Self::new(Setup {
             rules,
@@ -200,13 +200,13 @@ impl Session {
         Ok(session)
     }
 
-    /// The cluster after so many steps, also after those that were undone.
+    /// The cluster at a position, which may be after the cursor.
     #[must_use]
     pub fn after(&self, steps: u32) -> &Arc<Cluster> {
         self.step(steps).map_or(&self.start, |step| &step.after)
     }
 
-    /// The step after which there are so many.
+    /// The edit that leads to a position.
     fn step(&self, steps: u32) -> Option<&Step> {
         self.steps().get(usize_of(steps.checked_sub(1)?))
     }

@@ -10,12 +10,12 @@ use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::View;
 use crate::protocol::event::{Event, EventKind};
 
-/// How many groups changed hands in a step: their clients are sent to another coordinator after it.
+/// The coordinator changes that one edit caused.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Turnover {
-    /// How many groups.
+    /// The number of groups that moved.
     pub moved: u32,
-    /// What brokers gained and lost, each that did.
+    /// Each broker that gained or lost a group.
     pub brokers: Vec<Balance>,
 }
 
@@ -31,27 +31,30 @@ pub struct Balance {
 }
 
 impl Session {
-    /// Every group after so many steps, in order: also one whose last trace went with the memory of
-    /// a broker. Its clients are still there.
+    /// The groups at a position, sorted. A group that existed only in a killed broker's memory is
+    /// included, because its consumers still exist.
     pub fn groups(&self, steps: u32) -> impl Iterator<Item = &Arc<str>> {
-        let traced = self.after(steps).group_ids();
-        traced.union(self.untraced(steps))
+        let present = self.after(steps).group_ids();
+        present.union(self.absent(steps))
     }
 
-    /// Groups that changed hands in the last step, by group id.
+    /// The groups that the last edit moved, sorted by id.
     #[must_use]
     pub fn moved(&self) -> Vec<Move> {
         let (before, after) = self.in_force();
         let (before, after) = (before.map(|view| &**view), after.map(|view| &**view));
-        let handed = self.handed().into_iter().map(|(group, ..)| group);
-        movement::moves(before, after, handed)
+        let changed_coordinator = self
+            .changed_coordinator()
+            .into_iter()
+            .map(|(group, ..)| group);
+        movement::moves(before, after, changed_coordinator)
     }
 
-    /// How many groups changed hands in the last step, and what brokers gained and lost by that.
+    /// Counts the groups that the last edit moved, in total and per broker.
     #[must_use]
     pub fn turnover(&self) -> Turnover {
         let mut turnover = Turnover::default();
-        for (_, from, to) in self.handed() {
+        for (_, from, to) in self.changed_coordinator() {
             turnover.moved += 1;
             turnover.add(to, 1, 0);
             turnover.add(from, 0, 1);
@@ -59,8 +62,8 @@ impl Session {
         turnover
     }
 
-    /// Groups that changed hands in the last step, with the coordinators before and after it.
-    fn handed(&self) -> Vec<(&Arc<str>, Option<&str>, Option<&str>)> {
+    /// The groups that the last edit moved, each with its old and new coordinator.
+    fn changed_coordinator(&self) -> Vec<(&Arc<str>, Option<&str>, Option<&str>)> {
         let (before, after) = self.in_force();
         let is_same = match (before, after) {
             (Some(before), Some(after)) => Arc::ptr_eq(before, after),
@@ -69,30 +72,30 @@ impl Session {
         if is_same {
             return Vec::new();
         }
-        let (traced, untraced) = (self.cluster().group_ids(), self.untraced(self.cursor()));
+        let (present, absent) = (self.cluster().group_ids(), self.absent(self.cursor()));
         let groups = self.groups(self.cursor().saturating_sub(1));
-        let handed = groups.filter_map(|group| {
+        let changed_coordinator = groups.filter_map(|group| {
             let [from, to] = [before, after].map(|view| view?.coordinator(group));
-            let is_there = || traced.contains(group) || untraced.contains(group);
-            (from != to && is_there()).then_some((group, from, to))
+            let is_present = || present.contains(group) || absent.contains(group);
+            (from != to && is_present()).then_some((group, from, to))
         });
-        handed.collect()
+        changed_coordinator.collect()
     }
 
-    /// By which assignment clients were sent before the last step, and are sent now.
+    /// The assignments in force before and after the last edit.
     fn in_force(&self) -> (Option<&Arc<View>>, Option<&Arc<View>>) {
         let before = self.after(self.cursor().saturating_sub(1));
         (before.in_force(), self.cluster().in_force())
     }
 
-    fn untraced(&self, steps: u32) -> &BTreeSet<Arc<str>> {
+    fn absent(&self, steps: u32) -> &BTreeSet<Arc<str>> {
         static NONE: BTreeSet<Arc<str>> = BTreeSet::new();
-        self.step(steps).map_or(&NONE, |step| &step.untraced)
+        self.step(steps).map_or(&NONE, |step| &step.absent)
     }
 
-    /// Groups without a trace in the cluster after an edit, except those that somebody deleted or
-    /// took out of the volume by hand.
-    pub(super) fn untraced_by(
+    /// The groups that are absent from the cluster after an edit, except those removed by DeleteGroups
+    /// or by editing the volume.
+    pub(super) fn absent_after(
         &self,
         edit: &Edit,
         events: &[Event],
@@ -106,25 +109,25 @@ impl Session {
             },
             _ => None,
         };
-        let mut there = after.group_ids().iter().peekable();
-        let mut is_untraced = |group: &&Arc<str>| {
-            while there.next_if(|other| *other < *group).is_some() {}
-            there.next_if(|other| *other == *group).is_none()
+        let mut present = after.group_ids().iter().peekable();
+        let mut is_absent = |group: &&Arc<str>| {
+            while present.next_if(|other| *other < *group).is_some() {}
+            present.next_if(|other| *other == *group).is_none()
         };
-        let mut untraced: BTreeSet<Arc<str>> = match by_hand {
+        let mut absent: BTreeSet<Arc<str>> = match by_hand {
             None => self
                 .groups(self.cursor())
-                .filter(is_untraced)
+                .filter(is_absent)
                 .cloned()
                 .collect(),
             Some(removed) => {
-                let before = self.untraced(self.cursor()).iter();
-                let kept = before.filter(|group| Some(&***group) != removed && is_untraced(group));
+                let before = self.absent(self.cursor()).iter();
+                let kept = before.filter(|group| Some(&***group) != removed && is_absent(group));
                 kept.cloned().collect()
             }
         };
-        if untraced.is_empty() {
-            return untraced;
+        if absent.is_empty() {
+            return absent;
         }
         let mut deleted: BTreeSet<&Arc<str>> = BTreeSet::new();
         for event in self.events().chain(events) {
@@ -135,9 +138,9 @@ impl Session {
             }
         }
         for group in deleted.iter() {
-            untraced.remove(*group);
+            absent.remove(*group);
         }
-        untraced
+        absent
     }
 }
 

@@ -22,11 +22,10 @@ pub fn posted(step: &Step) -> Option<Edit> {
     })
 }
 
-/// Reads a `request` step that is to be sent now. It may refer to the requests of the session up to its
-/// cursor, as a later step of a file may.
+/// Parses a `request` step to send now. It may refer to the requests before the cursor.
 ///
 /// # Errors
-/// Every problem found, each with its JSON path in the step, line and column.
+/// Every problem found, each with its JSON path, line and column.
 pub fn request(step: &str, session: &Session) -> Result<Edit, ScenarioError> {
     let step = read_json(step)?;
     let refuse = |path: &Path<'_>, value: &Json, message| {
@@ -66,7 +65,7 @@ fn parser_at_cursor(session: &Session) -> StepParser {
     parser
 }
 
-/// An answer as the version of its request writes it; beside the bytes of consumers stands what they mean.
+/// A response with the fields of its API version, and with consumer protocol bytes decoded.
 #[must_use]
 pub fn answer(request: &Request, answer: &handler::Answer) -> Json {
     wire::response(&answer.response, request.version, true)
@@ -89,7 +88,7 @@ impl Request {
     }
 }
 
-/// Where requests name groups, and whether that is a key of FindCoordinator.
+/// The fields that hold group ids, and whether the field is a FindCoordinator key.
 const GROUP_FIELDS: &[(&str, bool)] = &[
     ("groupId", false),
     ("groups", false),

@@ -1,4 +1,3 @@
-
 use super::*;
 use crate::kaas::assignment::Health;
 use crate::kaas::cluster::offsets_path;
@@ -69,7 +68,7 @@ fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
 }
 
 #[test]
-fn groups_change_hands_when_brokers_take_up_a_version_and_come_from_where_clients_were_sent() {
+fn groups_move_when_brokers_load_the_assignment() {
     let mut session = Session::new(Setup::default()).unwrap();
     let mut moved = |command: Command| {
         session.push(Edit::Command { command }).unwrap();
@@ -83,29 +82,29 @@ fn groups_change_hands_when_brokers_take_up_a_version_and_come_from_where_client
     let unread = || Command::Recompute {
         apply: Some(Apply::Word(ApplyWord::None)),
     };
-    let nobody: [&str; 0] = [];
+    let none: [&str; 0] = [];
     // "search" is at home in slot 1.
     assert_eq!(
         moved(Command::Touch {
             group: "search".to_owned(),
             broker: None
         }),
-        nobody
+        none
     );
-    assert_eq!(moved(Command::Drain { broker: broker() }), nobody);
-    assert_eq!(moved(unread()), nobody);
+    assert_eq!(moved(Command::Drain { broker: broker() }), none);
+    assert_eq!(moved(unread()), none);
     // A second version that nobody has read either.
     let second = Command::Drain {
         broker: "kaas-2".to_owned(),
     };
-    assert_eq!(moved(second), nobody);
-    assert_eq!(moved(unread()), nobody);
+    assert_eq!(moved(second), none);
+    assert_eq!(moved(unread()), none);
     assert_eq!(moved(Command::Read), [r#"Some("kaas-1") Some("kaas-0")"#]);
-    assert_eq!(moved(Command::Sweep), nobody);
+    assert_eq!(moved(Command::Sweep), none);
 }
 
 #[test]
-fn a_group_outlives_its_last_trace_unless_somebody_deletes_it() {
+fn a_group_stays_listed_until_it_is_deleted() {
     let mut session = Session::new(Setup::default()).unwrap();
     let touch = |group: &str| Edit::Touch {
         groups: vec![group.to_owned()],
@@ -145,7 +144,7 @@ fn killing_the_controller_moves_the_lease() {
 }
 
 #[test]
-fn everybody_may_die_and_return() {
+fn all_brokers_can_be_killed_and_restarted() {
     let mut session = Session::new(Setup::default()).unwrap();
     for health in [Health::Dead, Health::Draining, Health::Alive] {
         for broker in ["kaas-0", "kaas-1", "kaas-2"] {
@@ -168,7 +167,7 @@ fn everybody_may_die_and_return() {
 }
 
 #[test]
-fn a_draining_controller_stays_in_office() {
+fn a_draining_controller_keeps_the_lease() {
     let mut session = Session::new(Setup::default()).unwrap();
     let edit = Edit::SetHealth {
         broker: "kaas-0".to_owned(),
