@@ -817,9 +817,9 @@ export interface RunReport {
   /** Played to its end, and all as expected. */
   ok: boolean;
   failures: Failure[];
-  /** False if some steps cannot be played by this version; see `notSupported`. */
+  /** Always true: every step that passes validation can run. */
   supported: boolean;
-  /** Steps of later versions; from the first of them on nothing was played. */
+  /** Always empty. */
   notSupported: { step: number; at: number; kind: string; what: string }[];
   /** The limit at which the run ended early, or null. */
   stopped: string | null;

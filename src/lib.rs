@@ -1,8 +1,33 @@
-//! An exact model of how Apache Kafka and kaas decide which broker coordinates a consumer group.
+//! An exact model of consumer-group coordination in Apache Kafka and kaas.
 //!
-//! The core is a pure function of its inputs: no clock, no randomness, no I/O. Time is a
-//! parameter, outputs are values, and every change of state is an event with its cause and
-//! the rule that caused it.
+//! ```
+//! use orrery::Simulation;
+//! use orrery::command::Command::{Kill, Recompute};
+//! use orrery::sim::{Command, Setup};
+//!
+//! let mut simulation = Simulation::new(&Setup::Kaas(Default::default()))?;
+//! assert_eq!(simulation.cluster().coordinator_of("search").as_deref(), Some("kaas-1"));
+//!
+//! simulation.apply(&Command::Kaas(Kill { broker: "kaas-1".into() }))?;
+//! simulation.apply(&Command::Kaas(Recompute { apply: None }))?;
+//! assert_eq!(simulation.cluster().coordinator_of("search").as_deref(), Some("kaas-2"));
+//! # Ok::<(), orrery::error::ModelError>(())
+//! ```
+//!
+//! # Entry points
+//!
+//! | To | Use |
+//! |---|---|
+//! | run a cluster of either system, with or without consumers | [`Simulation`] |
+//! | undo, redo, seek and branch | [`History`] |
+//! | parse, run and record scenario files | [`scenario`] |
+//! | find a group's coordinator, and the reason | [`hash`], [`routing`], [`ownership`], [`explain`] |
+//! | read `assignment.json` or check a volume | [`assignment`], [`volume`] |
+//! | predict a rollout | [`plan`] |
+//! | assign partitions to members | [`assignor`] |
+//!
+//! The crate has no clock, randomness or I/O. Time is an argument, and every state change is an
+//! event that names its cause and its rule. docs/ARCHITECTURE.md describes the layers.
 
 pub mod analysis;
 pub mod assignor;
@@ -19,3 +44,4 @@ pub mod sim;
 pub use analysis::{explain, plan, volume};
 pub use base::{error, hash};
 pub use kaas::{assignment, cluster, command, ownership, routing};
+pub use sim::{History, Simulation};

@@ -26,8 +26,8 @@ export function filesOf(text, snapshot) {
 }
 
 /** The last lines of a run over several scenarios. */
-export function total(all, failed, later) {
-  return core().runTotal(all, failed, later);
+export function total(all, failed) {
+  return core().runTotal(all, failed);
 }
 
 /** Throws what is wrong with a scenario, without playing it. */

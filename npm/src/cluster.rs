@@ -1,4 +1,4 @@
-//! A cluster that is driven step by step.
+//! The package's `Cluster`.
 
 use std::sync::Arc;
 
@@ -10,10 +10,10 @@ use orrery::scenario::Live;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 
-/// A cluster at one moment of virtual time.
+/// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
 pub struct Cluster {
     live: Live,
@@ -21,46 +21,40 @@ pub struct Cluster {
 
 #[wasm_bindgen]
 impl Cluster {
-    /// Starts a cluster as the head of a scenario says.
+    /// Starts a cluster from a scenario head.
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
         let live = Live::new(head).map_err(in_argument("head"))?;
         Ok(Self { live })
     }
 
-    /// Carries out a command, or sends a request.
+    /// Applies a command or sends a request.
     pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
         self.live.apply(command).map_err(in_argument("command"))
     }
 
-    /// Lets time pass.
+    /// Advances virtual time.
     #[wasm_bindgen(js_name = advanceTo)]
     pub fn advance_to(&mut self, ms: Millis) -> Result<(), JsValue> {
         self.live.advance_to(ms).map_err(in_argument("ms"))
     }
 
-    /// What happened since the last call.
-    pub fn events(&mut self) -> Result<JsValue, JsValue> {
-        let told = |event: Event| Told {
+    /// Takes the events since the last call, as JSON.
+    pub fn events(&mut self) -> Result<String, JsValue> {
+        let with_text = |event: Event| EventWithText {
             text: event.to_string(),
             event,
         };
-        to_js(
-            &self
-                .live
-                .take_events()
-                .into_iter()
-                .map(told)
-                .collect::<Vec<_>>(),
-        )
+        let events: Vec<_> = self.live.take_events().into_iter().map(with_text).collect();
+        to_json(&events)
     }
 
-    /// Answers since the last call, as JSON.
+    /// Takes the responses since the last call, as JSON.
     pub fn answers(&mut self) -> String {
         self.live.take_answers()
     }
 
-    /// The cluster as it is; as JSON if it is one of Kafka.
+    /// The current state: an object for kaas, JSON text for Kafka.
     pub fn state(&self) -> Result<JsValue, JsValue> {
         let Some(cluster) = self.live.kaas() else {
             return Ok(self.live.state().into());
@@ -77,7 +71,7 @@ impl Cluster {
 }
 
 #[derive(Serialize)]
-struct Told {
+struct EventWithText {
     #[serde(flatten)]
     event: Event,
     text: String,

@@ -71,8 +71,8 @@ pub fn twins_of(text: &str) -> Result<JsValue, JsValue> {
 /// Formats the summary of a run over several files.
 #[wasm_bindgen(js_name = runTotal)]
 #[must_use]
-pub fn run_total(all: u32, failed: u32, later: u32) -> String {
-    scenario::total_of(all.into(), failed.into(), later.into())
+pub fn run_total(all: u32, failed: u32) -> String {
+    scenario::total_of(all.into(), failed.into())
 }
 
 /// Validates a scenario without running it or reading its snapshot.

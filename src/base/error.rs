@@ -76,6 +76,16 @@ pub enum ModelError {
         /// What is missing.
         reason: Message,
     },
+    /// The command exists only in the other system.
+    UnsupportedCommand {
+        /// The name of the simulated system.
+        system: &'static str,
+    },
+    /// No simulated client with this id has been started.
+    UnknownClient {
+        /// The client's id.
+        client: String,
+    },
     /// The group id is not a valid file name, so the group cannot have an offsets file.
     NoFileName {
         /// The group id.
@@ -124,6 +134,12 @@ impl ModelError {
                 Message::new(keys::ERROR_BAD_TIME).with("text", text.as_str())
             }
             Self::Unsendable { reason } => reason.clone(),
+            Self::UnsupportedCommand { system } => {
+                Message::new(keys::ERROR_UNSUPPORTED_COMMAND).with("system", *system)
+            }
+            Self::UnknownClient { client } => {
+                Message::new(keys::ERROR_UNKNOWN_CLIENT).with("client", client.as_str())
+            }
             Self::NoFileName { group } => {
                 Message::new(keys::ERROR_NO_FILE_NAME).with("group", group.as_str())
             }

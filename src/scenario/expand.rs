@@ -1,7 +1,6 @@
 //! Completes the body of a request: what `member` supplies, and the defaults of JoinGroup.
 
 use super::fields::Api;
-pub(crate) use super::legacy::Start;
 use super::step::Request;
 use super::value::{array, members, number, object, string};
 use crate::base::json::{Json, Kind, Member, Pos};

@@ -8,7 +8,6 @@ mod check;
 mod error;
 mod expand;
 mod fields;
-mod legacy;
 mod pattern;
 mod play;
 mod read;
@@ -26,19 +25,17 @@ pub use fields::{Api, Field, Type, check_resolved, requests};
 pub use pattern::{Difference, escaped, literal};
 pub use play::*;
 pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
-pub(crate) use read::{as_written, checked, read_json, with_defaults};
+pub(crate) use read::{as_written, checked, read_json};
 pub use reference::reference;
 use serde::Deserialize;
 pub use step::{
-    Action, Answer, Expectation, Later, Lost, Moment, Reply, Request, StateQuery, Step, Until,
+    Action, Answer, Expectation, Lost, Moment, Reply, Request, StateQuery, Step, Until,
 };
 pub use step_parser::{StepParser, command, command_from_json};
 pub use touch::{TOUCH, Touch};
 pub(crate) use value::for_javascript;
 pub(crate) use write::rules_json;
 
-use self::legacy::checked_from;
-use self::reference as schema;
 use self::value::{member, without_duplicates};
 use self::write::to_text;
 use crate::base::json::Json;
@@ -124,7 +121,10 @@ impl Scenario {
     /// # Errors
     /// The head or a step violates a rule or limit of the format.
     pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
-        parse(&to_text(&write::head_json(head), steps))
+        parse(&to_text(
+            &write::head_json(head),
+            steps.iter().map(|step| &step.source),
+        ))
     }
 
     /// Removes the step at index `drop` and inserts `add` after the other steps of its time.
@@ -176,7 +176,7 @@ impl Scenario {
     /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.
     #[must_use]
     pub fn to_text(&self) -> String {
-        to_text(&self.source, &self.steps)
+        to_text(&self.source, self.steps.iter().map(|step| &step.source))
     }
 }
 

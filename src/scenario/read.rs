@@ -2,7 +2,6 @@
 
 use super::check::{self, Context};
 use super::error::{Path, Problem, ScenarioError};
-pub(crate) use super::legacy::scenario;
 use super::syntax::{self, StepSyntax};
 use super::value::{array, members, number, object, string, text_of, without_duplicates};
 use super::{FILE_MAX, Flavor, Head, Scenario, Step};

@@ -44,17 +44,6 @@ pub enum Action {
     Expect(Expectation),
     /// An assertion on the response to an earlier request.
     Answer(Answer),
-    /// A step that is checked but not played yet.
-    Later(Later),
-}
-
-/// A step that this version checks and does not play.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Later {
-    /// Kind of step, e.g. `client`.
-    pub kind: &'static str,
-    /// What exactly, e.g. `start`.
-    pub what: String,
 }
 
 /// A request with its defaults.

@@ -17,7 +17,7 @@ use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Start};
 use crate::protocol::rules::{RULES, Rules};
 
 /// Writes a file with one head field or step on each line.
-pub(crate) fn to_text(head: &Json, steps: &[Step]) -> String {
+pub(crate) fn to_text<'s>(head: &Json, steps: impl ExactSizeIterator<Item = &'s Json>) -> String {
     let mut out = String::from("{\n");
     for field in value::members(head) {
         // Writing to a string cannot fail.
@@ -29,9 +29,10 @@ pub(crate) fn to_text(head: &Json, steps: &[Step]) -> String {
         );
     }
     out.push_str(" \"steps\": [\n");
-    for (at, step) in steps.iter().enumerate() {
-        let end = if at + 1 < steps.len() { "," } else { "" };
-        let _ = writeln!(out, "  {}{end}", OneLine(&step.source));
+    let count = steps.len();
+    for (at, step) in steps.enumerate() {
+        let end = if at + 1 < count { "," } else { "" };
+        let _ = writeln!(out, "  {}{end}", OneLine(step));
     }
     out.push_str(" ]\n}\n");
     out

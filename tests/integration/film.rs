@@ -13,9 +13,6 @@ fn a_film_shows_what_a_run_does() {
             let scenario = parse(&file);
             let end = scenario.steps.last().unwrap().at;
             let run = scenario::run(&scenario, None);
-            if !run.not_supported.is_empty() {
-                continue;
-            }
             let film = Film::new(scenario, end).unwrap();
             let played: Vec<_> = film.events().iter().map(ToString::to_string).collect();
             // Expectations can make a run longer, and films leave quiet heartbeats out.

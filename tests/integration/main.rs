@@ -12,9 +12,6 @@
     reason = "tests read files and fail by panicking"
 )]
 
-#[path = "../../build/messages.rs"]
-#[allow(dead_code, reason = "shared with the build script")]
-mod build;
 #[path = "../../fuzz/properties.rs"]
 mod properties;
 mod support;
@@ -26,6 +23,7 @@ mod bills;
 mod claims;
 mod controller;
 mod corpus;
+mod engine;
 mod explore;
 mod film;
 mod findings;

@@ -14,7 +14,7 @@ fn vectors_pass_with_every_seed() {
     let mut told = String::new();
     let mut failures = String::new();
     for set in SETS {
-        let (mut passed, mut excepted, mut later) = (0, 0, 0);
+        let (mut passed, mut excepted) = (0, 0);
         for file in files(&format!("vectors/{set}")) {
             let scenario = parse(&file);
             let name = format!("{set}/{}", stem(&file));
@@ -28,16 +28,13 @@ fn vectors_pass_with_every_seed() {
                 if is_excepted {
                     failures += &format!("{name} passes: drop its exception\n");
                 }
-            } else if is(Outcome::NotYetSupported) {
-                later += 1;
             } else if is_excepted {
                 excepted += 1;
             } else {
                 failures.extend(reports.iter().map(|report| report.to_text(&name)));
             }
         }
-        told +=
-            &format!("{set}: {passed} passed, {excepted} excepted, {later} not yet supported\n");
+        told += &format!("{set}: {passed} passed, {excepted} excepted\n");
     }
     println!("{told}");
     assert_eq!(failures, "");

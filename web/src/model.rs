@@ -20,8 +20,8 @@ use orrery::kaas::movement::Move;
 use orrery::protocol::api::ErrorCode;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Rules;
-use orrery::scenario::{self, Action, Flavor, Head, Scenario, Touch};
-use orrery::sim::session::{Balance, Edit, Session, Step, Turnover};
+use orrery::scenario::{self, Action, Flavor, Head, Scenario};
+use orrery::sim::session::{Balance, Edit, Session, Step, Turnover, health_commands};
 
 use crate::demo;
 use crate::messages::{Key, Say, keys, say, t};
@@ -358,7 +358,7 @@ impl Model {
             .session
             .under(rules)
             .map_err(|error| error.to_string())?;
-        self.turnovers = turnovers(&self.session);
+        self.turnovers = turnovers(&self.session, 0);
         Ok(())
     }
 
@@ -642,82 +642,17 @@ impl Model {
     }
 
     fn play(&mut self, scenario: &Scenario, steps: Range<usize>) -> Result<(), String> {
-        let mut joins: Vec<String> = Vec::new();
-        let mut at = steps.start;
-        while let Some(step) = scenario.steps.get(at).filter(|_| at < steps.end) {
-            let cluster = self.session.cluster();
-            let is_touch = |touch: &Touch<'_>| touch.is_first(cluster) && serves(cluster, touch);
-            if let Some(touch) = scenario.touch_at(at).filter(is_touch) {
-                joins.push(touch.group.to_owned());
-                at += 2;
-                continue;
-            }
-            at += 1;
-            self.join(&mut joins)?;
-            match &step.action {
-                Action::Cluster(command) => {
-                    self.advance(step.at)?;
-                    self.edit(Edit::Command {
-                        command: command.clone(),
-                    })?;
-                }
-                Action::Request(_) => {
-                    self.advance(step.at)?;
-                    if let Some(request) = scenario::posted(step) {
-                        self.edit(request)?;
-                    }
-                }
-                Action::Expect(_) | Action::Answer(_) => {}
-                // What belongs to Apache Kafka or to simulated clients has no place on this stage yet.
-                Action::Kafka(_)
-                | Action::Client { .. }
-                | Action::NetworkFault(_)
-                | Action::Heal(_)
-                | Action::Later(_) => self.left_out += 1,
-            }
-        }
-        self.join(&mut joins)
-    }
-
-    /// First joins that follow each other are one step.
-    fn join(&mut self, joins: &mut Vec<String>) -> Result<(), String> {
-        match std::mem::take(joins) {
-            groups if groups.is_empty() => Ok(()),
-            groups => self.edit(Edit::Touch { groups }),
-        }
-    }
-
-    fn advance(&mut self, to: u64) -> Result<(), String> {
-        match to.saturating_sub(self.now()) {
-            0 => Ok(()),
-            ms => self.edit(Edit::Advance { ms }),
-        }
+        let left_out = self.session.import(scenario, steps);
+        self.left_out += left_out.map_err(|error| error.to_string())?;
+        self.turnovers
+            .extend(turnovers(&self.session, self.turnovers.len()));
+        Ok(())
     }
 
     fn health_by_hand(&mut self, broker: &str, health: Health) -> Result<(), String> {
-        let (up, draining) = self
-            .session
-            .cluster()
-            .process(broker)
-            .unwrap_or((true, false));
-        let broker = broker.to_owned();
-        let commands = match health {
-            Health::Alive if up && !draining => return Ok(()),
-            Health::Dead if !up => return Ok(()),
-            Health::Alive => vec![Command::Restart { broker }],
-            Health::Dead => vec![Command::Kill { broker }],
-            Health::Draining if up => vec![Command::Drain { broker }],
-            Health::Draining => vec![
-                Command::Restart {
-                    broker: broker.clone(),
-                },
-                Command::Drain { broker },
-            ],
-        };
-        for command in commands {
-            self.edit(Edit::Command { command })?;
-        }
-        Ok(())
+        health_commands(self.session.cluster(), broker, health)
+            .into_iter()
+            .try_for_each(|command| self.edit(Edit::Command { command }))
     }
 
     fn reported_by_entry(&self) -> Vec<String> {
@@ -738,15 +673,6 @@ impl Model {
     }
 }
 
-/// Whether a client that asks around ends up at the broker that a touch names.
-fn serves(cluster: &Cluster, touch: &Touch<'_>) -> bool {
-    let lowest = cluster.live().into_iter().next();
-    let named = cluster.owner(touch.group, lowest.as_deref()).broker;
-    named
-        .or(lowest)
-        .is_some_and(|broker| *broker == *touch.broker)
-}
-
 impl RuleChange {
     fn sentence(&self) -> Say {
         say(keys::DID_RULE)
@@ -755,11 +681,12 @@ impl RuleChange {
     }
 }
 
-/// What each step of a session moved.
-fn turnovers(session: &Session) -> Vec<Rc<Turnover>> {
+/// What each edit after the first `skip` moved.
+fn turnovers(session: &Session, skip: usize) -> Vec<Rc<Turnover>> {
     let mut replay = session.clone();
     let steps = 1..=u32_of(session.steps().len());
     steps
+        .skip(skip)
         .map(|step| {
             replay.seek(step);
             Rc::new(replay.turnover())
@@ -783,7 +710,7 @@ pub fn sentence(edit: &Edit) -> Say {
         Edit::Advance { ms } => {
             say(keys::DID_ADVANCE).name("seconds", &format!("{}.{:03}", ms / 1000, ms % 1000))
         }
-        Edit::Request { request } => match &request.step().action {
+        Edit::Request { request } => match &request.action {
             Action::Request(sent) => say(keys::DID_REQUEST)
                 .name("client", &sent.client_id)
                 .name("request", &sent.rpc)

@@ -25,7 +25,7 @@ interface RunSettings {
   headings: boolean;
 }
 
-type Outcome = "passed" | "failed" | "stopped" | "unsupported" | "recorded" | "invalid";
+type Outcome = "passed" | "failed" | "stopped" | "recorded" | "invalid";
 
 export function runCommand(): Command {
   return new Command("run")
@@ -49,7 +49,7 @@ async function run(paths: string[], options: Options): Promise<void> {
   const files = (await Promise.all(paths.map(scenarioFiles))).flat();
   const settings = { format, seed, trace, headings: files.length > 1 };
 
-  const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, unsupported: 0, recorded: 0, invalid: 0 };
+  const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, recorded: 0, invalid: 0 };
   for (const file of files) {
     try {
       const outcome = record ? await recordFile(file, all) : await runFile(file, settings);
@@ -61,9 +61,9 @@ async function run(paths: string[], options: Options): Promise<void> {
     }
   }
 
-  const { failed, stopped, unsupported, invalid } = counts;
+  const { failed, stopped, invalid } = counts;
   if (!record && format === "text")
-    print(`${scenarios.total(files.length - invalid, failed + stopped, unsupported)}\n`);
+    print(`${scenarios.total(files.length - invalid, failed + stopped)}\n`);
   if (invalid > 0) process.exitCode = ExitCode.badInput;
   else if (stopped > 0) process.exitCode = ExitCode.limitReached;
   else if (failed > 0) process.exitCode = ExitCode.checkFailed;
@@ -98,7 +98,7 @@ async function runFile(file: string, { format, seed, trace, headings }: RunSetti
   }
   if (report.stopped) return "stopped";
   if (report.failed) return "failed";
-  return report.passed ? "passed" : "unsupported";
+  return "passed";
 }
 
 /** Replaces the file atomically. A symbolic link stays a link. */

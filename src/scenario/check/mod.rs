@@ -18,7 +18,6 @@ pub(super) use messages::{name_taken, other_flavor_command};
 pub(crate) use placeholders::HOLDERS;
 pub(super) use placeholders::placeholders;
 
-pub(crate) use super::legacy::check;
 pub(crate) use super::syntax::kind_of;
 
 /// Whether a path points outside `__cluster`.

@@ -97,7 +97,7 @@ impl Action {
                     .map_err(|reason| ModelError::Unsendable { reason })?;
                 Command::Request(Box::new(request))
             }
-            Self::Expect(_) | Self::Answer(_) | Self::Later(_) => return Ok(None),
+            Self::Expect(_) | Self::Answer(_) => return Ok(None),
         };
         simulation.apply_observed(&command, observer)?;
         Ok(Some(command))

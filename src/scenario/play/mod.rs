@@ -28,7 +28,7 @@ pub use compare::{Heard, Twins, heard, twins};
 pub use interpreter::{Live, LiveError};
 pub use playback::{Film, Frame, PLAYED_ON_MS, Parting, Stride};
 pub use record::record;
-pub use report::{Failure, NotSupported, Outcome, RunReport, total, total_of};
+pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
 pub use session::{answer, posted, request};
 pub use translate::{ELECTED_AFTER_MS, Twin, twin};

@@ -25,9 +25,6 @@ pub struct RunReport {
     pub name: String,
     /// The failed expectations and rejected steps.
     pub failures: Vec<Failure>,
-    /// Steps that this version checks and does not play; nothing from the first of them on was
-    /// played.
-    pub not_supported: Vec<NotSupported>,
     /// Why the run ended early, such as a limit.
     pub stopped: Option<Message>,
     /// All events, in order.
@@ -59,19 +56,6 @@ pub struct Failure {
     pub last_events: Vec<String>,
 }
 
-/// A step of a later version.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NotSupported {
-    /// Step number, from 0.
-    pub step: u32,
-    /// Its time.
-    pub at: Millis,
-    /// Its kind, e.g. `request`.
-    pub kind: &'static str,
-    /// What exactly, e.g. `SyncGroup`.
-    pub what: String,
-}
-
 /// The verdict of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
@@ -79,8 +63,6 @@ pub enum Outcome {
     Passed,
     /// A step failed or the run ended early.
     Failed,
-    /// Not played to its end: it has steps of a later version, and nothing before them failed.
-    NotYetSupported,
 }
 
 impl RunReport {
@@ -88,7 +70,6 @@ impl RunReport {
         Self {
             name: name.to_owned(),
             failures: Vec::new(),
-            not_supported: Vec::new(),
             stopped: None,
             events: Vec::new(),
             played: 0,
@@ -112,10 +93,8 @@ impl RunReport {
     pub fn outcome(&self) -> Outcome {
         if !self.failures.is_empty() || self.stopped.is_some() {
             Outcome::Failed
-        } else if self.not_supported.is_empty() {
-            Outcome::Passed
         } else {
-            Outcome::NotYetSupported
+            Outcome::Passed
         }
     }
 
@@ -132,11 +111,9 @@ impl RunReport {
         }
         let stopped = self.stopped.as_ref().map(Message::text);
         fields.extend([
-            ("supported", truth(self.not_supported.is_empty())),
-            (
-                "notSupported",
-                array(self.not_supported.iter().map(NotSupported::json)),
-            ),
+            // Released fields. Every step that passes validation can run.
+            ("supported", truth(true)),
+            ("notSupported", array([])),
             ("stopped", string_or_null(stopped.as_deref())),
             (
                 "bills",
@@ -191,16 +168,6 @@ impl RunReport {
             let text = Message::new(keys::SCENARIO_RUN_STOPPED)
                 .with("file", file)
                 .with("reason", stopped.text());
-            line(&mut out, text.text());
-        }
-        if let Some(first) = self.not_supported.first() {
-            let text = Message::new(keys::SCENARIO_RUN_LATER)
-                .with("file", file)
-                .with("count", crate::base::cast::u64_of(self.not_supported.len()))
-                .with("step", first.step.to_string())
-                .with("at", first.at.to_string())
-                .with("kind", first.kind)
-                .with("what", first.what.as_str());
             line(&mut out, text.text());
         }
         out
@@ -259,44 +226,21 @@ impl Difference {
     }
 }
 
-impl NotSupported {
-    fn json(&self) -> Json {
-        object([
-            ("step", number(self.step)),
-            ("at", number(self.at)),
-            ("kind", string(self.kind)),
-            ("what", string(&self.what)),
-        ])
-    }
-}
-
-/// The last line of a run over several files: `N scenarios, F failed`, and how many could not be
-/// played to their end.
+/// The summary line of a run over several files: `N scenarios, F failed`.
 #[must_use]
 pub fn total<'r>(reports: impl IntoIterator<Item = &'r RunReport>) -> String {
-    let (mut all, mut failed, mut later) = (0_u64, 0_u64, 0_u64);
+    let (mut all, mut failed) = (0, 0);
     for report in reports {
         all += 1;
-        match report.outcome() {
-            Outcome::Passed => {}
-            Outcome::Failed => failed += 1,
-            Outcome::NotYetSupported => later += 1,
-        }
+        failed += u64::from(report.outcome() == Outcome::Failed);
     }
-    total_of(all, failed, later)
+    total_of(all, failed)
 }
 
-/// [`total`] of reports that were counted: all, failed, not yet supported.
+/// [`total`] from counts.
 #[must_use]
-pub fn total_of(all: u64, failed: u64, later: u64) -> String {
-    let mut out = String::new();
-    if later > 0 {
-        out = Message::new(keys::SCENARIO_RUN_TOTAL_LATER)
-            .with("count", later)
-            .text();
-        out.push('\n');
-    }
-    out + &Message::new(keys::SCENARIO_RUN_TOTAL)
+pub fn total_of(all: u64, failed: u64) -> String {
+    Message::new(keys::SCENARIO_RUN_TOTAL)
         .with("count", all.to_string())
         .with("failed", failed.to_string())
         .text()

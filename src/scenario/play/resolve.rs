@@ -4,7 +4,7 @@ use super::query::client_facts;
 use crate::base::json::{Json, Kind, Member};
 use crate::base::messages::{Message, keys};
 use crate::scenario::pattern::{escaped, literal};
-use crate::scenario::schema::{Part, path_parts, reference};
+use crate::scenario::reference::{Part, path_parts, reference};
 use crate::scenario::value::{list, member};
 use crate::scenario::wire::{self, BYTES};
 use crate::sim::{Exchange, Simulation};

@@ -216,7 +216,7 @@ impl Model {
 /// The steps of a scenario that stand for a step of the session.
 pub fn written(step: &Step, number: &mut u64) -> Vec<Written> {
     if let Edit::Request { request } = &step.edit {
-        return vec![request.step().moved_to(step.at)];
+        return vec![request.moved_to(step.at)];
     }
     let commands = step.commands.iter();
     let steps = commands.flat_map(|command| {

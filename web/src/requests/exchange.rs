@@ -57,8 +57,8 @@ pub fn exchanges(session: &Session) -> Vec<Exchange<'_>> {
 /// The request of an edit, if it sends one.
 pub fn sent(edit: &Edit) -> Option<(&Step, &Request)> {
     match edit {
-        Edit::Request { request } => match &request.step().action {
-            Action::Request(sent) => Some((request.step(), sent)),
+        Edit::Request { request } => match &request.action {
+            Action::Request(sent) => Some((request, sent)),
             _ => None,
         },
         _ => None,

@@ -56,7 +56,7 @@ fn sent(edit: &Edit) -> Option<String> {
     let Edit::Request { request } = edit else {
         return None;
     };
-    match &request.step().action {
+    match &request.action {
         orrery::scenario::Action::Request(sent) => Some(sent.broker.clone()),
         _ => None,
     }

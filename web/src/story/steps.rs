@@ -30,7 +30,7 @@ pub fn sentence(action: &Action) -> Say {
             .name("client", &sent.client_id)
             .name("request", &sent.rpc)
             .name("broker", &sent.broker),
-        Action::Expect(_) | Action::Answer(_) | Action::Later(_) => say(keys::STEP_EXPECT),
+        Action::Expect(_) | Action::Answer(_) => say(keys::STEP_EXPECT),
     }
 }
 

@@ -43,6 +43,8 @@ error-topic-shrinks = Topic "{ $topic }" has { $had ->
 error-too-many = { $got } { $what }, at most { $limit } are possible.
 error-time-goes-back = Time { $asked } ms lies before the present time { $now } ms.
 error-bad-time = "{ $text }" is not an RFC 3339 time.
+error-unsupported-command = { $system } does not have this command.
+error-unknown-client = Client "{ $client }" has not been started.
 error-no-file-name = Group "{ $group }" cannot have an offsets file of its own: its id is no possible file name.
 
 # Scenario files that are refused. Values are quoted as JSON; sides are "least" and "most".
@@ -436,14 +438,6 @@ scenario-run-leader-fails = Kafka's own code fails with { $exception }, so the l
 scenario-run-unresolved = { $reference } has no value: that request was not answered
 scenario-run-events = The run was stopped after { $limit } events.
 scenario-run-stopped = { $file }: stopped: { $reason }
-scenario-run-later = { $file }: not yet supported: { $count } { $count ->
-    [one] step
-   *[other] steps
-}, the first is step { $step } at { $at } ({ $kind } { $what }); nothing from there on was played
-scenario-run-total-later = { $count } { $count ->
-    [one] scenario has
-   *[other] scenarios have
-} steps that are not yet supported
 scenario-run-total = { $count ->
     [one] 1 scenario
    *[other] { $count } scenarios
@@ -493,7 +487,6 @@ plan-order-best = No other order costs less: { $which ->
     [all] all { $orders }
    *[other] { $orders } simple ones
 } were tried.
-scenario-record-later = { $kind } { $what } is not yet supported, so the file cannot be recorded.
 scenario-record-hole = No single value fills the hole of this step.
 
 # What callers hand over as JSON and the core refuses.

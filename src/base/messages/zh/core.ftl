@@ -42,6 +42,8 @@ error-topic-shrinks = 主题 "{ $topic }" 有 { $had } 个分区，不能改为 
 error-too-many = { $got } { $what }，最多 { $limit }。
 error-time-goes-back = 时间 { $asked } 毫秒早于当前时间 { $now } 毫秒。
 error-bad-time = "{ $text }" 不是 RFC 3339 时间。
+error-unsupported-command = { $system } 不支持此命令。
+error-unknown-client = 客户端 "{ $client }" 尚未启动。
 error-no-file-name = 组 "{ $group }" 不能有自己的位移文件：它的 ID 不能作文件名。
 
 # Scenario files that are refused.

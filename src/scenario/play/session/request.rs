@@ -9,7 +9,7 @@ use crate::base::messages::{Message, keys};
 use crate::protocol::handler;
 use crate::scenario::error::{Path, ScenarioError};
 use crate::scenario::pattern::literal;
-use crate::scenario::schema::reference;
+use crate::scenario::reference::reference;
 use crate::scenario::step::{Action, Request, Step};
 use crate::scenario::value::{list, member, number, text, text_of};
 use crate::scenario::{Flavor, StepParser, read_json, wire};
