@@ -21,6 +21,7 @@ use self::impact::ImpactTracker;
 use crate::assignor::Partition;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::time::{Millis, TimerQueue};
+use crate::protocol::Cluster;
 use crate::protocol::api::Response;
 use crate::protocol::event::Event;
 use crate::protocol::handler::{Answer, Message};
@@ -36,18 +37,7 @@ pub struct ClusterMetadata<'a> {
     /// Partition counts by topic.
     pub topics: &'a Arc<Topics>,
     /// The brokers. Few requests need them, so they are listed on demand.
-    pub brokers: &'a dyn Brokers,
-}
-
-/// Broker discovery for clients.
-pub trait Brokers {
-    /// Returns the ids of the running brokers, sorted.
-    fn running(&self) -> Vec<Arc<str>>;
-    /// Returns the ids of all brokers, sorted.
-    fn all(&self) -> Vec<Arc<str>>;
-    /// Returns the offsets partition that receives the group's transaction markers, and its leader,
-    /// if any. Returns `None` for kaas, whose brokers write the markers themselves.
-    fn markers(&self, group: &str) -> Option<(i32, Option<Arc<str>>)>;
+    pub brokers: &'a dyn Cluster,
 }
 
 /// A command to a simulated consumer.

@@ -337,11 +337,6 @@ impl Cluster {
         true
     }
 
-    /// Sets the clock without firing any timer.
-    pub(crate) const fn pass(&mut self, t: Millis) {
-        self.now = t;
-    }
-
     /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
     pub fn keep_moments(&mut self, keep: bool) {
         self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());
@@ -367,11 +362,6 @@ impl Cluster {
     /// Drains the recorded events, oldest first.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.out.events)
-    }
-
-    /// Appends client events to the cluster's events.
-    pub(crate) fn tell(&mut self, events: Vec<Event>) {
-        self.out.events.extend(events);
     }
 
     /// Drains the responses, oldest first.

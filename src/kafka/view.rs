@@ -36,11 +36,6 @@ impl Cluster {
         })
     }
 
-    /// Returns the deadline of the next timer.
-    pub(crate) fn next_timer(&self) -> Option<Millis> {
-        self.out.timers.next_due()
-    }
-
     /// Returns the ids of all brokers, sorted.
     pub fn broker_ids(&self) -> impl Iterator<Item = &Arc<str>> {
         self.brokers.keys()
@@ -51,11 +46,6 @@ impl Cluster {
         self.topics
             .iter()
             .map(|(topic, partitions)| (topic, *partitions))
-    }
-
-    /// Returns the shared map of partition counts by topic.
-    pub(crate) const fn known_topics(&self) -> &Arc<super::coordinator::Topics> {
-        &self.topics
     }
 
     /// Returns the ids of the running brokers, sorted.

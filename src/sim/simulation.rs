@@ -321,6 +321,6 @@ fn metadata(system: &System) -> ClusterMetadata<'_> {
     ClusterMetadata {
         now: cluster.now(),
         topics: cluster.partition_counts(),
-        brokers: system,
+        brokers: cluster,
     }
 }

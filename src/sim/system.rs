@@ -88,17 +88,3 @@ impl System {
         }
     }
 }
-
-impl crate::client::Brokers for System {
-    fn running(&self) -> Vec<Arc<str>> {
-        self.cluster().live_brokers()
-    }
-
-    fn all(&self) -> Vec<Arc<str>> {
-        self.cluster().all_brokers()
-    }
-
-    fn markers(&self, group: &str) -> Option<(i32, Option<Arc<str>>)> {
-        self.cluster().marker_partition(group)
-    }
-}

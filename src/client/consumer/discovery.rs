@@ -22,12 +22,12 @@ impl Consumer {
             .bootstrap
             .as_ref()
             .filter(|_| !self.is_bootstrapped);
-        let live = cluster.brokers.running();
+        let live = cluster.brokers.live_brokers();
         let mut others = live.iter();
         let other = others.find(|broker| Some(*broker) != self.unresponsive_broker.as_ref());
         let broker = named.or(other).or(live.first()).cloned();
         // If no broker is running, try one that is down. The connection will fail.
-        let Some(broker) = broker.or_else(|| cluster.brokers.all().first().cloned()) else {
+        let Some(broker) = broker.or_else(|| cluster.brokers.all_brokers().first().cloned()) else {
             self.retry_at = cluster.now + RETRY_BACKOFF_MS;
             return None;
         };
@@ -80,7 +80,7 @@ pub(super) fn broker_of(
 ) -> Option<Arc<str>> {
     let found = found.first()?;
     let has_node_id = |broker: &Arc<str>| node_id(broker).parse() == Ok(found.node_id);
-    let brokers = cluster.brokers.all().into_iter();
+    let brokers = cluster.brokers.all_brokers().into_iter();
     brokers
         .filter(|_| found.error_code == ErrorCode::None)
         .find(has_node_id)

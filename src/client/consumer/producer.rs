@@ -69,7 +69,10 @@ impl Producer {
         index: u32,
         cluster: &ClusterMetadata<'_>,
     ) -> Self {
-        let emulates_coordinator = cluster.brokers.markers(&transactional_id).is_some();
+        let emulates_coordinator = cluster
+            .brokers
+            .marker_partition(&transactional_id)
+            .is_some();
         Self {
             transactional_id,
             id: FIRST_PRODUCER_ID + i64::from(index),
@@ -214,7 +217,7 @@ impl Consumer {
                 return Some((self.coordinator.clone()?, commit));
             }
             (TransactionStep::End(commits), _) if producer.emulates_coordinator => {
-                let (partition, leader) = cluster.brokers.markers(&group)?;
+                let (partition, leader) = cluster.brokers.marker_partition(&group)?;
                 let Some(leader) = leader else {
                     producer.at = now + RETRY_BACKOFF_MS;
                     return None;

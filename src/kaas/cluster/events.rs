@@ -12,11 +12,6 @@ impl Cluster {
         std::mem::take(&mut self.out.events)
     }
 
-    /// Appends client events to the cluster's events.
-    pub(crate) fn tell(&mut self, events: Vec<Event>) {
-        self.out.events.extend(events);
-    }
-
     /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
     pub fn keep_moments(&mut self, keep: bool) {
         self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());

@@ -54,12 +54,6 @@ impl Cluster {
         true
     }
 
-    /// Sets the clock to `t` without running anything, so that a client can act before that
-    /// instant's periodic tasks.
-    pub(crate) fn pass(&mut self, t: Millis) {
-        self.now = t;
-    }
-
     pub(crate) fn next_phase(&self) -> Option<Millis> {
         let due = self
             .intervals()

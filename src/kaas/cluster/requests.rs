@@ -156,11 +156,6 @@ impl Cluster {
         })
     }
 
-    /// Returns the deadline of the next timer.
-    pub(crate) fn next_timer(&self) -> Option<Millis> {
-        self.out.timers.next_due()
-    }
-
     /// Returns a group in the memory of `broker`, which defaults to its coordinator in
     /// `assignment.json`.
     #[must_use]

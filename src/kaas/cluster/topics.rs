@@ -13,11 +13,6 @@ impl Cluster {
         self.topics.iter().map(|(topic, count)| (topic, *count))
     }
 
-    /// Returns the shared map of partition counts by topic.
-    pub(crate) const fn known_topics(&self) -> &Arc<BTreeMap<Arc<str>, u32>> {
-        &self.topics
-    }
-
     pub(super) fn create_topic(&mut self, topic: &str, partitions: u32) -> Result<(), ModelError> {
         if self.topics.contains_key(topic) {
             return Err(ModelError::Topic {
