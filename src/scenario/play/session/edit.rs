@@ -61,9 +61,12 @@ pub enum Edit {
 impl Edit {
     /// Applies the edit and returns the cluster commands that it expanded to.
     pub(super) fn apply(&self, simulation: &mut Simulation) -> Result<Vec<Command>, ModelError> {
-        if let Self::Advance { ms } = self {
-            simulation.advance_to(simulation.now().saturating_add(*ms))?;
-        }
+        // As before a scenario step, whatever is due at the current time runs first.
+        let elapsed = match self {
+            Self::Advance { ms } => *ms,
+            _ => 0,
+        };
+        simulation.advance_to(simulation.now().saturating_add(elapsed))?;
         if let Self::Request { request } = self {
             request.action.apply(simulation, None)?;
         }

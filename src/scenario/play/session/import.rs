@@ -8,7 +8,7 @@ use crate::kaas::cluster::Cluster;
 use crate::scenario::{Action, Scenario, Touch};
 
 impl Session {
-    /// Applies a range of steps as edits. Consecutive touches become one edit, and expectations
+    /// Applies a range of steps as edits. Touches of one time become one edit, and expectations
     /// are skipped. Returns the number of other steps that have no edit, such as network faults.
     ///
     /// # Errors
@@ -24,38 +24,47 @@ impl Session {
             .get(steps.start)
             .filter(|_| !steps.is_empty())
         {
-            let groups = self.touched_groups(scenario, steps.clone());
-            if !groups.is_empty() {
-                steps.start += 2 * groups.len();
-                self.push(Edit::Touch { groups })?;
-                continue;
-            }
-            steps.start += 1;
             let edit = match &step.action {
-                Action::Expect(_) | Action::Answer(_) => continue,
                 Action::Cluster(command) => Some(Edit::Command {
                     command: command.clone(),
                 }),
                 _ => posted(step),
             };
             let Some(edit) = edit else {
-                left_out += 1;
+                left_out += usize::from(!matches!(
+                    step.action,
+                    Action::Expect(_) | Action::Answer(_)
+                ));
+                steps.start += 1;
                 continue;
             };
             let ms = step.at.saturating_sub(self.cluster().now());
             if ms > 0 {
                 self.push(Edit::Advance { ms })?;
             }
-            self.push(edit)?;
+            let groups = self.touched_groups(scenario, steps.clone());
+            if groups.is_empty() {
+                steps.start += 1;
+                self.push(edit)?;
+            } else {
+                steps.start += 2 * groups.len();
+                self.push(Edit::Touch { groups })?;
+            }
         }
         Ok(left_out)
     }
 
-    /// The groups of the touches at the start of the range. A touch takes two steps.
+    /// The groups of the due touches at the start of the range. A touch takes two steps.
     fn touched_groups(&self, scenario: &Scenario, steps: Range<usize>) -> Vec<String> {
         let cluster = self.cluster();
         steps
             .step_by(2)
+            .take_while(|index| {
+                scenario
+                    .steps
+                    .get(*index)
+                    .is_some_and(|step| step.at <= cluster.now())
+            })
             .map_while(|index| scenario.touch_at(index))
             .take_while(|touch| touch.is_first(cluster) && goes_to_coordinator(touch, cluster))
             .map(|touch| touch.group.to_owned())
