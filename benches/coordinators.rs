@@ -19,7 +19,7 @@ use std::sync::Arc;
 use orrery::protocol::api::{
     ErrorCode, Heartbeat, Identity, JoinGroup, Protocol, Request, Response,
 };
-use orrery::protocol::handler::{Answer, Message};
+use orrery::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 use orrery::{cluster, command, kafka};
 use support::{Contestants, Rounds, millis};
 
@@ -143,7 +143,7 @@ trait Coordinator: Sized {
     fn start() -> Self;
     fn ask(&mut self, request: Request);
     fn wait(&mut self, ms: u64);
-    fn answers(&mut self) -> Vec<Answer>;
+    fn answers(&mut self) -> Vec<ResponseEnvelope>;
     fn members(&mut self) -> &mut Vec<(Arc<str>, Identity)>;
 
     /// So many members, in groups of a size.
@@ -189,9 +189,9 @@ impl Coordinator for Kafka {
         self.0.advance_to(self.0.now() + ms).unwrap();
     }
 
-    fn answers(&mut self) -> Vec<Answer> {
+    fn answers(&mut self) -> Vec<ResponseEnvelope> {
         self.0.take_events();
-        self.0.take_answers()
+        self.0.take_responses()
     }
 
     fn members(&mut self) -> &mut Vec<(Arc<str>, Identity)> {
@@ -218,9 +218,9 @@ impl Coordinator for Kaas {
         self.0.advance_to(self.0.now() + ms).unwrap();
     }
 
-    fn answers(&mut self) -> Vec<Answer> {
+    fn answers(&mut self) -> Vec<ResponseEnvelope> {
         self.0.take_events();
-        self.0.take_answers()
+        self.0.take_responses()
     }
 
     fn members(&mut self) -> &mut Vec<(Arc<str>, Identity)> {
@@ -228,8 +228,8 @@ impl Coordinator for Kaas {
     }
 }
 
-fn message(broker: &str, request: Request) -> Message {
-    Message {
+fn message(broker: &str, request: Request) -> RequestEnvelope {
+    RequestEnvelope {
         broker: broker.into(),
         name: None,
         version: 3,

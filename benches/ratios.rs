@@ -26,7 +26,7 @@ use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery::command::Setup;
 use orrery::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
 use orrery::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
-use orrery::plan::{Active, Change, How, Plan, Which, plan};
+use orrery::plan::{Active, BrokerSelection, Change, Plan, ShutdownMode, plan};
 use orrery::routing::Brokers;
 use support::{Contestants, Rounds, millis};
 
@@ -242,8 +242,8 @@ fn assignment(groups: &[String], brokers: &Brokers) -> String {
 
 fn restart(assignment: &str) -> Plan {
     let restart = Change::Restart {
-        restart: Which::These(vec!["kaas-0".to_owned(), "kaas-1".to_owned()]),
-        how: How::Crash,
+        restart: BrokerSelection::These(vec!["kaas-0".to_owned(), "kaas-1".to_owned()]),
+        how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
     let (groups, active) = (BTreeSet::new(), Active::Entries);

@@ -79,7 +79,7 @@ pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String
 
 /// Parses the optional `rules` argument.
 pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
-    arguments::rules_of(text.as_deref()).map_err(in_argument("rules"))
+    arguments::parse_rules(text.as_deref()).map_err(in_argument("rules"))
 }
 
 #[derive(Serialize)]

@@ -1,6 +1,6 @@
 //! Partition assignors.
 
-use orrery::analysis::arguments::{assignor_of, group_of};
+use orrery::analysis::arguments::{parse_assignor, parse_group};
 use orrery::assignor::{Difference, Report, differences, rebalance};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -11,8 +11,8 @@ use crate::error::in_argument;
 /// Runs one round of an assignor, and also returns the group as it would rejoin.
 #[wasm_bindgen]
 pub fn assign(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
-    let assignor = assignor_of(assignor).map_err(in_argument("assignor"))?;
-    let group = group_of(group).map_err(in_argument("group"))?;
+    let assignor = parse_assignor(assignor).map_err(in_argument("assignor"))?;
+    let group = parse_group(group).map_err(in_argument("group"))?;
     let report = Report::of(assignor, &group);
     // JSON text, because only JSON.parse keeps a topic named `__proto__` as an ordinary key.
     let next = report.next(&group).to_json().to_text();
@@ -22,17 +22,17 @@ pub fn assign(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
 /// Runs an assignor until no partition is withheld.
 #[wasm_bindgen(js_name = assignRounds)]
 pub fn assign_rounds(assignor: &str, group: &str) -> Result<JsValue, JsValue> {
-    let assignor = assignor_of(assignor).map_err(in_argument("assignor"))?;
-    let group = group_of(group).map_err(in_argument("group"))?;
+    let assignor = parse_assignor(assignor).map_err(in_argument("assignor"))?;
+    let group = parse_group(group).map_err(in_argument("group"))?;
     to_js(&rebalance(assignor, group))
 }
 
 /// Runs two assignors on the same group.
 #[wasm_bindgen(js_name = compareAssignors)]
 pub fn compare_assignors(left: &str, right: &str, group: &str) -> Result<JsValue, JsValue> {
-    let left = assignor_of(left).map_err(in_argument("left"))?;
-    let right = assignor_of(right).map_err(in_argument("right"))?;
-    let group = group_of(group).map_err(in_argument("group"))?;
+    let left = parse_assignor(left).map_err(in_argument("left"))?;
+    let right = parse_assignor(right).map_err(in_argument("right"))?;
+    let group = parse_group(group).map_err(in_argument("group"))?;
     let (left, right) = (Report::of(left, &group), Report::of(right, &group));
     let differs = differences(&left, &right);
     to_js(&Compared {

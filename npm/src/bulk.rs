@@ -6,7 +6,7 @@ use orrery::kaas::placement::{self, Placement, PlacementError};
 use orrery::routing::Brokers;
 use wasm_bindgen::prelude::*;
 
-use crate::error::ArgumentError;
+use crate::error::ThrownError;
 use crate::memory::buffer_address;
 
 /// Hashes the ids that bulk.js writes into its buffer.
@@ -104,5 +104,5 @@ pub fn throw_placement_error(kind: &str, index: u32) -> Result<(), JsValue> {
 }
 
 fn to_error(error: &PlacementError) -> JsValue {
-    ArgumentError::new("", error.message()).into()
+    ThrownError::new("", error.message()).into()
 }

@@ -6,7 +6,7 @@ use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
 use orrery::protocol::event::Event;
 use orrery::protocol::handler::Deadline;
-use orrery::scenario::Live;
+use orrery::scenario::Interpreter;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::error::in_argument;
 /// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
 pub struct Cluster {
-    live: Live,
+    interpreter: Interpreter,
 }
 
 #[wasm_bindgen]
@@ -24,19 +24,21 @@ impl Cluster {
     /// Starts a cluster from a scenario head.
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
-        let live = Live::new(head).map_err(in_argument("head"))?;
-        Ok(Self { live })
+        let interpreter = Interpreter::new(head).map_err(in_argument("head"))?;
+        Ok(Self { interpreter })
     }
 
     /// Applies a command or sends a request.
     pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
-        self.live.apply(command).map_err(in_argument("command"))
+        self.interpreter
+            .apply(command)
+            .map_err(in_argument("command"))
     }
 
     /// Advances virtual time.
     #[wasm_bindgen(js_name = advanceTo)]
     pub fn advance_to(&mut self, ms: Millis) -> Result<(), JsValue> {
-        self.live.advance_to(ms).map_err(in_argument("ms"))
+        self.interpreter.advance_to(ms).map_err(in_argument("ms"))
     }
 
     /// Takes the events since the last call, as JSON.
@@ -45,19 +47,24 @@ impl Cluster {
             text: event.to_string(),
             event,
         };
-        let events: Vec<_> = self.live.take_events().into_iter().map(with_text).collect();
+        let events: Vec<_> = self
+            .interpreter
+            .take_events()
+            .into_iter()
+            .map(with_text)
+            .collect();
         to_json(&events)
     }
 
     /// Takes the responses since the last call, as JSON.
     pub fn answers(&mut self) -> String {
-        self.live.take_answers()
+        self.interpreter.take_responses()
     }
 
     /// The current state: an object for kaas, JSON text for Kafka.
     pub fn state(&self) -> Result<JsValue, JsValue> {
-        let Some(cluster) = self.live.kaas() else {
-            return Ok(self.live.state().into());
+        let Some(cluster) = self.interpreter.kaas() else {
+            return Ok(self.interpreter.state().into());
         };
         let (brokers, groups) = cluster.views();
         to_js(&State {

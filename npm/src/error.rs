@@ -1,19 +1,19 @@
 //! Errors are thrown as plain objects, from which error.js builds an `OrreryError`.
 
-use orrery::analysis::arguments::{Problem, RequestError};
+use orrery::analysis::arguments::{ArgumentError, Problem};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 use crate::convert::to_js;
 
 /// Returns a `map_err` function that attributes an error to the named argument.
-pub fn in_argument<E: Into<RequestError>>(name: &'static str) -> impl Fn(E) -> JsValue {
-    move |error| ArgumentError::new(name, error).into()
+pub fn in_argument<E: Into<ArgumentError>>(name: &'static str) -> impl Fn(E) -> JsValue {
+    move |error| ThrownError::new(name, error).into()
 }
 
 /// The problems found in one argument.
 #[derive(Serialize)]
-pub struct ArgumentError {
+pub struct ThrownError {
     /// Name of the argument that is at fault.
     about: &'static str,
     /// The file at fault, if the argument is a list of files.
@@ -30,9 +30,9 @@ struct ProblemDetails {
     column: Option<u32>,
 }
 
-impl ArgumentError {
+impl ThrownError {
     /// Attributes `error` to the argument named `about`.
-    pub fn new(about: &'static str, error: impl Into<RequestError>) -> Self {
+    pub fn new(about: &'static str, error: impl Into<ArgumentError>) -> Self {
         let details = |problem: &Problem| ProblemDetails {
             code: problem.message.key.id,
             message: problem.message.text(),
@@ -55,8 +55,8 @@ impl ArgumentError {
     }
 }
 
-impl From<ArgumentError> for JsValue {
-    fn from(error: ArgumentError) -> Self {
+impl From<ThrownError> for JsValue {
+    fn from(error: ThrownError) -> Self {
         to_js(&error).unwrap_or_else(|error| error)
     }
 }

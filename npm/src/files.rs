@@ -7,7 +7,7 @@ use orrery::assignment::Assignment;
 use orrery::volume::{File, FileKind, Volume};
 use wasm_bindgen::prelude::*;
 
-use crate::error::ArgumentError;
+use crate::error::ThrownError;
 use crate::memory::{PARSE_EXPANSION, reserve};
 
 #[wasm_bindgen]
@@ -60,7 +60,7 @@ pub fn accepted_assignment(
         .split_terminator('/')
         .chain(["assignment.json"])
         .collect();
-    let in_file = |error| ArgumentError::new(about, error).in_file(root.join("/"));
+    let in_file = |error| ThrownError::new(about, error).in_file(root.join("/"));
     Ok(arguments::assignment_of(volume)
         .map_err(in_file)?
         .assignment

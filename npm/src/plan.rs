@@ -28,9 +28,10 @@ pub fn plan(
 ) -> Result<String, JsValue> {
     let (volume, rules) = (read_volume(files), parse_rules(rules)?);
     let assignment = accepted_assignment(&volume, "files")?;
-    let active = arguments::active_of(active.as_deref()).map_err(in_argument("active"))?;
+    let active =
+        arguments::parse_active_groups(active.as_deref()).map_err(in_argument("active"))?;
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-    let plan = arguments::changes_of(changes, &assignment)
+    let plan = arguments::parse_changes(changes, &assignment)
         .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &active, rules));
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),

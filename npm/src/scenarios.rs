@@ -27,7 +27,7 @@ pub fn play_scenario(
     let options = ParseOptions {
         file_stem: stem.as_deref(),
         snapshot: &snapshot,
-        allow_holes: false,
+        allow_placeholders: false,
     };
     let report = scenario::run(
         &scenario::parse_with(text, options).map_err(in_argument("scenario"))?,
@@ -56,7 +56,7 @@ pub fn record_scenario(
     let options = ParseOptions {
         file_stem: stem.as_deref(),
         snapshot: &snapshot,
-        allow_holes: true,
+        allow_placeholders: true,
     };
     scenario::record(text, all, options).map_err(in_argument("scenario"))
 }
@@ -65,7 +65,7 @@ pub fn record_scenario(
 #[wasm_bindgen(js_name = twinsOf)]
 pub fn twins_of(text: &str) -> Result<JsValue, JsValue> {
     let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
-    to_js(&scenario::twins(&scenario).map_err(in_argument("scenario"))?)
+    to_js(&scenario::compare_systems(&scenario).map_err(in_argument("scenario"))?)
 }
 
 /// Formats the summary of a run over several files.

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use orrery::assignment::Health;
 use orrery::assignor::{Assignor, Exception, Why};
 use orrery::explain::Change;
-use orrery::input::archive::Refusal;
+use orrery::input::archive::ArchiveError;
 use orrery::input::policy::Problem;
-use orrery::kaas::controller::Verdict;
+use orrery::kaas::controller::DecisionKind;
 use orrery::ownership::Tier;
 use orrery::protocol::event::{Cause, EventKind};
 use orrery::protocol::rules::{RULES, RuleId};
@@ -35,7 +35,7 @@ pub fn vocabulary() -> Result<String, JsValue> {
         "findingCodes": finding_codes,
         "ruleVariants": rule_variants,
         "variants": {
-            "archiveError": Refusal::VARIANTS,
+            "archiveError": ArchiveError::VARIANTS,
             "assignReason": Why::VARIANTS,
             "cause": Cause::VARIANTS,
             "change": Change::VARIANTS,
@@ -45,7 +45,7 @@ pub fn vocabulary() -> Result<String, JsValue> {
             "readProblem": Problem::VARIANTS,
             "rule": RuleId::VARIANTS,
             "tier": Tier::VARIANTS,
-            "verdict": Verdict::VARIANTS,
+            "verdict": DecisionKind::VARIANTS,
         },
     }))
 }

@@ -1,7 +1,7 @@
 //! Streaming volume analysis: JavaScript never holds all files or all group reports at once.
 
 use orrery::analysis::redact::Redaction;
-use orrery::volume::report::{Analysis, Analyzed, GroupReport};
+use orrery::volume::report::{Analysis, GroupReport, LazyReport};
 use orrery::volume::{FileKind, FileView, Reader, Volume};
 use wasm_bindgen::prelude::*;
 
@@ -91,7 +91,7 @@ impl VolumeReader {
 #[wasm_bindgen]
 pub struct VolumeReport {
     volume: Volume,
-    analyzed: Analyzed,
+    analyzed: LazyReport,
     redaction: Option<Redaction>,
 }
 

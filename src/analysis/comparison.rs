@@ -27,7 +27,7 @@ pub struct Comparison {
     /// Brokers of either side, in slot order.
     pub brokers: Vec<BrokerComparison>,
     /// Groups of either side, sorted by id.
-    pub groups: Vec<Pair>,
+    pub groups: Vec<GroupComparison>,
     /// Groups that exist on both sides and change coordinator, sorted by id.
     pub moves: Vec<Move>,
     /// A square matrix of group counts by (location before, location after), in row-major order.
@@ -40,14 +40,14 @@ pub struct BrokerComparison {
     /// Broker id.
     pub id: Arc<str>,
     /// Status before.
-    pub before: Row,
+    pub before: BrokerStatus,
     /// Status after.
-    pub after: Row,
+    pub after: BrokerStatus,
 }
 
 /// The status of a broker on one side.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Row {
+pub struct BrokerStatus {
     /// Slot; `None` if the broker is not listed.
     pub slot: Option<u32>,
     /// Health; `None` if the broker is not listed.
@@ -56,35 +56,35 @@ pub struct Row {
 
 /// The location of a group on one side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Spot {
+pub enum Location {
     /// At the broker with this index in [`Comparison::brokers`].
     Broker(u32),
     /// The group has no coordinator.
-    Nobody,
+    NoCoordinator,
     /// The group does not exist on this side.
     Unknown,
 }
 
 /// A group on both sides.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pair {
+pub struct GroupComparison {
     /// Group id.
     pub id: Arc<str>,
     /// Location before.
-    pub from: Spot,
+    pub from: Location,
     /// Location after.
-    pub to: Spot,
+    pub to: Location,
     /// How the coordinator was selected before.
-    pub was: Held,
+    pub was: OwnershipSource,
     /// How the coordinator is selected after.
-    pub is: Held,
+    pub is: OwnershipSource,
     /// Index of its move in [`Comparison::moves`].
     pub moved: Option<u32>,
 }
 
 /// How a group's coordinator is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct OwnershipSource {
     /// By entry or by hash.
     pub tier: Tier,
     /// Epoch of the group's entry, if any.
@@ -114,28 +114,28 @@ impl Side {
         }
     }
 
-    fn row(&self, broker: &str) -> Row {
+    fn row(&self, broker: &str) -> BrokerStatus {
         let Some(view) = &self.view else {
-            return Row::default();
+            return BrokerStatus::default();
         };
-        Row {
+        BrokerStatus {
             slot: view.brokers().index_of(broker),
             health: view.health(broker),
         }
     }
 
     /// The location of a group and how it is selected.
-    fn locate(&self, group: &str, brokers: &[BrokerComparison]) -> (Spot, Held) {
+    fn locate(&self, group: &str, brokers: &[BrokerComparison]) -> (Location, OwnershipSource) {
         let view = self.view.as_ref();
         let owner = view.map(|view| view.owner(group));
-        let held = Held {
+        let held = OwnershipSource {
             tier: owner.map_or(Tier::None, |owner| owner.tier),
             epoch: view
                 .and_then(|view| view.entry_of(group))
                 .map(|entry| entry.epoch),
         };
         if !self.groups.contains(group) {
-            return (Spot::Unknown, held);
+            return (Location::Unknown, held);
         }
         let broker = owner.and_then(|owner| owner.broker);
         let index = broker.and_then(|broker| {
@@ -143,7 +143,9 @@ impl Side {
                 .binary_search_by(|listed| (*listed.id).cmp(broker))
                 .ok()
         });
-        let spot = index.map_or(Spot::Nobody, |index| Spot::Broker(u32_of(index)));
+        let spot = index.map_or(Location::NoCoordinator, |index| {
+            Location::Broker(u32_of(index))
+        });
         (spot, held)
     }
 }
@@ -170,7 +172,7 @@ impl Comparison {
     fn add(&mut self, before: &Side, after: &Side, group: &Arc<str>) {
         let (from, was) = before.locate(group, &self.brokers);
         let (to, is) = after.locate(group, &self.brokers);
-        let known = from != Spot::Unknown && to != Spot::Unknown;
+        let known = from != Location::Unknown && to != Location::Unknown;
         let moved = (known && from != to)
             .then(|| movement::moved(before.view.as_deref(), after.view.as_deref(), group))
             .flatten();
@@ -178,7 +180,7 @@ impl Comparison {
         if let Some(count) = self.counts.get_mut(at) {
             *count += 1;
         }
-        self.groups.push(Pair {
+        self.groups.push(GroupComparison {
             id: group.clone(),
             from,
             to,
@@ -190,27 +192,27 @@ impl Comparison {
     }
 
     /// All locations: brokers in slot order, then "no coordinator", then "does not exist".
-    pub fn spots(&self) -> impl Iterator<Item = Spot> + Clone {
-        let brokers = (0..u32_of(self.brokers.len())).map(Spot::Broker);
-        brokers.chain([Spot::Nobody, Spot::Unknown])
+    pub fn spots(&self) -> impl Iterator<Item = Location> + Clone {
+        let brokers = (0..u32_of(self.brokers.len())).map(Location::Broker);
+        brokers.chain([Location::NoCoordinator, Location::Unknown])
     }
 
     /// Number of groups located at `from` before and at `to` after.
     #[must_use]
-    pub fn count(&self, from: Spot, to: Spot) -> u32 {
+    pub fn count(&self, from: Location, to: Location) -> u32 {
         let at = self.cell(from, to);
         self.counts.get(at).copied().unwrap_or_default()
     }
 
     /// The group counts of a location.
     #[must_use]
-    pub fn load(&self, spot: Spot) -> Load {
+    pub fn load(&self, spot: Location) -> Load {
         let mut load = Load::default();
         for other in self.spots() {
             let (left, came) = (self.count(spot, other), self.count(other, spot));
             load.before += left;
             load.after += came;
-            if other != spot && other != Spot::Unknown && spot != Spot::Unknown {
+            if other != spot && other != Location::Unknown && spot != Location::Unknown {
                 load.lost += left;
                 load.gained += came;
             }
@@ -222,10 +224,10 @@ impl Comparison {
     #[must_use]
     pub fn unserved(&self) -> [u32; 2] {
         let mut unserved = [0, 0];
-        for spot in self.spots().filter(|spot| *spot != Spot::Unknown) {
+        for spot in self.spots().filter(|spot| *spot != Location::Unknown) {
             let load = self.load(spot);
             let listed = self.broker(spot);
-            let down = |row: fn(&BrokerComparison) -> Row| {
+            let down = |row: fn(&BrokerComparison) -> BrokerStatus| {
                 let health = listed.and_then(|listed| row(listed).health);
                 !matches!(health, Some(Health::Alive | Health::Draining))
             };
@@ -241,16 +243,16 @@ impl Comparison {
 
     /// The broker at a location.
     #[must_use]
-    pub fn broker(&self, spot: Spot) -> Option<&BrokerComparison> {
+    pub fn broker(&self, spot: Location) -> Option<&BrokerComparison> {
         match spot {
-            Spot::Broker(index) => self.brokers.get(usize_of(index)),
-            Spot::Nobody | Spot::Unknown => None,
+            Location::Broker(index) => self.brokers.get(usize_of(index)),
+            Location::NoCoordinator | Location::Unknown => None,
         }
     }
 
     /// The move of a group.
     #[must_use]
-    pub fn move_of(&self, pair: &Pair) -> Option<&Move> {
+    pub fn move_of(&self, pair: &GroupComparison) -> Option<&Move> {
         self.moves.get(usize_of(pair.moved?))
     }
 
@@ -260,12 +262,12 @@ impl Comparison {
         causes(&self.moves)
     }
 
-    fn cell(&self, from: Spot, to: Spot) -> usize {
+    fn cell(&self, from: Location, to: Location) -> usize {
         let brokers = self.brokers.len();
         let index = |spot| match spot {
-            Spot::Broker(index) => usize_of(index),
-            Spot::Nobody => brokers,
-            Spot::Unknown => brokers + 1,
+            Location::Broker(index) => usize_of(index),
+            Location::NoCoordinator => brokers,
+            Location::Unknown => brokers + 1,
         };
         index(from) * (brokers + 2) + index(to)
     }
@@ -379,7 +381,7 @@ mod tests {
             .map(|spot| compared.load(spot).gained)
             .sum();
         assert_eq!((lost, gained), (u32_of(compared.moves.len()), lost));
-        assert_eq!(compared.load(Spot::Broker(1)).after, 0);
+        assert_eq!(compared.load(Location::Broker(1)).after, 0);
         for pair in &compared.groups {
             let owner = |side: &Side| side.view.as_ref()?.owner(&pair.id).broker.map(Arc::from);
             let id = |spot| compared.broker(spot).map(|listed| listed.id.clone());
@@ -392,7 +394,7 @@ mod tests {
             assert!(moved.is_none_or(|moved| moved.group_id == pair.id));
         }
         let causes: Vec<String> = compared.causes().iter().map(Message::text).collect();
-        let left = compared.load(Spot::Broker(1)).before;
+        let left = compared.load(Location::Broker(1)).before;
         let slot_3 = u32_of(compared.moves.len()) - left;
         assert!(left > slot_3 && slot_3 > 1, "{left} {slot_3}");
         assert_eq!(
@@ -413,26 +415,26 @@ mod tests {
         let compared = Comparison::new(&before, &after);
         let names: Vec<_> = compared.brokers.iter().map(|listed| &*listed.id).collect();
         assert_eq!(names, ["gone", "kaas-0", "kaas-1"]);
-        assert_eq!(compared.brokers[0].before, Row::default());
+        assert_eq!(compared.brokers[0].before, BrokerStatus::default());
         let spots: Vec<_> = compared
             .groups
             .iter()
             .map(|pair| (&*pair.id, pair.from, pair.to))
             .collect();
         let home = spots[0].1;
-        assert!(matches!(home, Spot::Broker(1 | 2)));
+        assert!(matches!(home, Location::Broker(1 | 2)));
         assert_eq!(
             spots,
             [
-                ("a", home, Spot::Unknown),
-                ("b", Spot::Broker(0), Spot::Broker(0)),
-                ("c", Spot::Unknown, Spot::Nobody),
+                ("a", home, Location::Unknown),
+                ("b", Location::Broker(0), Location::Broker(0)),
+                ("c", Location::Unknown, Location::NoCoordinator),
             ]
         );
         assert_eq!(compared.moves, []);
         let load = compared.load(home);
         assert_eq!((load.before, load.after, load.lost), (1, 0, 0));
-        assert_eq!(compared.load(Spot::Unknown).gained, 0);
+        assert_eq!(compared.load(Location::Unknown).gained, 0);
     }
 
     #[test]
@@ -443,7 +445,10 @@ mod tests {
             ..before.clone()
         };
         let compared = Comparison::new(&before, &after);
-        assert_eq!(compared.count(Spot::Broker(0), Spot::Nobody), 2);
+        assert_eq!(
+            compared.count(Location::Broker(0), Location::NoCoordinator),
+            2
+        );
         let causes: Vec<String> = compared.causes().iter().map(Message::text).collect();
         assert_eq!(
             causes,

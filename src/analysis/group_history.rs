@@ -8,7 +8,7 @@ use crate::kaas::cluster::Cluster;
 use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::Tier;
 use crate::protocol::event::EventKind;
-use crate::sim::session::Session;
+use crate::scenario::editing::EditHistory;
 
 /// A period in which a group has the same coordinator, or none.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct Term {
     pub moved: Option<Move>,
 }
 
-impl Session {
+impl EditHistory {
     /// The group's coordinators up to the cursor, oldest first.
     #[must_use]
     pub fn terms(&self, group: &str) -> Vec<Term> {
@@ -87,11 +87,11 @@ mod tests {
     use super::*;
     use crate::kaas::assignment::Health;
     use crate::kaas::command::Setup;
-    use crate::sim::session::Edit;
+    use crate::scenario::editing::Edit;
 
     #[test]
     fn a_group_has_one_term_for_each_coordinator() {
-        let mut session = Session::new(Setup::default()).unwrap();
+        let mut history = EditHistory::new(Setup::default()).unwrap();
         let health = |health| Edit::SetHealth {
             broker: "kaas-1".to_owned(),
             health,
@@ -104,9 +104,9 @@ mod tests {
             Edit::Advance { ms: 500 },
             health(Health::Alive),
         ] {
-            session.push(edit).unwrap();
+            history.push(edit).unwrap();
         }
-        let told: Vec<_> = session
+        let told: Vec<_> = history
             .terms("search")
             .into_iter()
             .map(|term| {
@@ -131,15 +131,15 @@ mod tests {
 
     #[test]
     fn the_nearest_step_is_sought_backwards_first() {
-        let mut session = Session::new(Setup::default()).unwrap();
+        let mut history = EditHistory::new(Setup::default()).unwrap();
         for group in ["a", "b"] {
             let groups = vec![group.to_owned()];
-            session.push(Edit::Touch { groups }).unwrap();
+            history.push(Edit::Touch { groups }).unwrap();
         }
-        let nearest = |session: &Session, group: &str| session.nearest(|c| c.has_group(group));
-        session.seek(1);
-        assert_eq!(nearest(&session, "a"), Some(1));
-        assert_eq!(nearest(&session, "b"), Some(2));
-        assert_eq!(nearest(&session, "c"), None);
+        let nearest = |history: &EditHistory, group: &str| history.nearest(|c| c.has_group(group));
+        history.seek(1);
+        assert_eq!(nearest(&history, "a"), Some(1));
+        assert_eq!(nearest(&history, "b"), Some(2));
+        assert_eq!(nearest(&history, "c"), None);
     }
 }

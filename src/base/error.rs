@@ -60,7 +60,7 @@ pub enum ModelError {
         limit: u64,
     },
     /// The requested time is in the past.
-    TimeGoesBack {
+    TimeInPast {
         /// The current virtual time.
         now: Millis,
         /// The requested virtual time.
@@ -72,7 +72,7 @@ pub enum ModelError {
         text: String,
     },
     /// A request refers to a value from a response that has not been received.
-    Unsendable {
+    UnresolvedReference {
         /// What is missing.
         reason: Message,
     },
@@ -87,7 +87,7 @@ pub enum ModelError {
         client: String,
     },
     /// The group id is not a valid file name, so the group cannot have an offsets file.
-    NoFileName {
+    InvalidFileName {
         /// The group id.
         group: String,
     },
@@ -127,20 +127,20 @@ impl ModelError {
                 .with("what", *what)
                 .with("got", *got)
                 .with("limit", *limit),
-            Self::TimeGoesBack { now, asked } => Message::new(keys::ERROR_TIME_GOES_BACK)
+            Self::TimeInPast { now, asked } => Message::new(keys::ERROR_TIME_GOES_BACK)
                 .with("now", *now)
                 .with("asked", *asked),
             Self::BadTime { text } => {
                 Message::new(keys::ERROR_BAD_TIME).with("text", text.as_str())
             }
-            Self::Unsendable { reason } => reason.clone(),
+            Self::UnresolvedReference { reason } => reason.clone(),
             Self::UnsupportedCommand { system } => {
                 Message::new(keys::ERROR_UNSUPPORTED_COMMAND).with("system", *system)
             }
             Self::UnknownClient { client } => {
                 Message::new(keys::ERROR_UNKNOWN_CLIENT).with("client", client.as_str())
             }
-            Self::NoFileName { group } => {
+            Self::InvalidFileName { group } => {
                 Message::new(keys::ERROR_NO_FILE_NAME).with("group", group.as_str())
             }
         }

@@ -34,10 +34,4 @@ impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
     pub fn insert(&mut self, key: Key, value: Value) -> Option<Value> {
         self.0.insert(key, value)
     }
-
-    /// Returns whether the map has no entries.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
 }

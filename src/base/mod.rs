@@ -6,6 +6,6 @@ pub mod error;
 pub mod hash;
 pub mod json;
 pub mod limits;
-pub mod lookup;
+pub(crate) mod lookup;
 pub mod messages;
 pub mod time;

@@ -12,7 +12,7 @@ use crate::protocol::api::{ErrorCode, Response};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Impact {
     /// The statistics of every partition that has been assigned.
-    pub partitions: BTreeMap<Partition, Reading>,
+    pub partitions: BTreeMap<Partition, PartitionStats>,
     /// How often the consumers received each error response.
     pub refusals: BTreeMap<ErrorResponse, u64>,
 }
@@ -22,7 +22,7 @@ pub struct Impact {
 /// A partition counts as consumed while a consumer owns it, even one that is paused or has no
 /// position yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reading {
+pub struct PartitionStats {
     /// The time during which no consumer owned the partition.
     pub unread_ms: Millis,
     /// The time during which several consumers owned the partition.
@@ -89,7 +89,7 @@ impl ImpactTracker {
         self.set_topics(cluster.topics, now);
         let id = consumer.id();
         let group = &consumer.settings().group;
-        let held = || consumer.held().partitions();
+        let held = || consumer.positions().partitions();
         let is_known = |known: &Arc<OwnedPartitions>| {
             known.group == *group && known.partitions.iter().eq(held())
         };
@@ -138,7 +138,7 @@ impl ImpactTracker {
         Arc::make_mut(impacts.entry(group.clone()).or_default())
     }
 
-    fn stats(&mut self, group: &Arc<str>, partition: &Partition) -> &mut Reading {
+    fn stats(&mut self, group: &Arc<str>, partition: &Partition) -> &mut PartitionStats {
         let is_deleted = is_deleted(partition, &self.topics);
         let partitions = &mut self.impact(group).partitions;
         let stats = partitions.entry(partition.clone()).or_default();
@@ -180,7 +180,7 @@ impl ErrorResponse {
     }
 }
 
-impl Reading {
+impl PartitionStats {
     fn begin(&mut self, id: &Arc<str>, now: Millis) {
         self.accumulate(now);
         match self.last.replace(id.clone()) {

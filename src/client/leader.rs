@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Topics;
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
-use crate::protocol::api::{Bytes, Joined};
+use crate::protocol::api::{Bytes, JoinGroupResponse};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
 /// Computes each member's assignment, encoded in the consumer protocol.
@@ -13,7 +13,7 @@ use crate::protocol::consumer_protocol::{Assignment, Subscription};
 /// Fails where the Java assignor throws an exception.
 pub(crate) fn assignments(
     assignor: Assignor,
-    joined: &Joined,
+    joined: &JoinGroupResponse,
     topics: &Topics,
 ) -> Result<Vec<(Arc<str>, Bytes)>, Exception> {
     // Skip members whose metadata is not a valid subscription.

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 pub use consumer::{Consumer, Pause, Settings, State};
-pub use impact::{ErrorResponse, Impact, Reading};
+pub use impact::{ErrorResponse, Impact, PartitionStats};
 pub use positions::Positions;
 
 use self::consumer::{OutboundRequest, Producer};
@@ -24,7 +24,7 @@ use crate::base::time::{Millis, TimerQueue};
 use crate::protocol::Cluster;
 use crate::protocol::api::Response;
 use crate::protocol::event::Event;
-use crate::protocol::handler::{Answer, Message};
+use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 /// Partition counts by topic.
 pub type Topics = BTreeMap<Arc<str>, u32>;
@@ -72,32 +72,32 @@ pub struct Fault {
     /// The number of messages to affect, or `None` for all until the fault is healed.
     pub times: Option<u32>,
     /// The affected traffic.
-    pub between: Between,
+    pub between: TrafficFilter,
 }
 
 /// The effect on a matching message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NetworkFault {
     /// The message is dropped.
-    Lost(Way),
+    Lost(Direction),
     /// The message is delayed by this many ms.
-    Late(Way, Millis),
+    Late(Direction, Millis),
     /// All messages are dropped, in both directions.
     Cut,
 }
 
 /// The direction of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Direction {
     /// From client to broker.
     Request,
     /// From broker to client.
-    Answer,
+    Response,
 }
 
 /// Selects network traffic. A field that is `None` matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Between {
+pub struct TrafficFilter {
     /// The client id.
     pub client: Option<String>,
     /// The broker id.
@@ -249,19 +249,19 @@ impl Clients {
     }
 
     /// Injects a network fault.
-    pub fn harm(&mut self, fault: Fault) {
+    pub fn inject_fault(&mut self, fault: Fault) {
         self.faults.push(fault);
     }
 
     /// Removes the faults with exactly this filter. An empty filter removes all faults.
-    pub fn heal(&mut self, between: &Between) {
-        let is_all = *between == Between::default();
+    pub fn heal(&mut self, between: &TrafficFilter) {
+        let is_all = *between == TrafficFilter::default();
         self.faults
             .retain(|fault| !is_all && fault.between != *between);
     }
 
     /// Updates the impact statistics after topics were created or deleted.
-    pub fn know_topics(&mut self, cluster: &ClusterMetadata<'_>) {
+    pub fn update_topics(&mut self, cluster: &ClusterMetadata<'_>) {
         self.impacts.set_topics(cluster.topics, cluster.now);
     }
 
@@ -292,11 +292,11 @@ impl Clients {
     }
 
     /// Routes a response to its client. Ignores responses to requests that no client sent.
-    pub fn receive(&mut self, answer: &Answer, cluster: &ClusterMetadata<'_>) {
+    pub fn receive(&mut self, answer: &ResponseEnvelope, cluster: &ClusterMetadata<'_>) {
         let Some(header) = self.in_flight.remove(&answer.request) else {
             return;
         };
-        let outcome = self.apply_faults(&header, Way::Answer);
+        let outcome = self.apply_faults(&header, Direction::Response);
         let delivery = Delivery {
             index: header.index,
             number: header.number,
@@ -313,7 +313,7 @@ impl Clients {
 
     /// Drains the outgoing requests in order. The caller sends each one and reports it with
     /// [`Clients::sent`].
-    pub fn take_requests(&mut self) -> Vec<(RequestHeader, Message)> {
+    pub fn take_requests(&mut self) -> Vec<(RequestHeader, RequestEnvelope)> {
         let outbox = std::mem::take(&mut self.outbox).into_iter();
         let messages = outbox.filter_map(|(index, outbound)| {
             let consumer = &self.all.get(usize_of(index))?.consumer;
@@ -326,10 +326,11 @@ impl Clients {
                 broker: outbound.broker.clone(),
                 rpc: outbound.request.name(),
             };
-            let NetworkOutcome::Arrives(delay_ms) = self.apply_faults(&header, Way::Request) else {
+            let NetworkOutcome::Arrives(delay_ms) = self.apply_faults(&header, Direction::Request)
+            else {
                 return None;
             };
-            let message = Message {
+            let message = RequestEnvelope {
                 broker: outbound.broker,
                 name: Some(request_name(&id, header.number)),
                 version: outbound.version,
@@ -375,7 +376,7 @@ impl Clients {
 
     /// Returns the impact on each group up to virtual time `now`.
     #[must_use]
-    pub fn bills(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
+    pub fn impact(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
         self.impacts.at(now)
     }
 
@@ -430,7 +431,7 @@ impl Clients {
     }
 
     /// Applies the matching faults to a request or response.
-    fn apply_faults(&mut self, header: &RequestHeader, direction: Way) -> NetworkOutcome {
+    fn apply_faults(&mut self, header: &RequestHeader, direction: Direction) -> NetworkOutcome {
         let mut late = 0;
         for fault in &mut self.faults {
             if fault.times == Some(0) || !fault.between.matches(header) {
@@ -481,7 +482,7 @@ impl Fault {
     }
 }
 
-impl Between {
+impl TrafficFilter {
     fn matches(&self, header: &RequestHeader) -> bool {
         let is = |wanted: &Option<String>, own: &str| {
             wanted.as_deref().is_none_or(|wanted| wanted == own)

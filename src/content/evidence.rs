@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use crate::analysis::arguments::RequestError;
+use crate::analysis::arguments::ArgumentError;
 use crate::analysis::explore::{Bounds, Explorer};
 use crate::base::cast::u32_of;
 use crate::base::json;
@@ -97,7 +97,7 @@ impl Evidence {
     ///
     /// # Errors
     /// The scenario or the rules are invalid, or a limit is exceeded.
-    pub fn recheck(&self) -> Result<bool, RequestError> {
+    pub fn recheck(&self) -> Result<bool, ArgumentError> {
         match &self.check {
             Check::Scenario { scenario } => {
                 let report = scenario::run(&scenario::parse(scenario)?, None);
@@ -110,7 +110,7 @@ impl Evidence {
 }
 
 impl InvariantCheck {
-    fn run(&self) -> Result<bool, RequestError> {
+    fn run(&self) -> Result<bool, ArgumentError> {
         let (depth, holds) = match self.expected {
             SearchOutcome::Holds(depth) => (depth, true),
             SearchOutcome::Breaks(depth) => (depth, false),
@@ -133,7 +133,7 @@ impl InvariantCheck {
 }
 
 impl MovementCheck {
-    fn run(&self) -> Result<bool, RequestError> {
+    fn run(&self) -> Result<bool, ArgumentError> {
         limits::within("groups", self.groups.into(), GROUPS_MAX)?;
         let [before, after] =
             [&self.before, &self.after].map(|set| Brokers::from_ids(&set.brokers, &set.alive));

@@ -63,7 +63,7 @@ pub struct Decision {
     /// The group id.
     pub group_id: Arc<str>,
     /// The kind of decision.
-    pub decision: Verdict,
+    pub decision: DecisionKind,
     /// Broker of the previous entry.
     pub from: Option<Arc<str>>,
     /// Broker of the new entry. Empty if the entry was written while no broker was alive.
@@ -82,7 +82,7 @@ pub struct Decision {
 /// What the controller did with a group's entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub enum DecisionKind {
     /// Created with epoch 1, because the group is reported and had no entry.
     Minted,
     /// Unchanged: the broker is alive and the group is reported.
@@ -254,17 +254,17 @@ impl Decision {
     pub fn what(&self) -> Option<EventKind> {
         let name = |name: &Option<Arc<str>>| name.clone().unwrap_or_else(|| Arc::from(""));
         match self.decision {
-            Verdict::Kept | Verdict::CarriedOver => None,
-            Verdict::Minted => Some(EventKind::EntryMinted {
+            DecisionKind::Kept | DecisionKind::CarriedOver => None,
+            DecisionKind::Minted => Some(EventKind::EntryMinted {
                 to: name(&self.to),
                 epoch: self.epoch.unwrap_or(1),
             }),
-            Verdict::RePicked => Some(EventKind::EntryRepicked {
+            DecisionKind::RePicked => Some(EventKind::EntryRepicked {
                 from: name(&self.from),
                 to: name(&self.to),
                 epoch: self.epoch.unwrap_or(1),
             }),
-            Verdict::Retired => Some(EventKind::EntryRetired {
+            DecisionKind::Retired => Some(EventKind::EntryRetired {
                 from: name(&self.from),
             }),
         }
@@ -316,25 +316,25 @@ fn decide(
             return None;
         }
         return decided(
-            Verdict::Minted,
+            DecisionKind::Minted,
             Some(picker.pick(group)),
             Some(1),
             RuleId::FirstEntry,
         );
     };
     if picker.rows.is_empty() {
-        return decided(Verdict::Retired, None, None, RuleId::RetireEntry);
+        return decided(DecisionKind::Retired, None, None, RuleId::RetireEntry);
     }
     let alive = health == Some(Health::Alive);
     match (alive, reported) {
         (true, true) => decided(
-            Verdict::Kept,
+            DecisionKind::Kept,
             from.clone(),
             Some(entry.epoch),
             RuleId::RetireEntry,
         ),
         (true, false) if rules.retire_entry == RetireEntry::BrokerGone => decided(
-            Verdict::CarriedOver,
+            DecisionKind::CarriedOver,
             from.clone(),
             Some(entry.epoch),
             RuleId::RetireEntry,
@@ -343,13 +343,13 @@ fn decide(
             // Release builds of kaas wrap on overflow. Only an edited file reaches `u32::MAX`.
             let epoch = entry.epoch.wrapping_add(1);
             decided(
-                Verdict::RePicked,
+                DecisionKind::RePicked,
                 Some(picker.pick(group)),
                 Some(epoch),
                 RuleId::FirstEntry,
             )
         }
-        (_, false) => decided(Verdict::Retired, None, None, RuleId::RetireEntry),
+        (_, false) => decided(DecisionKind::Retired, None, None, RuleId::RetireEntry),
     }
 }
 

@@ -75,7 +75,7 @@ struct Isolation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
     /// Whether the broker lost or gained the group.
-    pub event: Moved,
+    pub event: MoveDirection,
     /// The group id.
     pub group: Arc<str>,
     /// Old coordinator, or `<none>`.
@@ -88,7 +88,7 @@ pub struct LogLine {
 
 /// Direction of a [`LogLine`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Moved {
+pub enum MoveDirection {
     /// Logged by the losing broker.
     Away,
     /// Logged by the gaining broker.
@@ -280,7 +280,7 @@ impl Broker {
 
     pub(crate) fn log_line(
         &mut self,
-        event: Moved,
+        event: MoveDirection,
         group: &Arc<str>,
         from: Option<Arc<str>>,
         to: Option<Arc<str>>,

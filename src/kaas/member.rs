@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use crate::protocol::api::{ErrorCode, Identity, Response, Synced};
+use crate::protocol::api::{ErrorCode, Identity, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Rejection;
 use crate::protocol::rules::RuleRef;
@@ -72,7 +72,8 @@ impl GroupContext<'_, '_> {
             self.reject_join(join, rule);
         }
         for sync in std::mem::take(&mut self.group.syncs) {
-            let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
+            let refused =
+                Response::SyncGroup(SyncGroupResponse::error(ErrorCode::RebalanceInProgress));
             self.respond(&sync.request, refused, rule, Vec::new());
         }
         self.context.out.timers.cancel(self.group.join_timer);

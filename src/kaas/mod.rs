@@ -27,6 +27,6 @@ pub mod placement;
 mod rebalance;
 pub mod routing;
 pub mod rules;
-pub mod takeover;
+pub(crate) mod takeover;
 pub mod transaction_files;
 pub(crate) mod transactions;

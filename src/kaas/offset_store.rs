@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::context::HandlerContext;
 use super::rules;
-use crate::kaas::offsets::{Fence, OffsetsFile, place_of};
+use crate::kaas::offsets::{Fence, OffsetsFile, parse_key};
 use crate::protocol::api::{CommittedOffset, FetchedOffset, Topic};
 use crate::protocol::event::{EventKind, PartitionOffset};
 use crate::protocol::rules::RuleRef;
@@ -181,7 +181,7 @@ impl OffsetStore {
         let offsets = &mut self.cached(group).offsets;
         let removed: Vec<bool> = keys.iter().map(|key| offsets.remove(key)).collect();
         let gone = keys.iter().zip(&removed).filter(|(_, removed)| **removed);
-        let gone: Vec<_> = gone.map(|(key, _)| parse_key(key, None)).collect();
+        let gone: Vec<_> = gone.map(|(key, _)| partition_offset(key, None)).collect();
         if !gone.is_empty() {
             context.emit(
                 Some(group),
@@ -224,7 +224,7 @@ impl OffsetStore {
         for key in &keys {
             offsets.remove(key);
         }
-        let offsets = keys.iter().map(|key| parse_key(key, None)).collect();
+        let offsets = keys.iter().map(|key| partition_offset(key, None)).collect();
         context.emit(
             Some(group),
             EventKind::OffsetsRemoved { offsets },
@@ -390,13 +390,13 @@ fn has_newer_fence(text: Option<&str>, fence: Fence) -> bool {
 
 fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {
     let all = offsets.offsets.iter();
-    all.map(|(key, offset)| parse_key(key, Some(*offset)))
+    all.map(|(key, offset)| partition_offset(key, Some(*offset)))
         .collect()
 }
 
 /// Parses a `topic/partition` key. A malformed key yields partition -1.
-fn parse_key(key: &str, offset: Option<i64>) -> PartitionOffset {
-    let (topic, partition) = place_of(key).unwrap_or((key, -1));
+fn partition_offset(key: &str, offset: Option<i64>) -> PartitionOffset {
+    let (topic, partition) = parse_key(key).unwrap_or((key, -1));
     PartitionOffset {
         topic: Arc::from(topic),
         partition,

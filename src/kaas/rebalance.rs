@@ -9,7 +9,7 @@ use super::context::GroupContext;
 use super::group::State;
 use super::rules;
 use crate::base::cast::u64_of;
-use crate::protocol::api::{ErrorCode, Joined, Response, Synced};
+use crate::protocol::api::{ErrorCode, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -17,7 +17,8 @@ impl GroupContext<'_, '_> {
     /// Fails pending SyncGroup requests and starts a rebalance.
     pub(crate) fn rebalance(&mut self, rule: &'static RuleRef) {
         for waiting in std::mem::take(&mut self.group.syncs) {
-            let refused = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
+            let refused =
+                Response::SyncGroup(SyncGroupResponse::error(ErrorCode::RebalanceInProgress));
             self.respond(&waiting.request, refused, rule, Vec::new());
         }
         self.start_join_phase(rule);
@@ -66,7 +67,7 @@ impl GroupContext<'_, '_> {
         self.group.joined_members = Arc::from(members.as_slice());
         for waiting in std::mem::take(&mut self.group.joins) {
             let leads = waiting.member == self.group.leader;
-            let joined = Joined {
+            let joined = JoinGroupResponse {
                 error_code: ErrorCode::None,
                 generation_id: self.group.generation,
                 protocol_type: Some(self.group.protocol_type.clone()),

@@ -17,7 +17,7 @@ use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MA
 use crate::base::time::{Millis, WallTime};
 use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, Event, EventKind};
-use crate::protocol::handler::{Answer, InboundRequest, Message, Outbox};
+use crate::protocol::handler::{InboundRequest, Outbox, RequestEnvelope, ResponseEnvelope};
 use crate::protocol::rules::RuleId;
 
 /// The initial state of a cluster.
@@ -68,7 +68,7 @@ pub enum Command {
     /// Moves the leadership of offsets partitions.
     Leader {
         /// The partitions to move.
-        partitions: Led,
+        partitions: PartitionSelector,
         /// The new leader, or `None` to leave the partitions offline.
         broker: Option<String>,
         /// How long loading the partitions takes.
@@ -92,7 +92,7 @@ pub enum Command {
 
 /// Selects partitions of `__consumer_offsets`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Led {
+pub enum PartitionSelector {
     /// All partitions.
     All,
     /// The partitions that this broker leads.
@@ -186,11 +186,11 @@ impl Cluster {
     }
 
     /// Sends a request and returns its sequence number. The response, which may be deferred, is
-    /// available from [`Cluster::take_answers`].
+    /// available from [`Cluster::take_responses`].
     ///
     /// # Errors
     /// Fails if the broker is unknown.
-    pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+    pub fn send(&mut self, message: RequestEnvelope) -> Result<u64, ModelError> {
         let broker = self.require_broker(&message.broker)?;
         let delay = message.delay_ms;
         let request = self.out.register(message);
@@ -299,7 +299,7 @@ impl Cluster {
     /// [`INSTANTS_MAX`] timers.
     pub fn advance_to(&mut self, t: Millis) -> Result<(), ModelError> {
         if t < self.now {
-            return Err(ModelError::TimeGoesBack {
+            return Err(ModelError::TimeInPast {
                 now: self.now,
                 asked: t,
             });
@@ -337,13 +337,13 @@ impl Cluster {
         true
     }
 
-    /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
-    pub fn keep_moments(&mut self, keep: bool) {
+    /// Sets whether intermediate states are recorded for [`Cluster::take_states`].
+    pub fn record_states(&mut self, keep: bool) {
         self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());
     }
 
     /// Drains the recorded intermediate states, oldest first.
-    pub fn take_moments(&mut self) -> Vec<Self> {
+    pub fn take_states(&mut self) -> Vec<Self> {
         self.recorded_states
             .as_mut()
             .map(std::mem::take)
@@ -365,7 +365,7 @@ impl Cluster {
     }
 
     /// Drains the responses, oldest first.
-    pub fn take_answers(&mut self) -> Vec<Answer> {
+    pub fn take_responses(&mut self) -> Vec<ResponseEnvelope> {
         std::mem::take(&mut self.out.answers)
     }
 

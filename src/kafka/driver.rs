@@ -8,7 +8,7 @@ use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::protocol;
 use crate::protocol::event::Event;
-use crate::protocol::handler::{Answer, Message};
+use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 impl protocol::Cluster for Cluster {
     fn now(&self) -> Millis {
@@ -40,7 +40,7 @@ impl protocol::Cluster for Cluster {
         Some((partition, self.leader(group).cloned()))
     }
 
-    fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+    fn send(&mut self, message: RequestEnvelope) -> Result<u64, ModelError> {
         Self::send(self, message)
     }
 
@@ -64,8 +64,8 @@ impl protocol::Cluster for Cluster {
         Self::advance_to(self, time)
     }
 
-    fn drain_responses(&mut self) -> Vec<Answer> {
-        self.take_answers()
+    fn drain_responses(&mut self) -> Vec<ResponseEnvelope> {
+        self.take_responses()
     }
 
     fn drain_events(&mut self) -> Vec<Event> {

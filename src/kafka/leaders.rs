@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use super::cluster::{Cluster, Led};
+use super::cluster::{Cluster, PartitionSelector};
 use super::context::{Timer, TimerKind};
 use super::shard::Shard;
 use crate::base::cast::{u32_of, usize_of};
@@ -174,12 +174,12 @@ impl Cluster {
         });
     }
 
-    pub(super) fn partitions(&self, which: &Led) -> Result<Vec<u32>, ModelError> {
+    pub(super) fn partitions(&self, which: &PartitionSelector) -> Result<Vec<u32>, ModelError> {
         let all = u32_of(self.leaders.len());
         Ok(match which {
-            Led::All => (0..all).collect(),
-            Led::By(broker) => self.led_by(&self.require_broker(broker)?),
-            Led::These(partitions) => {
+            PartitionSelector::All => (0..all).collect(),
+            PartitionSelector::By(broker) => self.led_by(&self.require_broker(broker)?),
+            PartitionSelector::These(partitions) => {
                 if let Some(beyond) = partitions.iter().find(|partition| **partition >= all) {
                     return Err(ModelError::TooMany {
                         what: "offsets partitions",

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::context::GroupContext;
 use super::group::State;
 use super::rules;
-use crate::protocol::api::{ErrorCode, Identity, Joined, Response, Synced};
+use crate::protocol::api::{ErrorCode, Identity, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Rejection;
 use crate::protocol::rules::RuleRef;
@@ -52,7 +52,7 @@ impl GroupContext<'_, '_> {
     pub(crate) fn complete_pending_join(
         &mut self,
         member: &str,
-        joined: Joined,
+        joined: JoinGroupResponse,
         rule: &'static RuleRef,
     ) {
         let parked = self
@@ -68,7 +68,7 @@ impl GroupContext<'_, '_> {
     pub(crate) fn complete_pending_sync(
         &mut self,
         member: &str,
-        synced: Synced,
+        synced: SyncGroupResponse,
         rule: &'static RuleRef,
     ) -> bool {
         let parked = self
@@ -107,7 +107,7 @@ impl GroupContext<'_, '_> {
     /// Removes a member. Its pending JoinGroup fails with `UNKNOWN_MEMBER_ID`; its pending
     /// SyncGroup never gets a response.
     pub(super) fn evict(&mut self, id: &Arc<str>, rule: &'static RuleRef) {
-        let response = Joined::error(ErrorCode::UnknownMemberId, Arc::default());
+        let response = JoinGroupResponse::error(ErrorCode::UnknownMemberId, Arc::default());
         self.complete_pending_join(id, response, rule);
         self.drop_member(id, rule);
     }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::context::{GroupContext, TimerKind};
 use super::group::{Member, State};
 use super::rules;
-use crate::protocol::api::{ErrorCode, Synced};
+use crate::protocol::api::{ErrorCode, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -53,7 +53,7 @@ impl GroupContext<'_, '_> {
                 .change(&id, |member| member.assignment = Arc::default());
             if self.complete_pending_sync(
                 &id,
-                Synced::error(ErrorCode::RebalanceInProgress),
+                SyncGroupResponse::error(ErrorCode::RebalanceInProgress),
                 rules::REBALANCE,
             ) {
                 self.restart_session(&id, None);

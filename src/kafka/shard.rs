@@ -11,7 +11,7 @@ use super::offsets::partition_offset;
 use super::rules;
 use super::store::Store;
 use crate::base::time::{Millis, TimerId};
-use crate::protocol::api::{ErrorCode, Joined, Synced};
+use crate::protocol::api::{ErrorCode, JoinGroupResponse, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 
 /// The groups and records of one offsets partition.
@@ -148,14 +148,14 @@ impl Shard {
                         State::PreparingRebalance => {
                             handler.complete_pending_join(
                                 &member,
-                                Joined::error(error, member.clone()),
+                                JoinGroupResponse::error(error, member.clone()),
                                 rules::UNLOAD,
                             );
                         }
                         _ => {
                             handler.complete_pending_sync(
                                 &member,
-                                Synced::error(error),
+                                SyncGroupResponse::error(error),
                                 rules::UNLOAD,
                             );
                         }

@@ -10,7 +10,6 @@ use super::offsets::partition_offset;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::time::Millis;
 use crate::protocol::event::PartitionOffset;
 use crate::protocol::handler::Deadline;
 

@@ -255,13 +255,13 @@ pub struct Producer {
 #[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 pub enum Response {
     /// The new generation, or an error.
-    JoinGroup(Joined),
+    JoinGroup(JoinGroupResponse),
     /// The member's assignment, or an error.
-    SyncGroup(Synced),
+    SyncGroup(SyncGroupResponse),
     /// The error code.
     Heartbeat(ErrorCode),
     /// The result for each member.
-    LeaveGroup(Left),
+    LeaveGroup(LeaveGroupResponse),
     /// The result for each partition.
     OffsetCommit(Vec<Topic<PartitionError>>),
     /// The committed offsets of each group.
@@ -295,7 +295,7 @@ pub enum Response {
 
 /// A JoinGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Joined {
+pub struct JoinGroupResponse {
     /// The error code.
     pub error_code: ErrorCode,
     /// The group's generation, or -1 on error.
@@ -327,7 +327,7 @@ pub struct JoinedMember {
 
 /// A SyncGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Synced {
+pub struct SyncGroupResponse {
     /// The error code.
     pub error_code: ErrorCode,
     /// Protocol type of the group.
@@ -340,7 +340,7 @@ pub struct Synced {
 
 /// A LeaveGroup response.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Left {
+pub struct LeaveGroupResponse {
     /// The top-level error code.
     pub error_code: ErrorCode,
     /// One result per member, in request order.
@@ -638,7 +638,7 @@ fn first(errors: impl IntoIterator<Item = ErrorCode>) -> ErrorCode {
         .unwrap_or(ErrorCode::None)
 }
 
-impl Joined {
+impl JoinGroupResponse {
     /// Builds an error response.
     #[must_use]
     pub fn error(error_code: ErrorCode, member_id: Arc<str>) -> Self {
@@ -655,7 +655,7 @@ impl Joined {
     }
 }
 
-impl Synced {
+impl SyncGroupResponse {
     /// Builds an error response.
     #[must_use]
     pub fn error(error_code: ErrorCode) -> Self {

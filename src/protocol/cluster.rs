@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::protocol::event::Event;
-use crate::protocol::handler::{Answer, Message};
+use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 /// The brokers of one system, as a state machine in virtual time.
 ///
@@ -39,7 +39,7 @@ pub trait Cluster {
     ///
     /// # Errors
     /// The broker is unknown.
-    fn send(&mut self, message: Message) -> Result<u64, ModelError>;
+    fn send(&mut self, message: RequestEnvelope) -> Result<u64, ModelError>;
 
     /// When the next coordinator timer expires.
     fn next_timer(&self) -> Option<Millis>;
@@ -60,7 +60,7 @@ pub trait Cluster {
     fn advance_to(&mut self, time: Millis) -> Result<(), ModelError>;
 
     /// Takes the responses produced since the last call.
-    fn drain_responses(&mut self) -> Vec<Answer>;
+    fn drain_responses(&mut self) -> Vec<ResponseEnvelope>;
 
     /// Takes the events produced since the last call.
     fn drain_events(&mut self) -> Vec<Event>;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
-use crate::base::messages::{Arg, Message, disturbs, joined};
+use crate::base::messages::{Arg, Message, joined, needs_escaping};
 use crate::base::time::Millis;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::rules::RuleId;
@@ -530,7 +530,7 @@ impl EventKind {
                     match value {
                         Arg::Text(text) => write!(f, " {name}={}", token(text))?,
                         Arg::Count(count) => write!(f, " {name}={count}")?,
-                        Arg::Sentences(sentences) => {
+                        Arg::Messages(sentences) => {
                             write!(f, " {name}={}", token(&joined(sentences, Message::text)))?;
                         }
                     }
@@ -653,7 +653,7 @@ fn token(name: &str) -> String {
                 out.push('\\');
                 out.push(c);
             }
-            c if disturbs(c) => out.push_str(&format!("\\u{{{:x}}}", u32::from(c))),
+            c if needs_escaping(c) => out.push_str(&format!("\\u{{{:x}}}", u32::from(c))),
             c => out.push(c),
         }
     }

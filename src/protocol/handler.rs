@@ -13,7 +13,7 @@ use crate::protocol::rules::{RuleId, RuleRef};
 
 /// A request with its destination and header fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Message {
+pub struct RequestEnvelope {
     /// The destination broker.
     pub broker: Arc<str>,
     /// The request's name in traces. Defaults to its number.
@@ -48,7 +48,7 @@ pub struct CorrelationId {
 
 /// A response with its request number, time and deciding rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct ResponseEnvelope {
     /// The sequence number of the request.
     pub request: u64,
     /// The virtual time in ms at which the broker responded.
@@ -108,7 +108,7 @@ impl Rejection {
 #[derive(Clone, Debug)]
 pub(crate) struct Outbox<Timer> {
     pub(crate) events: Vec<Event>,
-    pub(crate) answers: Vec<Answer>,
+    pub(crate) answers: Vec<ResponseEnvelope>,
     pub(crate) timers: TimerQueue<Timer>,
     seed: u64,
     /// The number of member ids generated.
@@ -166,7 +166,7 @@ impl<Env, Timer> HandlerContext<'_, Env, Timer> {
             inputs: inputs.clone(),
         };
         self.emit(group, what, rule);
-        self.out.answers.push(Answer {
+        self.out.answers.push(ResponseEnvelope {
             request: to.id,
             at: self.now,
             response,
@@ -191,7 +191,7 @@ impl<Timer> Outbox<Timer> {
     }
 
     /// Assigns the next correlation id to a request.
-    pub(crate) fn register(&mut self, message: Message) -> InboundRequest {
+    pub(crate) fn register(&mut self, message: RequestEnvelope) -> InboundRequest {
         let id = self.sent;
         self.sent += 1;
         let name = message.name.unwrap_or_else(|| Arc::from(id.to_string()));
@@ -246,7 +246,7 @@ impl<Timer> Outbox<Timer> {
             because: because.clone(),
             rule: RuleId::Coordinator(rule),
         });
-        self.answers.push(Answer {
+        self.answers.push(ResponseEnvelope {
             request: correlation_id.id,
             at: now,
             response: Response::Disconnected,

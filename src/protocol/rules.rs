@@ -212,7 +212,7 @@ pub struct Rule {
 }
 
 /// Returns every faulty variant as a pair of rule id and variant name.
-pub fn wrong_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn faulty_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     RULES.iter().flat_map(|rule| {
         let wrong = rule.variants.iter().skip(1);
         wrong.map(|variant| (rule.id, *variant))

@@ -29,7 +29,7 @@ pub(crate) use read::{as_written, checked, read_json};
 pub use reference::reference;
 use serde::Deserialize;
 pub use step::{
-    Action, Answer, Expectation, Lost, Moment, Reply, Request, StateQuery, Step, Until,
+    Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
 };
 pub use step_parser::{StepParser, command, command_from_json};
 pub use touch::{TOUCH, Touch};

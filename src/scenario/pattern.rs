@@ -106,7 +106,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
         }
         Kind::Array(items) => {
             let mut open: Vec<&Json> = list(actual)?.iter().collect();
-            for item in items.iter().filter(|item| !has_hole(item)) {
+            for item in items.iter().filter(|item| !has_placeholder(item)) {
                 let taken = open
                     .iter()
                     .position(|element| matches(item, element, false))?;
@@ -114,7 +114,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
             }
             let mut open = open.into_iter();
             let items = items.iter().map(|item| {
-                if has_hole(item) {
+                if has_placeholder(item) {
                     filled(item, open.next()?, write)
                 } else {
                     Some(item.clone())
@@ -125,17 +125,17 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
                 at: pattern.at,
             })
         }
-        _ if has_hole(pattern) => None,
+        _ if has_placeholder(pattern) => None,
         _ => Some(pattern.clone()),
     }
 }
 
 /// Whether a pattern contains a `"?"` placeholder.
-pub(crate) fn has_hole(pattern: &Json) -> bool {
+pub(crate) fn has_placeholder(pattern: &Json) -> bool {
     match &pattern.kind {
         Kind::String(text) => text == "?",
-        Kind::Array(items) => items.iter().any(has_hole),
-        Kind::Object(fields) => fields.iter().any(|field| has_hole(&field.value)),
+        Kind::Array(items) => items.iter().any(has_placeholder),
+        Kind::Object(fields) => fields.iter().any(|field| has_placeholder(&field.value)),
         _ => false,
     }
 }

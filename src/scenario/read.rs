@@ -18,7 +18,7 @@ pub struct ParseOptions<'o> {
     /// Path below `__cluster` and content of each file of the head's `snapshot`. See [`snapshot_of`].
     pub snapshot: &'o [(String, String)],
     /// Accept `"?"` placeholders, which [`record`](super::record()) fills in.
-    pub allow_holes: bool,
+    pub allow_placeholders: bool,
 }
 
 /// Parses and validates a scenario.
@@ -83,7 +83,7 @@ pub(crate) fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario
     let (head, well_formed) = parse_syntax(file, sources, options)?;
     let mut problems = Vec::new();
     check::head(file, &head, options, &mut problems);
-    if !options.allow_holes {
+    if !options.allow_placeholders {
         for (index, source) in sources.iter().enumerate() {
             check::placeholders(source, &STEPS.index(index), &mut problems);
         }

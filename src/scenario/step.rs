@@ -37,7 +37,7 @@ pub enum Action {
     /// Starts a network fault between clients and brokers.
     NetworkFault(client::Fault),
     /// Ends network faults.
-    Heal(client::Between),
+    Heal(client::TrafficFilter),
     /// A client sends a request to a broker.
     Request(Box<Request>),
     /// An assertion on state.
@@ -90,12 +90,12 @@ pub struct Answer {
     /// Name of the request.
     pub name: String,
     /// The expected state of the response.
-    pub expected: Reply,
+    pub expected: ExpectedResponse,
 }
 
 /// The expected state of a response.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Reply {
+pub enum ExpectedResponse {
     /// The client has received a matching response.
     Received {
         /// The pattern.
@@ -184,7 +184,7 @@ pub enum StateQuery {
     /// A value over time.
     Timeline {
         /// The value.
-        follow: Follow,
+        follow: TimelineQuery,
         /// Virtual ms at which the timeline begins.
         from: Millis,
         /// Yield the number of changes instead of the values.
@@ -193,7 +193,7 @@ pub enum StateQuery {
     /// A count of requests or events.
     Count {
         /// What is counted.
-        what: Counted,
+        what: CountQuery,
         /// The virtual time at which counting starts.
         from: Millis,
     },
@@ -205,7 +205,7 @@ pub enum StateQuery {
     missing_docs,
     reason = "`of` is a group, `broker` whom is asked; the fields are those of the step"
 )]
-pub enum Follow {
+pub enum TimelineQuery {
     /// The coordinator as seen by `broker`, by default the lowest live one.
     Coordinator { of: String, broker: Option<String> },
     /// Live brokers that would accept the group.
@@ -220,9 +220,9 @@ pub enum Follow {
 
 /// What `expectCount` counts. An absent filter matches everything.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Counted {
+pub enum CountQuery {
     /// Requests that reached a broker.
-    Requests(Asked),
+    Requests(RequestFilter),
     /// Events.
     Events {
         /// The kind of event.
@@ -236,7 +236,7 @@ pub enum Counted {
 
 /// Which requests are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asked {
+pub struct RequestFilter {
     /// The API name, such as `JoinGroup`.
     pub rpc: String,
     /// Client id.

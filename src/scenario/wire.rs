@@ -14,9 +14,10 @@ use super::value::{
 use crate::base::json::{Json, Kind, Member};
 use crate::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
-    GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, Joined, LeaveGroup, Left,
-    ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch, PartitionError, Producer,
-    Protocol, Request, Response, SyncGroup, Synced, Topic, TxnOffsetCommit,
+    GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, JoinGroupResponse, LeaveGroup,
+    LeaveGroupResponse, ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch,
+    PartitionError, Producer, Protocol, Request, Response, SyncGroup, SyncGroupResponse, Topic,
+    TxnOffsetCommit,
 };
 use crate::protocol::consumer_protocol::{Assignment, Partitions, Subscription};
 
@@ -212,7 +213,7 @@ fn error_field(error: ErrorCode) -> (&'static str, Json) {
     ("errorCode", string(error.as_str()))
 }
 
-fn join_response(joined: &Joined, version: u64) -> Json {
+fn join_response(joined: &JoinGroupResponse, version: u64) -> Json {
     let members = joined.members.iter().map(|member| {
         object([
             ("memberId", string(&*member.member_id)),
@@ -243,7 +244,7 @@ fn join_response(joined: &Joined, version: u64) -> Json {
     ])
 }
 
-fn sync_response(synced: &Synced) -> Json {
+fn sync_response(synced: &SyncGroupResponse) -> Json {
     object([
         error_field(synced.error_code),
         (
@@ -258,7 +259,7 @@ fn sync_response(synced: &Synced) -> Json {
     ])
 }
 
-fn leave_response(left: &Left, version: u64) -> Json {
+fn leave_response(left: &LeaveGroupResponse, version: u64) -> Json {
     // Before v3, the single member's error is the top-level error.
     let own = left
         .members

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::time::Millis;
-use crate::protocol::handler::Message;
+use crate::protocol::handler::RequestEnvelope;
 use crate::{client, kaas, kafka};
 
 /// An input that takes effect at the current virtual time.
@@ -23,7 +23,7 @@ pub enum Command {
     /// Starts a fault between simulated clients and brokers.
     NetworkFault(client::Fault),
     /// Ends the matching network faults.
-    Heal(client::Between),
+    Heal(client::TrafficFilter),
     /// Sends one request that does not come from a simulated client.
     Request(Box<ScriptedRequest>),
 }
@@ -32,7 +32,7 @@ pub enum Command {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptedRequest {
     /// The request and its destination.
-    pub message: Message,
+    pub message: RequestEnvelope,
     /// The group under which the request log lists it.
     pub group: Option<Arc<str>>,
     /// Whether the request is lost before it reaches the broker.

@@ -18,5 +18,3 @@ pub use simulation::{DeadlineSource, NextDeadline, Simulation};
 pub(crate) use simulation::{Observer, Output};
 pub use snapshot::{BrokerSnapshot, ClientSnapshot, GroupSnapshot, Snapshot};
 pub use system::{Setup, System};
-
-pub use crate::scenario::session;

@@ -9,7 +9,7 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::protocol::Cluster;
 use crate::protocol::api::{ErrorCode, Response};
-use crate::protocol::handler::{Answer, Message};
+use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 /// Requests per chunk of the log.
 const CHUNK_LEN: usize = 512;
@@ -58,7 +58,7 @@ impl Network {
     /// Sends a simulated client's request and returns its id.
     pub(super) fn send_from_client(
         &mut self,
-        message: Message,
+        message: RequestEnvelope,
         cluster: &mut dyn Cluster,
     ) -> Result<u64, ModelError> {
         let group = message.request.group().cloned();
@@ -91,7 +91,7 @@ impl Network {
 
     fn send(
         &mut self,
-        message: Message,
+        message: RequestEnvelope,
         group: Option<Arc<str>>,
         is_scripted: bool,
         cluster: &mut dyn Cluster,
@@ -117,7 +117,7 @@ impl Network {
     }
 
     /// Records a response. Returns whether it belongs to a scripted request.
-    pub(super) fn record_response(&mut self, answer: &Answer) -> bool {
+    pub(super) fn record_response(&mut self, answer: &ResponseEnvelope) -> bool {
         let sent = self
             .position(answer.request)
             .and_then(|(chunk, index)| Arc::make_mut(self.log.get_mut(chunk)?).get_mut(index));

@@ -12,7 +12,7 @@ use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact};
 use crate::protocol::Cluster;
 use crate::protocol::event::Event;
-use crate::protocol::handler::Answer;
+use crate::protocol::handler::ResponseEnvelope;
 
 /// A cluster of either system and its simulated clients, in virtual time.
 ///
@@ -25,7 +25,7 @@ pub struct Simulation {
     clients: Clients,
     network: Network,
     events: Vec<Event>,
-    responses: Vec<Answer>,
+    responses: Vec<ResponseEnvelope>,
     /// Deadlines run by [`Simulation::step`], counted against [`INSTANTS_MAX`].
     deadlines_run: u64,
 }
@@ -60,7 +60,7 @@ pub(crate) trait Observer {
 pub(crate) struct Output {
     pub(crate) events: Vec<Event>,
     /// Responses to scripted requests.
-    pub(crate) responses: Vec<Answer>,
+    pub(crate) responses: Vec<ResponseEnvelope>,
     /// The cluster after each change; see [`Simulation::keep_intermediate_states`].
     pub(crate) states: Vec<System>,
 }
@@ -128,7 +128,7 @@ impl Simulation {
     }
 
     /// Takes the responses that brokers have sent to scripted requests since the last call.
-    pub fn drain_responses(&mut self) -> Vec<Answer> {
+    pub fn drain_responses(&mut self) -> Vec<ResponseEnvelope> {
         mem::take(&mut self.responses)
     }
 
@@ -141,7 +141,7 @@ impl Simulation {
     /// What failovers and rebalances have cost each group's simulated consumers so far.
     #[must_use]
     pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
-        self.clients.bills(self.now())
+        self.clients.impact(self.now())
     }
 
     /// The virtual time.
@@ -189,14 +189,14 @@ impl Simulation {
             }
             (Command::Kaas(_) | Command::Kafka(_), system) => return Err(system.unsupported()),
             (Command::Client { id, command }, _) => self.control_client(id, command)?,
-            (Command::NetworkFault(fault), _) => self.clients.harm(fault.clone()),
+            (Command::NetworkFault(fault), _) => self.clients.inject_fault(fault.clone()),
             (Command::Heal(between), _) => self.clients.heal(between),
             (Command::Request(request), system) => {
                 self.network.send_scripted(request, system.cluster_mut())?
             }
         }
         if matches!(command, Command::Kaas(_) | Command::Kafka(_)) {
-            self.clients.know_topics(&metadata(&self.system));
+            self.clients.update_topics(&metadata(&self.system));
         }
         self.settle(observer);
         Ok(())

@@ -182,7 +182,7 @@ impl ClientSnapshot {
             group: consumer.settings().group.clone(),
             state: consumer.state(),
             coordinator: consumer.coordinator().cloned(),
-            reads: consumer.held().partitions().cloned().collect(),
+            reads: consumer.positions().partitions().cloned().collect(),
             last_error: consumer.last_error().map(|error| error.as_str()),
         }
     }

@@ -70,19 +70,19 @@ impl System {
 
     pub(super) fn keep_intermediate_states(&mut self, keep: bool) {
         match self {
-            Self::Kaas(cluster) => Arc::make_mut(cluster).keep_moments(keep),
-            Self::Kafka(cluster) => Arc::make_mut(cluster).keep_moments(keep),
+            Self::Kaas(cluster) => Arc::make_mut(cluster).record_states(keep),
+            Self::Kafka(cluster) => Arc::make_mut(cluster).record_states(keep),
         }
     }
 
     pub(super) fn drain_intermediate_states(&mut self) -> Vec<Self> {
         match self {
             Self::Kaas(cluster) => {
-                let states = Arc::make_mut(cluster).take_moments();
+                let states = Arc::make_mut(cluster).take_states();
                 states.into_iter().map(Arc::new).map(Self::Kaas).collect()
             }
             Self::Kafka(cluster) => {
-                let states = Arc::make_mut(cluster).take_moments();
+                let states = Arc::make_mut(cluster).take_states();
                 states.into_iter().map(Arc::new).map(Self::Kafka).collect()
             }
         }

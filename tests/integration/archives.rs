@@ -3,7 +3,7 @@
 use std::io::Write as _;
 
 use flate2::{Compression, write::GzEncoder};
-use orrery::input::archive::{Entry, Limits, Problem, Refusal, read};
+use orrery::input::archive::{ArchiveError, Entry, Limits, Problem, read};
 use orrery::volume::FileKind;
 use proptest::{prelude::*, test_runner::RngSeed};
 use rawzip::{CompressionMethod, ZipArchiveWriter};
@@ -318,7 +318,7 @@ fn reads_concatenated_gzip_members() {
     let (first, second) = tar.0.split_at(513);
     let members = [gzip(first), gzip(second)].concat();
     assert_eq!(listing(&members), ["assignment.json = {}"]);
-    assert_eq!(read_all(&members[..5]), Err(Refusal::NoArchive));
+    assert_eq!(read_all(&members[..5]), Err(ArchiveError::NoArchive));
 }
 
 #[test]
@@ -333,12 +333,12 @@ fn requires_exactly_one_volume() {
     let folders = ["a/__cluster", "b/__cluster"].map(str::to_owned).to_vec();
     assert_eq!(
         tar(&["a/__cluster/assignment.json", "b/__cluster/assignment.json"]),
-        Err(Refusal::Several { folders })
+        Err(ArchiveError::Several { folders })
     );
     let folders = ["", "old"].map(str::to_owned).to_vec();
     assert_eq!(
         tar(&["assignment.json", "old/assignment.json"]),
-        Err(Refusal::Several { folders })
+        Err(ArchiveError::Several { folders })
     );
     // A directory named __cluster wins over other candidates, in any order.
     assert_eq!(
@@ -349,16 +349,16 @@ fn requires_exactly_one_volume() {
         ]),
         Ok(1)
     );
-    assert_eq!(tar(&["read.me"]), Err(Refusal::NoVolume));
-    assert_eq!(tar(&[]), Err(Refusal::NoVolume));
+    assert_eq!(tar(&["read.me"]), Err(ArchiveError::NoVolume));
+    assert_eq!(tar(&[]), Err(ArchiveError::NoVolume));
     for other in [b"".as_slice(), b"{}", &gzip(b"{}"), &[7; 2000]] {
-        assert_eq!(read_all(other), Err(Refusal::NoArchive));
+        assert_eq!(read_all(other), Err(ArchiveError::NoArchive));
     }
     // Truncated in the first entry, or before the central directory.
     let mut long = Tar::new();
     long.file("log", &"x".repeat(9000));
     let cut = |at| {
-        Err(Refusal::Unread {
+        Err(ArchiveError::Unread {
             problem: Problem::Broken { at },
         })
     };
@@ -535,7 +535,7 @@ fn line(entry: &Entry) -> String {
     }
 }
 
-fn read_all(bytes: &[u8]) -> Result<Vec<Entry>, Refusal> {
+fn read_all(bytes: &[u8]) -> Result<Vec<Entry>, ArchiveError> {
     read(&bytes.to_vec(), length(bytes), &LIMITS)
 }
 

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery::plan::bill::{self, FailoverEstimate};
+use orrery::plan::impact::{self, FailoverEstimate};
 use orrery::scenario::{self, Outcome, RunReport};
 use serde_json::{Value, json};
 use support::table_of_model;
@@ -32,9 +32,9 @@ fn plan_estimates_match_the_simulation() {
     let back = |at| json!({"at": at, "cluster": "restart", "broker": "kaas-1"});
     // The preferred broker of "search" is kaas-1.
     let cases: [FailoverCase; 3] = [
-        ("dies", vec![], kill, bill::DIED),
-        ("drains", vec![], drain, bill::LEFT),
-        ("comes back", vec![kill(0)], back, bill::LEFT),
+        ("dies", vec![], kill, impact::CRASH_FAILOVER),
+        ("drains", vec![], drain, impact::GRACEFUL_FAILOVER),
+        ("comes back", vec![kill(0)], back, impact::GRACEFUL_FAILOVER),
     ];
     for (name, start, event, estimate) in cases {
         let bill = |event: &[Value]| {
@@ -53,8 +53,8 @@ fn plan_estimates_match_the_simulation() {
         let mut refusals: BTreeMap<&str, u64> = BTreeMap::new();
         let mut unread = BTreeSet::new();
         // Status reports, liveness checks and heartbeats have a common period of 6 s.
-        for play in 0..bill::PLAYS {
-            let impact = bill(&[event(60_000 + play * 6_000 / bill::PLAYS)]);
+        for play in 0..impact::SIMULATION_RUNS {
+            let impact = bill(&[event(60_000 + play * 6_000 / impact::SIMULATION_RUNS)]);
             for (refusal, times) in &impact.refusals {
                 let usual = baseline.refusals.get(refusal).copied().unwrap_or_default();
                 *refusals.entry(refusal.error).or_default() += times - usual;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use orrery::error::ModelError;
-use orrery::scenario::session::Session;
+use orrery::scenario::editing::EditHistory;
 use orrery::scenario::{self, Action, Flavor, Outcome, ParseOptions};
 use orrery::sim::{Command, DeadlineSource, Setup};
 use orrery::{History, Simulation, client, command, kafka};
@@ -191,7 +191,7 @@ fn a_scenario_opened_for_editing_has_the_events_of_its_run() {
         scenario
             .steps
             .retain(|step| !matches!(step.action, Action::Expect(_) | Action::Answer(_)));
-        let mut edits = Session::new(scenario.head.setup.clone()).unwrap();
+        let mut edits = EditHistory::new(scenario.head.setup.clone()).unwrap();
         assert_eq!(edits.import(&scenario, 0..scenario.steps.len()), Ok(0));
         let run = scenario::run(&scenario, None).trace();
         assert_eq!(

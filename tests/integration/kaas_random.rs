@@ -13,7 +13,7 @@ use orrery::protocol::api::{
     Request, Response, SyncGroup, Topic, TxnOffsetCommit,
 };
 use orrery::protocol::event::EventKind;
-use orrery::protocol::handler::Message;
+use orrery::protocol::handler::RequestEnvelope;
 use orrery::protocol::rules::RULES;
 use random::{Random, every_seed};
 
@@ -201,7 +201,7 @@ impl Run {
                 self.cluster.now()
             );
         }
-        let message = Message {
+        let message = RequestEnvelope {
             broker: broker.into(),
             name: None,
             version,
@@ -361,7 +361,7 @@ impl Run {
                 _ => {}
             }
         }
-        for answer in self.cluster.take_answers() {
+        for answer in self.cluster.take_responses() {
             assert!(
                 self.answered.insert(answer.request),
                 "answered twice: {answer:?}"

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery::kafka::cluster::{Cluster, Command, Led, Setup};
+use orrery::kafka::cluster::{Cluster, Command, PartitionSelector, Setup};
 use orrery::kafka::config::Config;
 use orrery::protocol::api::{
     CommittedOffset, ErrorCode, FetchedGroup, Heartbeat, Identity, JoinGroup, LeaveGroup,
@@ -13,7 +13,7 @@ use orrery::protocol::api::{
     SyncGroup, Topic, TxnOffsetCommit,
 };
 use orrery::protocol::event::EventKind;
-use orrery::protocol::handler::Message;
+use orrery::protocol::handler::RequestEnvelope;
 use random::{Random, every_seed};
 
 use crate::support::random;
@@ -100,7 +100,7 @@ impl Run {
                 topic: "u".to_owned(),
             },
             _ => Command::Leader {
-                partitions: Led::All,
+                partitions: PartitionSelector::All,
                 broker: (self.random.below(4) > 0).then_some(broker),
                 load_ms: self.random.one_of(&[0, 500]),
             },
@@ -141,7 +141,7 @@ impl Run {
                 self.cluster.now()
             );
         }
-        let message = Message {
+        let message = RequestEnvelope {
             broker: broker.into(),
             name: None,
             version,
@@ -283,7 +283,7 @@ impl Run {
                 _ => {}
             }
         }
-        for answer in self.cluster.take_answers() {
+        for answer in self.cluster.take_responses() {
             assert!(
                 self.answered.insert(answer.request),
                 "answered twice: {answer:?}"

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use orrery::analysis::explore;
 use orrery::cluster::Cluster;
-use orrery::scenario::{self, Live, Outcome};
+use orrery::scenario::{self, Interpreter, Outcome};
 use support::{golden, table_of_model};
 
 use crate::support;
@@ -118,7 +118,7 @@ fn shortest(rules: &str, check: Check) -> Option<(Trace, String)> {
 /// A sequence of events and the resulting state.
 #[derive(Clone)]
 struct Trace {
-    live: Live,
+    live: Interpreter,
     /// Number of commits; also the offset of the latest one.
     commits: i64,
     /// The last offset accepted since the group was deleted.
@@ -132,7 +132,7 @@ struct Trace {
 impl Trace {
     fn start(rules: &str) -> Self {
         Self {
-            live: Live::new(&format!(r#"{{"rules": {rules}, {BROKERS}}}"#)).unwrap(),
+            live: Interpreter::new(&format!(r#"{{"rules": {rules}, {BROKERS}}}"#)).unwrap(),
             commits: 0,
             committed: None,
             generation: 0,
@@ -160,7 +160,7 @@ impl Trace {
             let wait = if step.contains("JoinGroup") { 3000 } else { 0 };
             trace.live.advance_to(now + wait).unwrap();
         }
-        let answers = trace.live.take_answers();
+        let answers = trace.live.take_responses();
         let refusals = ["NOT_COORDINATOR", "GROUP_ID_NOT_FOUND", "disconnected"];
         if refusals.iter().any(|refusal| answers.contains(refusal)) {
             return None;

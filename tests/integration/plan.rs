@@ -8,14 +8,14 @@ use std::sync::Arc;
 use orrery::assignment::{Assignment, BrokerRow, Health};
 use orrery::cluster::offsets_group;
 use orrery::command::Setup;
-use orrery::plan::{Active, AllWord, Change, How, Plan, Which, plan};
+use orrery::plan::{Active, AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, plan};
 use orrery::protocol::rules::Rules;
 
 #[test]
 fn after_a_drained_broker_returns_it_coordinates_only_its_hash_tier_groups() {
     let restart = Change::Restart {
-        restart: Which::These(vec!["kaas-1".into()]),
-        how: How::Drain,
+        restart: BrokerSelection::These(vec!["kaas-1".into()]),
+        how: ShutdownMode::Drain,
         batch: NonZeroU32::MIN,
     };
     let plan = planned(&[restart], Rules::default());
@@ -52,8 +52,8 @@ fn last_duplicate_broker_record_decides_health() {
         ..Assignment::default()
     };
     let all = Change::Restart {
-        restart: Which::All(AllWord::All),
-        how: How::Crash,
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
     let groups = std::collections::BTreeSet::default();
@@ -75,8 +75,8 @@ fn last_duplicate_broker_record_decides_health() {
 #[test]
 fn draining_kaas_0_next_sends_12_groups_to_kaas_1_and_8_home_to_kaas_2() {
     let restart = Change::Restart {
-        restart: Which::These(vec!["kaas-1".into()]),
-        how: How::Drain,
+        restart: BrokerSelection::These(vec!["kaas-1".into()]),
+        how: ShutdownMode::Drain,
         batch: NonZeroU32::MIN,
     };
     let plan = planned(
@@ -123,7 +123,7 @@ fn brokers_of_a_round_restart_together() {
     let names = |ids: &[&str]| ids.iter().map(|id| (*id).to_owned()).collect::<Vec<_>>();
     let rounds = Change::Rounds {
         rounds: vec![names(&["kaas-0", "kaas-1"]), names(&["kaas-2"])],
-        how: How::Drain,
+        how: ShutdownMode::Drain,
     };
     let plan = planned(&[rounds], Rules::default());
     let steps: Vec<_> = plan.steps.iter().map(|step| step.action.text()).collect();
@@ -147,7 +147,7 @@ fn brokers_of_a_round_restart_together() {
     let moved = plan.steps.iter().flat_map(|step| ids(&step.moved));
     let mut times: BTreeMap<&str, u32> = BTreeMap::new();
     moved.for_each(|group| *times.entry(group).or_default() += 1);
-    assert_eq!(Some(cost.most_for_one), times.into_values().max());
+    assert_eq!(Some(cost.max_group_moves), times.into_values().max());
     let end = loads(&plan.steps[3].load);
     let end = end.iter().map(|(_, count)| *count);
     assert_eq!(cost.end, (end.clone().max().unwrap(), end.min().unwrap()));
@@ -160,11 +160,11 @@ fn batched_restart_equals_explicit_rounds() {
             .iter()
             .map(|ids| ids.iter().map(ToString::to_string).collect())
             .collect(),
-        how: How::Crash,
+        how: ShutdownMode::Crash,
     };
     let restart = Change::Restart {
-        restart: Which::All(AllWord::All),
-        how: How::Crash,
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
         batch: NonZeroU32::new(2).unwrap(),
     };
     assert_eq!(
@@ -198,7 +198,7 @@ fn rule_change_moves_affected_groups() {
 fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
     let moves = |how| {
         let restart = Change::Restart {
-            restart: Which::These(vec!["kaas-2".into()]),
+            restart: BrokerSelection::These(vec!["kaas-2".into()]),
             how,
             batch: NonZeroU32::MIN,
         };
@@ -210,15 +210,15 @@ fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
     };
     // kaas-2 coordinates 8 pinned groups and 2 as fallback for kaas-1. While it is down only kaas-0
     // is alive. kaas-1 stays down, so the groups of slot 1 return to kaas-2.
-    assert_eq!(moves(How::Crash), [10, 10]);
-    assert_eq!(moves(How::Drain), [10, 2]);
+    assert_eq!(moves(ShutdownMode::Crash), [10, 10]);
+    assert_eq!(moves(ShutdownMode::Drain), [10, 2]);
 }
 
 #[test]
 fn alive_count_divisor_causes_more_moves() {
     let restart = [Change::Restart {
-        restart: Which::All(AllWord::All),
-        how: How::Crash,
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     }];
     let mut alive = Rules::default();

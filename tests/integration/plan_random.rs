@@ -9,7 +9,7 @@ use std::sync::Arc;
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery::command::Setup;
 use orrery::kaas::movement::Move;
-use orrery::plan::{Active, AllWord, Change, How, Plan, Which, plan};
+use orrery::plan::{Active, AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, plan};
 use orrery::protocol::rules::RULES;
 use random::{Random, every_seed};
 
@@ -137,7 +137,7 @@ fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
 
 fn change(random: &mut Random, assignment: &Assignment) -> Change {
     let broker = format!("kaas-{}", random.below(assignment.brokers.len() as u64));
-    let how = random.one_of(&[How::Crash, How::Drain]);
+    let how = random.one_of(&[ShutdownMode::Crash, ShutdownMode::Drain]);
     match random.below(7) {
         0 => Change::Down { down: broker },
         1 => Change::Drain { drain: broker },
@@ -153,12 +153,12 @@ fn change(random: &mut Random, assignment: &Assignment) -> Change {
             }
         }
         5 => Change::Restart {
-            restart: Which::These(vec![broker]),
+            restart: BrokerSelection::These(vec![broker]),
             how,
             batch: NonZeroU32::MIN,
         },
         _ => Change::Restart {
-            restart: Which::All(AllWord::All),
+            restart: BrokerSelection::All(AllKeyword::All),
             how,
             batch: NonZeroU32::new(1 + random.below(3) as u32).unwrap(),
         },

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery::analysis::arguments::{RequestError, changes_of, plan_of_volume};
+use orrery::analysis::arguments::{ArgumentError, parse_changes, plan_of_volume};
 use orrery::analysis::redact::Redaction;
 use orrery::plan::Active;
 use orrery::protocol::rules::Rules;
@@ -32,7 +32,7 @@ fn removes_all_names_and_preserves_structure() {
         let changes = r#"[{"restart":"all","batch":2},{"add":"acme-9"},{"down":"acme-9"}]"#;
         let mut plan = plan_of_volume(
             &volume,
-            &changes_of(changes, volume.accepted().unwrap()).unwrap(),
+            &parse_changes(changes, volume.accepted().unwrap()).unwrap(),
             &Active::All,
             Rules::default(),
         )
@@ -47,9 +47,9 @@ fn removes_all_names_and_preserves_structure() {
 #[test]
 fn redacts_errors() {
     let volume = volume("healthy");
-    let changes = changes_of(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
+    let changes = parse_changes(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
     let error = plan_of_volume(&volume, &changes, &Active::All, Rules::default()).unwrap_err();
-    let text = |error: &RequestError| error.problems[0].message.text();
+    let text = |error: &ArgumentError| error.problems[0].message.text();
     assert!(text(&error).starts_with("Broker \"secret\" is not in the cluster (kaas-0, "));
     let redacted = Redaction::of(&[&volume]).refusal(error);
     let known = "(broker-1, broker-2, broker-3, broker-4, broker-5)";

@@ -7,8 +7,10 @@ use std::sync::Arc;
 
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery::command::Setup;
-use orrery::plan::bill::Refused;
-use orrery::plan::{Active, AllWord, Change, How, Known, Rollout, Which, rollout};
+use orrery::plan::impact::ErrorCount;
+use orrery::plan::{
+    Active, AllKeyword, BrokerSelection, Change, PlanInput, Rollout, ShutdownMode, rollout,
+};
 
 #[test]
 fn compares_rule_variants_for_one_broker_failure() {
@@ -44,16 +46,21 @@ fn compares_rule_variants_for_one_broker_failure() {
 fn finds_the_cheapest_restart_order() {
     let restart = |restart| Change::Restart {
         restart,
-        how: How::Drain,
+        how: ShutdownMode::Drain,
         batch: NonZeroU32::MIN,
     };
-    let all = rollout_for(4, 60, 60, &[restart(Which::All(AllWord::All))]);
+    let all = rollout_for(4, 60, 60, &[restart(BrokerSelection::All(AllKeyword::All))]);
     let order = all.order.unwrap();
     assert_eq!(
         order.text.text(),
         "In the order kaas-0, kaas-3, kaas-2, kaas-1 it costs 74 instead of 106 moves: the best of all 24 orders."
     );
-    let again = rollout_for(4, 60, 60, &[restart(Which::These(order.brokers.clone()))]);
+    let again = rollout_for(
+        4,
+        60,
+        60,
+        &[restart(BrokerSelection::These(order.brokers.clone()))],
+    );
     assert_eq!(again.plan.moves, order.moves);
     assert_eq!(
         again.order.unwrap().text.text(),
@@ -72,7 +79,7 @@ fn only_active_groups_count_toward_impact() {
         (rollout.plan.moves, bill.rebalances, bill.unowned_seconds),
         (9, 4, 24)
     );
-    let refused = |error, count| Refused { error, count };
+    let refused = |error, count| ErrorCount { error, count };
     assert_eq!(
         bill.refusals,
         [refused("DISCONNECTED", 21), refused("UNKNOWN_MEMBER_ID", 8)]
@@ -109,7 +116,7 @@ fn rollout_for(brokers: u32, groups: u32, entries: usize, changes: &[Change]) ->
         ..Assignment::default()
     };
     let partitions: BTreeMap<&str, u32> = groups.iter().map(|group| (&**group, 2)).collect();
-    let known = Known {
+    let known = PlanInput {
         assignment: &assignment,
         groups: &groups,
         partitions: &partitions,

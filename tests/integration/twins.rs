@@ -10,7 +10,7 @@ use orrery::protocol::api::{
     ListGroups, OffsetCommit, OffsetDelete, OffsetFetch, Protocol, Request, Response, SyncGroup,
     Topic,
 };
-use orrery::protocol::handler::{Answer, Message};
+use orrery::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 use orrery::{cluster, command, kafka};
 use random::Random;
 
@@ -108,7 +108,7 @@ const KNOWN: &[(Difference, &str)] = &[
     ),
     (
         in_time("JoinGroup", "waits", "join-phase"),
-        "Member that goes while others join",
+        "Member removed during the join phase",
     ),
     (
         at_once("LeaveGroup", "leave-group", "group-exists"),
@@ -116,11 +116,11 @@ const KNOWN: &[(Difference, &str)] = &[
     ),
     (
         at_once("OffsetCommit", "commit-unchecked", "group-exists"),
-        "OffsetCommit of a stranger",
+        "OffsetCommit from a non-member",
     ),
     (
         at_once("OffsetCommit", "commit-unchecked", "identity"),
-        "OffsetCommit of a stranger",
+        "OffsetCommit from a non-member",
     ),
     (
         at_once("OffsetDelete", "offset-delete", "delete"),
@@ -188,9 +188,9 @@ impl Script {
             self.kaas_cluster.advance_to(now).unwrap();
             self.request();
             self.kafka
-                .hear(self.kafka_cluster.take_answers(), &self.joins);
+                .hear(self.kafka_cluster.take_responses(), &self.joins);
             self.kaas
-                .hear(self.kaas_cluster.take_answers(), &self.joins);
+                .hear(self.kaas_cluster.take_responses(), &self.joins);
             if let Some(difference) = self.difference() {
                 return difference;
             }
@@ -205,7 +205,7 @@ impl Script {
         for is_kaas in [false, true] {
             let side = if is_kaas { &self.kaas } else { &self.kafka };
             let request = side.request(client, shape);
-            let message = Message {
+            let message = RequestEnvelope {
                 broker: if is_kaas { "kaas-0" } else { "b0" }.into(),
                 name: None,
                 // Before v4 Kafka gives a newcomer its id without sending it away first.
@@ -337,7 +337,7 @@ impl Side {
         }
     }
 
-    fn hear(&mut self, answers: Vec<Answer>, joins: &[Option<usize>]) {
+    fn hear(&mut self, answers: Vec<ResponseEnvelope>, joins: &[Option<usize>]) {
         for answer in answers {
             if let (Response::JoinGroup(joined), Some(client)) =
                 (&answer.response, joins[answer.request as usize])

@@ -9,7 +9,7 @@ use orrery::command::{Clock, Command, Setup};
 use orrery::protocol::api::{
     ErrorCode, Heartbeat, Identity, InitProducerId, JoinGroup, Producer, Request, Response, Topic,
 };
-use orrery::protocol::handler::Message;
+use orrery::protocol::handler::RequestEnvelope;
 use support::table_of_model;
 
 use crate::support;
@@ -66,7 +66,7 @@ const WINDOWS: &[Window] = &[
             until(&mut cluster, |cluster| !cluster.claimants(GROUP).is_empty());
             let broker = cluster.claimants(GROUP)[0].to_string();
             send(&mut cluster, &broker, join());
-            until(&mut cluster, |cluster| !cluster.take_answers().is_empty())
+            until(&mut cluster, |cluster| !cluster.take_responses().is_empty())
         },
     ),
     (
@@ -108,7 +108,7 @@ const WINDOWS: &[Window] = &[
                     HOME,
                     Request::Heartbeat(Heartbeat { group_id, who }),
                 );
-                let answers = cluster.take_answers();
+                let answers = cluster.take_responses();
                 answers.last().map(|answer| answer.response.error())
                     == Some(ErrorCode::NotCoordinator)
             })
@@ -140,14 +140,14 @@ const WINDOWS: &[Window] = &[
                 Request::AddPartitionsToTxn(producer.clone(), vec![partition]),
             );
             cluster.advance_to(at + 1_000).unwrap();
-            cluster.take_answers();
+            cluster.take_responses();
             until(&mut cluster, |cluster| {
                 send(
                     cluster,
                     "kaas-0",
                     Request::AddOffsetsToTxn(producer.clone(), Arc::from("g")),
                 );
-                let answers = cluster.take_answers();
+                let answers = cluster.take_responses();
                 answers.last().map(|answer| answer.response.clone())
                     == Some(Response::AddOffsetsToTxn(ErrorCode::ProducerFenced))
             })
@@ -160,7 +160,7 @@ fn served(at: u64) -> Cluster {
     let mut cluster = cluster();
     send(&mut cluster, HOME, join());
     cluster.advance_to(at).unwrap();
-    cluster.take_answers();
+    cluster.take_responses();
     cluster
 }
 
@@ -185,7 +185,7 @@ fn join() -> Request {
 }
 
 fn send(cluster: &mut Cluster, broker: &str, request: Request) {
-    let message = Message {
+    let message = RequestEnvelope {
         broker: broker.into(),
         name: None,
         version: 3,

@@ -1,6 +1,6 @@
 //! An archive opens like the folder that was packed: its volume, and why an entry is missing.
 
-use orrery::input::archive::{Limits, Problem, Refusal};
+use orrery::input::archive::{ArchiveError, Limits, Problem};
 use orrery::volume::{File, NOT_UTF8};
 
 use crate::messages::{Say, keys, say};
@@ -10,10 +10,10 @@ pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
     let entries = orrery::input::archive::read(&bytes, bytes.len() as u64, &Limits::DEFAULT);
     let entries = entries.map_err(|refusal| {
         let told = match refusal {
-            Refusal::NoArchive => of("no-archive"),
-            Refusal::NoVolume => return none_in(name),
-            Refusal::Unread { problem } => of("unread").name("reason", &told(&problem)),
-            Refusal::Several { folders } => of("several").name("folders", &folders.join(", ")),
+            ArchiveError::NoArchive => of("no-archive"),
+            ArchiveError::NoVolume => return none_in(name),
+            ArchiveError::Unread { problem } => of("unread").name("reason", &told(&problem)),
+            ArchiveError::Several { folders } => of("several").name("folders", &folders.join(", ")),
         };
         told.name("file", name).text()
     })?;

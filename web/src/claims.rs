@@ -52,7 +52,7 @@ fn card(claim: &'static Claim) -> Rc<ClaimCard> {
 #[cfg(test)]
 mod tests {
     use orrery::content::Check;
-    use orrery::scenario::{self, Film};
+    use orrery::scenario::{self, Playback};
 
     use super::*;
     use crate::model::Model;
@@ -68,7 +68,7 @@ mod tests {
                 let scenario = scenario::parse(scenario).unwrap();
                 if Model::is_story(&scenario) {
                     let end = scenario.steps.last().unwrap().at;
-                    Film::new(scenario, end).unwrap();
+                    Playback::new(scenario, end).unwrap();
                 } else {
                     assert_eq!(Model::of_story(&scenario).unwrap().left_out, 0, "{title}");
                 }

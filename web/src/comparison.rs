@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::comparison::{Comparison, Pair, Side, Spot};
+use orrery::analysis::comparison::{Comparison, GroupComparison, Location, Side};
 use orrery::base::cast::u32_of;
 use orrery::ownership::{Tier, View};
 use orrery::protocol::rules::{Divisor, Rules};
@@ -148,7 +148,7 @@ impl Between {
     }
 
     /// The rules before and after.
-    pub fn rules_of(&self, model: &Model) -> [Rules; 2] {
+    pub fn parse_rules(&self, model: &Model) -> [Rules; 2] {
         let present = model.rules();
         let other = self.rules.unwrap_or_else(|| match Rules::default() {
             real if real != present => real,
@@ -185,7 +185,7 @@ impl Between {
             }
             Kind::Rules => {
                 // What the page chose by itself stays chosen.
-                let [before, after] = self.rules_of(&state.model);
+                let [before, after] = self.parse_rules(&state.model);
                 next.rules = Some(if self.rules_first { before } else { after });
                 next.rules_first = !self.rules_first;
             }
@@ -216,7 +216,7 @@ pub fn compare(state: &State) -> Result<Compared, String> {
             (steps.map(|step| model.side(step)), names, None)
         }
         Kind::Rules => {
-            let [before, after] = between.rules_of(model);
+            let [before, after] = between.parse_rules(model);
             let ((before, all_before), (after, all_after)) =
                 (model.side_under(before)?, model.side_under(after)?);
             let names = if between.rules_first {
@@ -339,26 +339,26 @@ fn rows_changed(before: Option<&View>, after: &View) -> Option<Say> {
 
 impl End {
     /// The name of a spot.
-    pub fn of(comparison: &Comparison, spot: Spot) -> Self {
+    pub fn of(comparison: &Comparison, spot: Location) -> Self {
         match (spot, comparison.broker(spot)) {
             (_, Some(place)) => Self::Broker(place.id.clone()),
-            (Spot::Unknown, None) => Self::Unknown,
+            (Location::Unknown, None) => Self::Unknown,
             _ => Self::Nobody,
         }
     }
 
-    fn is(&self, comparison: &Comparison, spot: Spot) -> bool {
+    fn is(&self, comparison: &Comparison, spot: Location) -> bool {
         match self {
             Self::Broker(id) => comparison.broker(spot).is_some_and(|place| place.id == *id),
-            Self::Nobody => spot == Spot::Nobody,
-            Self::Unknown => spot == Spot::Unknown,
+            Self::Nobody => spot == Location::NoCoordinator,
+            Self::Unknown => spot == Location::Unknown,
         }
     }
 }
 
 impl Only {
     /// Whether a group is among them.
-    pub fn has(&self, comparison: &Comparison, pair: &Pair) -> bool {
+    pub fn has(&self, comparison: &Comparison, pair: &GroupComparison) -> bool {
         let entry = |tier| tier == Tier::Explicit;
         match self {
             Self::Moved => pair.moved.is_some(),
@@ -383,16 +383,17 @@ impl List {
     }
 
     /// The groups that the list shows, in its order.
-    pub fn rows<'a>(&self, comparison: &'a Comparison) -> Vec<&'a Pair> {
+    pub fn rows<'a>(&self, comparison: &'a Comparison) -> Vec<&'a GroupComparison> {
         let find = self.find.to_lowercase();
-        let mut rows: Vec<&Pair> = comparison
+        let mut rows: Vec<&GroupComparison> = comparison
             .groups
             .iter()
             .filter(|pair| self.only.has(comparison, pair))
             .filter(|pair| find.is_empty() || pair.id.to_lowercase().contains(&find))
             .collect();
         let tier = |tier| u32::from(tier != Tier::Explicit);
-        let reason = |pair: &Pair| comparison.move_of(pair).map(|moved| moved.reason.key.id);
+        let reason =
+            |pair: &GroupComparison| comparison.move_of(pair).map(|moved| moved.reason.key.id);
         // Groups come sorted by their ids, and the sort is stable.
         match self.order {
             Order::Group => {}
@@ -400,7 +401,9 @@ impl List {
                 rows.sort_by_key(|a| (a.from, a.to));
             }
             Order::Tier => rows.sort_by(|a, b| {
-                let key = |pair: &Pair| (tier(pair.was.tier), tier(pair.is.tier), pair.is.epoch);
+                let key = |pair: &GroupComparison| {
+                    (tier(pair.was.tier), tier(pair.is.tier), pair.is.epoch)
+                };
                 key(a).cmp(&key(b))
             }),
             Order::Reason => rows.sort_by(|a, b| reason(a).cmp(&reason(b))),
@@ -500,7 +503,7 @@ mod tests {
             let sides = |between: &Between| {
                 (
                     between.steps_of(&state.model),
-                    between.rules_of(&state.model),
+                    between.parse_rules(&state.model),
                     between.sources_of(&state),
                 )
             };

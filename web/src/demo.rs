@@ -2,7 +2,7 @@
 
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Apply, ApplyWord, Command, Setup};
-use orrery::sim::session::Edit;
+use orrery::scenario::editing::Edit;
 
 /// One line that names it.
 pub const TITLE: &str = "Rolling restart: one dead, one draining";

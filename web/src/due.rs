@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::cluster::Upcoming;
+use orrery::cluster::PendingLoad;
 use orrery::protocol::handler::Deadline;
 
 use crate::messages::{Say, keys, say};
@@ -57,7 +57,7 @@ impl Due {
     }
 }
 
-fn read_or_sweep(next: &Upcoming, now: u64) -> Coming {
+fn read_or_sweep(next: &PendingLoad, now: u64) -> Coming {
     let after = next.at.map(|at| at.saturating_sub(now));
     let (what, icon, command) = match next.version {
         Some(version) => {

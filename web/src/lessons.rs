@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use orrery::base::time::Millis;
 use orrery::content::{Answer, Lesson};
-use orrery::scenario::Film;
+use orrery::scenario::Playback;
 use serde_json::{Value, json};
 
 use crate::same::Same;
@@ -47,7 +47,7 @@ pub fn before(lesson: &Lesson) -> Option<Reel> {
 
 fn run_until(answer: &Answer, end: Millis) -> Option<Reel> {
     let scenario = answer.scenario().ok()?;
-    Some(Same(Rc::new(Film::new(scenario, end).ok()?)))
+    Some(Same(Rc::new(Playback::new(scenario, end).ok()?)))
 }
 
 /// The user's answers by lesson name, as kept in browser storage.

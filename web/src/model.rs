@@ -20,8 +20,8 @@ use orrery::kaas::movement::Move;
 use orrery::protocol::api::ErrorCode;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Rules;
+use orrery::scenario::editing::{Balance, Edit, EditHistory, MoveCounts, Step, health_commands};
 use orrery::scenario::{self, Action, Flavor, Head, Scenario};
-use orrery::sim::session::{Balance, Edit, Session, Step, Turnover, health_commands};
 
 use crate::demo;
 use crate::messages::{Key, Say, keys, say, t};
@@ -93,12 +93,12 @@ pub struct Model {
     pub title: Rc<str>,
     /// Steps of the scenario that this page does not play yet.
     pub left_out: usize,
-    session: Session,
+    session: EditHistory,
     /// Changes of rules, in their order among the steps, and how many of them hold.
     rule_changes: Vec<RuleChange>,
     rules_held: usize,
     /// How many groups each step moved.
-    turnovers: Vec<Rc<Turnover>>,
+    turnovers: Vec<Rc<MoveCounts>>,
 }
 
 /// One design rule that took another variant. It is undone and done again like a step.
@@ -190,7 +190,7 @@ impl Model {
     }
 
     fn start(title: &str, setup: Setup) -> Result<Self, String> {
-        let session = Session::new(setup).map_err(|error| error.to_string())?;
+        let session = EditHistory::new(setup).map_err(|error| error.to_string())?;
         Ok(Self {
             title: Rc::from(title),
             left_out: 0,
@@ -356,7 +356,7 @@ impl Model {
     pub fn set_rules(&mut self, rules: Rules) -> Result<(), String> {
         self.session = self
             .session
-            .under(rules)
+            .with_rules(rules)
             .map_err(|error| error.to_string())?;
         self.turnovers = turnovers(&self.session, 0);
         Ok(())
@@ -411,7 +411,7 @@ impl Model {
     }
 
     /// What a broker's health would move if it were this; `None`: it cannot be.
-    pub fn turnover_of(&self, broker: &str, health: Health) -> Option<Turnover> {
+    pub fn turnover_of(&self, broker: &str, health: Health) -> Option<MoveCounts> {
         let mut session = self.session.clone();
         let broker = broker.to_owned();
         session.push(Edit::SetHealth { broker, health }).ok()?;
@@ -455,7 +455,7 @@ impl Model {
     }
 
     /// The cluster with its history.
-    pub fn session(&self) -> &Session {
+    pub fn session(&self) -> &EditHistory {
         &self.session
     }
 
@@ -530,10 +530,10 @@ impl Model {
             let is_there = if quiet {
                 match offsets_path(id) {
                     Some(_) => Ok(self.has_offsets(id)),
-                    None => Err(ModelError::NoFileName { group: group() }),
+                    None => Err(ModelError::InvalidFileName { group: group() }),
                 }
             } else {
-                match cluster.takes_join(id) {
+                match cluster.accepting_coordinator(id) {
                     Some(broker) => Ok(cluster.group(id, Some(&broker)).is_some()),
                     None => Err(ModelError::Unserved { group: group() }),
                 }
@@ -559,7 +559,7 @@ impl Model {
             {{"request":"DeleteGroups","broker":{broker},"body":{{"groupsNames":[{group}]}}}}]}}"#
         );
         let scenario = scenario::parse(&text).map_err(|error| error.to_string())?;
-        let request = scenario.steps.first().and_then(scenario::posted);
+        let request = scenario.steps.first().and_then(scenario::request_edit);
         let request = request.ok_or_else(|| t(keys::ONLY_KAAS))?;
         self.edit(request.clone())?;
         let answers = self.last_step().map(|step| &*step.answers);
@@ -682,7 +682,7 @@ impl RuleChange {
 }
 
 /// What each edit after the first `skip` moved.
-fn turnovers(session: &Session, skip: usize) -> Vec<Rc<Turnover>> {
+fn turnovers(session: &EditHistory, skip: usize) -> Vec<Rc<MoveCounts>> {
     let mut replay = session.clone();
     let steps = 1..=u32_of(session.steps().len());
     steps

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use orrery::base::messages::disturbs;
+use orrery::base::messages::needs_escaping;
 
 /// A name for display: blank ends and control characters made visible, very long ones cut in the middle.
 ///
@@ -49,7 +49,7 @@ pub fn clipped(name: &str, most: usize) -> String {
 /// The whole name with blank ends and control characters made visible.
 pub fn visible(name: &str) -> Cow<'_, str> {
     let inner = name.trim_matches(' ');
-    if inner.len() == name.len() && !name.chars().any(disturbs) {
+    if inner.len() == name.len() && !name.chars().any(needs_escaping) {
         return Cow::Borrowed(name);
     }
     let start = name.len() - name.trim_start_matches(' ').len();
@@ -60,7 +60,7 @@ pub fn visible(name: &str) -> Cow<'_, str> {
     };
     let mut out = "␠".repeat(start);
     for c in inner.chars() {
-        match disturbs(c) {
+        match needs_escaping(c) {
             true => out.push_str(&format!("⟨U+{:04X}⟩", u32::from(c))),
             false => out.push(c),
         }

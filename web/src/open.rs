@@ -10,7 +10,7 @@ use js_sys::{Function, Promise, Reflect};
 use orrery::analysis::comparison::Side;
 use orrery::kaas::movement::Move;
 use orrery::kaas::offsets::Fence;
-use orrery::volume::report::{Analysis, Analyzed, Report};
+use orrery::volume::report::{Analysis, LazyReport, Report};
 use orrery::volume::{
     Content, File, GroupFile, Reader, Severity, Volume, may_open, next_recompute,
 };
@@ -161,7 +161,7 @@ impl Opened {
 }
 
 /// Reads and analyses files, and rests in between. `None`: given up.
-pub async fn analysed(files: &[File], progress: Option<&Progress>) -> Option<(Volume, Analyzed)> {
+pub async fn analysed(files: &[File], progress: Option<&Progress>) -> Option<(Volume, LazyReport)> {
     let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
     for (done, piece) in files.chunks(PIECE).enumerate() {
         piece.iter().for_each(|file| reader.take(file.view()));

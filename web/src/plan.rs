@@ -3,11 +3,11 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use orrery::analysis::arguments::{self, RequestError};
+use orrery::analysis::arguments::{self, ArgumentError};
 use orrery::analysis::inspect::RolloutStart;
 use orrery::base::error::ModelError;
 use orrery::base::json::Json;
-use orrery::plan::{Change, Cost, How, Order, Rollout};
+use orrery::plan::{Change, Cost, Order, Rollout, ShutdownMode};
 use serde_json::{Value, json};
 
 use crate::messages::{Say, keys, say, tell};
@@ -41,13 +41,23 @@ pub fn ways(start: &RolloutStart, best: Option<&Order>) -> Vec<Way> {
         let slots = best.brokers.iter().filter_map(|id| start.slot(id));
         let slots: Vec<String> = slots.map(|slot| slot.to_string()).collect();
         let title = say(keys::PLAN_BEST).name("slots", &slots.join(" "));
-        (title, &best.brokers, 1, How::Drain)
+        (title, &best.brokers, 1, ShutdownMode::Drain)
     });
-    let usual = (ends(say(keys::PLAN_UP), 0, last), &up, 1, How::Drain);
+    let usual = (
+        ends(say(keys::PLAN_UP), 0, last),
+        &up,
+        1,
+        ShutdownMode::Drain,
+    );
     let others = [
-        (ends(say(keys::PLAN_REVERSE), last, 0), &down, 1, How::Drain),
-        (say(keys::PLAN_PAIRS), &up, 2, How::Drain),
-        (say(keys::PLAN_CRASH), &up, 1, How::Crash),
+        (
+            ends(say(keys::PLAN_REVERSE), last, 0),
+            &down,
+            1,
+            ShutdownMode::Drain,
+        ),
+        (say(keys::PLAN_PAIRS), &up, 2, ShutdownMode::Drain),
+        (say(keys::PLAN_CRASH), &up, 1, ShutdownMode::Crash),
     ];
     let ways = std::iter::once(usual).chain(best).chain(others);
     let ways = ways.map(|(title, ids, size, how)| {
@@ -74,7 +84,7 @@ pub fn own(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, Str
     })
 }
 
-fn play(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, RequestError> {
+fn play(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, ArgumentError> {
     let changes: Value = acts.iter().flat_map(Act::changes).collect();
     let changes = arguments::changes_from_json(&Json::from(changes), &start.assignment)?;
     Ok(way(start, title, changes)?)

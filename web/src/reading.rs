@@ -7,7 +7,7 @@ use gloo::timers::callback::Timeout;
 use js_sys::{Array, AsyncIterator, Date, Function, IteratorNext, Promise, Reflect, Uint8Array};
 use orrery::base::json::{self, Json};
 use orrery::input::policy::{Limits, is_at_top, is_secret, may_open};
-use orrery::volume::report::Analyzed;
+use orrery::volume::report::LazyReport;
 use orrery::volume::{File, FileKind, NOT_UTF8, Severity};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -555,7 +555,7 @@ impl Progress {
             return Some(());
         }
         self.judged.set(files.len());
-        let (_, Analyzed { report, .. }) = analysed(files, Some(self)).await?;
+        let (_, LazyReport { report, .. }) = analysed(files, Some(self)).await?;
         // What was found is shown at once.
         self.told.set(0.0);
         let mut worst: Vec<_> = report.findings.iter().collect();

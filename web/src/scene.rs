@@ -12,7 +12,7 @@ use orrery::assignment::Health;
 use orrery::base::cast::usize_of;
 use orrery::cluster::{BrokerView, Cluster, GroupView};
 use orrery::ownership::{Tier, View};
-use orrery::sim::session::Session;
+use orrery::scenario::editing::EditHistory;
 
 use crate::same::Same;
 use crate::state::Marks;
@@ -143,7 +143,7 @@ pub struct Origin {
 
 impl Scene {
     /// The scene at the cursor of a session, with what changed in the last step marked.
-    pub fn new(session: &Session) -> Self {
+    pub fn new(session: &EditHistory) -> Self {
         let (now, cursor) = (session.cluster(), session.cursor());
         let earlier = cursor.checked_sub(1).map(|last| views(session, last));
         let (old_brokers, old_groups) = earlier
@@ -430,7 +430,7 @@ type Places = BTreeMap<Arc<str>, (usize, Option<u32>)>;
 type Views = (Vec<BrokerView>, Vec<GroupView>);
 
 /// Brokers and groups after so many steps. Those of the last two are kept: each step is compared with the one before.
-fn views(session: &Session, steps: u32) -> Rc<Views> {
+fn views(session: &EditHistory, steps: u32) -> Rc<Views> {
     let cluster = session.after(steps);
     SEEN.with_borrow_mut(|seen| {
         let known = seen.iter().position(|(of, _)| Arc::ptr_eq(of, cluster));

@@ -11,7 +11,7 @@ use crate::names;
 pub fn halves(message: &Message) -> (String, Option<String>) {
     let texts = message.args.iter().filter_map(|(_, value)| match value {
         Arg::Text(text) => Some(text),
-        Arg::Count(_) | Arg::Sentences(_) => None,
+        Arg::Count(_) | Arg::Messages(_) => None,
     });
     let is_taken = |sign: char| SHIELDS.iter().any(|(_, shield)| *shield == sign);
     if texts.into_iter().any(|text| text.contains(is_taken)) {
@@ -40,7 +40,7 @@ fn shielded((name, value): &(&'static str, Arg)) -> (&'static str, Arg) {
     };
     let value = match value {
         Arg::Text(text) => whole(text),
-        Arg::Sentences(sentences) => whole(&joined(sentences, tell)),
+        Arg::Messages(sentences) => whole(&joined(sentences, tell)),
         Arg::Count(count) => Arg::Count(*count),
     };
     (*name, value)

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use orrery::assignment::Assignment;
 use orrery::base::messages::Locale;
-use orrery::sim::session::Edit;
+use orrery::scenario::editing::Edit;
 use orrery::volume::Severity;
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;

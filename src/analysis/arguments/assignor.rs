@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::RequestError;
+use super::ArgumentError;
 use super::syntax::{TopicId, read};
 use crate::assignor::{Assignor, Group, Member, Partition, Topic};
 use crate::base::json::de::Entries;
@@ -20,7 +20,7 @@ use crate::base::messages::{Message, keys};
 ///
 /// # Errors
 /// The group is malformed, has too many partitions, or has two members with the same id.
-pub fn group_of(text: &str) -> Result<Group, RequestError> {
+pub fn parse_group(text: &str) -> Result<Group, ArgumentError> {
     let json = json::parse(text)?;
     let group = Group::from(read(&json, |node| node.parse::<GroupArgument>())?);
     let partitions = group
@@ -47,7 +47,7 @@ pub fn group_of(text: &str) -> Result<Group, RequestError> {
 ///
 /// # Errors
 /// The name is unknown; the message lists the known ones.
-pub fn assignor_of(name: &str) -> Result<Assignor, RequestError> {
+pub fn parse_assignor(name: &str) -> Result<Assignor, ArgumentError> {
     Assignor::from_name(name).ok_or_else(|| {
         Message::new(keys::REQUEST_NOT_ONE_OF)
             .with("found", json::quoted(name))
@@ -128,7 +128,7 @@ impl From<MemberArgument> for Member {
 }
 
 impl Group {
-    /// The group in the form that [`group_of`] parses.
+    /// The group in the form that [`parse_group`] parses.
     #[must_use]
     pub fn to_json(&self) -> Json {
         let by_topic = |value: fn(&Topic) -> Value| -> Value {

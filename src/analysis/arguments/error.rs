@@ -5,11 +5,11 @@ use std::fmt;
 use crate::base::error::ModelError;
 use crate::base::json::{JsonError, Pos};
 use crate::base::messages::Message;
-use crate::scenario::{self, LiveError, ScenarioError};
+use crate::scenario::{self, RunError, ScenarioError};
 
 /// An invalid argument. Only scenarios can have several problems.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestError {
+pub struct ArgumentError {
     /// The problems; never empty.
     pub problems: Vec<Problem>,
 }
@@ -25,7 +25,7 @@ pub struct Problem {
     pub at: Option<Pos>,
 }
 
-impl From<JsonError> for RequestError {
+impl From<JsonError> for ArgumentError {
     fn from(error: JsonError) -> Self {
         let at = Pos {
             line: error.line,
@@ -41,13 +41,13 @@ impl From<JsonError> for RequestError {
     }
 }
 
-impl From<ModelError> for RequestError {
+impl From<ModelError> for ArgumentError {
     fn from(error: ModelError) -> Self {
         error.message().into()
     }
 }
 
-impl From<Message> for RequestError {
+impl From<Message> for ArgumentError {
     fn from(message: Message) -> Self {
         Self {
             problems: vec![Problem {
@@ -59,16 +59,16 @@ impl From<Message> for RequestError {
     }
 }
 
-impl From<LiveError> for RequestError {
-    fn from(error: LiveError) -> Self {
+impl From<RunError> for ArgumentError {
+    fn from(error: RunError) -> Self {
         match error {
-            LiveError::Form(error) => error.into(),
-            LiveError::Model(error) => error.into(),
+            RunError::Form(error) => error.into(),
+            RunError::Model(error) => error.into(),
         }
     }
 }
 
-impl From<ScenarioError> for RequestError {
+impl From<ScenarioError> for ArgumentError {
     fn from(error: ScenarioError) -> Self {
         let problem = |problem: scenario::Problem| Problem {
             message: problem.message,
@@ -82,7 +82,7 @@ impl From<ScenarioError> for RequestError {
 }
 
 /// One line for each problem: message, path and position.
-impl fmt::Display for RequestError {
+impl fmt::Display for ArgumentError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (index, problem) in self.problems.iter().enumerate() {
             if index > 0 {
@@ -99,4 +99,4 @@ impl fmt::Display for RequestError {
     }
 }
 
-impl std::error::Error for RequestError {}
+impl std::error::Error for ArgumentError {}

@@ -7,9 +7,11 @@ mod plan;
 mod recompute;
 mod syntax;
 
-pub use assignor::{assignor_of, group_of};
-pub use error::{Problem, RequestError};
-pub use plan::{active_of, assignment_of, changes_from_json, changes_of, plan_of_volume};
+pub use assignor::{parse_assignor, parse_group};
+pub use error::{ArgumentError, Problem};
+pub use plan::{
+    assignment_of, changes_from_json, parse_active_groups, parse_changes, plan_of_volume,
+};
 pub use recompute::{for_javascript, recompute_text};
 
 use crate::base::json;
@@ -19,7 +21,7 @@ use crate::protocol::rules::{RULES, Rules};
 ///
 /// # Errors
 /// A rule or variant is unknown.
-pub fn rules_of(text: Option<&str>) -> Result<Rules, RequestError> {
+pub fn parse_rules(text: Option<&str>) -> Result<Rules, ArgumentError> {
     let mut rules = Rules::default();
     let Some(text) = text else {
         return Ok(rules);
@@ -46,7 +48,7 @@ mod tests {
     #[test]
     fn an_unknown_variant_lists_the_known_ones() {
         assert_eq!(
-            rules_of(Some(r#"{"sweep":"never"}"#))
+            parse_rules(Some(r#"{"sweep":"never"}"#))
                 .unwrap_err()
                 .to_string(),
             "\"never\" is not possible; possible values: resident, owned, none. ($.sweep, 1:10)"

@@ -6,9 +6,11 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 
-use super::syntax::{BrokerSelection, Count, GroupSelection, Selection, read};
-use super::{RequestError, rule_ids};
-use crate::analysis::plan::{Active, AllWord, Change, How, Known, Rollout, Which, rollout};
+use super::syntax::{BrokerList, Count, GroupSelection, Selection, read};
+use super::{ArgumentError, rule_ids};
+use crate::analysis::plan::{
+    Active, AllKeyword, BrokerSelection, Change, PlanInput, Rollout, ShutdownMode, rollout,
+};
 use crate::analysis::volume::report::group_ids;
 use crate::analysis::volume::{AssignmentFile, Content, Volume};
 use crate::base::json::de::{Envelope, Mismatch, Node};
@@ -26,18 +28,18 @@ use crate::protocol::rules::{RULES, Rules};
 /// # Errors
 /// A change is malformed, the assignment has no brokers, or `scale` is used with broker ids that have
 /// no ordinals.
-pub fn changes_of(text: &str, assignment: &Assignment) -> Result<Vec<Change>, RequestError> {
+pub fn parse_changes(text: &str, assignment: &Assignment) -> Result<Vec<Change>, ArgumentError> {
     changes_from_json(&json::parse(text)?, assignment)
 }
 
-/// Like [`changes_of`], for a JSON value.
+/// Like [`parse_changes`], for a JSON value.
 ///
 /// # Errors
-/// As for [`changes_of`].
+/// As for [`parse_changes`].
 pub fn changes_from_json(
     json: &Json,
     assignment: &Assignment,
-) -> Result<Vec<Change>, RequestError> {
+) -> Result<Vec<Change>, ArgumentError> {
     let operations = read(json, |node| match node.json.kind {
         Kind::Array(_) => node.elements().map(operation).collect(),
         _ => Some(vec![operation(node)?]),
@@ -69,7 +71,7 @@ pub fn changes_from_json(
 ///
 /// # Errors
 /// The text is none of these.
-pub fn active_of(text: Option<&str>) -> Result<Active, RequestError> {
+pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> {
     let Some(text) = text else {
         return Ok(Active::default());
     };
@@ -85,7 +87,7 @@ pub fn active_of(text: Option<&str>) -> Result<Active, RequestError> {
 ///
 /// # Errors
 /// The file is missing or unreadable, or brokers would reject it.
-pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, RequestError> {
+pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> {
     match &volume.assignment {
         Some(Content::Loaded(file)) => Ok(file),
         Some(Content::Refused(error)) => Err(error.clone().into()),
@@ -111,7 +113,7 @@ pub fn plan_of_volume(
     changes: &[Change],
     active: &Active,
     rules: Rules,
-) -> Result<Rollout, RequestError> {
+) -> Result<Rollout, ArgumentError> {
     let file = assignment_of(volume)?;
     let mut groups: BTreeSet<Arc<str>> = group_ids(volume).into_iter().map(Arc::from).collect();
     if let Active::These(these) = active {
@@ -123,7 +125,7 @@ pub fn plan_of_volume(
         let offsets = file.content.loaded()?;
         Some((file.group_id.as_str(), offsets.reachable_offsets()))
     });
-    let known = Known {
+    let known = PlanInput {
         assignment: &file.assignment,
         groups: &groups,
         partitions: &partitions.collect(),
@@ -146,7 +148,7 @@ enum Operation {
 #[serde(rename_all = "camelCase")]
 enum ChangeArgument {
     Restart {
-        restart: BrokerSelection,
+        restart: BrokerList,
         how: Option<Shutdown>,
         batch: Option<Count>,
     },
@@ -205,12 +207,12 @@ fn operation(node: Node<'_>) -> Option<Operation> {
             batch,
         } => Change::Restart {
             restart: match restart.0 {
-                Selection::Keyword(_) => Which::All(AllWord::All),
-                Selection::Ids(ids) => Which::These(ids),
+                Selection::Keyword(_) => BrokerSelection::All(AllKeyword::All),
+                Selection::Ids(ids) => BrokerSelection::These(ids),
             },
             how: match how {
-                Some(Shutdown::Drain) => How::Drain,
-                Some(Shutdown::Crash) | None => How::Crash,
+                Some(Shutdown::Drain) => ShutdownMode::Drain,
+                Some(Shutdown::Crash) | None => ShutdownMode::Crash,
             },
             batch: batch.map_or(NonZeroU32::MIN, |count| count.0),
         },
@@ -231,7 +233,7 @@ fn rule_change(node: Node<'_>) -> Option<Change> {
 
 /// The changes that scale to `count` brokers. As in a StatefulSet, ordinals start at 0 and the highest
 /// are removed first.
-fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, RequestError> {
+fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, ArgumentError> {
     within("brokers", count.into(), BROKERS_MAX.into())?;
     let stem = brokers.first().and_then(|id| id.rsplit_once('-'));
     let stem = stem.map_or("kaas", |(stem, _)| stem);
@@ -278,7 +280,7 @@ mod tests {
             brokers: vec![row],
             ..Assignment::default()
         };
-        let outcome = |text: &str| changes_of(text, &assignment).unwrap_err().to_string();
+        let outcome = |text: &str| parse_changes(text, &assignment).unwrap_err().to_string();
         assert_eq!(
             [
                 outcome(r#"[{"down":"a"},{"down":7}]"#),
@@ -290,7 +292,7 @@ mod tests {
                 outcome(r#"{"scale":65}"#),
                 outcome("{}"),
                 outcome(r#"{"constructor":1}"#),
-                changes_of(r#"{"down":"a"}"#, &Assignment::default())
+                parse_changes(r#"{"down":"a"}"#, &Assignment::default())
                     .unwrap_err()
                     .to_string(),
             ],
@@ -323,7 +325,7 @@ mod tests {
                 ..Assignment::default()
             }
         };
-        let outcome = |ids: &[&str], text: &str| match changes_of(text, &named(ids)) {
+        let outcome = |ids: &[&str], text: &str| match parse_changes(text, &named(ids)) {
             Ok(changes) => {
                 let changes = changes.iter().map(|change| match change {
                     Change::Add { add } => format!("+{add}"),

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::Deserialize;
 
-use super::RequestError;
+use super::ArgumentError;
 use super::syntax::{HealthName, read};
 use crate::base::json;
 use crate::kaas::assignment::{Assignment, BrokerRow, Health};
@@ -24,7 +24,7 @@ pub fn recompute_text(
     previous: Option<&Assignment>,
     inputs: &str,
     rules: &Rules,
-) -> Result<Recompute, RequestError> {
+) -> Result<Recompute, ArgumentError> {
     let inputs: InputsArgument = read(&json::parse(inputs)?, |node| node.parse())?;
     let old = previous.cloned().unwrap_or_default();
     let generated_at = inputs.generated_at.unwrap_or(old.generated_at);

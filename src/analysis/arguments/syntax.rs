@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::{Deserialize, Serialize};
 
-use super::{Problem, RequestError};
+use super::{ArgumentError, Problem};
 use crate::base::json::Json;
 use crate::base::json::de::{Dialect, Mismatch, Node, constrained};
 use crate::base::messages::{Key, Message, keys};
@@ -17,7 +17,7 @@ use crate::kaas::assignment::Health;
 pub(super) fn read<T>(
     json: &Json,
     parse: impl FnOnce(Node<'_>) -> Option<T>,
-) -> Result<T, RequestError> {
+) -> Result<T, ArgumentError> {
     DIALECT.read(json, parse).map_err(|issues| {
         let first = issues
             .into_iter()
@@ -27,7 +27,7 @@ pub(super) fn read<T>(
             path: Some(issue.path.to_string()),
             at: Some(issue.at).filter(|at| at.line > 0),
         });
-        RequestError {
+        ArgumentError {
             problems: Vec::from_iter(problem),
         }
     })
@@ -55,7 +55,7 @@ constrained! {
             node.report(found(node, keys::REQUEST_TOPIC_ID));
         }
     };
-    BrokerSelection(Selection) = |node| selection(node, &["all"]);
+    BrokerList(Selection) = |node| selection(node, &["all"]);
     GroupSelection(Selection) = |node| selection(node, &["entries", "all"]);
 }
 

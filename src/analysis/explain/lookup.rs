@@ -16,12 +16,12 @@ pub struct Step {
     /// The rule applied.
     pub rule: RuleId,
     /// The step's result as data.
-    pub finding: Finding,
+    pub finding: StepDetail,
 }
 
 /// The structured result of a [`Step`], for graphical views. Not serialized.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Finding {
+pub enum StepDetail {
     /// Whether the group has an entry.
     Entry {
         /// Assignment version.
@@ -43,7 +43,7 @@ pub enum Finding {
         /// The hash.
         hash: u32,
         /// The brokers in the divisor and the selected slot.
-        strip: Strip,
+        strip: BrokerChoice,
     },
     /// The home broker, which occupies the slot.
     Preferred {
@@ -57,19 +57,19 @@ pub enum Finding {
         /// The slot.
         slot: u32,
         /// The alive brokers and the selected one.
-        strip: Strip,
+        strip: BrokerChoice,
     },
     /// The assignment lists no brokers.
     NoRows,
     /// No broker is alive.
-    NobodyAlive,
+    NoBrokerAlive,
     /// The final result, combining entry and hash.
     Answer,
 }
 
 /// An ordered list of brokers, one of which is selected by a modulo operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Strip {
+pub struct BrokerChoice {
     /// Broker ids and their health.
     pub rows: Vec<(String, Option<Health>)>,
     /// Index of the selected broker.
@@ -100,7 +100,7 @@ fn entry_step(view: &View, group: &str) -> Step {
     let rule = RuleId::ExplicitEntryWins;
     let first = view.entry_of(group);
     let entries = view.assignment().entries_of(group).count();
-    let finding = Finding::Entry {
+    let finding = StepDetail::Entry {
         version: view.assignment().assignment_version,
         first: first.map(|entry| (entry.broker.to_string(), entry.epoch)),
         entries: u32_of(entries),
@@ -141,16 +141,16 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
             .with("hash", route.hash)
             .with("hex", format!("0x{:08x}", route.hash)),
         rule: RuleId::Divisor,
-        finding: Finding::Hash {
+        finding: StepDetail::Hash {
             bytes: u32_of(group.len()),
             hash: route.hash,
         },
     }];
     let (Some(slot), Some(preferred)) = (route.slot, route.preferred) else {
         let (key, finding) = if brokers.is_empty() {
-            (keys::EXPLAIN_NO_ROWS, Finding::NoRows)
+            (keys::EXPLAIN_NO_ROWS, StepDetail::NoRows)
         } else {
-            (keys::EXPLAIN_NOBODY_ALIVE, Finding::NobodyAlive)
+            (keys::EXPLAIN_NOBODY_ALIVE, StepDetail::NoBrokerAlive)
         };
         steps.push(Step {
             message: Message::new(key),
@@ -168,12 +168,12 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
             .with("slot", slot)
             .with("broker", home),
         rule: RuleId::Divisor,
-        finding: Finding::Slot {
+        finding: StepDetail::Slot {
             hash: route.hash,
-            strip: Strip::of(view, is_all, slot),
+            strip: BrokerChoice::of(view, is_all, slot),
         },
     });
-    let finding = Finding::Preferred {
+    let finding = StepDetail::Preferred {
         broker: home.to_owned(),
         health: view.health(home),
     };
@@ -203,14 +203,14 @@ fn hash_steps(view: &View, group: &str) -> Vec<Step> {
                 .with("alive", u32_of(brokers.alive().len()))
                 .with("index", index)
                 .with("broker", broker),
-            Finding::Alternate {
+            StepDetail::Alternate {
                 slot,
-                strip: Strip::of(view, false, index),
+                strip: BrokerChoice::of(view, false, index),
             },
         ),
         None => (
             Message::new(keys::EXPLAIN_NOBODY_ALIVE),
-            Finding::NobodyAlive,
+            StepDetail::NoBrokerAlive,
         ),
     };
     steps.push(Step {
@@ -236,7 +236,7 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
         return Step {
             message: Message::new(keys::EXPLAIN_ANSWER_NOBODY),
             rule,
-            finding: Finding::Answer,
+            finding: StepDetail::Answer,
         };
     };
     let hash = owner.hash_broker.unwrap_or("nobody");
@@ -256,11 +256,11 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
     Step {
         message,
         rule,
-        finding: Finding::Answer,
+        finding: StepDetail::Answer,
     }
 }
 
-impl Strip {
+impl BrokerChoice {
     /// Lists all brokers, or only the alive ones.
     fn of(view: &View, is_all: bool, hit: u32) -> Self {
         let brokers = view.brokers();

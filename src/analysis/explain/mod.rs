@@ -7,8 +7,8 @@ mod trials;
 use serde::Serialize;
 
 pub use self::counterfactuals::{Change, Counterfactual, counterfactual};
-pub use self::lookup::{Finding, Step, Strip};
-pub use self::trials::{Trial, Tried, trials};
+pub use self::lookup::{BrokerChoice, Step, StepDetail};
+pub use self::trials::{Trial, TrialChange, trials};
 use crate::base::limits::COUNTERFACTUAL_BROKERS_MAX;
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Tier, View};
@@ -60,13 +60,13 @@ pub fn explain(view: &View, group: &str, rules: &Rules) -> Explanation {
             Vec::new()
         },
         counterfactual_searched: searched,
-        ..argue(view, group)
+        ..explain_lookup(view, group)
     }
 }
 
 /// Like [`explain`], without the counterfactual search.
 #[must_use]
-pub fn argue(view: &View, group: &str) -> Explanation {
+pub fn explain_lookup(view: &View, group: &str) -> Explanation {
     let owner = view.owner(group);
     let route = view.brokers().route(group);
     Explanation {
@@ -145,7 +145,7 @@ mod tests {
             rows.map(|(id, health)| ((*id).to_owned(), Some(*health)))
                 .collect()
         };
-        let findings: Vec<Finding> = argue(&view, "search")
+        let findings: Vec<StepDetail> = explain_lookup(&view, "search")
             .steps
             .into_iter()
             .map(|step| step.finding)
@@ -154,31 +154,31 @@ mod tests {
         assert_eq!(
             findings,
             [
-                Finding::Entry {
+                StepDetail::Entry {
                     version: 7,
                     first: None,
                     entries: 0
                 },
-                Finding::Hash { bytes: 6, hash },
-                Finding::Slot {
+                StepDetail::Hash { bytes: 6, hash },
+                StepDetail::Slot {
                     hash,
-                    strip: Strip {
+                    strip: BrokerChoice {
                         rows: rows(&[("kaas-0", Alive), ("kaas-1", Dead), ("kaas-2", Alive)]),
                         hit: 1
                     }
                 },
-                Finding::Preferred {
+                StepDetail::Preferred {
                     broker: "kaas-1".to_owned(),
                     health: Some(Dead)
                 },
-                Finding::Alternate {
+                StepDetail::Alternate {
                     slot: 1,
-                    strip: Strip {
+                    strip: BrokerChoice {
                         rows: rows(&[("kaas-0", Alive), ("kaas-2", Alive)]),
                         hit: 1
                     }
                 },
-                Finding::Answer,
+                StepDetail::Answer,
             ]
         );
     }

@@ -9,14 +9,14 @@ use crate::protocol::rules::Rules;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
     /// The change.
-    pub what: Tried,
+    pub what: TrialChange,
     /// The resulting coordinator, if any.
     pub coordinator: Option<String>,
 }
 
 /// The change evaluated by a [`Trial`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Tried {
+pub enum TrialChange {
     /// A change of broker health or of the group's entry.
     Change(Change),
     /// A broker is deregistered.
@@ -47,7 +47,7 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
                 std::slice::from_ref(&change),
                 rules,
             ),
-            what: Tried::Change(change),
+            what: TrialChange::Change(change),
         })
         .collect();
     let recomputed = |rows| coordinator_under(rows, entries.clone(), true, group, rules);
@@ -57,7 +57,7 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
         let others = rows.iter().filter(|row| row.id != broker);
         Trial {
             coordinator: recomputed(others.cloned().collect()),
-            what: Tried::Removed { broker },
+            what: TrialChange::Removed { broker },
         }
     }));
     let joined = BrokerRow {
@@ -68,7 +68,7 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
     };
     trials.push(Trial {
         coordinator: recomputed(rows.iter().cloned().chain([joined]).collect()),
-        what: Tried::Joined {
+        what: TrialChange::Joined {
             broker: newcomer.to_owned(),
         },
     });
@@ -79,13 +79,13 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
 mod tests {
     use super::*;
     use crate::kaas::command::Setup;
-    use crate::sim::session::{Edit, Session};
+    use crate::scenario::editing::{Edit, EditHistory};
 
     #[test]
     fn trials_match_the_simulation() {
         for group in ["search", "orders", "billing", "g"] {
             for is_known in [false, true] {
-                let mut session = Session::new(Setup::default()).unwrap();
+                let mut session = EditHistory::new(Setup::default()).unwrap();
                 let dead = |broker: &str| Edit::SetHealth {
                     broker: broker.to_owned(),
                     health: Health::Dead,
@@ -100,12 +100,12 @@ mod tests {
                 let mut done = 0;
                 for trial in trials {
                     let edit = match trial.what.clone() {
-                        Tried::Change(Change::Health { broker, health }) => {
+                        TrialChange::Change(Change::Health { broker, health }) => {
                             Edit::SetHealth { broker, health }
                         }
-                        Tried::Removed { broker } => Edit::RemoveBroker { broker },
-                        Tried::Joined { broker } => Edit::AddBroker { broker },
-                        Tried::Change(_) => continue,
+                        TrialChange::Removed { broker } => Edit::RemoveBroker { broker },
+                        TrialChange::Joined { broker } => Edit::AddBroker { broker },
+                        TrialChange::Change(_) => continue,
                     };
                     let mut tried = session.clone();
                     tried.push(edit).unwrap();

@@ -29,7 +29,7 @@ use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::lookup::Lookup;
 use crate::base::messages::Message;
-use crate::protocol::rules::{RULES, Rules, wrong_variants};
+use crate::protocol::rules::{RULES, Rules, faulty_variants};
 use crate::scenario::{self, Outcome, ParseOptions};
 
 /// The size of the model and the limits of a search.
@@ -204,7 +204,7 @@ impl Explorer {
         }
         let (from, table) = (self.next, &self.model.table);
         self.next += 1;
-        self.model.each_next(&before, |event, after| {
+        self.model.for_each_successor(&before, |event, after| {
             self.changes += 1;
             let transition = Transition {
                 table,
@@ -265,7 +265,7 @@ impl Explorer {
             let event = if is_canonical { event } else { event.swapped() };
             let before = state;
             trace.push((before, event));
-            self.model.each_next(&before, |next, after| {
+            self.model.for_each_successor(&before, |next, after| {
                 if next == event {
                     state = after;
                 }
@@ -319,7 +319,7 @@ impl Verdict {
 /// The incorrect rule variants that affect this model, as (rule, variant). Bootstrap is not
 /// modelled.
 pub fn variants() -> impl Iterator<Item = (&'static str, &'static str)> {
-    wrong_variants().filter(|(rule, _)| *rule != "bootstrap")
+    faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
 }
 
 fn sentences<S: Serializer>(steps: &[Message], serializer: S) -> Result<S::Ok, S::Error> {

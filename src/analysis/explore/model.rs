@@ -77,7 +77,7 @@ impl Model {
     /// Calls `visit` with each enabled event and its successor state.
     ///
     /// The order of the calls breaks ties between counterexamples of equal length.
-    pub fn each_next(&self, state: &State, mut visit: impl FnMut(Event, State)) {
+    pub fn for_each_successor(&self, state: &State, mut visit: impl FnMut(Event, State)) {
         let running = || {
             self.table
                 .each_broker()

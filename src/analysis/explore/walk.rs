@@ -156,7 +156,7 @@ impl<'m> Walk<'m> {
         // controller, so skip drains.
         let drains = self.model.table.rules.listed_brokers == ListedBrokers::All;
         self.model
-            .each_next(&self.state, |event, next| match event {
+            .for_each_successor(&self.state, |event, next| match event {
                 Event::Health {
                     health: Health::Draining,
                     ..

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::kaas::cluster::{Cluster, Upcoming};
+use crate::kaas::cluster::{Cluster, PendingLoad};
 use crate::protocol::event::{Cause, Event, EventKind};
 
 /// The state of a group in one broker's memory.
@@ -98,7 +98,7 @@ pub struct StaleCopy {
     /// The number of members in the copy.
     pub members: usize,
     /// The assignment reload or sweep that will remove it, if any.
-    pub removal: Option<Upcoming>,
+    pub removal: Option<PendingLoad>,
 }
 
 /// The stale copies of `group`, in broker order.

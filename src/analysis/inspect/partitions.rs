@@ -88,7 +88,7 @@ fn computed(cluster: &Cluster, group: &GroupState<'_>) -> BTreeMap<(Arc<str>, i3
     let Some(assignor) = assignor.filter(is_classic) else {
         return BTreeMap::new();
     };
-    let members = group.told().iter().filter_map(|member| {
+    let members = group.joined_members().iter().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
         let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());
         Some(Member::read(assignor, id, instance, &subscription))

@@ -1,7 +1,7 @@
 //! What will happen to a group or broker without further requests.
 
 use super::StaleCopy;
-use crate::kaas::cluster::{Cluster, Upcoming};
+use crate::kaas::cluster::{Cluster, PendingLoad};
 use crate::protocol::handler::Deadline;
 
 /// A pending timer, assignment reload or sweep.
@@ -10,7 +10,7 @@ pub enum Pending {
     /// A timer expires.
     Timer(Deadline),
     /// A broker reloads `assignment.json`, or runs the sweep that follows a reload.
-    Reload(Upcoming),
+    Reload(PendingLoad),
 }
 
 impl Pending {
@@ -47,7 +47,7 @@ pub fn pending_for_broker(cluster: &Cluster, broker: &str) -> Vec<Pending> {
 /// Items without a time come last.
 fn by_time(
     timers: impl Iterator<Item = Deadline>,
-    reloads: impl Iterator<Item = Upcoming>,
+    reloads: impl Iterator<Item = PendingLoad>,
 ) -> Vec<Pending> {
     let mut pending: Vec<Pending> = timers
         .map(Pending::Timer)

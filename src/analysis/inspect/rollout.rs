@@ -5,7 +5,9 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use super::offset_rows;
-use crate::analysis::plan::{self, Active, Change, Cost, How, Known, Order, Rollout, Which};
+use crate::analysis::plan::{
+    self, Active, BrokerSelection, Change, Cost, Order, PlanInput, Rollout, ShutdownMode,
+};
 use crate::base::cast::u32_of;
 use crate::base::error::ModelError;
 use crate::kaas::assignment::{Assignment, Health};
@@ -74,8 +76,8 @@ impl RolloutStart {
     #[must_use]
     pub fn cheapest_order(&self) -> Option<Order> {
         let restart = Change::Restart {
-            restart: Which::These(self.brokers.iter().map(ToString::to_string).collect()),
-            how: How::Drain,
+            restart: BrokerSelection::These(self.brokers.iter().map(ToString::to_string).collect()),
+            how: ShutdownMode::Drain,
             batch: NonZeroU32::MIN,
         };
         self.with_input(|input| plan::cheapest_order(input, &[restart], &self.setup).ok()?)
@@ -108,9 +110,9 @@ impl RolloutStart {
         Active::These(self.active.keys().cloned().collect())
     }
 
-    fn with_input<T>(&self, run: impl FnOnce(&Known<'_>) -> T) -> T {
+    fn with_input<T>(&self, run: impl FnOnce(&PlanInput<'_>) -> T) -> T {
         let partitions = self.active.iter().map(|(id, count)| (id.as_str(), *count));
-        run(&Known {
+        run(&PlanInput {
             assignment: &self.assignment,
             groups: &self.groups,
             partitions: &partitions.collect(),

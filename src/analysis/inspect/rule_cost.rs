@@ -4,7 +4,7 @@ use crate::base::cast::usize_of;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::{Command, Setup};
 use crate::protocol::event::{Event, EventKind};
-use crate::sim::session::Session;
+use crate::scenario::editing::EditHistory;
 
 /// The largest product of groups and steps that is replayed, so that a page stays responsive.
 pub const REPLAY_MAX: usize = 50_000;
@@ -38,7 +38,7 @@ pub enum CostError {
 /// # Errors
 /// See [`CostError`].
 pub fn rule_cost(
-    session: &Session,
+    session: &EditHistory,
     rule: &str,
     variant: &str,
     metric: CostMetric,
@@ -53,7 +53,7 @@ pub fn rule_cost(
         .set(rule, variant)
         .ok_or(CostError::ReplayFailed)?;
     let mut count = 0;
-    let mut replay = Session::new(setup).map_err(|_| CostError::ReplayFailed)?;
+    let mut replay = EditHistory::new(setup).map_err(|_| CostError::ReplayFailed)?;
     for step in session.steps().iter().take(steps) {
         replay
             .push(step.edit.clone())
@@ -104,7 +104,7 @@ fn dropped(cluster: &Cluster, events: &[Event]) -> usize {
             return false;
         };
         let coordinates = cluster.applied(broker).is_some_and(|view| {
-            view.entry(group).or_else(|| view.hash_answer(group)) == Some(&**broker)
+            view.entry(group).or_else(|| view.hash_coordinator(group)) == Some(&**broker)
         });
         left && coordinates
     };

@@ -9,11 +9,11 @@ use crate::kaas::assignment::Health;
 use crate::kaas::command::{Apply, ApplyWord, Command, Setup};
 use crate::protocol::rules::Rules;
 use crate::scenario;
-use crate::sim::session::{Edit, Session};
+use crate::scenario::editing::{Edit, EditHistory};
 
 /// Five brokers. kaas-3 is dead; kaas-1 is draining and has not loaded version 42, which moves the active
 /// group `risk.limits` away from it. `audit.trail` has only an offsets file.
-fn rolling_restart() -> Session {
+fn rolling_restart() -> EditHistory {
     let brokers = [0, 1, 2, 3, 4].map(|slot| {
         let health = if slot == 3 { "dead" } else { "alive" };
         json!({"id": format!("kaas-{slot}"), "health": health, "lastSeen": ""})
@@ -36,7 +36,7 @@ fn rolling_restart() -> Session {
     let volume = files
         .map(|(path, json)| (path.to_owned(), json.to_string()))
         .into();
-    let mut session = Session::new(Setup {
+    let mut session = EditHistory::new(Setup {
         volume,
         ..Setup::default()
     })
@@ -59,7 +59,7 @@ fn rolling_restart() -> Session {
     session
 }
 
-fn reload(session: &mut Session) {
+fn reload(session: &mut EditHistory) {
     let command = Command::Apply { broker: None };
     session.push(Edit::Command { command }).unwrap();
 }
@@ -74,7 +74,7 @@ fn outcomes_for(group: &str) -> Outcomes {
 #[test]
 fn brokers_on_an_older_version_name_another_coordinator() {
     let mut session = rolling_restart();
-    let answers = |session: &Session| -> Vec<_> {
+    let answers = |session: &EditHistory| -> Vec<_> {
         coordinator_answers(session.cluster(), "risk.limits")
             .into_iter()
             .map(|answer| {
@@ -130,7 +130,7 @@ fn changes_with_the_same_outcome_are_merged() {
 #[test]
 fn a_stale_copy_is_removed_when_its_broker_reloads() {
     let mut session = rolling_restart();
-    let next = |session: &Session| {
+    let next = |session: &EditHistory| {
         let cluster = session.cluster();
         pending_for_group(
             cluster,
@@ -164,7 +164,7 @@ fn a_stale_copy_is_removed_when_its_broker_reloads() {
 #[test]
 fn offsets_of_a_cold_coordinator_come_from_the_file() {
     let mut session = rolling_restart();
-    let offsets = |session: &Session| {
+    let offsets = |session: &EditHistory| {
         let offsets = session
             .cluster()
             .group_offsets("risk.limits", Some("kaas-2"));
@@ -181,7 +181,7 @@ fn offsets_of_a_cold_coordinator_come_from_the_file() {
     assert_eq!(offsets(&session), (true, cold.1));
 }
 
-fn synced_group(sync: &str) -> Session {
+fn synced_group(sync: &str) -> EditHistory {
     let join = |name: &str| {
         format!(
             r#"{{"as":"{name}","broker":"kaas-1","clientId":"{name}","request":"JoinGroup","apiVersion":5,
@@ -195,16 +195,16 @@ fn synced_group(sync: &str) -> Session {
         join("b")
     );
     let scenario = scenario::parse(&text).unwrap();
-    let mut session = Session::new(scenario.head.setup.clone()).unwrap();
+    let mut session = EditHistory::new(scenario.head.setup.clone()).unwrap();
     for step in &scenario.steps {
         let ms = step.at - session.cluster().now();
         session.push(Edit::Advance { ms }).unwrap();
-        session.push(scenario::posted(step).unwrap()).unwrap();
+        session.push(scenario::request_edit(step).unwrap()).unwrap();
     }
     session
 }
 
-fn summary(session: &Session) -> Vec<(i32, String, OwnerReason)> {
+fn summary(session: &EditHistory) -> Vec<(i32, String, OwnerReason)> {
     let cluster = session.cluster();
     let group = cluster.group("search", None).unwrap();
     let all = partition_owners(cluster, &group);
@@ -227,7 +227,7 @@ fn partitions_have_the_reason_of_their_assignor() {
     let cluster = session.cluster();
     let group = cluster.group("search", None).unwrap();
     let reads: Vec<_> = group
-        .roll()
+        .member_views()
         .iter()
         .map(|member| subscribed_topics(member, "range"))
         .collect();

@@ -2,7 +2,7 @@
 
 use indexmap::IndexMap;
 
-use crate::analysis::explain::{Change, Trial, Tried};
+use crate::analysis::explain::{Change, Trial, TrialChange};
 use crate::kaas::assignment::Health;
 
 /// A change to the cluster, or several of one kind that have the same outcome.
@@ -41,7 +41,7 @@ pub fn outcomes(trials: Vec<Trial>, current: Option<&str>) -> Outcomes {
     let mut entry = None;
     for Trial { what, coordinator } in trials {
         let change = match what {
-            Tried::Change(Change::Health { broker, health }) => {
+            TrialChange::Change(Change::Health { broker, health }) => {
                 let known = changes.iter_mut().find_map(|(change, to)| match change {
                     Hypothesis::Health(id, healths) if *id == broker && *to == coordinator => {
                         Some(healths)
@@ -54,17 +54,17 @@ pub fn outcomes(trials: Vec<Trial>, current: Option<&str>) -> Outcomes {
                 }
                 Hypothesis::Health(broker, vec![health])
             }
-            Tried::Change(Change::DropEntry) => Hypothesis::DropEntry,
-            Tried::Change(Change::AddEntry { .. }) => {
+            TrialChange::Change(Change::DropEntry) => Hypothesis::DropEntry,
+            TrialChange::Change(Change::AddEntry { .. }) => {
                 entry = Some(Hypothesis::Entry { replaces: false });
                 continue;
             }
-            Tried::Change(Change::RetargetEntry { .. }) => {
+            TrialChange::Change(Change::RetargetEntry { .. }) => {
                 entry = Some(Hypothesis::Entry { replaces: true });
                 continue;
             }
-            Tried::Removed { broker } => Hypothesis::Remove(broker),
-            Tried::Joined { broker } => Hypothesis::Add(broker),
+            TrialChange::Removed { broker } => Hypothesis::Remove(broker),
+            TrialChange::Joined { broker } => Hypothesis::Add(broker),
         };
         changes.push((change, coordinator));
     }

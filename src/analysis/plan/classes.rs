@@ -7,14 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::bill::GroupCount;
-use super::{Active, Change, Known};
+use super::impact::GroupCount;
+use super::{Active, Change, PlanInput};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::hash::fnv1a_32;
 use crate::base::limits::BROKERS_MAX;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::{Assignment, Health};
-use crate::kaas::cluster::UNDESCRIBED;
+use crate::kaas::cluster::DEFAULT_BROKERS;
 use crate::kaas::movement::Move;
 use crate::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
 
@@ -37,7 +37,7 @@ struct Group<'g> {
 }
 
 impl<'g> Groups<'g> {
-    pub(super) fn of(known: &Known<'g>) -> Self {
+    pub(super) fn of(known: &PlanInput<'g>) -> Self {
         let given = known.assignment;
         let entries = given.consumer_groups.iter();
         let entries = entries.map(|entry| (&entry.group_id, Some(&*entry.broker)));
@@ -226,7 +226,7 @@ pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules)
         gone += down + away;
     }
     if most == 0 {
-        most = UNDESCRIBED.len();
+        most = DEFAULT_BROKERS.len();
     }
     let divisors = u64_of(least.saturating_sub(gone).max(1))..=u64_of(most + added);
     let divisors = divisors.take(usize_of(BROKERS_MAX));

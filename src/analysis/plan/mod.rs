@@ -1,7 +1,7 @@
 //! Predicts which groups move at each step of a rolling restart, scaling operation or rule change.
 
-pub mod bill;
 mod classes;
+pub mod impact;
 mod order;
 mod play;
 mod rollout;
@@ -12,11 +12,11 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use self::bill::Impact;
 use self::classes::{GroupClasses, Groups, hash_period};
+use self::impact::Impact;
 pub use self::order::{Order, cheapest_order};
 use self::play::simulate;
-pub use self::rollout::{Known, Rollout, Wrong, rollout, rollout_as_given};
+pub use self::rollout::{PlanInput, Rollout, VariantOutcome, rollout, rollout_as_given};
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::kaas::assignment::Assignment;
@@ -30,9 +30,9 @@ pub enum Change {
     /// A rolling restart: each batch of brokers stops and starts again before the next.
     Restart {
         /// The brokers to restart.
-        restart: Which,
+        restart: BrokerSelection,
         /// How the brokers stop.
-        how: How,
+        how: ShutdownMode,
         /// Number of brokers restarted together.
         batch: NonZeroU32,
     },
@@ -41,7 +41,7 @@ pub enum Change {
         /// The brokers of each round.
         rounds: Vec<Vec<String>>,
         /// How the brokers stop.
-        how: How,
+        how: ShutdownMode,
     },
     /// A broker crashes and stays down.
     Down {
@@ -75,9 +75,9 @@ pub enum Change {
 /// The brokers of a rolling restart.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
-pub enum Which {
+pub enum BrokerSelection {
     /// `"all"`.
-    All(AllWord),
+    All(AllKeyword),
     /// The listed brokers, in order.
     These(Vec<String>),
 }
@@ -85,7 +85,7 @@ pub enum Which {
 /// The JSON keyword `"all"`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum AllWord {
+pub enum AllKeyword {
     /// Every running broker, in slot order.
     All,
 }
@@ -93,7 +93,7 @@ pub enum AllWord {
 /// How a broker stops.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum How {
+pub enum ShutdownMode {
     /// The broker stops reporting its groups, so their entries are dropped and they are placed by
     /// hash.
     #[default]
@@ -179,7 +179,7 @@ pub struct Cost {
     /// Total moves over all steps.
     pub moves: u32,
     /// Moves of the group that moves most often.
-    pub most_for_one: u32,
+    pub max_group_moves: u32,
     /// The peak load after any step, as (broker, groups).
     pub fullest: Option<(Arc<str>, u32)>,
     /// The (maximum, minimum) number of groups per broker at the end.
@@ -222,7 +222,7 @@ impl Plan {
         let end = end.iter().map(Load::groups);
         Cost {
             moves: self.moves,
-            most_for_one: times.values().copied().max().unwrap_or_default(),
+            max_group_moves: times.values().copied().max().unwrap_or_default(),
             fullest,
             end: (
                 end.clone().max().unwrap_or_default(),
@@ -248,7 +248,7 @@ pub fn plan(
     setup: &Setup,
 ) -> Result<Plan, ModelError> {
     let partitions = &BTreeMap::new();
-    let groups = &Groups::of(&Known {
+    let groups = &Groups::of(&PlanInput {
         assignment,
         groups,
         partitions,

@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups, hash_period};
 use super::play::simulate;
-use super::rollout::{JOINS_MAX, Known, estimated_joins};
-use super::{Change, Load, Which};
+use super::rollout::{JOINS_MAX, PlanInput, estimated_joins};
+use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
@@ -33,7 +33,7 @@ pub struct Order {
 /// # Errors
 /// See [`plan`](super::plan).
 pub fn cheapest_order(
-    known: &Known<'_>,
+    known: &PlanInput<'_>,
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Option<Order>, ModelError> {
@@ -57,8 +57,8 @@ pub(super) fn search_orders(
         return Ok(None);
     };
     let given = match restart {
-        Which::All(_) => running_brokers(groups.given),
-        Which::These(ids) => ids.clone(),
+        BrokerSelection::All(_) => running_brokers(groups.given),
+        BrokerSelection::These(ids) => ids.clone(),
     };
     if given.len() <= usize_of(batch.get()) {
         return Ok(None);
@@ -77,7 +77,7 @@ pub(super) fn search_orders(
     let (mut best, mut moves) = (&given, plan.moves);
     for order in &orders {
         let restart = Change::Restart {
-            restart: Which::These(order.clone()),
+            restart: BrokerSelection::These(order.clone()),
             how: *how,
             batch: *batch,
         };

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::bill::{GroupCount, Rejoins};
 use super::classes::GroupClasses;
-use super::{Change, How, Load, Plan, PlanStep, Which};
+use super::impact::{GroupCount, Rejoins};
+use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::limits::{PLAN_STEPS_MAX, within};
@@ -15,7 +15,7 @@ use crate::kaas::command::{Command, Setup};
 use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
-use crate::sim::session::refresh;
+use crate::scenario::editing::refresh;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.
@@ -78,7 +78,7 @@ impl PlanRun<'_> {
             self.cluster.apply(command)?;
         }
         if let Some(rules) = step.rules {
-            self.cluster.follow(rules);
+            self.cluster.set_rules(rules);
         }
         if let Some(command) = refresh(&self.cluster) {
             self.cluster.apply(&command)?;
@@ -220,10 +220,10 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
     let drain = |ids: &[String]| {
         StepAction::of_all(keys::PLAN_DRAIN, ids, |broker| Command::Drain { broker })
     };
-    let restarts = |ids: &[String], how: How| {
+    let restarts = |ids: &[String], how: ShutdownMode| {
         let stop = match how {
-            How::Crash => down(ids),
-            How::Drain => drain(ids),
+            ShutdownMode::Crash => down(ids),
+            ShutdownMode::Drain => drain(ids),
         };
         let back = StepAction::of_all(keys::PLAN_BACK, ids, |broker| Command::Restart { broker });
         [stop, back]
@@ -236,8 +236,8 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
         } => {
             let ids: Vec<String> = match restart {
                 // Brokers that are already down are not restarted.
-                Which::All(_) => cluster.live().iter().map(ToString::to_string).collect(),
-                Which::These(ids) => ids.clone(),
+                BrokerSelection::All(_) => cluster.live().iter().map(ToString::to_string).collect(),
+                BrokerSelection::These(ids) => ids.clone(),
             };
             let batches = ids.chunks(usize_of(batch.get()));
             batches.flat_map(|ids| restarts(ids, *how)).collect()

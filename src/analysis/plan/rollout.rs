@@ -15,10 +15,10 @@ use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::command::Setup;
-use crate::protocol::rules::wrong_variants;
+use crate::protocol::rules::faulty_variants;
 
 /// The cluster state that a plan starts from.
-pub struct Known<'a> {
+pub struct PlanInput<'a> {
     /// The initial assignment.
     pub assignment: &'a Assignment,
     /// Groups to consider in addition to those with an entry.
@@ -40,7 +40,7 @@ pub struct Rollout {
     #[serde(serialize_with = "Message::as_text")]
     pub consumers: Message,
     /// The outcome under each incorrect rule variant.
-    pub wrong: Vec<Wrong>,
+    pub wrong: Vec<VariantOutcome>,
     /// The restart order with the fewest moves. `None` if the first change is not a restart of
     /// several batches, if the search would be too expensive, and from [`rollout_as_given`].
     pub order: Option<Order>,
@@ -48,7 +48,7 @@ pub struct Rollout {
 
 /// The outcome of a plan under an incorrect variant of one rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Wrong {
+pub struct VariantOutcome {
     /// One of [`RULES`](crate::protocol::rules::RULES).
     pub rule: &'static str,
     /// Its variant.
@@ -67,7 +67,7 @@ pub struct Wrong {
 /// # Errors
 /// See [`plan`](super::plan).
 pub fn rollout(
-    known: &Known<'_>,
+    known: &PlanInput<'_>,
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Rollout, ModelError> {
@@ -83,7 +83,7 @@ pub fn rollout(
 /// # Errors
 /// See [`plan`](super::plan).
 pub fn rollout_as_given(
-    known: &Known<'_>,
+    known: &PlanInput<'_>,
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Rollout, ModelError> {
@@ -106,15 +106,17 @@ fn compare_variants(
     changes: &[Change],
     setup: &Setup,
     plan: &Plan,
-) -> Result<Vec<Wrong>, ModelError> {
+) -> Result<Vec<VariantOutcome>, ModelError> {
     let groups = own.groups;
-    let variants = (0..).zip(wrong_variants()).map(|(index, (rule, variant))| {
-        let mut setup = setup.clone();
-        // Cannot fail: the variant comes from the rule table.
-        let _ = setup.rules.set(rule, variant);
-        let period = hash_period(groups.given, changes, &setup.rules);
-        (period, (index, rule, variant, setup))
-    });
+    let variants = (0..)
+        .zip(faulty_variants())
+        .map(|(index, (rule, variant))| {
+            let mut setup = setup.clone();
+            // Cannot fail: the variant comes from the rule table.
+            let _ = setup.rules.set(rule, variant);
+            let period = hash_period(groups.given, changes, &setup.rules);
+            (period, (index, rule, variant, setup))
+        });
     let mut all = Vec::new();
     for (period, variants) in grouped(variants) {
         // Without a period each group is its own class, so check the limit before classifying.
@@ -144,7 +146,7 @@ fn compare_variants(
                 }
                 None => Message::new(keys::PLAN_WRONG_UNKNOWN),
             };
-            let wrong = Wrong {
+            let wrong = VariantOutcome {
                 rule,
                 variant,
                 moves: simulated.as_ref().map(|simulated| simulated.moves),

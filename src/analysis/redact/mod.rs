@@ -9,7 +9,7 @@ mod names;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::arguments::RequestError;
+use crate::analysis::arguments::ArgumentError;
 use crate::analysis::plan::{Load, Rollout};
 use crate::analysis::volume::diff::Diff;
 use crate::analysis::volume::report::{GroupReport, Report};
@@ -78,7 +78,7 @@ impl Redaction {
         self.replace(&mut group.group_id);
         for broker in [
             &mut group.owner,
-            &mut group.hash_answer,
+            &mut group.hash_coordinator,
             &mut group.home_broker,
         ] {
             self.replace_optional(broker);
@@ -136,7 +136,7 @@ impl Redaction {
 
     /// Redacts an error.
     #[must_use]
-    pub fn refusal(&self, mut error: RequestError) -> RequestError {
+    pub fn refusal(&self, mut error: ArgumentError) -> ArgumentError {
         for problem in &mut error.problems {
             self.message(&mut problem.message);
         }
@@ -202,7 +202,7 @@ impl Redaction {
                 Arg::Text(text) if *name == "field" => *text = self.member(text),
                 Arg::Text(text) if FILE_ARGS.contains(name) => *text = self.file(text),
                 Arg::Text(text) => *text = self.list(text),
-                Arg::Sentences(sentences) => {
+                Arg::Messages(sentences) => {
                     sentences.iter_mut().for_each(|inner| self.message(inner));
                 }
                 Arg::Count(_) => {}

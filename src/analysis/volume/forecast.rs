@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::analysis::volume::groups::Group;
-use crate::analysis::volume::report::Analyzed;
+use crate::analysis::volume::report::LazyReport;
 use crate::base::cast::usize_of;
 use crate::input::volume::Volume;
 use crate::kaas::assignment::{Assignment, Health};
@@ -20,7 +20,7 @@ use crate::protocol::rules::Rules;
 /// A volume does not record broker memory. This assumes that each pinned group is reported by its
 /// broker, if that broker is running, and that no other group is reported.
 #[must_use]
-pub fn next_recompute(volume: &Volume, analyzed: &Analyzed, range: Range<usize>) -> Vec<Move> {
+pub fn next_recompute(volume: &Volume, analyzed: &LazyReport, range: Range<usize>) -> Vec<Move> {
     let (Some(view), Some(known)) = (analyzed.view.as_deref(), analyzed.groups.get(range)) else {
         return Vec::new();
     };

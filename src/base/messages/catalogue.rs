@@ -133,7 +133,7 @@ fn fluent_value(value: &Arg, locale: Locale) -> FluentValue<'_> {
         // Fluent numbers are floats without thousands separators. As text, a large count stays
         // exact and selects the default variant, which is its plural form in both locales.
         Arg::Count(count) => grouped(*count).into(),
-        Arg::Sentences(messages) => joined(messages, |message| message.text_in(locale)).into(),
+        Arg::Messages(messages) => joined(messages, |message| message.text_in(locale)).into(),
     }
 }
 

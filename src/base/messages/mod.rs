@@ -37,7 +37,7 @@ pub enum Arg {
     Count(u64),
     /// Nested messages, formatted in the locale of the outer one.
     #[serde(serialize_with = "serialize_messages")]
-    Sentences(Vec<Message>),
+    Messages(Vec<Message>),
 }
 
 /// Formats each message and joins the results with ` + `.
@@ -113,7 +113,7 @@ impl From<String> for Arg {
 
 impl From<Vec<Message>> for Arg {
     fn from(messages: Vec<Message>) -> Self {
-        Self::Sentences(messages)
+        Self::Messages(messages)
     }
 }
 
@@ -145,7 +145,7 @@ pub fn grouped(number: u64) -> String {
 
 /// Whether a character must be escaped for display: a control, zero-width or bidi character.
 #[must_use]
-pub fn disturbs(character: char) -> bool {
+pub fn needs_escaping(character: char) -> bool {
     character.is_control()
         || matches!(character, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }

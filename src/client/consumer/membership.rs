@@ -9,7 +9,7 @@ use crate::assignor::{Assignor, Partition, user_data};
 use crate::base::time::Millis;
 use crate::client::leader::assignments;
 use crate::client::{ClusterMetadata, rules};
-use crate::protocol::api::{self, Bytes, Identity, Joined, Protocol, Request};
+use crate::protocol::api::{self, Bytes, Identity, JoinGroupResponse, Protocol, Request};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 use crate::protocol::event::EventKind;
 
@@ -60,7 +60,7 @@ impl Consumer {
     /// Handles a successful JoinGroup response. The leader computes the assignment.
     pub(super) fn on_join_response(
         &mut self,
-        joined: &Joined,
+        joined: &JoinGroupResponse,
         cluster: &ClusterMetadata<'_>,
         context: EventContext,
     ) {

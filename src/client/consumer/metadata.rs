@@ -30,7 +30,7 @@ impl Consumer {
     }
 
     /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
-    pub(crate) fn wanted(&self) -> Vec<Partition> {
+    pub(crate) fn subscribed_partitions(&self) -> Vec<Partition> {
         let topics = self
             .subscription()
             .into_iter()

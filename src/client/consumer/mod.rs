@@ -219,7 +219,7 @@ impl Consumer {
 
     /// Returns the owned partitions with their positions and committed offsets.
     #[must_use]
-    pub const fn held(&self) -> &Positions {
+    pub const fn positions(&self) -> &Positions {
         &self.held
     }
 

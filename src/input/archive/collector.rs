@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io::Read;
 
 use super::location::EntryLocation;
-use super::{Entry, Limits, Problem, Refusal};
+use super::{ArchiveError, Entry, Limits, Problem};
 use crate::base::cast::u64_of;
 use crate::input::policy::{Budget, may_open};
 use crate::input::volume::FileKind;
@@ -83,15 +83,17 @@ impl Collector {
 
     /// Returns the entries of the single volume. `truncation` is the reason reading stopped early,
     /// if it did.
-    pub fn finish(self, truncation: Option<Problem>) -> Result<Vec<Entry>, Refusal> {
+    pub fn finish(self, truncation: Option<Problem>) -> Result<Vec<Entry>, ArchiveError> {
         if self.volumes.len() > 1 {
             let folders = self.volumes.into_keys();
-            return Err(Refusal::Several {
+            return Err(ArchiveError::Several {
                 folders: folders.take(ROOTS_REPORTED_MAX).collect(),
             });
         }
         let Some((_, entries)) = self.volumes.into_iter().next() else {
-            return Err(truncation.map_or(Refusal::NoVolume, |problem| Refusal::Unread { problem }));
+            return Err(truncation.map_or(ArchiveError::NoVolume, |problem| {
+                ArchiveError::Unread { problem }
+            }));
         };
         let root_entry =
             truncation.map(|problem| entry(".".to_owned(), FileKind::Dir, Err(problem)));

@@ -26,7 +26,11 @@ use crate::input::volume::FileKind;
 ///
 /// # Errors
 /// The bytes are not a supported archive, or it does not contain exactly one volume.
-pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<Entry>, Refusal> {
+pub fn read(
+    source: &impl ReaderAt,
+    length: u64,
+    limits: &Limits,
+) -> Result<Vec<Entry>, ArchiveError> {
     let mut collector = Collector::new(*limits);
     let all = || BufReader::with_capacity(BUFFER_BYTES, RangeReader::new(source, 0..length));
     let outcome = if has_magic(all(), &GZIP) {
@@ -39,7 +43,7 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
                 limit: limits.unpacked_bytes,
             }),
             Err(Problem::Broken { at: 0 }) if !tarball::is_tar(MultiGzDecoder::new(all())) => {
-                return Err(Refusal::NoArchive);
+                return Err(ArchiveError::NoArchive);
             }
             outcome => outcome,
         }
@@ -50,9 +54,9 @@ pub fn read(source: &impl ReaderAt, length: u64, limits: &Limits) -> Result<Vec<
             // A truncated zip archive has lost its central directory, which is stored last.
             if has_magic(all(), &ZIP) {
                 let problem = Problem::Broken { at: length };
-                Refusal::Unread { problem }
+                ArchiveError::Unread { problem }
             } else {
-                Refusal::NoArchive
+                ArchiveError::NoArchive
             }
         })?;
         zip::read(&archive, &mut collector)
@@ -77,7 +81,7 @@ pub struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
 #[serde(tag = "key", rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-pub enum Refusal {
+pub enum ArchiveError {
     /// The bytes are not tar, gzip-compressed tar or zip.
     NoArchive,
     /// The archive contains no volume.

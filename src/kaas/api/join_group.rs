@@ -16,7 +16,7 @@ use crate::kaas::context::{GroupContext, HandlerContext, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Member, PendingRequest, State};
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, JoinGroup, Joined, Response};
+use crate::protocol::api::{ErrorCode, JoinGroup, JoinGroupResponse, Response};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
@@ -30,7 +30,7 @@ impl Broker {
     ) {
         let group = &body.group_id;
         if !self.accepts(group) {
-            let error = Joined::error(ErrorCode::NotCoordinator, body.member_id.clone());
+            let error = JoinGroupResponse::error(ErrorCode::NotCoordinator, body.member_id.clone());
             let response = Response::JoinGroup(error);
             return context.respond(
                 &request.correlation_id,
@@ -145,9 +145,9 @@ impl GroupContext<'_, '_> {
 /// Builds the JoinGroup response for a removed member. Its generation is 0, while other errors use
 /// -1.
 fn removed_member_response(member: &Arc<str>) -> Response {
-    Response::JoinGroup(Joined {
+    Response::JoinGroup(JoinGroupResponse {
         generation_id: 0,
-        ..Joined::error(ErrorCode::UnknownMemberId, member.clone())
+        ..JoinGroupResponse::error(ErrorCode::UnknownMemberId, member.clone())
     })
 }
 

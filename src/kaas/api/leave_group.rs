@@ -11,7 +11,7 @@ use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::State;
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, LeaveGroup, Left, LeftMember, Response};
+use crate::protocol::api::{ErrorCode, LeaveGroup, LeaveGroupResponse, LeftMember, Response};
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 
 impl Broker {
@@ -31,7 +31,7 @@ impl Broker {
         } else {
             (ErrorCode::None, rules::LEAVE_GROUP)
         };
-        let response = Response::LeaveGroup(Left {
+        let response = Response::LeaveGroup(LeaveGroupResponse {
             error_code,
             members: Vec::new(),
         });
@@ -64,7 +64,7 @@ impl GroupContext<'_, '_> {
             rule = rules::NON_MEMBER_LEAVES;
             self.rebalance(rule);
         }
-        let left = Left {
+        let left = LeaveGroupResponse {
             error_code: ErrorCode::None,
             members,
         };

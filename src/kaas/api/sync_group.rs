@@ -11,7 +11,7 @@ use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{PendingRequest, State};
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, Response, SyncGroup, Synced};
+use crate::protocol::api::{ErrorCode, Response, SyncGroup, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 
@@ -30,7 +30,7 @@ impl Broker {
         } else {
             (ErrorCode::UnknownMemberId, rules::MEMBER)
         };
-        let response = Response::SyncGroup(Synced::error(error_code));
+        let response = Response::SyncGroup(SyncGroupResponse::error(error_code));
         context.respond(to, Some(group), response, rule, Vec::new());
     }
 }
@@ -40,13 +40,14 @@ impl GroupContext<'_, '_> {
     fn sync(&mut self, to: &CorrelationId, request: &SyncGroup) {
         let member = &request.who.member_id;
         if let Some(rejection) = self.validate_member(&request.who) {
-            let error = Response::SyncGroup(Synced::error(rejection.error));
+            let error = Response::SyncGroup(SyncGroupResponse::error(rejection.error));
             return self.respond(to, error, rejection.rule, rejection.inputs);
         }
         let leads = *member == self.group.leader;
         match self.group.state {
             State::PreparingRebalance | State::Empty => {
-                let error = Response::SyncGroup(Synced::error(ErrorCode::RebalanceInProgress));
+                let error =
+                    Response::SyncGroup(SyncGroupResponse::error(ErrorCode::RebalanceInProgress));
                 return self.respond(to, error, rules::ASSIGN, Vec::new());
             }
             State::CompletingRebalance if !leads => {
@@ -77,7 +78,7 @@ impl GroupContext<'_, '_> {
     /// left.
     fn respond_with_assignment(&mut self, member: &Arc<str>, to: &CorrelationId) {
         let own = self.group.assignments.get(member).cloned();
-        let synced = Synced {
+        let synced = SyncGroupResponse {
             error_code: ErrorCode::None,
             protocol_type: Some(self.group.protocol_type.clone()),
             protocol_name: Some(self.group.protocol.clone()),

@@ -12,13 +12,13 @@ impl Cluster {
         std::mem::take(&mut self.out.events)
     }
 
-    /// Sets whether intermediate states are recorded for [`Cluster::take_moments`].
-    pub fn keep_moments(&mut self, keep: bool) {
+    /// Sets whether intermediate states are recorded for [`Cluster::take_states`].
+    pub fn record_states(&mut self, keep: bool) {
         self.recorded_states = keep.then(|| self.recorded_states.take().unwrap_or_default());
     }
 
     /// Drains the recorded intermediate states, oldest first.
-    pub fn take_moments(&mut self) -> Vec<Self> {
+    pub fn take_states(&mut self) -> Vec<Self> {
         self.recorded_states
             .as_mut()
             .map(std::mem::take)

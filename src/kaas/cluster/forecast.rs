@@ -13,7 +13,7 @@ use crate::kaas::takeover;
 
 /// A running broker's pending assignment load or sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Upcoming {
+pub struct PendingLoad {
     /// The broker id.
     pub broker: Arc<str>,
     /// The version that the broker will load, or `None` if only the sweep is pending.
@@ -27,7 +27,7 @@ pub struct Upcoming {
 impl Cluster {
     /// Returns the pending loads and sweeps, sorted by broker.
     #[must_use]
-    pub fn upcoming(&self) -> Vec<Upcoming> {
+    pub fn upcoming(&self) -> Vec<PendingLoad> {
         let file = match &self.files.assignment {
             AssignmentFile::Read(view) => Some(view),
             AssignmentFile::Missing | AssignmentFile::Unreadable => None,
@@ -44,7 +44,7 @@ impl Cluster {
                     (None, Some(previous)) => (previous.as_deref(), broker.applied.as_ref()?),
                     (None, None) => return None,
                 };
-                Some(Upcoming {
+                Some(PendingLoad {
                     broker: broker.id.clone(),
                     version: unread.map(|view| view.assignment().assignment_version),
                     drops: self.drops(broker, previous, next),

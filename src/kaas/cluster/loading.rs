@@ -6,7 +6,7 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::kaas::command::{Apply, ApplyWord, Clock};
-use crate::kaas::coordinator::{Moved, OwnershipSource};
+use crate::kaas::coordinator::{MoveDirection, OwnershipSource};
 use crate::kaas::files::AssignmentFile;
 use crate::kaas::{rules, takeover};
 use crate::protocol::event::{Cause, EventKind, RejectionReason};
@@ -131,7 +131,7 @@ impl Cluster {
                 EventKind::GroupRelinquished { version }
             };
             if let Some(broker) = self.brokers.get_mut(id).filter(|_| logs) {
-                broker.log_line(Moved::Away, &group, Some(id.clone()), to, version);
+                broker.log_line(MoveDirection::Away, &group, Some(id.clone()), to, version);
             }
             self.emit(Some(id), Some(&group), what, &because, RuleId::Sweep);
             self.with_broker(id, because.clone(), |broker, context| {
@@ -141,7 +141,13 @@ impl Cluster {
         // The older sweep does not log gained groups either.
         for (group, from) in taken.gained.into_iter().filter(|_| logs) {
             if let Some(broker) = self.brokers.get_mut(id) {
-                broker.log_line(Moved::Here, &group, from.clone(), Some(id.clone()), version);
+                broker.log_line(
+                    MoveDirection::Here,
+                    &group,
+                    from.clone(),
+                    Some(id.clone()),
+                    version,
+                );
             }
             let what = EventKind::GroupGained { from, version };
             self.emit(

@@ -58,7 +58,7 @@ pub struct GroupOffsets {
 impl<'g> GroupState<'g> {
     /// Returns the members, sorted by id.
     #[must_use]
-    pub fn roll(&self) -> Vec<MemberView<'g>> {
+    pub fn member_views(&self) -> Vec<MemberView<'g>> {
         let waits =
             |list: &[PendingRequest], id: &str| list.iter().any(|waiting| *waiting.member == *id);
         let members = self.group.members.iter();
@@ -106,7 +106,7 @@ impl<'g> GroupState<'g> {
 
     /// Returns the member list of the leader's latest JoinGroup response.
     #[must_use]
-    pub fn told(&self) -> &'g [JoinedMember] {
+    pub fn joined_members(&self) -> &'g [JoinedMember] {
         &self.group.joined_members
     }
 
@@ -153,7 +153,7 @@ mod tests {
     use crate::protocol::api::{
         CommittedOffset, Identity, JoinGroup, Request, Topic, TxnOffsetCommit,
     };
-    use crate::protocol::handler::Message;
+    use crate::protocol::handler::RequestEnvelope;
 
     #[test]
     fn member_views_show_sessions_protocols_and_pending_requests() {
@@ -176,7 +176,7 @@ mod tests {
         }
         let group = cluster.group("search", None).unwrap();
         let members: Vec<_> = group
-            .roll()
+            .member_views()
             .iter()
             .map(|m| (m.id, m.client_id, m.session_ends, m.waits))
             .collect();
@@ -193,12 +193,16 @@ mod tests {
             .map(|v| (v.protocol, v.members))
             .collect();
         assert_eq!(votes, [("range", 1), ("sticky", 2)]);
-        assert!(group.told().is_empty());
+        assert!(group.joined_members().is_empty());
 
         cluster.advance_to(3_000).unwrap();
         let group = cluster.group("search", None).unwrap();
         assert_eq!((group.protocol_name(), group.leader()), ("sticky", "a-1"));
-        let joined: Vec<_> = group.told().iter().map(|m| &*m.member_id).collect();
+        let joined: Vec<_> = group
+            .joined_members()
+            .iter()
+            .map(|m| &*m.member_id)
+            .collect();
         assert_eq!(joined, ["a-1", "b-1"]);
     }
 
@@ -252,7 +256,7 @@ mod tests {
     }
 
     fn send(cluster: &mut Cluster, client: &str, request: Request) {
-        let message = Message {
+        let message = RequestEnvelope {
             broker: Arc::from("kaas-1"),
             name: None,
             version: 5,

@@ -24,11 +24,11 @@ mod views;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
-pub use forecast::Upcoming;
+pub use forecast::PendingLoad;
 pub use members::{GroupOffsets, MemberView, Vote};
-pub use queries::Answer;
+pub use queries::CoordinatorLookup;
 pub use requests::GroupState;
-pub use start::UNDESCRIBED;
+pub use start::DEFAULT_BROKERS;
 pub(crate) use topics::topics_of;
 pub use views::{BrokerView, GroupMembership, GroupView};
 
@@ -177,7 +177,7 @@ impl Cluster {
     /// [`INSTANTS_MAX`](crate::base::limits::INSTANTS_MAX) due instants.
     pub fn advance_to(&mut self, t: Millis) -> Result<(), ModelError> {
         if t < self.now {
-            return Err(ModelError::TimeGoesBack {
+            return Err(ModelError::TimeInPast {
                 now: self.now,
                 asked: t,
             });
@@ -202,7 +202,7 @@ impl Cluster {
     }
 
     /// Switches rule variants. Loaded assignments keep the previous rules until the next version.
-    pub(crate) const fn follow(&mut self, rules: Rules) {
+    pub(crate) const fn set_rules(&mut self, rules: Rules) {
         self.rules = rules;
     }
 }

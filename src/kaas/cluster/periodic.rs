@@ -23,7 +23,7 @@ impl Cluster {
             if self.step_timer(t) {
                 fired += 1;
                 most(fired)?;
-            } else if !self.step_phases(t) {
+            } else if !self.step_periodic_tasks(t) {
                 return Ok(());
             }
         }
@@ -33,7 +33,7 @@ impl Cluster {
     /// one fired.
     pub(crate) fn step_timer(&mut self, t: Millis) -> bool {
         self.groups.take();
-        let phase = self.next_phase().filter(|due| *due <= t);
+        let phase = self.next_periodic_time().filter(|due| *due <= t);
         let Some((due, timer)) = self.out.timers.pop(phase.unwrap_or(t)) else {
             return false;
         };
@@ -43,9 +43,9 @@ impl Cluster {
     }
 
     /// Runs the next instant's periodic tasks if they are due by `t`. Returns whether any ran.
-    pub(crate) fn step_phases(&mut self, t: Millis) -> bool {
+    pub(crate) fn step_periodic_tasks(&mut self, t: Millis) -> bool {
         self.groups.take();
-        let Some(due) = self.next_phase().filter(|due| *due <= t) else {
+        let Some(due) = self.next_periodic_time().filter(|due| *due <= t) else {
             return false;
         };
         self.now = due;
@@ -54,7 +54,7 @@ impl Cluster {
         true
     }
 
-    pub(crate) fn next_phase(&self) -> Option<Millis> {
+    pub(crate) fn next_periodic_time(&self) -> Option<Millis> {
         let due = self
             .intervals()
             .filter_map(|interval| match self.last_periodic_time {

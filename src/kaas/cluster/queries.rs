@@ -11,7 +11,7 @@ use crate::kaas::ownership::{Ownership, Tier, View};
 
 /// A coordinator according to one broker or to `assignment.json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Answer {
+pub struct CoordinatorLookup {
     /// The coordinator, if any.
     pub broker: Option<Arc<str>>,
     /// Whether it is pinned or placed by hash.
@@ -58,13 +58,17 @@ impl Cluster {
 
     /// Looks up a group's coordinator according to broker `via`, or else to [`Self::reference`].
     #[must_use]
-    pub fn owner(&self, group: &str, via: Option<&str>) -> Answer {
+    pub fn owner(&self, group: &str, via: Option<&str>) -> CoordinatorLookup {
         self.lookup(via, |view| view.owner(group))
     }
 
     /// Like [`Self::owner`], for a transactional id, which is always placed by hash.
     #[must_use]
-    pub fn transaction_owner(&self, transactional_id: &str, via: Option<&str>) -> Answer {
+    pub fn transaction_owner(
+        &self,
+        transactional_id: &str,
+        via: Option<&str>,
+    ) -> CoordinatorLookup {
         self.lookup(via, |view| view.transaction_owner(transactional_id))
     }
 
@@ -108,13 +112,13 @@ impl Cluster {
         &'a self,
         via: Option<&str>,
         query: impl FnOnce(&'a View) -> Ownership<'a>,
-    ) -> Answer {
+    ) -> CoordinatorLookup {
         let view = match via {
             None => self.reference(),
             Some(via) => self.applied(via),
         };
         let owner = view.map(|view| query(view));
-        Answer {
+        CoordinatorLookup {
             broker: owner.and_then(|owner| owner.broker).map(Arc::from),
             tier: owner.map_or(Tier::None, |owner| owner.tier),
         }

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::error::ModelError;
-use crate::base::time::Millis;
 use crate::kaas::api::handle_find_coordinator;
 use crate::kaas::context::{BrokerEnv, HandlerContext, Timer, TimerKind};
 use crate::kaas::coordinator::Broker;
@@ -12,7 +11,7 @@ use crate::kaas::group::{Group, State};
 use crate::kaas::rules;
 use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, PartitionOffset};
-use crate::protocol::handler::{Answer, Deadline, InboundRequest, Message};
+use crate::protocol::handler::{Deadline, InboundRequest, RequestEnvelope, ResponseEnvelope};
 
 /// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
@@ -24,11 +23,11 @@ pub struct GroupState<'g> {
 
 impl Cluster {
     /// Sends a request and returns its sequence number. The response, which may be deferred, is
-    /// available from [`Cluster::take_answers`].
+    /// available from [`Cluster::take_responses`].
     ///
     /// # Errors
     /// Fails if the broker is unknown.
-    pub fn send(&mut self, message: Message) -> Result<u64, ModelError> {
+    pub fn send(&mut self, message: RequestEnvelope) -> Result<u64, ModelError> {
         let broker = if self.removed.contains(&*message.broker) {
             message.broker.clone()
         } else {
@@ -132,7 +131,7 @@ impl Cluster {
     }
 
     /// Drains the responses, oldest first.
-    pub fn take_answers(&mut self) -> Vec<Answer> {
+    pub fn take_responses(&mut self) -> Vec<ResponseEnvelope> {
         std::mem::take(&mut self.out.answers)
     }
 

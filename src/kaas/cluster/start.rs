@@ -127,7 +127,7 @@ impl Cluster {
 }
 
 /// The broker ids used when neither the setup nor the volume lists any.
-pub const UNDESCRIBED: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
+pub const DEFAULT_BROKERS: [&str; 3] = ["kaas-0", "kaas-1", "kaas-2"];
 
 /// Returns the initial broker ids, or fails if there are more than [`BROKERS_MAX`].
 fn start_ids(setup: &Setup, file: Option<&Assignment>) -> Result<Vec<String>, ModelError> {
@@ -138,7 +138,7 @@ fn start_ids(setup: &Setup, file: Option<&Assignment>) -> Result<Vec<String>, Mo
             let ids: BTreeSet<&str> = file.brokers.iter().map(|row| row.id.as_str()).collect();
             ids.into_iter().map(ToOwned::to_owned).collect()
         }
-        _ => UNDESCRIBED.map(ToOwned::to_owned).to_vec(),
+        _ => DEFAULT_BROKERS.map(ToOwned::to_owned).to_vec(),
     };
     within("brokers", u64_of(ids.len()), BROKERS_MAX.into())?;
     Ok(ids)

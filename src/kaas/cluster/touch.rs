@@ -45,7 +45,7 @@ impl Cluster {
 
     /// Returns the running broker that would accept the group's first JoinGroup, if any.
     #[must_use]
-    pub fn takes_join(&self, group: &str) -> Option<Arc<str>> {
+    pub fn accepting_coordinator(&self, group: &str) -> Option<Arc<str>> {
         let id = self.discover_coordinator(group)?;
         let accepts = self.brokers.get(&id)?.accepts(group);
         accepts.then_some(id)

@@ -1,6 +1,6 @@
 //! Detects unusual content in offsets files that kaas loads without error.
 
-use super::{FIELDS, Fence, MAX_SAFE_INTEGER, PositionedMap, is_valid_partition, place_of};
+use super::{FIELDS, Fence, MAX_SAFE_INTEGER, PositionedMap, is_valid_partition, parse_key};
 use crate::base::json::{Fields, Json, Kind, Path, Pos};
 
 /// Something unusual in a file that loads.
@@ -118,9 +118,9 @@ pub(super) fn offset_anomalies(offsets: &PositionedMap<i64>) -> Vec<Anomaly> {
             .then(|| named(key, offset))
             .flatten()
     };
-    let unreachable = |key: &str, _: &i64| place_of(key).is_none().then(|| key.to_owned());
+    let unreachable = |key: &str, _: &i64| parse_key(key).is_none().then(|| key.to_owned());
     let unlikely = |key: &str, _: &i64| {
-        let (topic, partition) = place_of(key)?;
+        let (topic, partition) = parse_key(key)?;
         (!is_valid_partition(topic, partition)).then(|| key.to_owned())
     };
     let found = [

@@ -11,7 +11,7 @@ use serde::de::{Deserializer, MapAccess, Visitor};
 
 use super::{
     Anomaly, AnomalyKind, Committed, Fence, MAX_SAFE_INTEGER, OffsetsFile, has_whitespace,
-    is_valid_partition, place_of,
+    is_valid_partition, parse_key,
 };
 use crate::base::cast::u32_of;
 use crate::base::json::{Path, Pos};
@@ -24,7 +24,7 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
     let stored: StoredFile<'_> = serde_json::from_str(text).ok()?;
     let mut offsets = Vec::with_capacity(stored.offsets.0.len());
     for (key, offset) in stored.offsets.0 {
-        let (topic, partition) = place_of(key)?;
+        let (topic, partition) = parse_key(key)?;
         if !is_valid_partition(topic, partition) || !(0..=MAX_SAFE_INTEGER).contains(&offset) {
             return None;
         }

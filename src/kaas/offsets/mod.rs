@@ -137,7 +137,7 @@ impl Committed {
     /// The topic and partition of the key; `None` if OffsetFetch never looks it up.
     #[must_use]
     pub fn place(&self) -> Option<(&str, i32)> {
-        place_of(&self.key)
+        parse_key(&self.key)
     }
 }
 
@@ -152,7 +152,7 @@ impl Fence {
 /// Splits a `topic/partition` key at its last slash. Returns `None` unless the partition is in
 /// canonical form: kaas looks up `beans/7`, never `beans/07`.
 #[must_use]
-pub fn place_of(key: &str) -> Option<(&str, i32)> {
+pub fn parse_key(key: &str) -> Option<(&str, i32)> {
     let (topic, digits) = key.rsplit_once('/')?;
     let partition = digits.parse().ok()?;
     let is_canonical = digits == "0" || !digits.trim_start_matches('-').starts_with(['0', '+']);

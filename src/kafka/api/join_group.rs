@@ -18,7 +18,7 @@ use crate::kafka::context::{GroupContext, HandlerContext, TimerKind};
 use crate::kafka::group::{Group, Member, State};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::protocol::api::{ErrorCode, JoinGroup, Joined, Response, Synced};
+use crate::protocol::api::{ErrorCode, JoinGroup, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, Rejection};
 use crate::protocol::rules::RuleRef;
@@ -36,7 +36,7 @@ impl Shard {
         let (group, member) = (&request.body.group_id, &request.body.member_id);
         if self.group(group).is_none() {
             if !member.is_empty() {
-                let error = Joined::error(ErrorCode::UnknownMemberId, member.clone());
+                let error = JoinGroupResponse::error(ErrorCode::UnknownMemberId, member.clone());
                 return respond_unknown_group(
                     context,
                     &request.correlation_id,
@@ -82,7 +82,8 @@ impl GroupContext<'_, '_> {
 
     /// Sends an error response that carries the member id `member`.
     fn reject_join(&mut self, request: &JoinRequest<'_>, member: &str, rejection: Rejection) {
-        let response = Response::JoinGroup(Joined::error(rejection.error, Arc::from(member)));
+        let response =
+            Response::JoinGroup(JoinGroupResponse::error(rejection.error, Arc::from(member)));
         self.respond(
             &request.correlation_id,
             response,
@@ -186,9 +187,9 @@ impl GroupContext<'_, '_> {
     }
 
     /// Builds a successful JoinGroup response. The leader's includes the member list.
-    pub(crate) fn join_response(&self, member: &Arc<str>) -> Joined {
+    pub(crate) fn join_response(&self, member: &Arc<str>) -> JoinGroupResponse {
         let is_leader = self.group.leader.as_ref() == Some(member);
-        Joined {
+        JoinGroupResponse {
             error_code: ErrorCode::None,
             generation_id: self.group.generation,
             protocol_type: self.group.protocol_type.clone(),
@@ -294,10 +295,14 @@ impl GroupContext<'_, '_> {
         let error = ErrorCode::FencedInstanceId;
         self.complete_pending_join(
             old,
-            Joined::error(error, old.clone()),
+            JoinGroupResponse::error(error, old.clone()),
             rules::STATIC_REPLACEMENT,
         );
-        self.complete_pending_sync(old, Synced::error(error), rules::STATIC_REPLACEMENT);
+        self.complete_pending_sync(
+            old,
+            SyncGroupResponse::error(error),
+            rules::STATIC_REPLACEMENT,
+        );
     }
 }
 

@@ -13,7 +13,7 @@ use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::protocol::api::{ErrorCode, LeaveGroup, Left, LeftMember, Response};
+use crate::protocol::api::{ErrorCode, LeaveGroup, LeaveGroupResponse, LeftMember, Response};
 use crate::protocol::handler::CorrelationId;
 
 impl Shard {
@@ -36,7 +36,7 @@ impl Shard {
                     group_instance_id: instance.clone(),
                     error_code: ErrorCode::UnknownMemberId,
                 });
-            let left = Left {
+            let left = LeaveGroupResponse {
                 error_code: ErrorCode::None,
                 members: members.collect(),
             };
@@ -67,7 +67,7 @@ impl GroupContext<'_, '_> {
                 State::Empty | State::Dead => {}
             }
         }
-        let left = Left {
+        let left = LeaveGroupResponse {
             error_code: ErrorCode::None,
             members,
         };

@@ -28,7 +28,9 @@ use super::context::{HandlerContext, TimerKind};
 use super::coordinator::{Coordinator, Topics};
 use super::rules;
 use super::shard::Shard;
-use crate::protocol::api::{ErrorCode, Joined, Left, Request, Response, Synced};
+use crate::protocol::api::{
+    ErrorCode, JoinGroupResponse, LeaveGroupResponse, Request, Response, SyncGroupResponse,
+};
 use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
 
 impl Coordinator {
@@ -225,10 +227,10 @@ fn error_response(
                 ErrorCode::InvalidGroupId | ErrorCode::InvalidSessionTimeout
             );
             let member = keeps_id.then(|| body.member_id.clone());
-            Response::JoinGroup(Joined::error(error, member.unwrap_or_default()))
+            Response::JoinGroup(JoinGroupResponse::error(error, member.unwrap_or_default()))
         }
-        Request::SyncGroup(_) => Response::SyncGroup(Synced::error(error)),
-        Request::LeaveGroup(_) => Response::LeaveGroup(Left {
+        Request::SyncGroup(_) => Response::SyncGroup(SyncGroupResponse::error(error)),
+        Request::LeaveGroup(_) => Response::LeaveGroup(LeaveGroupResponse {
             error_code: error,
             members: Vec::new(),
         }),

@@ -14,7 +14,7 @@ use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::protocol::api::{Bytes, ErrorCode, Request, Response, SyncGroup, Synced};
+use crate::protocol::api::{Bytes, ErrorCode, Request, Response, SyncGroup, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
 
@@ -30,7 +30,8 @@ impl Shard {
             .with_group(group, context, |handler| handler.sync(to, request))
             .is_none()
         {
-            let response = Response::SyncGroup(Synced::error(ErrorCode::UnknownMemberId));
+            let response =
+                Response::SyncGroup(SyncGroupResponse::error(ErrorCode::UnknownMemberId));
             respond_unknown_group(context, to, group, response);
         }
     }
@@ -39,7 +40,7 @@ impl Shard {
 impl GroupContext<'_, '_> {
     pub(super) fn sync(&mut self, to: &CorrelationId, request: &SyncGroup) {
         if let Err(rejection) = self.validate_sync(request) {
-            let response = Response::SyncGroup(Synced::error(rejection.error));
+            let response = Response::SyncGroup(SyncGroupResponse::error(rejection.error));
             return self.respond(to, response, rejection.rule, rejection.inputs);
         }
         let member = &request.who.member_id;
@@ -91,9 +92,9 @@ impl GroupContext<'_, '_> {
         }
     }
 
-    fn assignment_of(&self, member: &str) -> Synced {
+    fn assignment_of(&self, member: &str) -> SyncGroupResponse {
         let member = self.group.members.get(member);
-        Synced {
+        SyncGroupResponse {
             error_code: ErrorCode::None,
             protocol_type: self.group.protocol_type.clone(),
             protocol_name: self.group.protocol.clone(),

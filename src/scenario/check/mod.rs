@@ -15,7 +15,7 @@ pub(super) use commands::volume_path;
 pub(super) use context::Context;
 pub(super) use head::head;
 pub(super) use messages::{name_taken, other_flavor_command};
-pub(crate) use placeholders::HOLDERS;
+pub(crate) use placeholders::PLACEHOLDER_FIELDS;
 pub(super) use placeholders::placeholders;
 
 pub(crate) use super::syntax::kind_of;

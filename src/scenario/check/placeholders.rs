@@ -7,7 +7,7 @@ use crate::scenario::value::member;
 
 /// Reports each placeholder in a step.
 pub(crate) fn placeholders(step: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
-    for field in HOLDERS {
+    for field in PLACEHOLDER_FIELDS {
         if let Some(value) = member(step, field) {
             find(value, &path.key(field), out);
         }
@@ -34,4 +34,4 @@ fn find(value: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
 }
 
 /// The fields that may contain placeholders.
-pub(crate) const HOLDERS: &[&str] = &["response", "is", "always", "never", "answeredAt"];
+pub(crate) const PLACEHOLDER_FIELDS: &[&str] = &["response", "is", "always", "never", "answeredAt"];

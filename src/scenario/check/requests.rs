@@ -9,7 +9,7 @@ use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::fields::{Api, Body, api, is_foreign, need, versions};
-use crate::scenario::step::{Action, Answer, Reply, Request};
+use crate::scenario::step::{Action, Answer, ExpectedResponse, Request};
 use crate::scenario::syntax::RequestStep;
 use crate::scenario::value::{brief, brief_text, integer, is_true, list, member, members, text_of};
 
@@ -160,12 +160,14 @@ impl Context {
             self.response_pattern(pattern, &named, &path.key("response"))?;
         }
         let state = match expected.expected {
-            Reply::Received { .. } => pattern.map(|_| ResponseState::Received),
-            Reply::Lost(_) => Some(ResponseState::Lost),
-            Reply::Pending(_) if self.responses.get(name) == Some(&ResponseState::Received) => {
+            ExpectedResponse::Received { .. } => pattern.map(|_| ResponseState::Received),
+            ExpectedResponse::Lost(_) => Some(ResponseState::Lost),
+            ExpectedResponse::Pending(_)
+                if self.responses.get(name) == Some(&ResponseState::Received) =>
+            {
                 return fail(keys::SCENARIO_ANSWERED);
             }
-            Reply::Pending(_) => Some(ResponseState::Pending(self.at, self.mutations)),
+            ExpectedResponse::Pending(_) => Some(ResponseState::Pending(self.at, self.mutations)),
         };
         if let Some(state) = state {
             self.responses.insert(name.to_owned(), state);

@@ -94,7 +94,7 @@ impl Action {
             Self::Heal(between) => Command::Heal(between.clone()),
             Self::Request(request) => {
                 let request = scripted_request(request, simulation)
-                    .map_err(|reason| ModelError::Unsendable { reason })?;
+                    .map_err(|reason| ModelError::UnresolvedReference { reason })?;
                 Command::Request(Box::new(request))
             }
             Self::Expect(_) | Self::Answer(_) => return Ok(None),
@@ -115,7 +115,7 @@ fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedR
         sync.assignments = leader_assignments(*assignor, join, simulation)?;
     }
     Ok(ScriptedRequest {
-        message: handler::Message {
+        message: handler::RequestEnvelope {
             broker: Arc::from(step.broker.as_str()),
             name: step.name.as_deref().map(Arc::from),
             version: i16::try_from(step.version).unwrap_or(i16::MAX),

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::interpreter::LiveError;
-use super::playback::{Film, PLAYED_ON_MS};
-use super::translate::{Twin, twin};
+use super::interpreter::RunError;
+use super::playback::{Playback, SETTLE_MS};
+use super::translate::{Translation, translate};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::rules::{RuleId, Verdict};
@@ -15,11 +15,11 @@ use crate::scenario::Scenario;
 /// One scenario run on both systems.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Twins {
+pub struct SystemComparison {
     /// The flavors of the original and of the translation.
     pub flavors: [&'static str; 2],
     /// The response counts of both runs.
-    pub heard: Vec<Heard>,
+    pub heard: Vec<ResponseCounts>,
     /// Indexes of the steps that have no equivalent in the other system.
     pub left_out: Vec<u32>,
     /// The text of the translated scenario.
@@ -30,17 +30,20 @@ pub struct Twins {
 ///
 /// # Errors
 /// The scenario cannot be translated, or a run exceeds a limit.
-pub fn twins(scenario: &Scenario) -> Result<Twins, LiveError> {
-    let Twin {
+pub fn compare_systems(scenario: &Scenario) -> Result<SystemComparison, RunError> {
+    let Translation {
         scenario: other,
         left_out,
-    } = twin(scenario)?;
+    } = translate(scenario)?;
     let last = |scenario: &Scenario| scenario.steps.last().map_or(0, |step| step.at);
-    let end = last(scenario).max(last(&other)) + PLAYED_ON_MS;
+    let end = last(scenario).max(last(&other)) + SETTLE_MS;
     let text = other.to_text();
     let flavors = [scenario, &other].map(|scenario| scenario.head.flavor.as_str());
-    Ok(Twins {
-        heard: heard(&Film::new(scenario.clone(), end)?, &Film::new(other, end)?),
+    Ok(SystemComparison {
+        heard: response_counts(
+            &Playback::new(scenario.clone(), end)?,
+            &Playback::new(other, end)?,
+        ),
         flavors,
         left_out,
         scenario: text,
@@ -50,7 +53,7 @@ pub fn twins(scenario: &Scenario) -> Result<Twins, LiveError> {
 /// How often one API returned one error code in each of two runs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Heard {
+pub struct ResponseCounts {
     /// The API name.
     pub request: &'static str,
     /// The error name: `NONE` for success, `DISCONNECTED` for a closed connection.
@@ -67,7 +70,7 @@ pub struct Heard {
 ///
 /// A difference is a defect if one of its rules is marked as a defect.
 #[must_use]
-pub fn heard(one: &Film, other: &Film) -> Vec<Heard> {
+pub fn response_counts(one: &Playback, other: &Playback) -> Vec<ResponseCounts> {
     let mut counts: BTreeMap<(&'static str, &'static str), [Tally; 2]> = BTreeMap::new();
     for (side, playback) in [one, other].into_iter().enumerate() {
         for event in playback.events() {
@@ -83,7 +86,7 @@ pub fn heard(one: &Film, other: &Film) -> Vec<Heard> {
     let heard = counts.iter().map(|((request, error), [one, other])| {
         let more = if one.times >= other.times { one } else { other };
         let is_defect = |rule: &RuleId| rule.verdict() == Some(Verdict::Defect);
-        Heard {
+        ResponseCounts {
             request,
             error,
             times: [one.times, other.times],

@@ -11,7 +11,7 @@ use crate::client::{Clients, Consumer};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Scenario;
-use crate::scenario::step::{Action, Asked, Counted, Follow, StateQuery};
+use crate::scenario::step::{Action, CountQuery, RequestFilter, StateQuery, TimelineQuery};
 use crate::scenario::value::{NULL, array, member, number, string, string_or_null};
 use crate::sim::{SentRequest, Simulation, System};
 
@@ -20,7 +20,7 @@ use crate::sim::{SentRequest, Simulation, System};
 pub(crate) struct EventLog {
     /// Oldest first.
     pub(crate) events: Vec<Event>,
-    timelines: Vec<(Follow, Vec<(Millis, Json)>)>,
+    timelines: Vec<(TimelineQuery, Vec<(Millis, Json)>)>,
     /// The clients' revision at the last sample.
     revision: u64,
 }
@@ -64,7 +64,7 @@ impl EventLog {
         let now = system.cluster().now();
         let before = std::mem::replace(&mut self.revision, clients.revision());
         for (follow, values) in &mut self.timelines {
-            let is_known = matches!(follow, Follow::Readers { .. }) && !values.is_empty();
+            let is_known = matches!(follow, TimelineQuery::Readers { .. }) && !values.is_empty();
             if is_known && before == self.revision {
                 continue;
             }
@@ -99,13 +99,13 @@ impl EventLog {
                 })
             }
             StateQuery::Count { what, from } => Observed::One(number(match what {
-                Counted::Requests(filter) => {
+                CountQuery::Requests(filter) => {
                     let counts = |sent: &&SentRequest| {
                         (*from..=now).contains(&sent.arrives_at) && matches_request(filter, sent)
                     };
                     u64_of(simulation.network().requests().filter(counts).count())
                 }
-                Counted::Events {
+                CountQuery::Events {
                     kind,
                     broker,
                     group,
@@ -125,7 +125,7 @@ impl EventLog {
     }
 
     /// The value at `from`, and each change since.
-    fn values(&self, follow: &Follow, from: Millis) -> Vec<(Millis, Json)> {
+    fn values(&self, follow: &TimelineQuery, from: Millis) -> Vec<(Millis, Json)> {
         let own = self.timelines.iter().find(|(known, _)| known == follow);
         let values = own.map(|(_, values)| values.as_slice()).unwrap_or_default();
         let (before, after): (Vec<_>, Vec<_>) =
@@ -138,7 +138,7 @@ impl EventLog {
     }
 }
 
-fn matches_request(filter: &Asked, sent: &SentRequest) -> bool {
+fn matches_request(filter: &RequestFilter, sent: &SentRequest) -> bool {
     filter.rpc == sent.api
         && passes(filter.client.as_deref(), Some(&sent.client))
         && passes(filter.broker.as_deref(), Some(&sent.broker))
@@ -150,7 +150,7 @@ fn passes(filter: Option<&str>, own: Option<&Arc<str>>) -> bool {
     filter.is_none_or(|filter| own.is_some_and(|own| **own == *filter))
 }
 
-impl Follow {
+impl TimelineQuery {
     fn value(&self, system: &System, clients: &Clients) -> Json {
         let field = |query: &StateQuery, field: &str| {
             let observed = query.on_system(system);
@@ -184,7 +184,7 @@ impl Follow {
             Self::Readers { of, group } => {
                 let reads = |client: &Consumer| {
                     let passes = |group: &String| *client.settings().group == **group;
-                    let mut held = client.held().partitions();
+                    let mut held = client.positions().partitions();
                     group.as_ref().is_none_or(passes) && held.any(|at| name(at) == *of)
                 };
                 let readers = clients.iter().filter(|(_, client)| reads(client));

@@ -8,7 +8,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kafka::cluster as kafka;
 use crate::protocol::event::Event;
-use crate::protocol::handler::Answer;
+use crate::protocol::handler::ResponseEnvelope;
 use crate::protocol::rules::Verdict;
 use crate::scenario::error::{Path, ScenarioError};
 use crate::scenario::step::Action;
@@ -20,26 +20,26 @@ use crate::sim::{Simulation, System};
 
 /// A [`Simulation`] with input and output in the JSON of the scenario format.
 #[derive(Clone, Debug)]
-pub struct Live {
+pub struct Interpreter {
     parser: StepParser,
     simulation: Simulation,
 }
 
 /// Why a head or a step was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LiveError {
+pub enum RunError {
     /// The text breaks a rule of the format.
     Form(ScenarioError),
     /// The simulation rejects it.
     Model(ModelError),
 }
 
-impl Live {
+impl Interpreter {
     /// Starts a cluster from a scenario head in which every field is optional.
     ///
     /// # Errors
     /// Every problem found, each with its JSON path, line and column.
-    pub fn new(head: &str) -> Result<Self, LiveError> {
+    pub fn new(head: &str) -> Result<Self, RunError> {
         let head = parse_head(head)?;
         Ok(Self {
             parser: StepParser::new(&head),
@@ -51,13 +51,13 @@ impl Live {
     ///
     /// # Errors
     /// The step is invalid or the simulation rejects it. The state is then unchanged.
-    pub fn apply(&mut self, step: &str) -> Result<(), LiveError> {
+    pub fn apply(&mut self, step: &str) -> Result<(), RunError> {
         let source = read_json(step)?;
         let action = self.parse(&source)?;
         action
             .apply(&mut self.simulation, None)
             .map_err(|error| match error {
-                ModelError::Unsendable { reason } => invalid(&Path::Root, &source, reason),
+                ModelError::UnresolvedReference { reason } => invalid(&Path::Root, &source, reason),
                 error => error.into(),
             })?;
         if let Action::Request(request) = &action {
@@ -72,7 +72,7 @@ impl Live {
         Ok(())
     }
 
-    fn parse(&self, source: &Json) -> Result<Action, LiveError> {
+    fn parse(&self, source: &Json) -> Result<Action, RunError> {
         if self.kaas().is_some() && member(source, "request").is_none() {
             return Ok(Action::Cluster(command_from_json(source)?));
         }
@@ -96,7 +96,7 @@ impl Live {
     ///
     /// # Errors
     /// As [`Simulation::advance_to`].
-    pub fn advance_to(&mut self, time: Millis) -> Result<(), LiveError> {
+    pub fn advance_to(&mut self, time: Millis) -> Result<(), RunError> {
         Ok(self.simulation.advance_to(time)?)
     }
 
@@ -107,7 +107,7 @@ impl Live {
 
     /// Takes the responses since the last call, in order, as JSON:
     /// `[{request, at, response, rule, source, verdict, inputs}]`.
-    pub fn take_answers(&mut self) -> String {
+    pub fn take_responses(&mut self) -> String {
         let responses = self.simulation.drain_responses();
         array(
             responses
@@ -117,7 +117,7 @@ impl Live {
         .to_text()
     }
 
-    fn response_json(&self, answer: &Answer) -> Json {
+    fn response_json(&self, answer: &ResponseEnvelope) -> Json {
         let sent = self.simulation.network().request(answer.request);
         let name = sent.and_then(|sent| sent.name.as_deref());
         let version = sent.map_or(u64::MAX, |sent| sent.version.unsigned_abs().into());
@@ -126,7 +126,7 @@ impl Live {
             let value = match value {
                 Arg::Text(text) => string(&**text),
                 Arg::Count(count) => number(count),
-                Arg::Sentences(sentences) => string(joined(sentences, Message::text)),
+                Arg::Messages(sentences) => string(joined(sentences, Message::text)),
             };
             (*name, value)
         });
@@ -208,17 +208,17 @@ fn kafka_state(cluster: &kafka::Cluster) -> Json {
     ])
 }
 
-fn invalid(path: &Path<'_>, value: &Json, message: Message) -> LiveError {
+fn invalid(path: &Path<'_>, value: &Json, message: Message) -> RunError {
     ScenarioError::of(path.problem(value, message)).into()
 }
 
-impl From<ScenarioError> for LiveError {
+impl From<ScenarioError> for RunError {
     fn from(error: ScenarioError) -> Self {
         Self::Form(error)
     }
 }
 
-impl From<ModelError> for LiveError {
+impl From<ModelError> for RunError {
     fn from(error: ModelError) -> Self {
         Self::Model(error)
     }

@@ -6,6 +6,7 @@
 mod apply;
 mod changes;
 mod compare;
+pub mod editing;
 mod event_log;
 mod interpreter;
 mod mismatch;
@@ -17,18 +18,13 @@ mod recorder;
 mod report;
 mod resolve;
 mod run;
-pub mod session;
 mod translate;
 
-pub use crate::sim::{
-    BrokerSnapshot as BrokerAt, ClientSnapshot as ClientAt, GroupSnapshot as GroupAt,
-    Snapshot as Picture,
-};
-pub use compare::{Heard, Twins, heard, twins};
-pub use interpreter::{Live, LiveError};
-pub use playback::{Film, Frame, PLAYED_ON_MS, Parting, Stride};
+pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
+pub use editing::{answer, request, request_edit};
+pub use interpreter::{Interpreter, RunError};
+pub use playback::{Divergence, Film, Frame, Playback, SETTLE_MS, Stride};
 pub use record::record;
 pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
-pub use session::{answer, posted, request};
-pub use translate::{ELECTED_AFTER_MS, Twin, twin};
+pub use translate::{ELECTED_AFTER_MS, Translation, translate};

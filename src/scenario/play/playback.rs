@@ -17,12 +17,24 @@ use crate::scenario::step::Action;
 use crate::sim::{Command, History, Replay, Simulation, Snapshot};
 
 /// How long to keep running after the last step, so that its consequences show.
-pub const PLAYED_ON_MS: Millis = 60_000;
+pub const SETTLE_MS: Millis = 60_000;
 
 /// A scenario that has run up to a virtual time, divided into frames.
 ///
 /// Expectations are skipped, and successful heartbeats are left out of the events. A position is a
 /// number of frames from the start.
+#[derive(Clone, Debug)]
+pub struct Playback {
+    scenario: Arc<Scenario>,
+    history: History<Frame>,
+    events: Vec<Event>,
+    next_step: usize,
+    /// Deadlines run since the last frame.
+    deadlines: u64,
+    rejected: Vec<(u32, Message)>,
+}
+
+/// The name of [`Playback`] in version 0.1.0.
 ///
 /// ```
 /// use orrery::scenario::{self, Film};
@@ -34,16 +46,7 @@ pub const PLAYED_ON_MS: Millis = 60_000;
 /// assert_eq!(last.clients.first().map(|client| client.reads.len()), Some(4));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
-#[derive(Clone, Debug)]
-pub struct Film {
-    scenario: Arc<Scenario>,
-    history: History<Frame>,
-    events: Vec<Event>,
-    next_step: usize,
-    /// Deadlines run since the last frame.
-    deadlines: u64,
-    rejected: Vec<(u32, Message)>,
-}
+pub type Film = Playback;
 
 /// One step or deadline, with everything that it causes without delay.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +97,7 @@ pub enum Stride {
 
 /// The first difference between two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Parting<'f> {
+pub struct Divergence<'f> {
     /// The number of frames before it.
     pub frames: u32,
     /// The first run's next event, if any.
@@ -103,14 +106,14 @@ pub struct Parting<'f> {
     pub other: Option<&'f Event>,
 }
 
-impl Film {
+impl Playback {
     /// Runs a scenario up to `end`, with the file's seed.
     ///
     /// # Errors
     /// The cluster cannot start, or the run exceeds a limit.
     pub fn new(scenario: Scenario, end: Millis) -> Result<Self, ModelError> {
         let mut playback = Self::start(scenario)?;
-        playback.go_on(end, u64::MAX)?;
+        playback.advance(end, u64::MAX)?;
         Ok(playback)
     }
 
@@ -134,7 +137,7 @@ impl Film {
     ///
     /// # Errors
     /// The run exceeds a limit, such as [`EVENTS_MAX`].
-    pub fn go_on(&mut self, end: Millis, budget: u64) -> Result<bool, ModelError> {
+    pub fn advance(&mut self, end: Millis, budget: u64) -> Result<bool, ModelError> {
         for _ in 0..budget {
             let simulation = self.history.head_mut();
             let index = self.next_step;
@@ -186,11 +189,11 @@ impl Film {
     }
 
     /// Starts an edited scenario from the frames that it shares with this one.
-    /// [`Film::go_on`] runs the rest.
+    /// [`Playback::advance`] runs the rest.
     ///
     /// # Errors
     /// The cluster cannot start.
-    pub fn retold(&self, scenario: Scenario) -> Result<Self, ModelError> {
+    pub fn branch(&self, scenario: Scenario) -> Result<Self, ModelError> {
         if scenario.head != self.scenario.head {
             return Self::start(scenario);
         }
@@ -290,19 +293,25 @@ impl Film {
 
     /// The index of each step that the simulation rejected, with the reason.
     #[must_use]
-    pub fn impossible(&self) -> &[(u32, Message)] {
+    pub fn rejected_steps(&self) -> &[(u32, Message)] {
         &self.rejected
     }
 
     /// The state at a position, at most at the end.
     #[must_use]
-    pub fn picture(&self, frames: u32) -> Snapshot {
+    pub fn snapshot(&self, frames: u32) -> Snapshot {
         self.history.state_at(usize_of(frames)).snapshot()
+    }
+
+    /// The name of [`Playback::snapshot`] in version 0.1.0.
+    #[must_use]
+    pub fn picture(&self, frames: u32) -> Snapshot {
+        self.snapshot(frames)
     }
 
     /// The impact on each group's consumers up to a position.
     #[must_use]
-    pub fn bills(&self, frames: u32) -> BTreeMap<Arc<str>, Impact> {
+    pub fn impact(&self, frames: u32) -> BTreeMap<Arc<str>, Impact> {
         self.history.state_at(usize_of(frames)).impact()
     }
 
@@ -338,13 +347,13 @@ impl Film {
 
     /// The first difference from another run. `None` if their events are equal.
     #[must_use]
-    pub fn parts_from<'f>(&'f self, other: &'f Self) -> Option<Parting<'f>> {
+    pub fn first_difference<'f>(&'f self, other: &'f Self) -> Option<Divergence<'f>> {
         let both = || self.events.iter().zip(&other.events);
         let same = both().take_while(|(one, other)| one == other).count();
         let [one, other] = [self, other].map(|film| film.events.get(same));
         one.or(other)?;
         let events = u32_of(same);
-        Some(Parting {
+        Some(Divergence {
             frames: u32_of(
                 self.frames()
                     .partition_point(|frame| frame.events <= events),

@@ -11,14 +11,14 @@ use crate::base::time::Millis;
 use crate::client::positions::name;
 use crate::client::{Clients, Consumer, Positions};
 use crate::kaas::assignment::Assignment;
-use crate::kaas::cluster::{Answer, Cluster, GroupState};
-use crate::kaas::coordinator::Moved;
+use crate::kaas::cluster::{Cluster, CoordinatorLookup, GroupState};
+use crate::kaas::coordinator::MoveDirection;
 use crate::kaas::ownership::Tier;
 use crate::kafka::cluster as kafka;
 use crate::kafka::view::GroupView;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind, PartitionOffset};
-use crate::scenario::step::{Counted, Follow, StateQuery};
+use crate::scenario::step::{CountQuery, StateQuery, TimelineQuery};
 use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
 use crate::sim::System;
 
@@ -117,19 +117,19 @@ impl StateQuery {
                 EventKind::AssignmentApplied { .. } | EventKind::Recomputed { .. }
             ),
             Self::Timeline { follow, .. } => match follow {
-                Follow::Coordinator { of, .. }
-                | Follow::Claimants { of }
-                | Follow::State { of, .. } => event.group.as_deref() == Some(of),
-                Follow::Readers { group, .. } => {
+                TimelineQuery::Coordinator { of, .. }
+                | TimelineQuery::Claimants { of }
+                | TimelineQuery::State { of, .. } => event.group.as_deref() == Some(of),
+                TimelineQuery::Readers { group, .. } => {
                     group.is_none() || event.group.as_deref() == group.as_deref()
                 }
-                Follow::Client { of } => is_of_client(event, of),
+                TimelineQuery::Client { of } => is_of_client(event, of),
             },
             Self::Readers { group } => event.group.as_deref() == Some(group),
             Self::Client { id } => is_of_client(event, id),
             Self::Count { what, .. } => match what {
-                Counted::Requests(_) => matches!(event.what, EventKind::Answered { .. }),
-                Counted::Events { kind, .. } => kind.is(&event.what),
+                CountQuery::Requests(_) => matches!(event.what, EventKind::Answered { .. }),
+                CountQuery::Events { kind, .. } => kind.is(&event.what),
             },
             Self::Resident { broker }
             | Self::List { broker }
@@ -171,7 +171,7 @@ fn owner(cluster: &Cluster, id: &str, via: Option<&str>, txn: bool) -> Observed 
     } else {
         ids(&cluster.claimants(id))
     };
-    let unowned = Answer {
+    let unowned = CoordinatorLookup {
         broker: None,
         tier: Tier::None,
     };
@@ -251,7 +251,7 @@ fn client_json(client: &Consumer, now: Millis) -> Json {
         let offsets = offsets.into_iter();
         object(offsets.map(|(partition, offset)| (name(&partition), number(offset))))
     };
-    let held = client.held();
+    let held = client.positions();
     let mut fields = members(&client_facts(client)).to_vec();
     let more = [
         ("state", string(client.state().as_str())),
@@ -304,14 +304,16 @@ fn readers(clients: &Clients, group: &str) -> Json {
             .filter(|(_, client)| *client.settings().group == *group)
     };
     let held = own().flat_map(|(id, client)| {
-        let partitions = client.held().partitions();
+        let partitions = client.positions().partitions();
         partitions.map(move |partition| (partition.clone(), id.clone()))
     });
     let mut held = grouped(held);
     held.sort_by(|(left, _), (right, _)| left.cmp(right));
     let most = held.iter().map(|(_, readers)| readers.len()).max();
     let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).collect();
-    let wanted: BTreeSet<Partition> = own().flat_map(|(_, client)| client.wanted()).collect();
+    let wanted: BTreeSet<Partition> = own()
+        .flat_map(|(_, client)| client.subscribed_partitions())
+        .collect();
     let unread = wanted.iter().filter(|partition| !read.contains(partition));
     object([
         ("unread", number(u64_of(unread.count()))),
@@ -333,7 +335,7 @@ fn offsets(all: Vec<PartitionOffset>) -> Json {
     }))
 }
 
-fn answer_fields(answer: &Answer) -> [(&'static str, Json); 2] {
+fn answer_fields(answer: &CoordinatorLookup) -> [(&'static str, Json); 2] {
     [
         ("broker", string_or_null(answer.broker.as_deref())),
         ("tier", string(answer.tier.as_str())),
@@ -343,8 +345,8 @@ fn answer_fields(answer: &Answer) -> [(&'static str, Json); 2] {
 fn log(cluster: &Cluster, broker: &str) -> Json {
     array(cluster.log(broker).iter().map(|line| {
         let event = match line.event {
-            Moved::Away => "moved-away",
-            Moved::Here => "moved-here",
+            MoveDirection::Away => "moved-away",
+            MoveDirection::Here => "moved-here",
         };
         object([
             ("event", string(event)),

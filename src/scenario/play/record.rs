@@ -28,7 +28,7 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
     let scenario = checked(
         &without_duplicates(file),
         ParseOptions {
-            allow_holes: true,
+            allow_placeholders: true,
             ..options
         },
     )?;

@@ -12,10 +12,10 @@ use super::resolve::{Usage, resolve};
 use crate::base::json::{Json, Kind, Member};
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
-use crate::scenario::check::HOLDERS;
-use crate::scenario::pattern::{escaped, filled, has_hole};
+use crate::scenario::check::PLACEHOLDER_FIELDS;
+use crate::scenario::pattern::{escaped, filled, has_placeholder};
 use crate::scenario::step::{
-    Action, Answer, Expectation, Moment, Reply, Request, StateQuery, Step,
+    Action, Answer, Expectation, ExpectedResponse, Moment, Request, StateQuery, Step,
 };
 use crate::scenario::value::{
     NULL, for_javascript, members, number, object, string, text, text_of, truth,
@@ -163,7 +163,7 @@ impl Recorder<'_> {
                 None => Some(source),
             },
             Action::Answer(expected) => self.fill_response(source, expected, simulation),
-            Action::Expect(expectation) if has_hole(&expectation.pattern) => {
+            Action::Expect(expectation) if has_placeholder(&expectation.pattern) => {
                 self.fill_state(source, expectation, simulation)
             }
             _ => Some(source),
@@ -195,16 +195,16 @@ impl Recorder<'_> {
         answer: &Answer,
         simulation: &Simulation,
     ) -> Option<Json> {
-        let Reply::Received { response, at } = &answer.expected else {
+        let ExpectedResponse::Received { response, at } = &answer.expected else {
             return Some(source);
         };
         let exchange = simulation.network().exchange(&answer.name);
         let received = exchange.and_then(|exchange| exchange.received(simulation.now()));
-        if let Some(at) = at.as_ref().filter(|at| has_hole(at)) {
+        if let Some(at) = at.as_ref().filter(|at| has_placeholder(at)) {
             let received = received.map(number)?;
             put(&mut source, "answeredAt", filled(at, &received, &escaped)?);
         }
-        if has_hole(response) {
+        if has_placeholder(response) {
             match (received, text(response)) {
                 (Some(_), _) => {
                     let actual = exchange?.json_for(response)?;
@@ -241,7 +241,7 @@ impl Recorder<'_> {
         let pattern = filled(&pattern, &value, &write)?;
         let holder = members(&source)
             .iter()
-            .find(|field| HOLDERS.contains(&field.key.as_str()));
+            .find(|field| PLACEHOLDER_FIELDS.contains(&field.key.as_str()));
         if let Some(key) = holder.map(|field| field.key.clone()) {
             put(&mut source, &key, pattern);
         }

@@ -17,7 +17,9 @@ use crate::base::time::Millis;
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Scenario;
 use crate::scenario::pattern::differences;
-use crate::scenario::step::{Action, Answer, Expectation, Moment, Reply, StateQuery, Step, Until};
+use crate::scenario::step::{
+    Action, Answer, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until,
+};
 use crate::scenario::value::{NULL, OneLine, number, string};
 use crate::sim::{Exchange, Observer, Output, Simulation, System};
 
@@ -182,9 +184,9 @@ impl<'s> Assertions<'s> {
         let received = exchange.and_then(|exchange| exchange.received(now));
         let instead_of = |wanted| Some(Mismatch::whole(wanted, response_status(exchange, now)));
         let mismatch = match (&expected.expected, received) {
-            (Reply::Pending(None), None) => None,
-            (Reply::Pending(None), Some(_)) => instead_of(string("pending")),
-            (&Reply::Pending(Some(until)), _) => {
+            (ExpectedResponse::Pending(None), None) => None,
+            (ExpectedResponse::Pending(None), Some(_)) => instead_of(string("pending")),
+            (&ExpectedResponse::Pending(Some(until)), _) => {
                 self.pending_watches.push(PendingWatch {
                     step,
                     request,
@@ -193,13 +195,15 @@ impl<'s> Assertions<'s> {
                 self.check_pending_watches(simulation);
                 None
             }
-            (Reply::Lost(_), _) if !exchange.is_some_and(Exchange::is_lost) => {
+            (ExpectedResponse::Lost(_), _) if !exchange.is_some_and(Exchange::is_lost) => {
                 instead_of(string("lost"))
             }
-            (Reply::Lost(None), _) => None,
-            (Reply::Lost(Some(pattern)), _) => check_response(exchange, pattern, simulation)?,
-            (Reply::Received { response, .. }, None) => instead_of(response.clone()),
-            (Reply::Received { response, at }, Some(received)) => {
+            (ExpectedResponse::Lost(None), _) => None,
+            (ExpectedResponse::Lost(Some(pattern)), _) => {
+                check_response(exchange, pattern, simulation)?
+            }
+            (ExpectedResponse::Received { response, .. }, None) => instead_of(response.clone()),
+            (ExpectedResponse::Received { response, at }, Some(received)) => {
                 let received = number(received);
                 let wrong_time = at
                     .clone()

@@ -12,7 +12,7 @@ use crate::scenario::{Flavor, ParseOptions, Scenario, ScenarioError, checked};
 
 /// A scenario translated to the other system.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Twin {
+pub struct Translation {
     /// The translation.
     pub scenario: Scenario,
     /// Indexes of the steps without an equivalent. Expectations are always dropped and not listed.
@@ -26,7 +26,7 @@ pub struct Twin {
 ///
 /// # Errors
 /// A step refers to a dropped step, or no step has an equivalent.
-pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
+pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     let brokers_of_kaas = scenario.head.setup.brokers.iter().cycle();
     let mut translator = Translator {
         scenario,
@@ -77,7 +77,7 @@ pub fn twin(scenario: &Scenario) -> Result<Twin, ScenarioError> {
     }
     fields.extend(head.seed.map(|seed| ("seed", number(seed))));
     fields.push(("steps", array(steps.into_iter().map(|(_, step)| step))));
-    Ok(Twin {
+    Ok(Translation {
         scenario: checked(&object(fields), ParseOptions::default())?,
         left_out,
     })

@@ -11,7 +11,7 @@ use super::types::{
 use crate::assignor::{Assignor, Partition};
 use crate::base::json::de::{Envelope, Node};
 use crate::client::{Command, Pause, Settings};
-use crate::kaas::offsets::place_of;
+use crate::kaas::offsets::parse_key;
 use crate::scenario::step::Action;
 
 #[derive(Deserialize)]
@@ -114,7 +114,7 @@ impl Start {
 /// Skips partitions and offsets that Kafka cannot represent.
 fn by_partition(offsets: Offsets) -> Vec<(Partition, i64)> {
     let offsets = offsets.0.into_iter().filter_map(|(key, offset)| {
-        let (topic, partition) = place_of(&key)?;
+        let (topic, partition) = parse_key(&key)?;
         let topic = Arc::from(topic);
         Some((Partition { topic, partition }, offset.try_into().ok()?))
     });

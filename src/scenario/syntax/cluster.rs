@@ -11,7 +11,7 @@ use super::types::{
 };
 use crate::base::json::Json;
 use crate::base::json::de::{Envelope, Node};
-use crate::client::{Between, Fault, NetworkFault, Way};
+use crate::client::{Direction, Fault, NetworkFault, TrafficFilter};
 use crate::kaas::command::Command;
 use crate::kafka::cluster as kafka;
 use crate::scenario::Flavor;
@@ -195,7 +195,7 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> 
 
 impl ClusterStep {
     fn into_kafka(self) -> Option<kafka::Command> {
-        use kafka::{Command, Led};
+        use kafka::{Command, PartitionSelector};
         Some(match self {
             Self::Kill(OnBroker { broker }) => Command::Kill { broker: broker.0 },
             Self::Isolate { broker, .. } => Command::Isolate { broker: broker.0 },
@@ -220,11 +220,11 @@ impl ClusterStep {
                 load_ms,
             } => Command::Leader {
                 partitions: match partition.map(|selection| selection.0) {
-                    Some(PartitionSelection::These(these)) => {
-                        Led::These(these.into_vec().into_iter().map(saturate).collect())
-                    }
-                    Some(PartitionSelection::All(_)) => Led::All,
-                    None => Led::By(from?.0),
+                    Some(PartitionSelection::These(these)) => PartitionSelector::These(
+                        these.into_vec().into_iter().map(saturate).collect(),
+                    ),
+                    Some(PartitionSelection::All(_)) => PartitionSelector::All,
+                    None => PartitionSelector::By(from?.0),
                 },
                 broker: broker.0,
                 load_ms: load_ms.map_or(0, |ms| ms.0),
@@ -326,17 +326,17 @@ impl ClusterStep {
     }
 }
 
-fn between(client: Option<Name>, broker: Option<BrokerId>, rpc: Option<ApiName>) -> Between {
-    Between {
+fn between(client: Option<Name>, broker: Option<BrokerId>, rpc: Option<ApiName>) -> TrafficFilter {
+    TrafficFilter {
         client: client.map(|id| id.0),
         broker: broker.map(|id| id.0),
         rpc: rpc.map(|name| name.0),
     }
 }
 
-const fn direction(what: Lost) -> Way {
+const fn direction(what: Lost) -> Direction {
     match what {
-        Lost::Request => Way::Request,
-        Lost::Answer => Way::Answer,
+        Lost::Request => Direction::Request,
+        Lost::Answer => Direction::Response,
     }
 }

@@ -9,7 +9,7 @@ use super::types::{
 };
 use crate::base::json::de::{Envelope, Node};
 use crate::scenario::step::{
-    Asked, Counted, EventFilter, Expectation, Follow, Moment, StateQuery, Until,
+    CountQuery, EventFilter, Expectation, Moment, RequestFilter, StateQuery, TimelineQuery, Until,
 };
 use crate::scenario::value::object;
 
@@ -190,11 +190,11 @@ fn timeline_query(step: TimelineStep) -> StateQuery {
     let group = step.group.map(|id| id.0);
     StateQuery::Timeline {
         follow: match step.expect_timeline {
-            TimelineKind::Coordinator => Follow::Coordinator { of, broker },
-            TimelineKind::Claimants => Follow::Claimants { of },
-            TimelineKind::State => Follow::State { of, broker },
-            TimelineKind::Readers => Follow::Readers { of, group },
-            TimelineKind::Client => Follow::Client { of },
+            TimelineKind::Coordinator => TimelineQuery::Coordinator { of, broker },
+            TimelineKind::Claimants => TimelineQuery::Claimants { of },
+            TimelineKind::State => TimelineQuery::State { of, broker },
+            TimelineKind::Readers => TimelineQuery::Readers { of, group },
+            TimelineKind::Client => TimelineQuery::Client { of },
         },
         from: step.from.map_or(0, |time| time.0),
         changes: step.changes.is_some(),
@@ -206,12 +206,12 @@ fn count_query(step: CountStep) -> Option<StateQuery> {
     let broker = filter.broker.map(|id| id.0);
     let group = filter.group.map(|id| id.0);
     let what = match filter.event {
-        Some(kind) => Counted::Events {
+        Some(kind) => CountQuery::Events {
             kind,
             broker,
             group,
         },
-        None => Counted::Requests(Asked {
+        None => CountQuery::Requests(RequestFilter {
             rpc: filter.request?.0,
             client: filter.client.map(|id| id.0),
             broker,

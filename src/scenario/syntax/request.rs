@@ -11,7 +11,7 @@ use crate::base::json::Json;
 use crate::base::json::de::{Envelope, Node};
 use crate::scenario::expand;
 use crate::scenario::fields::{Api, api};
-use crate::scenario::step::{Action, Answer, Lost, Reply, Request};
+use crate::scenario::step::{Action, Answer, ExpectedResponse, Lost, Request};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -49,8 +49,8 @@ impl RequestStep {
             None => ("client", default_broker),
         };
         let expected = match source.get("response").cloned() {
-            Some(response) => Some(Reply::Received { response, at: None }),
-            None => self.pending.map(|_| Reply::Pending(None)),
+            Some(response) => Some(ExpectedResponse::Received { response, at: None }),
+            None => self.pending.map(|_| ExpectedResponse::Pending(None)),
         };
         let assignor = self.assignor.and_then(|name| Assignor::from_name(&name.0));
         Request {
@@ -102,12 +102,12 @@ struct ExpectStep {
 pub(super) fn parse_expect(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
     let step: ExpectStep = node.parse_in(envelope)?;
     let expected = match node.json.get("response").cloned() {
-        response if step.lost.is_some() => Reply::Lost(response),
-        Some(response) => Reply::Received {
+        response if step.lost.is_some() => ExpectedResponse::Lost(response),
+        Some(response) => ExpectedResponse::Received {
             response,
             at: node.json.get("answeredAt").cloned(),
         },
-        None => Reply::Pending(step.until.map(Into::into)),
+        None => ExpectedResponse::Pending(step.until.map(Into::into)),
     };
     let name = step.expect.0;
     Some(Action::Answer(Answer { name, expected }))

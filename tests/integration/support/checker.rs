@@ -27,7 +27,7 @@ impl stateright::Model for Checked {
 
     fn actions(&self, state: &State, actions: &mut Vec<Self::Action>) {
         self.0
-            .each_next(state, |event, next| actions.push((event, next)));
+            .for_each_successor(state, |event, next| actions.push((event, next)));
     }
 
     fn next_state(&self, _: &State, (_, next): Self::Action) -> Option<State> {

@@ -4,7 +4,7 @@ use orrery::content::{self, Lesson, Translated};
 use yew::prelude::*;
 
 use super::Shared;
-use super::story::{scene, tape};
+use super::story::{scene, timeline};
 use crate::browser;
 use crate::lessons::{self, Answers};
 use crate::messages::{keys, locale, say, t};
@@ -138,7 +138,7 @@ fn One(props: &OneProps) -> Html {
                         }
                     </div>
                     <scene::Scene film={film.clone()} at={(*at).min(film.len())} />
-                    <tape::Tape film={film.clone()} at={(*at).min(film.len())} onseek={
+                    <timeline::Timeline film={film.clone()} at={(*at).min(film.len())} onseek={
                         let at = at.setter();
                         Callback::from(move |frames| at.set(frames))
                     } />

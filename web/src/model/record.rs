@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use orrery::assignment::Health;
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Command, Setup};
+use orrery::scenario::editing::{Edit, Step};
 use orrery::scenario::{self, Action, Flavor, Scenario, Step as Written};
-use orrery::sim::session::{Edit, Step};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use serde_json::{Map, Value};
@@ -302,7 +302,7 @@ const STEPS_MAX: usize = 5_000;
 mod tests {
     use std::sync::Arc;
 
-    use orrery::scenario::posted;
+    use orrery::scenario::request_edit;
 
     use super::*;
     use crate::link;
@@ -489,7 +489,7 @@ mod tests {
         let text =
             format!(r#"{{"scenario":1,"name":"n","title":"n","flavor":"kaas","steps":[{step}]}}"#);
         let scenario = scenario::parse(&text).unwrap();
-        let edit = scenario.steps.first().and_then(posted).unwrap();
+        let edit = scenario.steps.first().and_then(request_edit).unwrap();
         model.edit(edit)
     }
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use orrery::base::cast::usize_of;
 use orrery::protocol::api::{ErrorCode, Response};
 use orrery::protocol::consumer_protocol::Assignment;
-use orrery::protocol::handler::Answer;
+use orrery::protocol::handler::ResponseEnvelope;
+use orrery::scenario::editing::{Edit, EditHistory};
 use orrery::scenario::{Action, Request, Step};
-use orrery::sim::session::{Edit, Session};
 
 use crate::messages::{keys, say, t};
 
@@ -25,19 +25,19 @@ pub struct Exchange<'s> {
     /// The number that answers name; `None`: it never arrives.
     pub number: Option<u64>,
     /// The answer.
-    pub answer: Option<&'s Answer>,
+    pub answer: Option<&'s ResponseEnvelope>,
     /// Number of the step in which it came.
     pub answered: Option<usize>,
 }
 
 /// Every request up to the present step, oldest first.
-pub fn exchanges(session: &Session) -> Vec<Exchange<'_>> {
+pub fn exchanges(session: &EditHistory) -> Vec<Exchange<'_>> {
     let done = || session.steps().iter().take(usize_of(session.cursor()));
     let given = done().enumerate().flat_map(|(index, step)| {
         let answers = step.answers.iter();
         answers.map(move |answer| (answer.request, (index + 1, answer)))
     });
-    let answers: BTreeMap<u64, (usize, &Answer)> = given.collect();
+    let answers: BTreeMap<u64, (usize, &ResponseEnvelope)> = given.collect();
     let sent = done().enumerate().filter_map(|(index, step)| {
         let (written, request) = sent(&step.edit)?;
         let answer = step.request.and_then(|number| answers.get(&number));

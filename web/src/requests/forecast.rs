@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use orrery::cluster::Cluster;
 use orrery::protocol::event::EventKind;
-use orrery::protocol::handler::Answer;
+use orrery::protocol::handler::ResponseEnvelope;
 use orrery::protocol::rules::{RuleId, RuleRef};
 use orrery::scenario::Request;
-use orrery::sim::session::{Edit, Session, Step};
+use orrery::scenario::editing::{Edit, EditHistory, Step};
 
 use super::exchange::sent;
 use crate::messages::tell;
@@ -38,7 +38,7 @@ pub struct Told {
     /// The request.
     pub request: Request,
     /// The answer.
-    pub answer: Answer,
+    pub answer: ResponseEnvelope,
     /// The cluster after it.
     pub cluster: Arc<Cluster>,
 }
@@ -57,7 +57,7 @@ pub enum Wait {
 }
 
 /// Tries a request out. The session stays as it is.
-pub fn forecast(session: &Session, edit: &Edit) -> Forecast {
+pub fn forecast(session: &EditHistory, edit: &Edit) -> Forecast {
     let Some((_, request)) = sent(edit) else {
         return Forecast::Lost;
     };
@@ -68,7 +68,7 @@ pub fn forecast(session: &Session, edit: &Edit) -> Forecast {
     let Some(number) = trial.last_step().and_then(|step| step.request) else {
         return Forecast::Lost;
     };
-    let told = |trial: &Session| {
+    let told = |trial: &EditHistory| {
         let answers = trial.last_step()?.answers.iter();
         let answer = answers.clone().find(|answer| answer.request == number)?;
         Some(Told {

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use orrery::base::json::{self, Json, Kind};
 use orrery::cluster::Cluster;
 use orrery::protocol::api::{ErrorCode, Response};
+use orrery::scenario::editing::{Edit, EditHistory};
 use orrery::scenario::{self, Api, Field, Flavor, Problem, Type, escaped, literal, reference};
-use orrery::sim::session::{Edit, Session};
 
 use super::exchange::{Exchange, exchanges, sent};
 use crate::messages::tell;
@@ -174,7 +174,7 @@ impl Member {
 
 impl Form {
     /// The form with its defaults; `None`: kaas takes no request of that name.
-    pub fn new(draft: &Draft, session: &Session, selected: Option<&str>) -> Option<Self> {
+    pub fn new(draft: &Draft, session: &EditHistory, selected: Option<&str>) -> Option<Self> {
         let api = scenario::requests(Flavor::Kaas).find(|api| api.name == draft.request)?;
         let (first, last) = api.versions;
         let version = draft.version.unwrap_or(api.default).clamp(first, last);
@@ -386,7 +386,7 @@ impl Form {
 }
 
 /// Reads a step; `is_typed`: a person typed it and looks for lines and columns.
-fn read(step: &str, session: &Session, is_typed: bool) -> Result<Edit, Vec<Trouble>> {
+fn read(step: &str, session: &EditHistory, is_typed: bool) -> Result<Edit, Vec<Trouble>> {
     let trouble = |problem: Problem| Trouble {
         field: field_of(&problem.path),
         place: is_typed.then_some((problem.at.line, problem.at.column)),

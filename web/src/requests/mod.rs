@@ -15,20 +15,20 @@ pub use sequence::{Lane, Row, Sequence, label};
 #[cfg(test)]
 mod tests {
     use orrery::command::Setup;
-    use orrery::protocol::handler::Answer;
+    use orrery::protocol::handler::ResponseEnvelope;
+    use orrery::scenario::editing::{Edit, EditHistory};
     use orrery::scenario::{Flavor, requests};
-    use orrery::sim::session::{Edit, Session};
 
     use super::*;
     use crate::model::Model;
 
-    fn session() -> Session {
+    fn session() -> EditHistory {
         let topics = [("orders".to_owned(), 4)].into_iter().collect();
         let setup = Setup {
             topics: Some(topics),
             ..Setup::default()
         };
-        Session::new(setup).unwrap()
+        EditHistory::new(setup).unwrap()
     }
 
     fn draft(request: &str, version: Option<u64>) -> Draft {
@@ -39,14 +39,14 @@ mod tests {
         }
     }
 
-    fn play(session: &mut Session, group: &str, script: Script) {
+    fn play(session: &mut EditHistory, group: &str, script: Script) {
         for edit in edits(session, group, script).unwrap() {
             session.push(edit).unwrap();
         }
     }
 
     /// The answer to the request sent last, after as many timers as it takes.
-    fn answered(session: &mut Session, group: &str) -> Option<Answer> {
+    fn answered(session: &mut EditHistory, group: &str) -> Option<ResponseEnvelope> {
         for _ in 0..20 {
             let sent = exchanges(session);
             if let Some(answer) = sent.last().and_then(|sent| sent.answer) {
@@ -95,7 +95,7 @@ mod tests {
             play(&mut session, "search", Script::Join);
         }
         play(&mut session, "search", Script::Commit);
-        let outcomes = |session: &Session| {
+        let outcomes = |session: &EditHistory| {
             let sent = exchanges(session);
             let told = sent.iter().map(|sent| {
                 let answer = sent.answer.map(|answer| outcome(&answer.response));

@@ -2,7 +2,7 @@
 
 use orrery::cluster::Cluster;
 use orrery::protocol::api::Response;
-use orrery::sim::session::{Edit, Session};
+use orrery::scenario::editing::{Edit, EditHistory};
 
 use super::exchange::exchanges;
 use super::forecast::next_deadline;
@@ -21,7 +21,7 @@ pub enum Script {
 }
 
 /// The steps of a script for a group.
-pub fn edits(session: &Session, group: &str, script: Script) -> Result<Vec<Edit>, String> {
+pub fn edits(session: &EditHistory, group: &str, script: Script) -> Result<Vec<Edit>, String> {
     let mut play = Play {
         session: session.clone(),
         group,
@@ -45,7 +45,7 @@ pub fn edits(session: &Session, group: &str, script: Script) -> Result<Vec<Edit>
 }
 
 /// Lets time pass up to the next thing that is due for a group, or for anybody.
-pub fn pass(session: &Session, group: Option<&str>) -> Option<Edit> {
+pub fn pass(session: &EditHistory, group: Option<&str>) -> Option<Edit> {
     let cluster = session.cluster();
     let at = next_deadline(cluster, group).or_else(|| next_deadline(cluster, None))?;
     let ms = at.saturating_sub(cluster.now());
@@ -60,7 +60,7 @@ fn found(cluster: &Cluster, group: &str) -> Option<String> {
 }
 
 struct Play<'g> {
-    session: Session,
+    session: EditHistory,
     group: &'g str,
     broker: Option<String>,
     edits: Vec<Edit>,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::base::cast::usize_of;
-use orrery::sim::session::{Edit, Session};
+use orrery::scenario::editing::{Edit, EditHistory};
 
 use super::exchange::{Exchange, exchanges, outcome};
 use crate::messages::{keys, say};
@@ -46,7 +46,7 @@ pub enum Row {
 impl<'s> Sequence<'s> {
     /// What is there up to the present step; only about one group if one is named.
     pub fn new(
-        session: &'s Session,
+        session: &'s EditHistory,
         brokers: &[(Arc<str>, Option<u32>)],
         group: Option<&str>,
     ) -> Self {
@@ -98,7 +98,7 @@ impl<'s> Sequence<'s> {
     }
 
     /// The diagram for Mermaid, which design documents understand.
-    pub fn mermaid(&self, session: &Session) -> String {
+    pub fn mermaid(&self, session: &EditHistory) -> String {
         let mut lines = vec!["sequenceDiagram".to_owned()];
         for (index, lane) in self.lanes.iter().enumerate() {
             let (Lane::Client(name) | Lane::Broker(name, _)) = lane;

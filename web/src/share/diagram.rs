@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery::sim::session::Edit;
+use orrery::scenario::editing::Edit;
 
 use crate::messages::{keys, say, t};
 use crate::model::{self, Model};

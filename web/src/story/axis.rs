@@ -1,6 +1,6 @@
 //! Time as a line on which stretches without anything to see are short.
 
-use orrery::scenario::Film;
+use orrery::scenario::Playback;
 
 /// The line: virtual time and place go up together.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,7 +22,7 @@ pub struct Knot {
 
 impl Axis {
     /// The line of some films, so that what is the same stands below each other.
-    pub fn new<'f>(films: impl Iterator<Item = &'f Film>) -> Self {
+    pub fn new<'f>(films: impl Iterator<Item = &'f Playback>) -> Self {
         let mut moments: Vec<u64> = vec![0];
         for film in films {
             moments.extend(film.frames().iter().map(|frame| frame.at));
@@ -106,14 +106,14 @@ const STILL_MS: u64 = 1500;
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{self, Film};
+    use orrery::scenario::{self, Playback};
 
     use super::*;
 
     #[test]
     fn idle_time_is_short_and_every_moment_has_its_place() {
         let story = scenario::parse(&crate::story::example()).unwrap();
-        let film = Film::new(story, 120_000).unwrap();
+        let film = Playback::new(story, 120_000).unwrap();
         let axis = Axis::new([&film].into_iter());
         assert_eq!((axis.share(0), axis.share(120_000)), (0.0, 1.0));
         let shares: Vec<f64> = film

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery::client::State;
 use orrery::protocol::event::{Event, EventKind};
-use orrery::scenario::Film;
+use orrery::scenario::Playback;
 
 use crate::events;
 use crate::messages::keys;
@@ -47,10 +47,10 @@ pub struct Band {
 
 impl Lanes {
     /// The lanes of a film.
-    pub fn new(film: &Film) -> Self {
+    pub fn new(film: &Playback) -> Self {
         let mut brokers: BTreeMap<Arc<str>, Lane> = BTreeMap::new();
         let mut groups: BTreeMap<Arc<str>, Lane> = BTreeMap::new();
-        for broker in film.picture(0).brokers {
+        for broker in film.snapshot(0).brokers {
             brokers.entry(broker.id).or_default().begin(0, "up", None);
         }
         let mut clients: BTreeMap<Arc<str>, (Arc<str>, Lane)> = BTreeMap::new();
@@ -200,7 +200,7 @@ mod tests {
     #[test]
     fn a_group_is_drawn_where_it_lives_and_otherwise_while_nobody_has_it() {
         let story = scenario::parse(&crate::story::example()).unwrap();
-        let film = Film::new(story, 120_000).unwrap();
+        let film = Playback::new(story, 120_000).unwrap();
         let lanes = Lanes::new(&film);
         let told = |lanes: &[(Arc<str>, Lane)], id: &str| {
             let (_, lane) = lanes.iter().find(|(own, _)| **own == *id).unwrap();

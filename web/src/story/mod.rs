@@ -9,7 +9,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::base::json::quoted;
-use orrery::scenario::{self, Film, Flavor, PLAYED_ON_MS, Scenario, Stride};
+use orrery::scenario::{self, Flavor, Playback, SETTLE_MS, Scenario, Stride};
 use yew::prelude::*;
 
 use crate::messages::{Key, keys, say, t};
@@ -54,7 +54,7 @@ pub struct Version {
 }
 
 /// A film, compared by pointer.
-pub type Reel = Same<Film>;
+pub type Reel = Same<Playback>;
 
 /// Somebody in a story.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,7 +143,7 @@ impl Story {
         let story = film.scenario();
         let told = |story: Result<Scenario, scenario::ScenarioError>| {
             let story = story.map_err(|error| error.to_string())?;
-            film.retold(story).map_err(|error| error.to_string())
+            film.branch(story).map_err(|error| error.to_string())
         };
         let mut end = film.end();
         let (name, film) = match change {
@@ -151,7 +151,7 @@ impl Story {
                 let step = step.replacen('{', &format!("{{\"at\":{now},"), 1);
                 let film = told(story.edited(None, Some(&step)))?;
                 // What happens late needs time to show what comes of it.
-                end = end.max(now + PLAYED_ON_MS);
+                end = end.max(now + SETTLE_MS);
                 // It stands after those of its time.
                 let mut steps = film.scenario().steps.iter();
                 let step = steps.rfind(|step| step.at <= now);
@@ -165,9 +165,9 @@ impl Story {
                 (name.text(), told(story.edited(Some(*at), None))?)
             }
             Change::Twin => {
-                let twin = scenario::twin(story).map_err(|error| error.to_string())?;
+                let twin = scenario::translate(story).map_err(|error| error.to_string())?;
                 let name = t(system(twin.scenario.head.flavor));
-                let film = Film::start(twin.scenario).map_err(|error| error.to_string())?;
+                let film = Playback::start(twin.scenario).map_err(|error| error.to_string())?;
                 (name, film)
             }
             Change::Rule(rule, variant) => {
@@ -179,7 +179,7 @@ impl Story {
                 (name.text(), told(Scenario::compose(&head, &story.steps))?)
             }
             Change::Longer => {
-                end += PLAYED_ON_MS;
+                end += SETTLE_MS;
                 (shown.name.to_string(), (**film).clone())
             }
         };
@@ -189,7 +189,7 @@ impl Story {
 
 impl Version {
     /// A version with its film, which may still have to be played.
-    pub fn new(name: &str, film: Film) -> Self {
+    pub fn new(name: &str, film: Playback) -> Self {
         Self {
             name: Rc::from(name),
             film: Same(Rc::new(film)),
@@ -310,7 +310,7 @@ impl Story {
 }
 
 /// The moment at which something first happens to a broker, else the end.
-pub fn first_trouble(film: &Film) -> u32 {
+pub fn first_trouble(film: &Playback) -> u32 {
     let steps = &film.scenario().steps;
     let is_trouble = |step: u32| {
         let step = steps.get(step as usize);

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use orrery::base::collect::grouped;
 use orrery::client::State;
-use orrery::scenario::{BrokerAt, ClientAt, GroupAt, Picture};
+use orrery::sim::{BrokerSnapshot, ClientSnapshot, GroupSnapshot, Snapshot};
 
 /// A broker with the groups and clients that are there.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Place {
     /// The broker; `None`: clients that look for their coordinator, or have ended.
-    pub broker: Option<BrokerAt>,
+    pub broker: Option<BrokerSnapshot>,
     /// Groups, by id.
     pub groups: Vec<Rc<Here>>,
 }
@@ -22,15 +22,15 @@ pub struct Here {
     /// Its id.
     pub id: Arc<str>,
     /// The group, if the broker coordinates it.
-    pub own: Option<GroupAt>,
+    pub own: Option<GroupSnapshot>,
     /// Whether it is only left over in memory here.
     pub ghost: bool,
     /// Its clients that take this broker for their coordinator.
-    pub clients: Vec<ClientAt>,
+    pub clients: Vec<ClientSnapshot>,
 }
 
 /// All places: brokers in slot order, then clients that are nowhere.
-pub fn places(picture: &Picture) -> Vec<Place> {
+pub fn places(picture: &Snapshot) -> Vec<Place> {
     let brokers = picture.brokers.iter().map(Some).chain([None]);
     let places = brokers.map(|broker| {
         let id = broker.map(|broker| &broker.id);
@@ -65,7 +65,7 @@ pub fn places(picture: &Picture) -> Vec<Place> {
 }
 
 /// How many clients of a group are in which state, the most common one first.
-pub fn states(clients: &[ClientAt]) -> Vec<(State, usize)> {
+pub fn states(clients: &[ClientSnapshot]) -> Vec<(State, usize)> {
     let mut states: Vec<(State, usize)> = Vec::new();
     for client in clients {
         match states.iter_mut().find(|(state, _)| *state == client.state) {
@@ -79,16 +79,16 @@ pub fn states(clients: &[ClientAt]) -> Vec<(State, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{self, Film};
+    use orrery::scenario::{self, Playback};
 
     use super::*;
 
     #[test]
     fn clients_stand_where_they_look_for_their_group() {
         let story = scenario::parse(&crate::story::example()).unwrap();
-        let film = Film::new(story, 120_000).unwrap();
+        let film = Playback::new(story, 120_000).unwrap();
         let told = |at: u64| -> Vec<String> {
-            let picture = film.picture(film.frames_by(at));
+            let picture = film.snapshot(film.frames_by(at));
             let places = places(&picture).into_iter().map(|place| {
                 let groups = place.groups.iter().map(|group| {
                     let mark = match (&group.own, group.ghost) {

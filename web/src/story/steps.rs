@@ -1,6 +1,6 @@
 //! Steps of a story as sentences.
 
-use orrery::client::{Command, NetworkFault, Pause, Way};
+use orrery::client::{Command, Direction, NetworkFault, Pause};
 use orrery::kafka::cluster as kafka;
 use orrery::scenario::Action;
 
@@ -16,8 +16,8 @@ pub fn sentence(action: &Action) -> Say {
         Action::NetworkFault(fault) => {
             let key = match fault.harm {
                 NetworkFault::Cut => keys::STEP_CUT,
-                NetworkFault::Lost(Way::Request) => keys::STEP_LOSE_REQUEST,
-                NetworkFault::Lost(Way::Answer) => keys::STEP_LOSE_ANSWER,
+                NetworkFault::Lost(Direction::Request) => keys::STEP_LOSE_REQUEST,
+                NetworkFault::Lost(Direction::Response) => keys::STEP_LOSE_ANSWER,
                 NetworkFault::Late(..) => keys::STEP_DELAY,
             };
             let between = &fault.between;

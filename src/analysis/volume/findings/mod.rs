@@ -142,7 +142,7 @@ impl Finding {
 
     /// The advice as a translatable message.
     #[must_use]
-    pub fn advised(&self) -> Message {
+    pub fn advice_message(&self) -> Message {
         Message {
             key: self.kind.advice,
             args: self.message.args.clone(),
@@ -152,7 +152,7 @@ impl Finding {
     /// The advice in English.
     #[must_use]
     pub fn advice(&self) -> String {
-        self.advised().text()
+        self.advice_message().text()
     }
 
     /// Returns the corrected file content, if the fix follows from `text` alone.

@@ -102,13 +102,13 @@ impl Analysis {
 
     /// Builds the report. Call it after [`Self::step`] has returned `false`.
     #[must_use]
-    pub fn finish(self, volume: &Volume) -> Analyzed {
+    pub fn finish(self, volume: &Volume) -> LazyReport {
         let view = self.view.as_deref();
         let findings = self.findings.unwrap_or_default();
         let transactions = transaction_reports(volume, view);
         let assignment = volume.accepted();
         let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
-        Analyzed {
+        LazyReport {
             report: Report {
                 assignment_accepted: assignment.is_some(),
                 assignment_version: assignment.map(|assignment| assignment.assignment_version),
@@ -130,7 +130,7 @@ impl Analysis {
 
 /// A report that builds each [`GroupReport`] on demand, because together they need far more memory
 /// than the volume.
-pub struct Analyzed {
+pub struct LazyReport {
     /// The report, with `groups` left empty.
     pub report: Report,
     /// The accepted assignment under the default rules.
@@ -141,7 +141,7 @@ pub struct Analyzed {
     pub noted: Vec<Vec<&'static FindingKind>>,
 }
 
-impl Analyzed {
+impl LazyReport {
     /// Number of groups.
     #[must_use]
     pub fn len(&self) -> usize {

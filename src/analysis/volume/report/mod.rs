@@ -5,7 +5,7 @@ mod sections;
 
 use serde::Serialize;
 
-pub use self::incremental::{Analysis, Analyzed};
+pub use self::incremental::{Analysis, LazyReport};
 pub(crate) use self::sections::file_report;
 use crate::analysis::volume::findings::Finding;
 use crate::analysis::volume::groups::GroupRef;
@@ -80,7 +80,7 @@ pub struct GroupReport {
     /// Number of entries for this group in `assignment.json`.
     pub entries: u32,
     /// The coordinator that the group would have without an entry.
-    pub hash_answer: Option<String>,
+    pub hash_coordinator: Option<String>,
     /// The broker that the hash selects when all brokers are alive.
     pub home_broker: Option<String>,
     /// The group's offsets file, if any.

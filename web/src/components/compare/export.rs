@@ -1,6 +1,6 @@
 //! The listed groups as a file or on the clipboard: CSV, a Markdown table, JSON.
 
-use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
+use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
 use orrery::ownership::Tier;
 use serde_json::json;
 use yew::prelude::*;
@@ -16,8 +16,8 @@ use crate::state::{Action, Notice};
 use crate::ui;
 
 /// Buttons that hand out what the list shows.
-pub fn buttons(shared: &Shared, found: &Found, rows: &[&Pair]) -> Html {
-    let ids: std::rc::Rc<[Pair]> = rows.iter().map(|pair| (*pair).clone()).collect();
+pub fn buttons(shared: &Shared, found: &Found, rows: &[&GroupComparison]) -> Html {
+    let ids: std::rc::Rc<[GroupComparison]> = rows.iter().map(|pair| (*pair).clone()).collect();
     let save = |label, name, kind, write: Write| {
         let (found, rows) = (found.clone(), ids.clone());
         save(label, name, kind, ids.is_empty(), move || {
@@ -65,10 +65,10 @@ pub fn save(
     html! { <button type="button" class="btn sm" aria-label={title.clone()} {title} {disabled} {onclick}>{ ui::icon("export") }{ label }</button> }
 }
 
-type Write = fn(&Compared, &[Pair]) -> String;
+type Write = fn(&Compared, &[GroupComparison]) -> String;
 
 /// One line a group, with English column names: a program reads it.
-fn csv(compared: &Compared, rows: &[Pair]) -> String {
+fn csv(compared: &Compared, rows: &[GroupComparison]) -> String {
     let comparison = &compared.comparison;
     let mut table = Table::new(&[
         "groupId",
@@ -81,7 +81,7 @@ fn csv(compared: &Compared, rows: &[Pair]) -> String {
         "rule",
         "reason",
     ]);
-    let epoch = |held: Held| {
+    let epoch = |held: OwnershipSource| {
         held.epoch
             .map_or_else(String::new, |epoch| epoch.to_string())
     };
@@ -103,10 +103,10 @@ fn csv(compared: &Compared, rows: &[Pair]) -> String {
 }
 
 /// The moves with the names that `kaas-orrery diff --format json` gives them.
-fn json(compared: &Compared, rows: &[Pair]) -> String {
+fn json(compared: &Compared, rows: &[GroupComparison]) -> String {
     let comparison = &compared.comparison;
-    let only = |end: fn(&Pair) -> Spot| -> Vec<&str> {
-        let pairs = rows.iter().filter(|pair| end(pair) == Spot::Unknown);
+    let only = |end: fn(&GroupComparison) -> Location| -> Vec<&str> {
+        let pairs = rows.iter().filter(|pair| end(pair) == Location::Unknown);
         pairs.map(|pair| &*pair.id).collect()
     };
     let moved = rows.iter().filter_map(|pair| comparison.move_of(pair));
@@ -129,7 +129,7 @@ fn json(compared: &Compared, rows: &[Pair]) -> String {
 }
 
 /// A section for a review document: how many moved, why, and the list.
-fn markdown(compared: &Compared, rows: &[Pair]) -> String {
+fn markdown(compared: &Compared, rows: &[GroupComparison]) -> String {
     let comparison = &compared.comparison;
     let [before, after] = &compared.names;
     let mut out = format!(
@@ -149,11 +149,11 @@ fn markdown(compared: &Compared, rows: &[Pair]) -> String {
     out.push_str(&line(&columns.map(t)));
     out.push_str("|---|---|---|---|---|\n");
     let side = |spot| match spot {
-        Spot::Unknown => t(keys::COMPARE_NOT_THERE),
-        Spot::Nobody => t(keys::NOBODY),
-        Spot::Broker(_) => broker(comparison, spot).to_owned(),
+        Location::Unknown => t(keys::COMPARE_NOT_THERE),
+        Location::NoCoordinator => t(keys::NOBODY),
+        Location::Broker(_) => broker(comparison, spot).to_owned(),
     };
-    let tier = |held: Held| match (held.tier, held.epoch) {
+    let tier = |held: OwnershipSource| match (held.tier, held.epoch) {
         (Tier::Explicit, Some(epoch)) => format!("e{epoch}"),
         (Tier::Hash, _) => t(keys::COMPARE_HASH),
         _ => "–".to_owned(),
@@ -188,7 +188,7 @@ fn escaped(text: &str) -> String {
     out
 }
 
-fn broker(comparison: &Comparison, spot: Spot) -> &str {
+fn broker(comparison: &Comparison, spot: Location) -> &str {
     comparison.broker(spot).map_or("", |place| &place.id)
 }
 
@@ -208,7 +208,7 @@ mod tests {
     fn the_example_can_be_handed_out() {
         let state = State::new(Model::demo());
         let compared = compare(&state).unwrap();
-        let rows: Vec<Pair> = state
+        let rows: Vec<GroupComparison> = state
             .compare
             .list
             .rows(&compared.comparison)

@@ -1,6 +1,6 @@
 //! Coordinators before and after, as a table whose cells filter the list of groups.
 
-use orrery::analysis::comparison::{Comparison, Load, Row, Spot};
+use orrery::analysis::comparison::{BrokerStatus, Comparison, Load, Location};
 use orrery::assignment::Health;
 use orrery::base::messages::grouped;
 use web_sys::Element;
@@ -85,8 +85,8 @@ pub fn Matrix(props: &MatrixProps) -> Html {
 
 /// The rows and columns that are shown, each with what it had, has, lost and gained.
 struct Shown {
-    rows: Vec<(Spot, Load)>,
-    columns: Vec<(Spot, Load)>,
+    rows: Vec<(Location, Load)>,
+    columns: Vec<(Location, Load)>,
     left_out: usize,
 }
 
@@ -94,8 +94,8 @@ impl Shown {
     fn new(comparison: &Comparison, all: bool) -> Self {
         let brokers = comparison.brokers.len();
         let loads = comparison.spots().map(|spot| (spot, comparison.load(spot)));
-        let loads: Vec<(Spot, Load)> = loads.collect();
-        let broker = |spot: &Spot| matches!(spot, Spot::Broker(_));
+        let loads: Vec<(Location, Load)> = loads.collect();
+        let broker = |spot: &Location| matches!(spot, Location::Broker(_));
         // In a large cluster most brokers have nothing to tell, unless somebody asks for them.
         let quiet = |load: &Load| load.lost == 0 && load.gained == 0;
         let few = brokers <= BROKERS_FEW || all || comparison.moves.is_empty();
@@ -148,16 +148,16 @@ struct Grid<'a> {
 
 impl Grid<'_> {
     /// The head of a row (before) or of a column (after).
-    fn head(&self, spot: Spot, before: bool) -> Html {
+    fn head(&self, spot: Location, before: bool) -> Html {
         let scope = if before { "row" } else { "col" };
         let Some(place) = self.comparison.broker(spot) else {
             let key = match spot {
-                Spot::Unknown => keys::COMPARE_NOT_THERE,
+                Location::Unknown => keys::COMPARE_NOT_THERE,
                 _ => keys::NOBODY,
             };
             return html! { <th {scope} class="un"><span class="bn">{ t(key) }</span></th> };
         };
-        let Row { slot, health } = if before { place.before } else { place.after };
+        let BrokerStatus { slot, health } = if before { place.before } else { place.after };
         let mark = match health {
             Some(Health::Alive) => Html::default(),
             Some(Health::Draining) => {
@@ -175,7 +175,7 @@ impl Grid<'_> {
         }
     }
 
-    fn row(&self, at: usize, (from, load): (Spot, Load), columns: &[(Spot, Load)]) -> Html {
+    fn row(&self, at: usize, (from, load): (Location, Load), columns: &[(Location, Load)]) -> Html {
         let lost = self.end(from, None, load.lost, false, cell_name(at, columns.len()));
         html! {
             <tr>
@@ -208,13 +208,13 @@ impl Grid<'_> {
     }
 
     /// Groups that were at one spot and are at another.
-    fn cell(&self, from: Spot, to: Spot, name: String) -> Html {
+    fn cell(&self, from: Location, to: Location, name: String) -> Html {
         let count = self.comparison.count(from, to);
         let kind = match (from == to, count) {
             (true, 0) => "dg z",
             (true, _) => "dg",
             (false, 0) => "z",
-            _ if from == Spot::Unknown || to == Spot::Unknown => "on",
+            _ if from == Location::Unknown || to == Location::Unknown => "on",
             _ => "mv",
         };
         if count == 0 {
@@ -240,7 +240,14 @@ impl Grid<'_> {
     }
 
     /// All that one broker lost or gained.
-    fn end(&self, spot: Spot, to: Option<Spot>, count: u32, gained: bool, name: String) -> Html {
+    fn end(
+        &self,
+        spot: Location,
+        to: Option<Location>,
+        count: u32,
+        gained: bool,
+        name: String,
+    ) -> Html {
         if count == 0 {
             return html! { <td class="s m" data-cell={name} tabindex="-1">{ "0" }</td> };
         }
@@ -278,10 +285,10 @@ impl Grid<'_> {
         }
     }
 
-    fn name(&self, sentence: Say, arg: &'static str, spot: Spot) -> Say {
+    fn name(&self, sentence: Say, arg: &'static str, spot: Location) -> Say {
         let word: Key = match (spot, self.comparison.broker(spot)) {
             (_, Some(place)) => return sentence.name(arg, &place.id),
-            (Spot::Unknown, _) => keys::COMPARE_NOT_THERE,
+            (Location::Unknown, _) => keys::COMPARE_NOT_THERE,
             _ => keys::NOBODY,
         };
         sentence.name(arg, &t(word))

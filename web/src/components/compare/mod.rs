@@ -8,7 +8,7 @@ mod plan;
 
 use std::rc::Rc;
 
-use orrery::analysis::comparison::Spot;
+use orrery::analysis::comparison::Location;
 use yew::prelude::*;
 
 use super::{Shared, app};
@@ -136,7 +136,7 @@ fn sentences(compared: &Compared) -> Vec<String> {
 
 /// Groups that only one side knows.
 fn only(compared: &Compared) -> [u32; 2] {
-    let load = compared.comparison.load(Spot::Unknown);
+    let load = compared.comparison.load(Location::Unknown);
     [load.after, load.before]
 }
 

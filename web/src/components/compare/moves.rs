@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use orrery::analysis::comparison::{Comparison, Held, Pair, Spot};
+use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
 use orrery::base::messages::grouped;
 use orrery::ownership::Tier;
 use orrery::protocol::rules::RULES;
@@ -24,7 +24,7 @@ pub fn Moves(props: &FoundProps) -> Html {
     let rows = use_memo((found.clone(), list.clone()), |(found, list)| {
         let comparison = &found.0.comparison;
         let rows = list.rows(comparison);
-        let index = |pair: &Pair| {
+        let index = |pair: &GroupComparison| {
             comparison
                 .groups
                 .binary_search_by(|other| other.id.cmp(&pair.id))
@@ -35,7 +35,7 @@ pub fn Moves(props: &FoundProps) -> Html {
     });
     let filters = use_memo(found.clone(), |found| filters(&found.0.comparison));
     let comparison = &found.0.comparison;
-    let shown: Vec<&Pair> = rows
+    let shown: Vec<&GroupComparison> = rows
         .iter()
         .filter_map(|at| comparison.groups.get(*at))
         .collect();
@@ -74,7 +74,7 @@ pub fn Moves(props: &FoundProps) -> Html {
 
 /// The filters that select some groups and not all, with how many.
 fn filters(comparison: &Comparison) -> Vec<(Only, usize)> {
-    let mut losers: Vec<(u32, Spot)> = comparison
+    let mut losers: Vec<(u32, Location)> = comparison
         .spots()
         .map(|spot| (comparison.load(spot).lost, spot))
         .collect();
@@ -165,7 +165,7 @@ fn stage_button(shared: &Shared) -> Html {
             let state = &shared.state;
             let between = &state.compare.between;
             if between.kind == Kind::Rules {
-                let [before, after] = between.rules_of(&state.model);
+                let [before, after] = between.parse_rules(&state.model);
                 let other = if between.rules_first { before } else { after };
                 for rule in RULES {
                     if let Some(variant) = other
@@ -308,7 +308,7 @@ fn column(shared: &Shared, order: Order, label: Key) -> Html {
     }
 }
 
-fn row(shared: &Shared, comparison: &Comparison, pair: &Pair, index: usize) -> Html {
+fn row(shared: &Shared, comparison: &Comparison, pair: &GroupComparison, index: usize) -> Html {
     let selected = matches!(&shared.state.selected, Some(Selected::Group(id)) if *id == pair.id);
     let name = ui::name(&pair.id);
     let name = if on_stage(shared) {
@@ -320,8 +320,8 @@ fn row(shared: &Shared, comparison: &Comparison, pair: &Pair, index: usize) -> H
     };
     let reason = match comparison.move_of(pair) {
         Some(moved) => tell(&moved.reason),
-        None if pair.from == Spot::Unknown => t(keys::COMPARE_ONLY_AFTER),
-        None if pair.to == Spot::Unknown => t(keys::COMPARE_ONLY_BEFORE),
+        None if pair.from == Location::Unknown => t(keys::COMPARE_ONLY_AFTER),
+        None if pair.to == Location::Unknown => t(keys::COMPARE_ONLY_BEFORE),
         None => t(keys::COMPARE_SAME),
     };
     html! {
@@ -340,10 +340,10 @@ fn on_stage(shared: &Shared) -> bool {
     between.kind != Kind::Snapshots || between.sources_of(&shared.state).contains(&None)
 }
 
-fn place(comparison: &Comparison, spot: Spot, before: bool) -> Html {
+fn place(comparison: &Comparison, spot: Location, before: bool) -> Html {
     let Some(place) = comparison.broker(spot) else {
         let key = match spot {
-            Spot::Unknown => keys::COMPARE_NOT_THERE,
+            Location::Unknown => keys::COMPARE_NOT_THERE,
             _ => keys::NOBODY,
         };
         return html! { <span class="un">{ t(key) }</span> };
@@ -354,8 +354,8 @@ fn place(comparison: &Comparison, spot: Spot, before: bool) -> Html {
 }
 
 /// "e2" with a pin for an entry of epoch 2, "hash" with its sign.
-fn tier(held: Held, spot: Spot) -> Html {
-    if spot == Spot::Unknown {
+fn tier(held: OwnershipSource, spot: Location) -> Html {
+    if spot == Location::Unknown {
         return html! { <span class="dim">{ "–" }</span> };
     }
     let (class, icon) = ui::tier_mark(held.tier);

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use orrery::analysis::inspect::RolloutStart;
 use orrery::base::messages::grouped;
 use orrery::kaas::movement::Move;
-use orrery::plan::bill::Impact;
-use orrery::plan::{Load, Order, Plan, PlanStep, Rollout, Wrong};
+use orrery::plan::impact::Impact;
+use orrery::plan::{Load, Order, Plan, PlanStep, Rollout, VariantOutcome};
 use orrery::protocol::rules::RULES;
 use yew::prelude::*;
 
@@ -159,7 +159,7 @@ fn table(
                         </label></td>
                         if let Some(cost) = way.map(|way| &way.cost) {
                             <td class="n"><b>{ grouped(cost.moves.into()) }</b><svg class="hb" viewBox="0 0 52 8" aria-hidden="true"><rect class="bg" width="52" height="8" rx="2" /><rect width={ui::decimal(f64::from(cost.moves) / most * 52.0)} height="8" rx="2" /></svg></td>
-                            <td class="n">{ grouped(cost.most_for_one.into()) }</td>
+                            <td class="n">{ grouped(cost.max_group_moves.into()) }</td>
                             <td class="n">if let Some((fullest, groups)) = &cost.fullest { { grouped((*groups).into()) }{ " " }<span class="dim">{ ui::name(fullest) }</span> }</td>
                             <td class="n">{ format!("{} – {}", grouped(cost.end.0.into()), grouped(cost.end.1.into())) }</td>
                         } else {
@@ -364,8 +364,9 @@ fn places(start: &RolloutStart, step: &PlanStep) -> String {
 /// What the same steps would cost under each wrong variant of a rule.
 fn wrong(rollout: &Rollout) -> Html {
     let usual = (Some(rollout.plan.moves), Some(rollout.plan.unserved()));
-    let is_same = |wrong: &&Wrong| (wrong.moves, wrong.unserved) == usual;
-    let (same, other): (Vec<&Wrong>, Vec<&Wrong>) = rollout.wrong.iter().partition(is_same);
+    let is_same = |wrong: &&VariantOutcome| (wrong.moves, wrong.unserved) == usual;
+    let (same, other): (Vec<&VariantOutcome>, Vec<&VariantOutcome>) =
+        rollout.wrong.iter().partition(is_same);
     let same = same
         .iter()
         .map(|wrong| format!("{}: {}", wrong.rule, wrong.variant));

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery::analysis::inspect;
 use orrery::assignment::Health;
 use orrery::cluster::Cluster;
-use orrery::kaas::coordinator::{LogLine, Moved};
+use orrery::kaas::coordinator::{LogLine, MoveDirection};
 use orrery::ownership::Tier;
 use yew::prelude::*;
 
@@ -204,8 +204,8 @@ const LINES_MAX: usize = 20;
 /// A line as kaas logs it. Names are shown as text, so that none ends the line.
 fn log_line(line: &LogLine) -> String {
     let what = match line.event {
-        Moved::Away => "moved away",
-        Moved::Here => "moved here",
+        MoveDirection::Away => "moved away",
+        MoveDirection::Here => "moved here",
     };
     let [group, from, to] = [&line.group, &line.from, &line.to].map(|name| names::shown(name));
     let version = line.assignment_version;

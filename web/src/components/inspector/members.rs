@@ -22,7 +22,7 @@ pub fn members(shared: &Shared) -> Html {
     let Some(group) = coordinator.and_then(|broker| cluster.group(id, Some(broker))) else {
         return Html::default();
     };
-    let members = group.roll();
+    let members = group.member_views();
     let more = members.len().saturating_sub(ROWS_MAX);
     let assigned = inspect::partition_owners(cluster, &group);
     html! {

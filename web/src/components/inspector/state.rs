@@ -35,7 +35,7 @@ pub fn State(subject: &Subject) -> Html {
             if let Some(broker) = coordinator.filter(|_| now == ResidentState::Absent) {
                 <p class="hint">{ say(keys::ABSENT_WHY).name("broker", broker).html() }</p>
             }
-            if group.is_some_and(|group| !group.roll().is_empty()) {
+            if group.is_some_and(|group| !group.member_views().is_empty()) {
                 { members(shared) }
             }
             { for copies.iter().map(copy) }
@@ -46,7 +46,7 @@ pub fn State(subject: &Subject) -> Html {
     let right = group.map_or_else(Html::default, |group| {
         let about = say(keys::GENERATION)
             .name("generation", &group.generation().to_string())
-            .count("count", group.roll().len());
+            .count("count", group.member_views().len());
         html! { {about.text()} }
     });
     section(Part::State, &t(keys::SECTION_STATE), right, body)

@@ -3,7 +3,7 @@
 use orrery::analysis::inspect::{self, CoordinatorAnswer, NoEntry};
 use orrery::assignment::Health;
 use orrery::base::messages::grouped;
-use orrery::explain::{self, Explanation, Finding, Step, Strip};
+use orrery::explain::{self, BrokerChoice, Explanation, Step, StepDetail};
 use orrery::ownership::Tier;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ pub fn Why(subject: &Subject) -> Html {
     let state = &shared.state;
     let found = use_memo((id.clone(), state.scene.clone()), |(id, _)| {
         let session = state.model.session();
-        let why = explain::argue(session.cluster().in_force()?, id);
+        let why = explain::explain_lookup(session.cluster().in_force()?, id);
         let voices = inspect::coordinator_answers(session.cluster(), id);
         let next = inspect::next_coordinator(session.cluster(), id);
         Some((
@@ -69,17 +69,19 @@ pub fn Why(subject: &Subject) -> Html {
     section(Part::Why, &title.text(), Html::default(), body)
 }
 
-fn ending(finding: &Finding, is_last: bool) -> Option<&'static str> {
+fn ending(finding: &StepDetail, is_last: bool) -> Option<&'static str> {
     match finding {
-        Finding::Entry { first: None, .. } | Finding::NoRows | Finding::NobodyAlive => Some("no"),
-        Finding::Preferred { health, .. } if *health != Some(Health::Alive) => Some("no"),
+        StepDetail::Entry { first: None, .. } | StepDetail::NoRows | StepDetail::NoBrokerAlive => {
+            Some("no")
+        }
+        StepDetail::Preferred { health, .. } if *health != Some(Health::Alive) => Some("no"),
         _ if is_last => Some("end"),
         _ => None,
     }
 }
 
 /// The question, its answer at the right, the reason in one line.
-fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
+fn told(finding: &StepDetail, no_entry: &NoEntry) -> Html {
     let step = |question: String, answer: Html, reason: Html| {
         html! {
             <>
@@ -90,7 +92,7 @@ fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
     };
     let text = |text: String| html! { {text} };
     match finding {
-        Finding::Entry {
+        StepDetail::Entry {
             version,
             first,
             entries,
@@ -111,14 +113,14 @@ fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
                 }
             }
         }
-        Finding::Hash { bytes, hash } => {
+        StepDetail::Hash { bytes, hash } => {
             let answer = html! { <span class="mono">{ format!("0x{hash:08x}") }</span> };
             let reason = say(keys::HASH_IS)
                 .count("bytes", *bytes)
                 .count("hash", *hash);
             step(t(keys::ASK_HASH), answer, text(reason.text()))
         }
-        Finding::Slot { hash, strip } => {
+        StepDetail::Slot { hash, strip } => {
             let of = strip.rows.len();
             let question = say(keys::ASK_SLOT)
                 .count("hash", *hash)
@@ -131,11 +133,11 @@ fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
                 .text();
             step(question, text(answer), drawn(strip, label))
         }
-        Finding::Preferred { broker, health } => {
+        StepDetail::Preferred { broker, health } => {
             let question = say(keys::ASK_ALIVE).name("broker", broker).text();
             step(question, health_word(*health), Html::default())
         }
-        Finding::Alternate { slot, strip } => {
+        StepDetail::Alternate { slot, strip } => {
             let of = strip.rows.len();
             let answer = format!("{slot} mod {} = {}", grouped(of as u64), strip.hit);
             let label = say(keys::STRIP_ALIVE)
@@ -145,9 +147,11 @@ fn told(finding: &Finding, no_entry: &NoEntry) -> Html {
             let answer = html! { <span class="mono">{ answer }</span> };
             step(t(keys::ASK_ALTERNATE), answer, drawn(strip, label))
         }
-        Finding::NoRows => step(t(keys::ASK_ROWS), text(t(keys::NONE)), Html::default()),
-        Finding::NobodyAlive => step(t(keys::ASK_ANYBODY), text(t(keys::NOBODY)), Html::default()),
-        Finding::Answer => Html::default(),
+        StepDetail::NoRows => step(t(keys::ASK_ROWS), text(t(keys::NONE)), Html::default()),
+        StepDetail::NoBrokerAlive => {
+            step(t(keys::ASK_ANYBODY), text(t(keys::NOBODY)), Html::default())
+        }
+        StepDetail::Answer => Html::default(),
     }
 }
 
@@ -171,7 +175,7 @@ fn health_word(health: Option<Health>) -> Html {
 }
 
 /// The rows with the one that is hit; of many its neighbours and both ends.
-fn drawn(strip: &Strip, label: String) -> Html {
+fn drawn(strip: &BrokerChoice, label: String) -> Html {
     let hit = strip.hit as usize;
     let last = strip.rows.len().saturating_sub(1);
     let is_shown = |at: usize| last < STRIP_MAX || at == 0 || at == last || at.abs_diff(hit) <= 1;

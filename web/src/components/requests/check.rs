@@ -164,7 +164,7 @@ fn inputs(inputs: &Inputs, request: &Request, cluster: Option<&Cluster>) -> Html
         let value = match value {
             Arg::Text(text) => names::shown(text),
             Arg::Count(count) => grouped(*count),
-            Arg::Sentences(sentences) => joined(sentences, tell),
+            Arg::Messages(sentences) => joined(sentences, tell),
         };
         rows.push(((*name).to_owned(), value));
     }

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::sim::session::Edit;
+use orrery::scenario::editing::Edit;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -66,7 +66,7 @@ fn fields(finding: &Finding) -> Value {
         "column": finding.at.map(|at| at.column),
         "group": finding.group,
         "message": tell(&finding.message),
-        "advice": tell(&finding.advised()),
+        "advice": tell(&finding.advice_message()),
     })
 }
 
@@ -110,7 +110,7 @@ fn markdown(findings: &[Finding]) -> String {
                 code(&finding.file),
                 place.unwrap_or_default(),
                 plain(&tell(&finding.message)),
-                plain(&tell(&finding.advised())),
+                plain(&tell(&finding.advice_message())),
             ));
         }
     }

@@ -383,7 +383,7 @@ fn one(
 }
 
 fn advice(finding: &Finding) -> String {
-    names::visible(&tell(&finding.advised())).into_owned()
+    names::visible(&tell(&finding.advice_message())).into_owned()
 }
 
 /// The file at the place, and what it would be if the repair is plain.
@@ -506,7 +506,7 @@ fn report(finding: &Finding) -> String {
     if let Some(path) = &finding.path {
         place.push_str(&format!(" {path}"));
     }
-    let (what, advice) = (tell(&finding.message), tell(&finding.advised()));
+    let (what, advice) = (tell(&finding.message), tell(&finding.advice_message()));
     [&place, finding.code(), &what, &advice].join("\n")
 }
 

@@ -1,7 +1,7 @@
 //! A file's text at one place: the lines around it, and what the place holds.
 
 use orrery::base::json::Pos;
-use orrery::base::messages::disturbs;
+use orrery::base::messages::needs_escaping;
 
 /// A line, or the part of a long one that matters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -89,7 +89,7 @@ fn cut(signs: impl Iterator<Item = char>, most: usize) -> String {
             }
             '\t' => out.push_str("  "),
             '\r' => {}
-            sign if disturbs(sign) => out.push_str(&format!("⟨U+{:04X}⟩", u32::from(sign))),
+            sign if needs_escaping(sign) => out.push_str(&format!("⟨U+{:04X}⟩", u32::from(sign))),
             sign => out.push(sign),
         }
     }

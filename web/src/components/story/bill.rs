@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery::base::messages::grouped;
-use orrery::client::{Impact as Paid, Reading};
+use orrery::client::{Impact as Paid, PartitionStats};
 use orrery::protocol::rules::Verdict;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub fn Impact(props: &Props) -> Html {
     let (shown, other) = (story.version().cloned(), story.other().cloned());
     let paid = |version: &Option<Version>, frames: &dyn Fn(&Version) -> u32| {
         let version = version.as_ref();
-        version.map(|version| version.film.bills(frames(version)))
+        version.map(|version| version.film.impact(frames(version)))
     };
     let bills = use_memo((shown.clone(), story.at), |(version, at)| {
         paid(version, &|_| *at)
@@ -149,7 +149,7 @@ const FACTS: &[Fact] = &[
 ];
 
 /// The longest time of any partition.
-fn longest(bill: &Paid, time: fn(&Reading) -> u64) -> u64 {
+fn longest(bill: &Paid, time: fn(&PartitionStats) -> u64) -> u64 {
     bill.partitions.values().map(time).max().unwrap_or_default()
 }
 
@@ -203,7 +203,7 @@ fn heard(shown: &Version, other: &Version) -> Html {
         <table class="heard">
             <caption>{ t(keys::TWIN_HEARD) }</caption>
             <thead><tr><td></td>{ for [own, of_other].map(|flavor| html! { <th scope="col">{ t(story::system(flavor)) }</th> }) }<td></td></tr></thead>
-            <tbody>{ for orrery::scenario::heard(&shown.film, &other.film).iter().map(|heard| {
+            <tbody>{ for orrery::scenario::response_counts(&shown.film, &other.film).iter().map(|heard| {
                 let (class, word) = verdict(heard.differs);
                 let rules: Vec<&str> = heard.rules.iter().map(|rule| rule.as_str()).collect();
                 html! {
@@ -224,7 +224,7 @@ fn parting(shown: &Version, other: &Version) -> Html {
     if own != of_other {
         return Html::default();
     }
-    let Some(parting) = shown.film.parts_from(&other.film) else {
+    let Some(parting) = shown.film.first_difference(&other.film) else {
         return html! { <p class="part">{ t(keys::RUN_SAME) }</p> };
     };
     let told = |event: Option<&orrery::protocol::event::Event>| match event {

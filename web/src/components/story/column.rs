@@ -59,7 +59,7 @@ fn Steps(props: &StepsProps) -> Html {
             <ol tabindex="0">
                 { for told.clone().take(STEPS_SHOWN).map(|(at, step)| {
                     let sentence = steps::sentence(&step.action);
-                    let why = film.impossible().iter().find(|(step, _)| *step as usize == at);
+                    let why = film.rejected_steps().iter().find(|(step, _)| *step as usize == at);
                     let without = say(keys::STORY_WITHOUT).name("step", &sentence.text()).text();
                     html! {
                         <li key={at} class={classes!((at >= props.done).then_some("later"))}>

@@ -4,13 +4,13 @@ mod bill;
 mod column;
 mod log;
 pub mod scene;
-pub mod tape;
+pub mod timeline;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
-use orrery::scenario::{self, Flavor, PLAYED_ON_MS, Stride};
+use orrery::scenario::{self, Flavor, SETTLE_MS, Stride};
 use yew::prelude::*;
 
 use super::timeline::transport::times;
@@ -171,10 +171,10 @@ fn tapes(props: &Props, shown: &Version) -> Html {
     let beside = other.map(|other| other.film.clone());
     html! {
         <>
-            <tape::Tape name={name(story.shown)} film={shown.film.clone()} other={beside} at={story.at} between={story.between} selected={story.selected.clone()} {onseek}
+            <timeline::Timeline name={name(story.shown)} film={shown.film.clone()} other={beside} at={story.at} between={story.between} selected={story.selected.clone()} {onseek}
                 onmoment={props.to_moment()} />
             if let (Some(other), Some(against)) = (other, story.against) {
-                <tape::Tape name={name(against)} film={other.film.clone()} other={shown.film.clone()} at={other.film.frames_by(story.now())} between={story.now()} selected={story.selected.clone()}
+                <timeline::Timeline name={name(against)} film={other.film.clone()} other={shown.film.clone()} at={other.film.frames_by(story.now())} between={story.now()} selected={story.selected.clone()}
                     onseek={props.seek_by(other)} onmoment={props.to_moment()} />
             }
         </>
@@ -330,14 +330,15 @@ fn open_example(dispatch: &UseReducerDispatcher<Story>) {
 /// Puts a scenario on the stage of this view.
 fn open(asked: &Asked, dispatch: &UseReducerDispatcher<Story>) {
     let film = scenario::parse(&asked.text).map_err(|error| error.to_string());
-    let film = film
-        .and_then(|scenario| scenario::Film::start(scenario).map_err(|error| error.to_string()));
+    let film = film.and_then(|scenario| {
+        scenario::Playback::start(scenario).map_err(|error| error.to_string())
+    });
     match film {
         Ok(film) => {
             let last = film.scenario().steps.last().map_or(0, |step| step.at);
             let version = Version::new(&t(keys::STORY_TOLD), film);
             let at = asked.at;
-            let end = (last + PLAYED_ON_MS).max(at.unwrap_or_default());
+            let end = (last + SETTLE_MS).max(at.unwrap_or_default());
             play(version, end, dispatch.clone(), move |version| {
                 Turn::Open(version, at)
             });
@@ -370,7 +371,7 @@ fn play(
 
 /// A version that is being played.
 struct Piece {
-    film: scenario::Film,
+    film: scenario::Playback,
     name: Rc<str>,
     end: u64,
     dispatch: UseReducerDispatcher<Story>,
@@ -379,7 +380,7 @@ struct Piece {
 }
 
 fn piece(mut piece: Piece, instants: u64, done: impl FnOnce(Version) -> Turn + 'static) {
-    match piece.film.go_on(piece.end, instants) {
+    match piece.film.advance(piece.end, instants) {
         Ok(true) => {
             let version = Version::new(&piece.name, piece.film);
             piece.dispatch.dispatch(done(version));

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use orrery::assignment::Health;
 use orrery::base::json::quoted;
 use orrery::client::State;
-use orrery::scenario::{ClientAt, Flavor};
+use orrery::scenario::Flavor;
+use orrery::sim::ClientSnapshot;
 use yew::prelude::*;
 
 use super::Props;
@@ -36,7 +37,7 @@ pub struct SceneProps {
 #[component]
 pub fn Scene(props: &SceneProps) -> Html {
     let picture = use_memo((props.film.clone(), props.at), |(film, at)| {
-        film.picture(*at)
+        film.snapshot(*at)
     });
     let places = use_memo(picture.clone(), |picture| places(picture));
     html! {
@@ -162,7 +163,7 @@ fn Group(props: &GroupProps) -> Html {
     }
 }
 
-fn consumer(props: &GroupProps, client: &ClientAt) -> Html {
+fn consumer(props: &GroupProps, client: &ClientSnapshot) -> Html {
     let subject = Subject::Client(client.id.clone());
     let selected = props.selected.as_ref() == Some(&subject);
     let reads: Vec<String> = client

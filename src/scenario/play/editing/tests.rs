@@ -5,20 +5,20 @@ use crate::kaas::command::{Apply, ApplyWord};
 
 #[test]
 fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
-    let mut session = Session::new(Setup::default()).unwrap();
-    session
+    let mut history = EditHistory::new(Setup::default()).unwrap();
+    history
         .push(Edit::Touch {
             groups: vec!["search".to_owned()],
         })
         .unwrap();
-    let before = session.trace();
+    let before = history.trace();
     let edit = Edit::SetHealth {
         broker: "kaas-1".to_owned(),
         health: Health::Dead,
     };
-    session.push(edit.clone()).unwrap();
+    history.push(edit.clone()).unwrap();
     assert_eq!(
-        session.trace(),
+        history.trace(),
         [
             "t=0 kaas-1 GroupCreated search because=join rule=lazy-creation",
             "t=0 kaas-1 BrokerStopped because=command rule=outside",
@@ -28,7 +28,7 @@ fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
             "t=0 kaas-2 AssignmentApplied v2 epoch=1 because=file-read rule=acceptance",
         ]
     );
-    let moved: Vec<_> = session
+    let moved: Vec<_> = history
         .moved()
         .into_iter()
         .map(|m| {
@@ -49,7 +49,7 @@ fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
             "kaas-1 in slot 1 is dead: the hash falls to alive[1 mod 2].".to_owned()
         )]
     );
-    let turnover = session.turnover();
+    let turnover = history.turnover();
     assert_eq!(turnover.moved, 1);
     let brokers: Vec<_> = turnover
         .brokers
@@ -61,21 +61,21 @@ fn a_health_click_is_one_step_and_undo_gives_back_the_same_state_and_trace() {
         brokers,
         balance.map(|(id, gained, lost)| (id.to_owned(), gained, lost))
     );
-    assert!(session.undo());
-    assert_eq!(session.trace(), before);
-    assert!(session.redo());
-    assert!(!session.redo());
+    assert!(history.undo());
+    assert_eq!(history.trace(), before);
+    assert!(history.redo());
+    assert!(!history.redo());
 }
 
 #[test]
 fn groups_move_when_brokers_load_the_assignment() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     let mut moved = |command: Command| {
-        session.push(Edit::Command { command }).unwrap();
-        let moves = session.moved().into_iter();
+        history.push(Edit::Command { command }).unwrap();
+        let moves = history.moved().into_iter();
         let moves = moves.map(|own| format!("{:?} {:?}", own.from, own.to));
         let moves: Vec<String> = moves.collect();
-        assert_eq!(usize_of(session.turnover().moved), moves.len());
+        assert_eq!(usize_of(history.turnover().moved), moves.len());
         moves
     };
     let broker = || "kaas-1".to_owned();
@@ -105,7 +105,7 @@ fn groups_move_when_brokers_load_the_assignment() {
 
 #[test]
 fn a_group_stays_listed_until_it_is_deleted() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     let touch = |group: &str| Edit::Touch {
         groups: vec![group.to_owned()],
     };
@@ -113,42 +113,42 @@ fn a_group_stays_listed_until_it_is_deleted() {
         broker: "kaas-1".to_owned(),
         health,
     };
-    session.push(touch("search")).unwrap();
-    session.push(health(Health::Dead)).unwrap();
-    let known = |session: &Session| {
-        let groups = session.groups(session.cursor());
+    history.push(touch("search")).unwrap();
+    history.push(health(Health::Dead)).unwrap();
+    let known = |history: &EditHistory| {
+        let groups = history.groups(history.cursor());
         groups.map(ToString::to_string).collect::<Vec<_>>()
     };
-    assert!(!session.cluster().has_group("search"));
-    assert_eq!(known(&session), ["search"]);
-    assert_eq!(session.turnover().moved, 1);
-    session.push(health(Health::Alive)).unwrap();
-    assert_eq!((known(&session).len(), session.turnover().moved), (1, 1));
+    assert!(!history.cluster().has_group("search"));
+    assert_eq!(known(&history), ["search"]);
+    assert_eq!(history.turnover().moved, 1);
+    history.push(health(Health::Alive)).unwrap();
+    assert_eq!((known(&history).len(), history.turnover().moved), (1, 1));
     let path = offsets_path("search").unwrap();
     let command = Command::RemoveFile { path };
-    session.push(Edit::Command { command }).unwrap();
-    assert!(known(&session).is_empty());
+    history.push(Edit::Command { command }).unwrap();
+    assert!(known(&history).is_empty());
 }
 
 #[test]
 fn killing_the_controller_moves_the_lease() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     let edit = Edit::SetHealth {
         broker: "kaas-0".to_owned(),
         health: Health::Dead,
     };
-    session.push(edit).unwrap();
-    assert_eq!(session.cluster().lease(), (Some("kaas-1".into()), 2));
-    let view = session.cluster().file_view().cloned().unwrap();
+    history.push(edit).unwrap();
+    assert_eq!(history.cluster().lease(), (Some("kaas-1".into()), 2));
+    let view = history.cluster().file_view().cloned().unwrap();
     assert_eq!(view.health("kaas-0"), Some(Health::Dead));
 }
 
 #[test]
 fn all_brokers_can_be_killed_and_restarted() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     for health in [Health::Dead, Health::Draining, Health::Alive] {
         for broker in ["kaas-0", "kaas-1", "kaas-2"] {
-            session
+            history
                 .push(Edit::SetHealth {
                     broker: broker.to_owned(),
                     health,
@@ -156,7 +156,7 @@ fn all_brokers_can_be_killed_and_restarted() {
                 .unwrap();
         }
     }
-    let view = session.cluster().file_view().cloned().unwrap();
+    let view = history.cluster().file_view().cloned().unwrap();
     let health: Vec<_> = view
         .assignment()
         .brokers
@@ -168,66 +168,66 @@ fn all_brokers_can_be_killed_and_restarted() {
 
 #[test]
 fn a_draining_controller_keeps_the_lease() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     let edit = Edit::SetHealth {
         broker: "kaas-0".to_owned(),
         health: Health::Draining,
     };
-    session.push(edit).unwrap();
-    assert_eq!(session.cluster().lease(), (Some("kaas-0".into()), 1));
-    let view = session.cluster().file_view().cloned().unwrap();
+    history.push(edit).unwrap();
+    assert_eq!(history.cluster().lease(), (Some("kaas-0".into()), 1));
+    let view = history.cluster().file_view().cloned().unwrap();
     assert_eq!(view.health("kaas-0"), Some(Health::Draining));
 }
 
 #[test]
 fn the_health_of_a_broker_that_is_not_there_cannot_be_set() {
     for health in [Health::Alive, Health::Draining, Health::Dead] {
-        let mut session = Session::new(Setup::default()).unwrap();
+        let mut history = EditHistory::new(Setup::default()).unwrap();
         let broker = "nope".to_owned();
-        let refused = session.push(Edit::SetHealth { broker, health });
+        let refused = history.push(Edit::SetHealth { broker, health });
         assert_eq!(
             refused.map_err(|error| error.to_string()),
             Err("Broker \"nope\" is not in the cluster (kaas-0, kaas-1, kaas-2).".to_owned())
         );
-        assert_eq!(session.cursor(), 0);
+        assert_eq!(history.cursor(), 0);
     }
 }
 
 #[test]
 fn a_refused_edit_changes_nothing() {
-    let mut session = Session::new(Setup::default()).unwrap();
+    let mut history = EditHistory::new(Setup::default()).unwrap();
     let edit = Edit::AddQuiet {
         groups: vec!["fine".to_owned(), "../x".to_owned()],
     };
-    let refused = session.push(edit);
+    let refused = history.push(edit);
     assert_eq!(
         refused,
-        Err(ModelError::NoFileName {
+        Err(ModelError::InvalidFileName {
             group: "../x".to_owned()
         })
     );
     assert_eq!(
-        (session.cursor(), session.cluster().file_paths().len()),
+        (history.cursor(), history.cluster().file_paths().len()),
         (0, 1)
     );
 }
 
-fn session(steps: &str) -> Result<Session, ModelError> {
+fn history(steps: &str) -> Result<EditHistory, ModelError> {
     let head = r#""scenario":1,"name":"n","title":"t","flavor":"kaas","topics":{"t":2}"#;
     let text = format!("{{{head},\"steps\":[{steps}]}}");
     let scenario = crate::scenario::parse(&text).unwrap();
-    let mut session = Session::new(Setup {
+    let mut history = EditHistory::new(Setup {
         topics: scenario.head.setup.topics.clone(),
         ..Setup::default()
     })?;
     for step in &scenario.steps {
-        let ms = step.at.saturating_sub(session.cluster().now());
+        let ms = step.at.saturating_sub(history.cluster().now());
         if ms > 0 {
-            session.push(Edit::Advance { ms })?;
+            history.push(Edit::Advance { ms })?;
         }
-        session.push(posted(step).unwrap())?;
+        history.push(request_edit(step).unwrap())?;
     }
-    Ok(session)
+    Ok(history)
 }
 
 const JOIN: &str = r#"{"as":"j","broker":"kaas-1","request":"JoinGroup","apiVersion":5,"body":{"groupId":"search"}}"#;
@@ -235,7 +235,7 @@ const SYNC: &str = r#"{"at":5000,"as":"s","broker":"kaas-1","request":"SyncGroup
 
 #[test]
 fn a_request_takes_what_an_earlier_step_was_answered() {
-    let played = session(&format!("{JOIN},{SYNC}")).unwrap();
+    let played = history(&format!("{JOIN},{SYNC}")).unwrap();
     let answers: Vec<_> = played
         .steps()
         .iter()
@@ -249,15 +249,15 @@ fn a_request_takes_what_an_earlier_step_was_answered() {
         ("Stable", 1)
     );
     // Member ids are those of the other run, and the same steps lead there again.
-    let again = played.under(Rules::default()).unwrap();
+    let again = played.with_rules(Rules::default()).unwrap();
     assert_eq!(again.trace(), played.trace());
 }
 
 #[test]
 fn a_request_whose_value_is_missing_changes_nothing() {
-    let refused = session(&format!("{JOIN},{}", SYNC.replace("5000", "1"))).unwrap_err();
+    let refused = history(&format!("{JOIN},{}", SYNC.replace("5000", "1"))).unwrap_err();
     assert!(
-        matches!(refused, ModelError::Unsendable { .. }),
+        matches!(refused, ModelError::UnresolvedReference { .. }),
         "{refused}"
     );
 }

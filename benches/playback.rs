@@ -1,6 +1,6 @@
-//! Looking at any moment of a long story, against playing all of it.
+//! Seeking in a long run, compared with running all of it.
 //!
-//! `cargo bench --bench films` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
+//! `cargo bench --bench playback` prints it; `-- --json` prints one JSON object instead. Exit 1 if a limit is missed.
 #![allow(
     missing_docs,
     clippy::unwrap_used,
@@ -15,14 +15,18 @@ mod support;
 
 use std::process::ExitCode;
 
-use orrery::scenario::{self, Film, Scenario};
+use orrery::scenario::{self, Playback, Scenario};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {
-    let film = Film::new(story(), END_MS).unwrap();
-    let about = format!("{} events, {} frames", film.events().len(), film.len());
-    assert!(film.events().len() >= 100_000, "{about}");
-    let rounds = Rounds::play(&mut { film }, CONTESTANTS);
+    let playback = Playback::new(scenario(), END_MS).unwrap();
+    let about = format!(
+        "{} events, {} frames",
+        playback.events().len(),
+        playback.len()
+    );
+    assert!(playback.events().len() >= 100_000, "{about}");
+    let rounds = Rounds::play(&mut { playback }, CONTESTANTS);
     let ratios = [rounds.at_most(
         0.02,
         "a moment (95 of 100 are quicker) / the whole run",
@@ -32,14 +36,14 @@ fn main() -> ExitCode {
     rounds.report(&about, &ratios)
 }
 
-const CONTESTANTS: &Contestants<Film> = &[
+const CONTESTANTS: &Contestants<Playback> = &[
     ("the whole run", |_| {
-        millis(|| Film::new(story(), END_MS).unwrap())
+        millis(|| Playback::new(scenario(), END_MS).unwrap())
     }),
-    ("a moment, 95th of 100", |film| {
-        let places = (0..100).map(|place| film.len() / 100 * place + place % 7);
+    ("a moment, 95th of 100", |playback| {
+        let places = (0..100).map(|place| playback.len() / 100 * place + place % 7);
         let mut seeks: Vec<f64> = places
-            .map(|frames| millis(|| film.picture(frames)))
+            .map(|frames| millis(|| playback.snapshot(frames)))
             .collect();
         seeks.sort_by(f64::total_cmp);
         seeks[94]
@@ -47,7 +51,7 @@ const CONTESTANTS: &Contestants<Film> = &[
 ];
 
 /// 40 groups of 10 consumers that commit every 5 s, and a broker that restarts.
-fn story() -> Scenario {
+fn scenario() -> Scenario {
     let starts = (0..400).map(|client| {
         format!(
             r#"{{"at":0,"client":"start","id":"c{client}","group":"g{}","autoCommitIntervalMs":5000,"recordsPerSecond":10}},"#,

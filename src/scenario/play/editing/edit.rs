@@ -116,7 +116,7 @@ fn inactive_group_commands(
     let mut commands = Vec::new();
     let mut observed = BTreeSet::new();
     for group in groups {
-        let path = offsets_path(group).ok_or_else(|| ModelError::NoFileName {
+        let path = offsets_path(group).ok_or_else(|| ModelError::InvalidFileName {
             group: group.clone(),
         })?;
         if cluster.file_text(&path).is_none() && observed.insert(group) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::{Edit, Session};
+use super::{Edit, EditHistory};
 use crate::kaas::cluster::{Cluster, offsets_group};
 use crate::kaas::command::Command;
 use crate::kaas::movement::{self, Move};
@@ -12,7 +12,7 @@ use crate::protocol::event::{Event, EventKind};
 
 /// The coordinator changes that one edit caused.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Turnover {
+pub struct MoveCounts {
     /// The number of groups that moved.
     pub moved: u32,
     /// Each broker that gained or lost a group.
@@ -30,7 +30,7 @@ pub struct Balance {
     pub lost: u32,
 }
 
-impl Session {
+impl EditHistory {
     /// The groups at a position, sorted. A group that existed only in a killed broker's memory is
     /// included, because its consumers still exist.
     pub fn groups(&self, steps: u32) -> impl Iterator<Item = &Arc<str>> {
@@ -52,8 +52,8 @@ impl Session {
 
     /// Counts the groups that the last edit moved, in total and per broker.
     #[must_use]
-    pub fn turnover(&self) -> Turnover {
-        let mut turnover = Turnover::default();
+    pub fn turnover(&self) -> MoveCounts {
+        let mut turnover = MoveCounts::default();
         for (_, from, to) in self.changed_coordinator() {
             turnover.moved += 1;
             turnover.add(to, 1, 0);
@@ -144,7 +144,7 @@ impl Session {
     }
 }
 
-impl Turnover {
+impl MoveCounts {
     fn add(&mut self, broker: Option<&str>, gained: u32, lost: u32) {
         let Some(broker) = broker else { return };
         match self.brokers.iter_mut().find(|own| *own.broker == *broker) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Edit, Session};
+use super::{Edit, EditHistory};
 use crate::base::cast::usize_of;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
@@ -16,7 +16,7 @@ use crate::scenario::{Flavor, StepParser, read_json, wire};
 
 /// The edit that sends a step's request. `None` for any other kind of step.
 #[must_use]
-pub fn posted(step: &Step) -> Option<Edit> {
+pub fn request_edit(step: &Step) -> Option<Edit> {
     matches!(step.action, Action::Request(_)).then(|| Edit::Request {
         request: Arc::new(step.clone()),
     })
@@ -26,7 +26,7 @@ pub fn posted(step: &Step) -> Option<Edit> {
 ///
 /// # Errors
 /// Every problem found, each with its JSON path, line and column.
-pub fn request(step: &str, session: &Session) -> Result<Edit, ScenarioError> {
+pub fn request(step: &str, history: &EditHistory) -> Result<Edit, ScenarioError> {
     let step = read_json(step)?;
     let refuse = |path: &Path<'_>, value: &Json, message| {
         Err(ScenarioError::of(path.problem(value, message)))
@@ -42,20 +42,20 @@ pub fn request(step: &str, session: &Session) -> Result<Edit, ScenarioError> {
         return refuse(&Path::Root, &step, message);
     }
     let request = Arc::new(Step {
-        at: session.cluster().now(),
-        action: parser_at_cursor(session).parse(&step)?,
+        at: history.cluster().now(),
+        action: parser_at_cursor(history).parse(&step)?,
         source: step,
     });
     Ok(Edit::Request { request })
 }
 
-fn parser_at_cursor(session: &Session) -> StepParser {
+fn parser_at_cursor(history: &EditHistory) -> StepParser {
     let mut parser = StepParser::for_flavor(Flavor::Kaas);
     // A removed broker can still be addressed.
-    parser.add_brokers(&session.setup().brokers);
-    parser.add_brokers(session.cluster().broker_ids());
-    parser.set_topics(session.cluster().topics());
-    for step in session.steps().iter().take(usize_of(session.cursor())) {
+    parser.add_brokers(&history.setup().brokers);
+    parser.add_brokers(history.cluster().broker_ids());
+    parser.set_topics(history.cluster().topics());
+    for step in history.steps().iter().take(usize_of(history.cursor())) {
         if let Edit::Request { request } = &step.edit
             && let Action::Request(request) = &request.action
         {
@@ -67,7 +67,7 @@ fn parser_at_cursor(session: &Session) -> StepParser {
 
 /// A response with the fields of its API version, and with consumer protocol bytes decoded.
 #[must_use]
-pub fn answer(request: &Request, answer: &handler::Answer) -> Json {
+pub fn answer(request: &Request, answer: &handler::ResponseEnvelope) -> Json {
     wire::response(&answer.response, request.version, true)
 }
 
@@ -103,18 +103,18 @@ mod tests {
     use crate::kaas::command::Setup;
     use crate::scenario::requests;
 
-    fn sent(steps: &[&str]) -> Session {
-        let mut session = Session::new(Setup::default()).unwrap();
+    fn sent(steps: &[&str]) -> EditHistory {
+        let mut history = EditHistory::new(Setup::default()).unwrap();
         for step in steps {
-            let edit = request(step, &session).unwrap();
-            session.push(edit).unwrap();
-            session.push(Edit::Advance { ms: 3000 }).unwrap();
+            let edit = request(step, &history).unwrap();
+            history.push(edit).unwrap();
+            history.push(Edit::Advance { ms: 3000 }).unwrap();
         }
-        session
+        history
     }
 
-    fn refused(step: &str, session: &Session) -> Vec<(String, String)> {
-        let problems = request(step, session).unwrap_err().problems;
+    fn refused(step: &str, history: &EditHistory) -> Vec<(String, String)> {
+        let problems = request(step, history).unwrap_err().problems;
         let told = problems.into_iter();
         told.map(|problem| (problem.path, problem.message.key.id.to_owned()))
             .collect()
@@ -127,14 +127,14 @@ mod tests {
     fn a_step_refers_to_what_was_answered_before() {
         let rejoin = r#"{"as":"r2","request":"JoinGroup","member":"r1"}"#;
         let sync = r#"{"as":"r3","request":"SyncGroup","member":"r2","assignor":"range"}"#;
-        let session = sent(&[JOIN, rejoin, sync]);
-        let group = session.cluster().group("search", None).unwrap();
+        let history = sent(&[JOIN, rejoin, sync]);
+        let group = history.cluster().group("search", None).unwrap();
         assert_eq!((group.state().as_str(), group.generation()), ("Stable", 2));
     }
 
     #[test]
     fn what_is_wrong_with_a_step_stands_at_its_place() {
-        let session = sent(&[JOIN]);
+        let history = sent(&[JOIN]);
         let cases = [
             (
                 r#"{"request":"Heartbeat","member":"r9"}"#,
@@ -172,15 +172,15 @@ mod tests {
         ];
         for (step, path, key) in cases {
             let expected = vec![(path.to_owned(), key.to_owned())];
-            assert_eq!(refused(step, &session), expected, "{step}");
+            assert_eq!(refused(step, &history), expected, "{step}");
         }
     }
 
     #[test]
     fn a_group_may_begin_with_a_dollar() {
-        let session = sent(&[&JOIN.replace("search", "$$price")]);
-        let groups = session.cluster().group_ids();
-        let answers = session.steps().iter().flat_map(|step| step.answers.iter());
+        let history = sent(&[&JOIN.replace("search", "$$price")]);
+        let groups = history.cluster().group_ids();
+        let answers = history.steps().iter().flat_map(|step| step.answers.iter());
         assert_eq!(answers.count(), 1);
         assert!(groups.iter().all(|group| &**group == "$price"));
     }
@@ -188,8 +188,8 @@ mod tests {
     #[test]
     fn requests_name_their_groups() {
         let groups = |step: &str| {
-            let session = sent(&[]);
-            let Edit::Request { request } = request(step, &session).unwrap() else {
+            let history = sent(&[]);
+            let Edit::Request { request } = request(step, &history).unwrap() else {
                 return Vec::new();
             };
             match &request.action {

@@ -9,9 +9,9 @@ use crate::story::lanes::{Band, Lane, Lanes, NOWHERE};
 use crate::story::{Reel, Subject};
 use crate::ui;
 
-/// What [`Tape`] gets.
+/// What [`Timeline`] gets.
 #[derive(Clone, PartialEq, Properties)]
-pub struct TapeProps {
+pub struct TimelineProps {
     /// What the film is called beside another one.
     #[prop_or_default]
     pub name: Option<String>,
@@ -37,7 +37,7 @@ pub struct TapeProps {
 
 /// The tape.
 #[component]
-pub fn Tape(props: &TapeProps) -> Html {
+pub fn Timeline(props: &TimelineProps) -> Html {
     let films = (props.film.clone(), props.other.clone());
     let axis = use_memo(films, |(film, other)| {
         Axis::new(std::iter::once(&**film).chain(other.as_deref()))

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use super::{Edit, Session, posted};
+use super::{Edit, EditHistory, request_edit};
 use crate::base::error::ModelError;
 use crate::kaas::cluster::Cluster;
 use crate::scenario::{Action, Scenario, Touch};
 
-impl Session {
+impl EditHistory {
     /// Applies a range of steps as edits. Touches of one time become one edit, and expectations
     /// are skipped. Returns the number of other steps that have no edit, such as network faults.
     ///
@@ -28,7 +28,7 @@ impl Session {
                 Action::Cluster(command) => Some(Edit::Command {
                     command: command.clone(),
                 }),
-                _ => posted(step),
+                _ => request_edit(step),
             };
             let Some(edit) = edit else {
                 left_out += usize::from(!matches!(

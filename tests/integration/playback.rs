@@ -1,21 +1,22 @@
-//! Films of scenarios: the same story as a run, from any moment and in any version.
+//! Playback: seeking, branching and translating give the same events as a fresh run.
 
 use orrery::protocol::event::{Event, EventKind};
-use orrery::scenario::{self, Film, Picture, Scenario, Stride};
+use orrery::scenario::{self, Playback, Scenario, Stride};
+use orrery::sim::Snapshot;
 use support::{files, parse};
 
 use crate::support;
 
 #[test]
-fn a_film_shows_what_a_run_does() {
+fn a_playback_has_the_events_of_a_run() {
     for folder in FOLDERS {
         for file in files(folder) {
             let scenario = parse(&file);
             let end = scenario.steps.last().unwrap().at;
             let run = scenario::run(&scenario, None);
-            let film = Film::new(scenario, end).unwrap();
-            let played: Vec<_> = film.events().iter().map(ToString::to_string).collect();
-            // Expectations can make a run longer, and films leave quiet heartbeats out.
+            let playback = Playback::new(scenario, end).unwrap();
+            let played: Vec<_> = playback.events().iter().map(ToString::to_string).collect();
+            // Expectations can make a run longer, and playbacks leave successful heartbeats out.
             let shown = |line: &&str| time(line) <= end && !is_quiet(line);
             let run = run.trace();
             let run: Vec<_> = run.lines().filter(shown).collect();
@@ -38,30 +39,34 @@ fn time(line: &str) -> u64 {
 }
 
 #[test]
-fn any_moment_is_as_if_played_up_to_there() {
+fn seeking_equals_running_up_to_that_time() {
     for flavor in ["kaas", "kafka"] {
-        let film = Film::new(crash(flavor), MINUTES).unwrap();
-        assert!(film.len() > 10, "{} frames", film.len());
-        for frame in film.frames().iter().step_by(5) {
-            let frames = film.frames_by(frame.at);
-            let up_to = Film::new(crash(flavor), frame.at).unwrap();
+        let playback = Playback::new(crash(flavor), MINUTES).unwrap();
+        assert!(playback.len() > 10, "{} frames", playback.len());
+        for frame in playback.frames().iter().step_by(5) {
+            let frames = playback.frames_by(frame.at);
+            let up_to = Playback::new(crash(flavor), frame.at).unwrap();
             // Quiet heartbeats after a frame only put off the ends of sessions.
-            let shown = |film: &Film, frames| Picture {
+            let shown = |playback: &Playback, frames| Snapshot {
                 at: frame.at,
                 next: Vec::new(),
-                ..film.picture(frames)
+                ..playback.snapshot(frames)
             };
-            assert_eq!(shown(&film, frames), shown(&up_to, up_to.len()));
-            assert_eq!(film.events()[..film.events_before(frames)], *up_to.events());
+            assert_eq!(shown(&playback, frames), shown(&up_to, up_to.len()));
+            assert_eq!(
+                playback.events()[..playback.events_before(frames)],
+                *up_to.events()
+            );
         }
     }
 }
 
 #[test]
-fn another_version_of_the_story_is_as_if_played_anew() {
-    let film = Film::new(crash("kaas"), MINUTES).unwrap();
-    let told = |drop: Option<usize>, add: Option<&str>| film.scenario().edited(drop, add).unwrap();
-    let last = film.scenario().steps.len() - 1;
+fn a_branch_equals_a_fresh_run() {
+    let playback = Playback::new(crash("kaas"), MINUTES).unwrap();
+    let told =
+        |drop: Option<usize>, add: Option<&str>| playback.scenario().edited(drop, add).unwrap();
+    let last = playback.scenario().steps.len() - 1;
     let versions = [
         told(Some(last), None),
         told(
@@ -72,60 +77,60 @@ fn another_version_of_the_story_is_as_if_played_anew() {
             Some(0),
             Some(r#"{"at": 60000, "cluster": "drain", "broker": "kaas-2"}"#),
         ),
-        film.scenario().clone(),
+        playback.scenario().clone(),
     ];
     for version in versions {
-        let mut retold = film.retold(version.clone()).unwrap();
-        assert!(retold.go_on(MINUTES, u64::MAX).unwrap());
-        let anew = Film::new(version, MINUTES).unwrap();
-        assert_eq!(retold.events(), anew.events());
-        assert_eq!(retold.frames(), anew.frames());
+        let mut branch = playback.branch(version.clone()).unwrap();
+        assert!(branch.advance(MINUTES, u64::MAX).unwrap());
+        let anew = Playback::new(version, MINUTES).unwrap();
+        assert_eq!(branch.events(), anew.events());
+        assert_eq!(branch.frames(), anew.frames());
         assert_eq!(
-            retold.picture(retold.len() / 2),
-            anew.picture(anew.len() / 2)
+            branch.snapshot(branch.len() / 2),
+            anew.snapshot(anew.len() / 2)
         );
-        assert_eq!(retold.bills(u32::MAX), anew.bills(u32::MAX));
+        assert_eq!(branch.impact(u32::MAX), anew.impact(u32::MAX));
     }
 }
 
 #[test]
-fn two_versions_part_where_the_first_thing_differs() {
-    let film = Film::new(crash("kaas"), MINUTES).unwrap();
-    assert_eq!(film.parts_from(&film), None);
-    let last = film.scenario().steps.len() - 1;
+fn the_first_difference_of_two_runs_is_found() {
+    let playback = Playback::new(crash("kaas"), MINUTES).unwrap();
+    assert_eq!(playback.first_difference(&playback), None);
+    let last = playback.scenario().steps.len() - 1;
     let drain = r#"{"at": 60000, "cluster": "drain", "broker": "kaas-1"}"#;
-    let drained = film.scenario().edited(Some(last), Some(drain)).unwrap();
-    let mut drained = film.retold(drained).unwrap();
+    let drained = playback.scenario().edited(Some(last), Some(drain)).unwrap();
+    let mut drained = playback.branch(drained).unwrap();
     // Piece by piece comes to the same.
-    while !drained.go_on(MINUTES, 7).unwrap() {}
-    let parting = film.parts_from(&drained).unwrap();
+    while !drained.advance(MINUTES, 7).unwrap() {}
+    let parting = playback.first_difference(&drained).unwrap();
     let name = |event: Option<&Event>| event.map(|event| (event.at, event.what.name()));
     assert_eq!(name(parting.one), Some((60_000, "BrokerStopped")));
     assert_eq!(name(parting.other), Some((60_000, "BrokerDrains")));
     assert_eq!(
-        film.frames()[parting.frames as usize].step,
+        playback.frames()[parting.frames as usize].step,
         Some(last as u32)
     );
 }
 
 #[test]
 fn strides_go_from_one_thing_of_a_kind_to_the_next_and_back() {
-    let film = Film::new(crash("kafka"), MINUTES).unwrap();
+    let playback = Playback::new(crash("kafka"), MINUTES).unwrap();
     let is_stable =
         |event: &Event| matches!(event.what, EventKind::StateChanged { to: "Stable", .. });
-    let rounds = film
+    let rounds = playback
         .events()
         .iter()
         .filter(|event| is_stable(event))
         .count();
     let mut stops = vec![0];
-    while stops.last() != Some(&film.len()) {
-        stops.push(film.next(stops[stops.len() - 1], Stride::Rebalance));
+    while stops.last() != Some(&playback.len()) {
+        stops.push(playback.next(stops[stops.len() - 1], Stride::Rebalance));
     }
     assert_eq!(stops.len(), rounds + 2, "the start, each round, the end");
-    let mut back = vec![film.len()];
+    let mut back = vec![playback.len()];
     while back.last() != Some(&0) {
-        back.push(film.previous(back[back.len() - 1], Stride::Rebalance));
+        back.push(playback.previous(back[back.len() - 1], Stride::Rebalance));
     }
     back.reverse();
     assert_eq!(back, stops);
@@ -135,12 +140,12 @@ fn strides_go_from_one_thing_of_a_kind_to_the_next_and_back() {
 fn the_same_story_plays_in_the_other_system() {
     let kaas = crash("kaas").edited(None, Some(r#"{"at": 90000, "cluster": "recompute"}"#));
     let kaas = kaas.unwrap();
-    let kafka = scenario::twin(&kaas).unwrap();
+    let kafka = scenario::translate(&kaas).unwrap();
     assert_eq!(kafka.left_out, [5]);
-    let back = scenario::twin(&kafka.scenario).unwrap();
+    let back = scenario::translate(&kafka.scenario).unwrap();
     assert_eq!(back.left_out, [] as [u32; 0]);
-    let steps = |story: &Scenario| {
-        let steps = story.steps.iter().map(|step| step.source.to_text());
+    let steps = |scenario: &Scenario| {
+        let steps = scenario.steps.iter().map(|step| step.source.to_text());
         steps.collect::<Vec<_>>()
     };
     let taken_over = (1..50)
@@ -157,9 +162,9 @@ fn the_same_story_plays_in_the_other_system() {
         ]
     );
     assert_eq!(steps(&back.scenario), steps(&kaas)[..5]);
-    let generations = [&kaas, &kafka.scenario].map(|story| {
-        let film = Film::new(story.clone(), MINUTES).unwrap();
-        let groups = film.picture(film.len()).groups.into_iter();
+    let generations = [&kaas, &kafka.scenario].map(|scenario| {
+        let playback = Playback::new(scenario.clone(), MINUTES).unwrap();
+        let groups = playback.snapshot(playback.len()).groups.into_iter();
         groups
             .map(|group| (group.coordinator.unwrap(), group.generation_id))
             .collect::<Vec<_>>()
@@ -177,18 +182,20 @@ fn the_same_story_plays_in_the_other_system() {
 #[test]
 fn clients_hear_other_things_in_the_other_system() {
     let kaas = crash("kaas");
-    let kafka = scenario::twin(&kaas).unwrap().scenario;
-    let [kaas, kafka] = [kaas, kafka].map(|story| Film::new(story, MINUTES).unwrap());
-    let told = scenario::heard(&kaas, &kafka).into_iter().map(|heard| {
-        let [one, other] = heard.times;
-        let verdict = heard.differs.map_or("same", |verdict| verdict.as_str());
-        let rules: Vec<_> = heard.rules.iter().map(|rule| rule.as_str()).collect();
-        let (request, error) = (heard.request, heard.error);
-        format!(
-            "{request} {error}: {one} {other} {verdict} {}",
-            rules.join(" ")
-        )
-    });
+    let kafka = scenario::translate(&kaas).unwrap().scenario;
+    let [kaas, kafka] = [kaas, kafka].map(|scenario| Playback::new(scenario, MINUTES).unwrap());
+    let told = scenario::response_counts(&kaas, &kafka)
+        .into_iter()
+        .map(|heard| {
+            let [one, other] = heard.times;
+            let verdict = heard.differs.map_or("same", |verdict| verdict.as_str());
+            let rules: Vec<_> = heard.rules.iter().map(|rule| rule.as_str()).collect();
+            let (request, error) = (heard.request, heard.error);
+            format!(
+                "{request} {error}: {one} {other} {verdict} {}",
+                rules.join(" ")
+            )
+        });
     assert_eq!(
         told.collect::<Vec<_>>(),
         [
@@ -210,9 +217,9 @@ fn a_step_that_is_impossible_is_told_and_the_story_goes_on() {
         {"as":"j","request":"JoinGroup","body":{"groupId":"g"}},
         {"request":"Heartbeat","body":{"groupId":"g","memberId":"$j.memberId"}},
         {"at":10,"cluster":"kill","broker":"kaas-0"}]}"#;
-    let film = Film::new(scenario::parse(text).unwrap(), 10).unwrap();
-    let told: Vec<_> = film
-        .impossible()
+    let playback = Playback::new(scenario::parse(text).unwrap(), 10).unwrap();
+    let told: Vec<_> = playback
+        .rejected_steps()
         .iter()
         .map(|(step, why)| (*step, why.text()))
         .collect();
@@ -223,14 +230,14 @@ fn a_step_that_is_impossible_is_told_and_the_story_goes_on() {
             "$j.memberId has no value: that request was not answered".to_owned()
         )]
     );
-    assert_eq!(film.frames().last().unwrap().step, Some(2));
+    assert_eq!(playback.frames().last().unwrap().step, Some(2));
 }
 
 #[test]
 fn a_broker_that_had_handed_over_already_hands_over_nothing_when_it_dies() {
     let drained = r#"{"at": 3000, "cluster": "drain", "broker": "kaas-1"}"#;
     let kaas = crash("kaas").edited(None, Some(drained)).unwrap();
-    let kafka = scenario::twin(&kaas).unwrap().scenario;
+    let kafka = scenario::translate(&kaas).unwrap().scenario;
     let steps = kafka.steps.iter().map(|step| step.source.to_text());
     let handed: Vec<String> = steps.filter(|step| step.contains("leader")).collect();
     assert_eq!(handed.len(), 1, "{handed:?}");
@@ -272,7 +279,7 @@ const FOLDERS: &[&str] = &[
 #[test]
 fn a_topic_that_does_not_exist_needs_no_reader() {
     for flavor in ["kaas", "kafka"] {
-        let story = format!(
+        let scenario = format!(
             r#"{{"scenario": 1, "name": "s", "title": "s", "flavor": "{flavor}", "topics": {{"t": 2, "u": 1}}, "steps": [
                 {{"client": "start", "id": "c", "group": "g"}},
                 {{"client": "start", "id": "d", "group": "h", "topics": ["u"]}},
@@ -281,8 +288,8 @@ fn a_topic_that_does_not_exist_needs_no_reader() {
                 {{"at": 600000, "cluster": "createTopic", "topic": "t", "partitions": 2}},
                 {{"at": 605000, "client": "crash", "id": "d"}}]}}"#
         );
-        let film = Film::new(scenario::parse(&story).unwrap(), 610_000).unwrap();
-        let bills = film.bills(u32::MAX);
+        let playback = Playback::new(scenario::parse(&scenario).unwrap(), 610_000).unwrap();
+        let bills = playback.impact(u32::MAX);
         let unread = |group: &str| {
             let readings = bills.get(group).unwrap().partitions.iter();
             let readings = readings.map(|(at, reading)| (&*at.topic, reading.unread_ms));

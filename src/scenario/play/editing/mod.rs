@@ -12,8 +12,8 @@ use std::sync::Arc;
 
 pub(crate) use edit::refresh;
 pub use edit::{Edit, health_commands};
-pub use moves::{Balance, Turnover};
-pub use request::{answer, posted, request};
+pub use moves::{Balance, MoveCounts};
+pub use request::{answer, request, request_edit};
 
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
@@ -21,7 +21,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::{Command, Setup};
 use crate::protocol::event::Event;
-use crate::protocol::handler::Answer;
+use crate::protocol::handler::ResponseEnvelope;
 use crate::protocol::rules::Rules;
 use crate::sim::{self, History, Replay, Simulation};
 
@@ -35,7 +35,7 @@ const EDIT_COST: u64 = 200;
 /// An edit is one undo step, however many commands it expands to. A position is a number of edits
 /// from the start.
 #[derive(Clone, Debug)]
-pub struct Session {
+pub struct EditHistory {
     setup: Setup,
     start: Arc<Cluster>,
     history: History<Step>,
@@ -53,7 +53,7 @@ pub struct Step {
     /// The events that it caused.
     pub events: Arc<[Event]>,
     /// The responses sent during this edit, including those to earlier requests.
-    pub answers: Arc<[Answer]>,
+    pub answers: Arc<[ResponseEnvelope]>,
     /// The id of the request that it sent, unless the network dropped it.
     pub request: Option<u64>,
     after: Arc<Cluster>,
@@ -75,7 +75,7 @@ impl Replay for Step {
     }
 }
 
-impl Session {
+impl EditHistory {
     /// Starts a cluster.
     ///
     /// # Errors
@@ -188,16 +188,16 @@ impl Session {
     ///
     /// # Errors
     /// The simulation rejects an edit under these rules.
-    pub fn under(&self, rules: Rules) -> Result<Self, ModelError> {
-        let mut session = Self::new(Setup {
+    pub fn with_rules(&self, rules: Rules) -> Result<Self, ModelError> {
+        let mut history = Self::new(Setup {
             rules,
             ..self.setup.clone()
         })?;
         for step in self.steps() {
-            session.push(step.edit.clone())?;
+            history.push(step.edit.clone())?;
         }
-        session.seek(self.cursor());
-        Ok(session)
+        history.seek(self.cursor());
+        Ok(history)
     }
 
     /// The cluster at a position, which may be after the cursor.

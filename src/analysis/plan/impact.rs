@@ -10,26 +10,26 @@ use serde::Serialize;
 /// The simulated impact of one coordinator failover on a group of two consumers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FailoverEstimate {
-    /// Error responses by Kafka error name, summed over all [`PLAYS`] runs.
+    /// Error responses by Kafka error name, summed over all [`SIMULATION_RUNS`] runs.
     pub refusals: &'static [(&'static str, u64)],
     /// How long each partition is unconsumed, in ms. The same in every run.
     pub unread_ms: u64,
 }
 
 /// The old coordinator crashed, or restarted and lost the group.
-pub const DIED: FailoverEstimate = FailoverEstimate {
+pub const CRASH_FAILOVER: FailoverEstimate = FailoverEstimate {
     refusals: &[("DISCONNECTED", 128), ("UNKNOWN_MEMBER_ID", 48)],
     unread_ms: 3_000,
 };
 
 /// The old coordinator is still running and answers NOT_COORDINATOR.
-pub const LEFT: FailoverEstimate = FailoverEstimate {
+pub const GRACEFUL_FAILOVER: FailoverEstimate = FailoverEstimate {
     refusals: &[("NOT_COORDINATOR", 48), ("UNKNOWN_MEMBER_ID", 48)],
     unread_ms: 3_000,
 };
 
 /// Simulation runs per failover type, each with a different start time.
-pub const PLAYS: u64 = 24;
+pub const SIMULATION_RUNS: u64 = 24;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -38,14 +38,14 @@ pub struct Impact {
     /// Active groups that rejoin at a new coordinator.
     pub rebalances: u32,
     /// Error responses, by error.
-    pub refusals: Vec<Refused>,
+    pub refusals: Vec<ErrorCount>,
     /// Partition-seconds unconsumed.
     pub unowned_seconds: u64,
 }
 
 /// The number of responses with one error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Refused {
+pub struct ErrorCount {
     /// The Kafka error name, or `DISCONNECTED` for a lost connection.
     pub error: &'static str,
     /// Number of responses.
@@ -75,16 +75,19 @@ impl GroupCount {
 
 impl Rejoins {
     pub(super) fn bill(&self) -> Impact {
-        let failovers = [(&DIED, self.died), (&LEFT, self.left)];
+        let failovers = [
+            (&CRASH_FAILOVER, self.died),
+            (&GRACEFUL_FAILOVER, self.left),
+        ];
         let mut errors: IndexMap<&str, u64> = IndexMap::new();
         for (estimate, size) in failovers {
             for (error, times) in estimate.refusals {
                 *errors.entry(error).or_default() += times * u64::from(size.groups);
             }
         }
-        let refusals = errors.into_iter().map(|(error, times)| Refused {
+        let refusals = errors.into_iter().map(|(error, times)| ErrorCount {
             error,
-            count: (times + PLAYS / 2) / PLAYS,
+            count: (times + SIMULATION_RUNS / 2) / SIMULATION_RUNS,
         });
         let unread_ms = failovers.map(|(estimate, size)| estimate.unread_ms * size.partitions);
         Impact {
