@@ -18,7 +18,7 @@ const files = ["explored", "clients"].flatMap((kind) => readdirSync(join(folder,
 const scenarios = files.filter((file) => file.endsWith(".json")).map((file) => ({ file, ...JSON.parse(readFileSync(file, "utf8")) }));
 const last = [];
 try {
-  const page = await open({ after: (run) => last.push(run) }, { url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
+  const page = await open({ after: (run) => last.push(run) }, { waitForRenders: false, url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
   await ready(page);
   const session = await page.context().newCDPSession(page);
   const bytes = [];

@@ -48,7 +48,7 @@ try {
 async function all(standing) {
   const pages = {};
   for (const groups of GROUPS) pages[groups] = await stage(groups);
-  const empty = await open(t, { url: "about:blank", context: { viewport: { width: 1280, height: 800 } } });
+  const empty = await open(t, { waitForRenders: false, url: "about:blank", context: { viewport: { width: 1280, height: 800 } } });
   const running = await run();
   const rounds = [];
   for (let round = 0; round < ROUNDS; round += 1) {
@@ -87,7 +87,7 @@ async function all(standing) {
  * among them: for 5,000 files it stands still for seconds, on an empty page too.
  */
 async function load(name, path) {
-  const page = await open(t, { url: singleFile });
+  const page = await open(t, { waitForRenders: false, url: singleFile });
   page.setDefaultTimeout(PATIENCE_MS);
   await ready(page);
   await page.evaluate(() => {
@@ -110,7 +110,7 @@ async function load(name, path) {
 
 /** A page with so many groups on the stage. */
 async function stage(groups) {
-  const page = await open(t, { url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
+  const page = await open(t, { waitForRenders: false, url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
   page.setDefaultTimeout(PATIENCE_MS);
   await ready(page);
   await page.locator("#volume").setInputFiles(volume(groups));
@@ -121,7 +121,7 @@ async function stage(groups) {
 
 /** A page on which nine brokers start again one after the other, and all their consumers notice. */
 async function run() {
-  const page = await open(t, { url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
+  const page = await open(t, { waitForRenders: false, url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
   page.setDefaultTimeout(PATIENCE_MS);
   await ready(page);
   const file = join(folder, "rolling-restart.json");
@@ -189,7 +189,7 @@ async function frames(page) {
 
 /** Bytes in use after some visits of a volume, and after many. */
 async function heaps() {
-  const page = await open(t, { url: singleFile });
+  const page = await open(t, { waitForRenders: false, url: singleFile });
   await ready(page);
   const session = await page.context().newCDPSession(page);
   const path = volume(GROUPS[0]);

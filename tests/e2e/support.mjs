@@ -115,7 +115,7 @@ export async function serve(t, folder = fileURLToPath(new URL("dist/web", root))
   return `http://127.0.0.1:${server.address().port}`;
 }
 
-function executable() {
+export function executable() {
   const { CHROME, PATH = "" } = process.env;
   const onPath = (name) => PATH.split(delimiter).map((folder) => join(folder, name));
   const candidates = CHROME ? [CHROME, ...onPath(CHROME)] : BROWSERS.flatMap(onPath);
@@ -143,7 +143,7 @@ const DISABLED_FEATURES = [
   "PaintHolding",
   "PreconnectToSearch",
 ];
-const FLAGS = [
+export const FLAGS = [
   `--disable-features=${DISABLED_FEATURES.join(",")}`,
   "--disable-gpu",
   "--disable-quic",
