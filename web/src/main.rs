@@ -1,55 +1,26 @@
-//! The page: a Yew app over the core's session. Everything it shows is computed in this browser.
+//! The page: a Yew app over the core. Everything it shows is computed in this browser.
 //!
 //! `cargo +nightly fuzz run --fuzz-dir web orrery-web fuzz/corpus/permalink` looks for links that break it.
 #![cfg_attr(fuzzing, no_main)]
 
-mod archive;
-mod browser;
-mod claims;
-mod comparison;
-mod components;
-mod demo;
-mod density;
-mod due;
-mod events;
-mod examples;
-mod keep;
-mod lessons;
-mod link;
-mod matching;
-mod messages;
-mod model;
-mod names;
-mod news;
-mod open;
-mod paint;
-mod plan;
-mod player;
-mod plot;
-mod reading;
-mod requests;
-mod same;
-mod scene;
-mod sentences;
-mod share;
-mod state;
-mod story;
-mod text;
-mod timeline;
-mod ui;
-mod view_state;
+mod app;
+mod platform;
+mod views;
+mod widgets;
 
 use std::rc::Rc;
 
 use yew::Reducible as _;
 
-use self::components::app::{App, Start};
-use self::model::Model;
-use self::same::Same;
-use self::state::{Action, State, View};
+use crate::app::model::Model;
+use crate::app::shell::app::{App, Start};
+use crate::app::state::{Action, State, View};
+use crate::app::{keep, open};
+use crate::platform::browser;
+use crate::widgets::same::Same;
 
 #[cfg(fuzzing)]
-libfuzzer_sys::fuzz_target!(|text: &str| link::holds(text));
+libfuzzer_sys::fuzz_target!(|text: &str| app::link::holds(text));
 
 fn main() {
     console_error_panic_hook::set_once();

@@ -1,0 +1,4 @@
+//! The Lessons view.
+
+pub mod lessons;
+pub mod model;

@@ -1,0 +1,3 @@
+//! View data of the lessons.
+
+pub mod lessons;

@@ -1,0 +1,7 @@
+//! The views, grouped by task. Each `model` module holds view data and uses no DOM.
+
+pub mod cluster;
+pub mod diagnose;
+pub mod learn;
+pub mod plan;
+pub mod verify;

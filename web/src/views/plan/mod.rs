@@ -1,0 +1,4 @@
+//! The Compare view: differences and rollout plans.
+
+pub mod compare;
+pub mod model;

@@ -1,0 +1,4 @@
+//! View data of the Compare view.
+
+pub mod comparison;
+pub mod plan;

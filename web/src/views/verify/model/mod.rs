@@ -1,0 +1,3 @@
+//! View data of the claims.
+
+pub mod claims;
