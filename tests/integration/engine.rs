@@ -204,3 +204,18 @@ fn a_scenario_opened_for_editing_has_the_events_of_its_run() {
     }
     assert!(compared > 50, "{compared}");
 }
+
+#[test]
+fn a_shorter_interval_after_a_restart_does_not_turn_back_time() {
+    let text = r#"{"scenario":1,"name":"s","title":"s","flavor":"kaas","clock":"auto","steps":[
+        {"at":5950,"cluster":"kill","broker":"kaas-1"},
+        {"at":5950,"cluster":"restart","broker":"kaas-0","config":{"aliveCheckMs":100}},
+        {"at":7000,"cluster":"recompute"}]}"#;
+    let report = scenario::run(&scenario::parse(text).unwrap(), None);
+    assert_eq!(report.outcome(), Outcome::Passed);
+    assert!(
+        report.events.is_sorted_by_key(|event| event.at),
+        "{}",
+        report.trace()
+    );
+}

@@ -55,14 +55,12 @@ impl Cluster {
     }
 
     pub(crate) fn next_periodic_time(&self) -> Option<Millis> {
-        let due = self
-            .intervals()
-            .filter_map(|interval| match self.last_periodic_time {
-                None => Some(0),
-                // A deadline that overflows never arrives.
-                Some(done) => (done / interval).checked_add(1)?.checked_mul(interval),
-            });
-        due.min()
+        let after_last = self.last_periodic_time.map_or(0, |time| time + 1);
+        // A restart can shorten an interval. Its multiples before the restart are not due.
+        let earliest = after_last.max(self.now);
+        self.intervals()
+            .filter_map(|interval| earliest.checked_next_multiple_of(interval))
+            .min()
     }
 
     /// Returns the intervals in ms of the enabled tasks. Clock `manual` enables none.
