@@ -180,7 +180,8 @@ fn the_recorder_uses_the_seed_of_the_file() {
 fn a_scenario_opened_for_editing_has_the_events_of_its_run() {
     let mut compared = 0;
     for file in scenario_files() {
-        let mut scenario = parse(&file);
+        let text = parse(&file).to_text().replacen('{', r#"{"seed":7,"#, 1);
+        let mut scenario = scenario::parse(&text).unwrap();
         let has_clients = scenario
             .steps
             .iter()

@@ -119,6 +119,7 @@ impl HeadSyntax {
             setup.config = setup.config.with(key, *value);
         }
         let seed = self.seed.map(|seed| seed.0);
+        setup.seed = seed.unwrap_or_default();
         Head {
             name: self.name.0,
             title: self.title.0,
