@@ -22,7 +22,7 @@ pub const CLIENTS_MAX: u64 = 5_000;
 /// Maximum number of `__consumer_offsets` partitions. Kafka's default is 50.
 pub const OFFSETS_PARTITIONS_MAX: u32 = 10_000;
 
-/// Maximum number of distinct timer deadlines between two steps.
+/// Maximum number of deadlines in one advance of time or, with simulated clients, in a whole run.
 pub const INSTANTS_MAX: u64 = 5_000_000;
 
 /// Maximum number of events in a run.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::network::Network;
 use super::{Command, Setup, Snapshot, System};
 use crate::base::error::ModelError;
-use crate::base::limits::{INSTANTS_MAX, TIME_MAX, within};
+use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact};
 use crate::protocol::Cluster;
@@ -242,14 +242,15 @@ impl Simulation {
     }
 
     fn control_client(&mut self, id: &str, command: &client::Command) -> Result<(), ModelError> {
-        let starts = matches!(
-            command,
-            client::Command::Start(_) | client::Command::StartAll(..)
-        );
-        if !starts && self.clients.get(id).is_none() {
-            return Err(ModelError::UnknownClient {
-                client: id.to_owned(),
-            });
+        match command {
+            client::Command::Start(_) => {}
+            client::Command::StartAll(_, count) => within("clients", (*count).into(), CLIENTS_MAX)?,
+            _ if self.clients.get(id).is_some() => {}
+            _ => {
+                return Err(ModelError::UnknownClient {
+                    client: id.to_owned(),
+                });
+            }
         }
         self.clients.apply(id, command, &metadata(&self.system));
         Ok(())

@@ -27,12 +27,19 @@ fn client_command(id: &str, command: client::Command) -> Command {
 }
 
 fn start_consumer(id: &str) -> Command {
+    client_command(id, client::Command::Start(consumer_settings()))
+}
+
+fn consumer_settings() -> client::Settings {
     let text = r#"{"scenario":1,"name":"s","title":"s","flavor":"kafka","steps":[{"client":"start","id":"c","group":"g"}]}"#;
     let Action::Client { command, .. } = scenario::parse(text).unwrap().steps.remove(0).action
     else {
         panic!("the step starts a client");
     };
-    client_command(id, *command)
+    let client::Command::Start(settings) = *command else {
+        panic!("the step starts one client");
+    };
+    settings
 }
 
 fn scenario_files() -> impl Iterator<Item = PathBuf> {
@@ -219,4 +226,18 @@ fn a_shorter_interval_after_a_restart_does_not_turn_back_time() {
         "{}",
         report.trace()
     );
+}
+
+#[test]
+fn starting_more_clients_than_the_limit_is_refused() {
+    let start = client_command(
+        "c",
+        client::Command::StartAll(consumer_settings(), u32::MAX),
+    );
+    for mut simulation in both_systems() {
+        assert!(matches!(
+            simulation.apply(&start),
+            Err(ModelError::TooMany { limit: 5_000, .. })
+        ));
+    }
 }
