@@ -71,8 +71,8 @@ pub enum ModelError {
         /// The invalid value.
         text: String,
     },
-    /// A request refers to a value from a response that has not been received.
-    UnresolvedReference {
+    /// A request step cannot be built: a reference has no usable value, or the assignor fails.
+    InvalidRequestStep {
         /// What is missing.
         reason: Message,
     },
@@ -133,7 +133,7 @@ impl ModelError {
             Self::BadTime { text } => {
                 Message::new(keys::ERROR_BAD_TIME).with("text", text.as_str())
             }
-            Self::UnresolvedReference { reason } => reason.clone(),
+            Self::InvalidRequestStep { reason } => reason.clone(),
             Self::UnsupportedCommand { system } => {
                 Message::new(keys::ERROR_UNSUPPORTED_COMMAND).with("system", *system)
             }

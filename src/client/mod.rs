@@ -68,7 +68,7 @@ pub enum Command {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
     /// The effect on a matching message.
-    pub harm: NetworkFault,
+    pub kind: NetworkFault,
     /// The number of messages to affect, or `None` for all until the fault is healed.
     pub times: Option<u32>,
     /// The affected traffic.
@@ -437,7 +437,7 @@ impl Clients {
             if fault.times == Some(0) || !fault.between.matches(header) {
                 continue;
             }
-            match fault.harm {
+            match fault.kind {
                 NetworkFault::Cut => return NetworkOutcome::Lost,
                 NetworkFault::Lost(which) if which == direction => {
                     fault.count_hit();

@@ -63,7 +63,7 @@ pub struct Request {
     pub body: Json,
     /// For a leader's SyncGroup: the assignor to run, and the JoinGroup whose response lists the
     /// members.
-    pub leads: Option<(Assignor, String)>,
+    pub leader_assignor: Option<(Assignor, String)>,
     /// The inline `response` or `pending`.
     pub expected: Option<Answer>,
     /// The message that the network drops.
@@ -113,7 +113,7 @@ pub enum ExpectedResponse {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Expectation {
     /// The query that yields the value.
-    pub look: StateQuery,
+    pub query: StateQuery,
     /// The pattern.
     pub pattern: Json,
     /// When it must match.
@@ -184,7 +184,7 @@ pub enum StateQuery {
     /// A value over time.
     Timeline {
         /// The value.
-        follow: TimelineQuery,
+        timeline: TimelineQuery,
         /// Virtual ms at which the timeline begins.
         from: Millis,
         /// Yield the number of changes instead of the values.

@@ -26,7 +26,7 @@ impl Scenario {
             && joined.broker == left.broker
             // With an expectation or a fault, they are ordinary requests.
             && [join, leave].into_iter().all(|step| {
-                NO_TOUCH.iter().all(|field| member(&step.source, field).is_none())
+                EXPLICIT_REQUEST_FIELDS.iter().all(|field| member(&step.source, field).is_none())
             });
         let group = text_of(&joined.body, "groupId").filter(|group| !is_reference(group))?;
         let touch = text_of(&joined.body, "memberId").filter(|id| id.starts_with(TOUCH))?;
@@ -75,7 +75,7 @@ fn leaving_member<'l>(joined: &'l Request, left: &'l Request) -> Option<&'l str>
 
 /// Member ids of touches start with this.
 pub const TOUCH: &str = "touch-";
-const NO_TOUCH: &[&str] = &[
+const EXPLICIT_REQUEST_FIELDS: &[&str] = &[
     "response",
     "pending",
     "lose",

@@ -209,7 +209,7 @@ impl Step {
                 client_id: "client".to_owned(),
                 broker: broker.to_owned(),
                 body,
-                leads: None,
+                leader_assignor: None,
                 expected: None,
                 lose: None,
                 request_delay_ms: 0,

@@ -117,18 +117,18 @@ impl Network {
     }
 
     /// Records a response. Returns whether it belongs to a scripted request.
-    pub(super) fn record_response(&mut self, answer: &ResponseEnvelope) -> bool {
+    pub(super) fn record_response(&mut self, envelope: &ResponseEnvelope) -> bool {
         let sent = self
-            .position(answer.request)
+            .position(envelope.request)
             .and_then(|(chunk, index)| Arc::make_mut(self.log.get_mut(chunk)?).get_mut(index));
         let Some(sent) = sent else {
             return false;
         };
-        sent.error = Some(answer.response.error());
+        sent.error = Some(envelope.response.error());
         if let Some(name) = &sent.name
             && let Some(exchange) = Arc::make_mut(&mut self.exchanges).get_mut(name)
         {
-            Arc::make_mut(exchange).response = Some((answer.at, answer.response.clone()));
+            Arc::make_mut(exchange).response = Some((envelope.at, envelope.response.clone()));
         }
         sent.is_scripted
     }

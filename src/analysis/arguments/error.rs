@@ -62,7 +62,7 @@ impl From<Message> for ArgumentError {
 impl From<RunError> for ArgumentError {
     fn from(error: RunError) -> Self {
         match error {
-            RunError::Form(error) => error.into(),
+            RunError::Format(error) => error.into(),
             RunError::Model(error) => error.into(),
         }
     }

@@ -94,7 +94,7 @@ impl Action {
             Self::Heal(between) => Command::Heal(between.clone()),
             Self::Request(request) => {
                 let request = scripted_request(request, simulation)
-                    .map_err(|reason| ModelError::UnresolvedReference { reason })?;
+                    .map_err(|reason| ModelError::InvalidRequestStep { reason })?;
                 Command::Request(Box::new(request))
             }
             Self::Expect(_) | Self::Answer(_) => return Ok(None),
@@ -111,7 +111,9 @@ fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedR
     let mut request = wire::request(&step.rpc, step.version, &body).ok_or_else(|| {
         Message::new(keys::REQUEST_COMMAND_LATER).with("command", step.rpc.as_str())
     })?;
-    if let (api::Request::SyncGroup(sync), Some((assignor, join))) = (&mut request, &step.leads) {
+    if let (api::Request::SyncGroup(sync), Some((assignor, join))) =
+        (&mut request, &step.leader_assignor)
+    {
         sync.assignments = leader_assignments(*assignor, join, simulation)?;
     }
     Ok(ScriptedRequest {

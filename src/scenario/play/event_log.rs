@@ -31,10 +31,10 @@ impl EventLog {
         let mut log = Self::default();
         for step in &scenario.steps {
             if let Action::Expect(expectation) = &step.action
-                && let StateQuery::Timeline { follow, .. } = &expectation.look
-                && log.timelines.iter().all(|(known, _)| known != follow)
+                && let StateQuery::Timeline { timeline, .. } = &expectation.query
+                && log.timelines.iter().all(|(known, _)| known != timeline)
             {
-                log.timelines.push((follow.clone(), Vec::new()));
+                log.timelines.push((timeline.clone(), Vec::new()));
             }
         }
         log.sample(system, &Clients::default());
@@ -63,12 +63,12 @@ impl EventLog {
     fn sample(&mut self, system: &System, clients: &Clients) {
         let now = system.cluster().now();
         let before = std::mem::replace(&mut self.revision, clients.revision());
-        for (follow, values) in &mut self.timelines {
-            let is_known = matches!(follow, TimelineQuery::Readers { .. }) && !values.is_empty();
+        for (timeline, values) in &mut self.timelines {
+            let is_known = matches!(timeline, TimelineQuery::Readers { .. }) && !values.is_empty();
             if is_known && before == self.revision {
                 continue;
             }
-            let value = follow.value(system, clients);
+            let value = timeline.value(system, clients);
             if values.last().is_some_and(|(at, _)| *at == now) {
                 values.pop();
             }
@@ -83,11 +83,11 @@ impl EventLog {
         let now = simulation.now();
         match query {
             StateQuery::Timeline {
-                follow,
+                timeline,
                 from,
                 changes,
             } => {
-                let values = self.values(follow, *from);
+                let values = self.values(timeline, *from);
                 Observed::One(if *changes {
                     number(values.len().saturating_sub(1))
                 } else {
@@ -125,8 +125,8 @@ impl EventLog {
     }
 
     /// The value at `from`, and each change since.
-    fn values(&self, follow: &TimelineQuery, from: Millis) -> Vec<(Millis, Json)> {
-        let own = self.timelines.iter().find(|(known, _)| known == follow);
+    fn values(&self, timeline: &TimelineQuery, from: Millis) -> Vec<(Millis, Json)> {
+        let own = self.timelines.iter().find(|(known, _)| known == timeline);
         let values = own.map(|(_, values)| values.as_slice()).unwrap_or_default();
         let (before, after): (Vec<_>, Vec<_>) =
             values.iter().cloned().partition(|(at, _)| *at <= from);

@@ -29,7 +29,7 @@ pub struct Interpreter {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunError {
     /// The text breaks a rule of the format.
-    Form(ScenarioError),
+    Format(ScenarioError),
     /// The simulation rejects it.
     Model(ModelError),
 }
@@ -57,7 +57,7 @@ impl Interpreter {
         action
             .apply(&mut self.simulation, None)
             .map_err(|error| match error {
-                ModelError::UnresolvedReference { reason } => invalid(&Path::Root, &source, reason),
+                ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
                 error => error.into(),
             })?;
         if let Action::Request(request) = &action {
@@ -117,12 +117,12 @@ impl Interpreter {
         .to_text()
     }
 
-    fn response_json(&self, answer: &ResponseEnvelope) -> Json {
-        let sent = self.simulation.network().request(answer.request);
+    fn response_json(&self, envelope: &ResponseEnvelope) -> Json {
+        let sent = self.simulation.network().request(envelope.request);
         let name = sent.and_then(|sent| sent.name.as_deref());
         let version = sent.map_or(u64::MAX, |sent| sent.version.unsigned_abs().into());
-        let response = wire::response(&answer.response, version, false);
-        let inputs = answer.inputs.0.iter().map(|(name, value)| {
+        let response = wire::response(&envelope.response, version, false);
+        let inputs = envelope.inputs.0.iter().map(|(name, value)| {
             let value = match value {
                 Arg::Text(text) => string(&**text),
                 Arg::Count(count) => number(count),
@@ -133,15 +133,15 @@ impl Interpreter {
         object([
             (
                 "request",
-                name.map_or_else(|| string(answer.request.to_string()), string),
+                name.map_or_else(|| string(envelope.request.to_string()), string),
             ),
-            ("at", number(answer.at)),
+            ("at", number(envelope.at)),
             ("response", for_javascript(&response)),
-            ("rule", string(answer.rule.id)),
-            ("source", string(answer.rule.source)),
+            ("rule", string(envelope.rule.id)),
+            ("source", string(envelope.rule.source)),
             (
                 "verdict",
-                string_or_null(answer.rule.verdict.map(Verdict::as_str)),
+                string_or_null(envelope.rule.verdict.map(Verdict::as_str)),
             ),
             ("inputs", object(inputs)),
         ])
@@ -175,8 +175,8 @@ fn kafka_state(cluster: &kafka::Cluster) -> Json {
     });
     let groups = cluster.group_ids().into_iter().map(|id| {
         let coordinator = cluster.leader(&id);
-        let own = cluster.group(&id, None).map(|group| group_json(&group));
-        let place = [
+        let state = cluster.group(&id, None).map(|group| group_json(&group));
+        let location = [
             ("id".to_owned(), string(&*id)),
             (
                 "coordinator".to_owned(),
@@ -184,11 +184,11 @@ fn kafka_state(cluster: &kafka::Cluster) -> Json {
             ),
             ("partition".to_owned(), number(cluster.partition(&id))),
         ];
-        let own = own.as_ref().map(members).unwrap_or_default().iter();
+        let state = state.as_ref().map(members).unwrap_or_default().iter();
         object(
-            place
+            location
                 .into_iter()
-                .chain(own.map(|field| (field.key.clone(), field.value.clone()))),
+                .chain(state.map(|field| (field.key.clone(), field.value.clone()))),
         )
     });
     let next = cluster.deadlines().map(|due| {
@@ -214,7 +214,7 @@ fn invalid(path: &Path<'_>, value: &Json, message: Message) -> RunError {
 
 impl From<ScenarioError> for RunError {
     fn from(error: ScenarioError) -> Self {
-        Self::Form(error)
+        Self::Format(error)
     }
 }
 

@@ -33,7 +33,7 @@ impl Mismatch {
 
 pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mismatch> {
     let (pattern, actual) = (
-        &with_exact_maps(&expectation.look, &expectation.pattern),
+        &with_exact_maps(&expectation.query, &expectation.pattern),
         observed.value(),
     );
     let is_split = matches!(observed, Observed::Split(_));
@@ -44,12 +44,12 @@ pub(super) fn check(observed: &Observed, expectation: &Expectation) -> Option<Mi
             got: actual.clone(),
         }]
     };
-    let differences = match (&expectation.look, expectation.moment) {
+    let differences = match (&expectation.query, expectation.moment) {
         (StateQuery::Log { .. }, _) => log_differences(pattern, actual),
         // While brokers disagree there is no value that could match.
         (_, Moment::Never(_)) if is_split => Vec::new(),
         (_, Moment::Never(_))
-            if differences(pattern, actual, is_exact(&expectation.look)).is_empty() =>
+            if differences(pattern, actual, is_exact(&expectation.query)).is_empty() =>
         {
             whole(object([("$not", pattern.clone())]))
         }

@@ -116,7 +116,7 @@ impl StateQuery {
                 event.what,
                 EventKind::AssignmentApplied { .. } | EventKind::Recomputed { .. }
             ),
-            Self::Timeline { follow, .. } => match follow {
+            Self::Timeline { timeline, .. } => match timeline {
                 TimelineQuery::Coordinator { of, .. }
                 | TimelineQuery::Claimants { of }
                 | TimelineQuery::State { of, .. } => event.group.as_deref() == Some(of),

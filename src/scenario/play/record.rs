@@ -39,10 +39,10 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
 
 /// Reports duplicate keys, because rewriting the file would lose one of their values.
 fn find_duplicate_keys(json: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {
-    let mut observed = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     for given in members(json) {
         let path = path.key(&given.key);
-        if !observed.insert(given.key.as_str()) {
+        if !seen.insert(given.key.as_str()) {
             let message = Message::new(keys::JSON_FIELD_TWICE);
             out.push(path.problem_at(given.at, message.with("field", given.key.as_str())));
         }

@@ -230,7 +230,7 @@ impl Recorder<'_> {
         expectation: &Expectation,
         simulation: &Simulation,
     ) -> Option<Json> {
-        let observed = self.log.evaluate(&expectation.look, simulation);
+        let observed = self.log.evaluate(&expectation.query, simulation);
         let (Observed::One(value), Moment::Now | Moment::Always(_)) =
             (observed, expectation.moment)
         else {
@@ -347,17 +347,16 @@ fn received<'s>(name: &str, simulation: &'s Simulation) -> Option<&'s Json> {
     exchange.received(simulation.now()).and(exchange.json())
 }
 
-/// Whether a text ends as the member ids that brokers make do: a dash and a UUID in Kafka, a dash and
-/// 16 hexadecimal digits in kaas.
+/// Whether the text ends like a generated member id: a UUID in Kafka, 16 hex digits in kaas.
 fn is_generated(text: &str) -> bool {
     [UUID, COUNTER].iter().any(|form| {
         let start = text.len().checked_sub(form.len());
         let end = start.and_then(|start| text.get(start..));
         end.is_some_and(|end| {
-            let mut signs = end.bytes().zip(form.bytes());
-            signs.all(|(sign, form)| match form {
-                b'-' => sign == b'-',
-                _ => sign.is_ascii_hexdigit(),
+            let mut bytes = end.bytes().zip(form.bytes());
+            bytes.all(|(byte, form)| match form {
+                b'-' => byte == b'-',
+                _ => byte.is_ascii_hexdigit(),
             })
         })
     })

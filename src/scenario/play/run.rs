@@ -153,10 +153,10 @@ impl<'s> Assertions<'s> {
         };
         match expectation.moment {
             Moment::Now => {
-                let observed = self.log.evaluate(&expectation.look, simulation);
+                let observed = self.log.evaluate(&expectation.query, simulation);
                 if let Some(mismatch) = check(&observed, &expectation) {
                     self.fail(step, mismatch, None, |event| {
-                        expectation.look.concerns(event)
+                        expectation.query.concerns(event)
                     });
                 }
             }
@@ -224,7 +224,7 @@ impl<'s> Assertions<'s> {
         // Consecutive watches often share a query, and evaluating it costs more than matching.
         let mut cached: Option<(StateQuery, Vec<(Millis, Observed)>)> = None;
         for mut watch in mem::take(&mut self.state_watches) {
-            let query = &watch.expectation.look;
+            let query = &watch.expectation.query;
             let revision = simulation.clients().revision();
             if matches!(query, StateQuery::Readers { .. })
                 && watch.revision.replace(revision) == Some(revision)

@@ -170,17 +170,17 @@ pub(crate) fn session_command(step: &Json) -> Option<Result<Command, Vec<Problem
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> Option<Content> {
     let action = match node.parse_in(envelope)? {
         ClusterStep::Lose(step) => Some(Action::NetworkFault(Fault {
-            harm: NetworkFault::Lost(direction(step.what)),
+            kind: NetworkFault::Lost(direction(step.what)),
             times: Some(step.times.map_or(1, |times| times.0)),
             between: between(step.id, step.broker, step.rpc),
         })),
         ClusterStep::Delay(step) => Some(Action::NetworkFault(Fault {
-            harm: NetworkFault::Late(direction(step.what), step.by_ms.0),
+            kind: NetworkFault::Late(direction(step.what), step.by_ms.0),
             times: step.times.map(|times| times.0),
             between: between(step.id, step.broker, step.rpc),
         })),
         ClusterStep::Cut(step) => Some(Action::NetworkFault(Fault {
-            harm: NetworkFault::Cut,
+            kind: NetworkFault::Cut,
             times: None,
             between: between(step.id, step.broker, step.rpc),
         })),

@@ -104,7 +104,7 @@ struct CountFilter {
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectation> {
     let source = |key| node.json.get(key).cloned();
-    let (look, pattern) = match envelope.variant {
+    let (query, pattern) = match envelope.variant {
         "expectLog" => {
             let broker = node.parse_in::<LogStep>(envelope)?.expect_log.0;
             let lists = ["contains", "absent"].map(|key| Some((key, source(key)?)));
@@ -121,7 +121,7 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectati
         _ => return parse_state(node, envelope),
     };
     Some(Expectation {
-        look,
+        query,
         pattern,
         moment: Moment::Now,
     })
@@ -145,7 +145,7 @@ fn parse_state(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Expectation> {
         .find_map(|(key, moment)| Some((node.get(key)?, moment)))?;
     pattern::state(pattern, envelope.variant);
     Some(Expectation {
-        look: state_query(step?),
+        query: state_query(step?),
         pattern: pattern.json.clone(),
         moment,
     })
@@ -189,7 +189,7 @@ fn timeline_query(step: TimelineStep) -> StateQuery {
     let broker = step.broker.map(|id| id.0);
     let group = step.group.map(|id| id.0);
     StateQuery::Timeline {
-        follow: match step.expect_timeline {
+        timeline: match step.expect_timeline {
             TimelineKind::Coordinator => TimelineQuery::Coordinator { of, broker },
             TimelineKind::Claimants => TimelineQuery::Claimants { of },
             TimelineKind::State => TimelineQuery::State { of, broker },

@@ -64,7 +64,7 @@ impl RequestStep {
             client_id: self.client_id.map_or_else(|| client_id.into(), |id| id.0),
             broker: self.broker.map_or_else(|| broker.into(), |id| id.0),
             body: expand::body(source, api, version, join),
-            leads: assignor.zip(self.member.map(|name| name.0)),
+            leader_assignor: assignor.zip(self.member.map(|name| name.0)),
             lose: self.lose,
             request_delay_ms: self.request_delay_ms.map_or(0, |delay| delay.0),
             answer_delay_ms: self.answer_delay_ms.map_or(0, |delay| delay.0),

@@ -114,12 +114,12 @@ fn inactive_group_commands(
     groups: &[String],
 ) -> Result<Vec<Command>, ModelError> {
     let mut commands = Vec::new();
-    let mut observed = BTreeSet::new();
+    let mut seen = BTreeSet::new();
     for group in groups {
         let path = offsets_path(group).ok_or_else(|| ModelError::InvalidFileName {
             group: group.clone(),
         })?;
-        if cluster.file_text(&path).is_none() && observed.insert(group) {
+        if cluster.file_text(&path).is_none() && seen.insert(group) {
             let text = "{\"offsets\":{}}".to_owned();
             commands.push(Command::PutFile { path, text });
         }

@@ -43,11 +43,11 @@ impl EditHistory {
     pub fn moved(&self) -> Vec<Move> {
         let (before, after) = self.in_force();
         let (before, after) = (before.map(|view| &**view), after.map(|view| &**view));
-        let changed_coordinator = self
+        let moved = self
             .changed_coordinator()
             .into_iter()
             .map(|(group, ..)| group);
-        movement::moves(before, after, changed_coordinator)
+        movement::moves(before, after, moved)
     }
 
     /// Counts the groups that the last edit moved, in total and per broker.
@@ -74,12 +74,12 @@ impl EditHistory {
         }
         let (present, absent) = (self.cluster().group_ids(), self.absent(self.cursor()));
         let groups = self.groups(self.cursor().saturating_sub(1));
-        let changed_coordinator = groups.filter_map(|group| {
+        let moved = groups.filter_map(|group| {
             let [from, to] = [before, after].map(|view| view?.coordinator(group));
             let is_present = || present.contains(group) || absent.contains(group);
             (from != to && is_present()).then_some((group, from, to))
         });
-        changed_coordinator.collect()
+        moved.collect()
     }
 
     /// The assignments in force before and after the last edit.

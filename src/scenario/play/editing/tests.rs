@@ -257,7 +257,7 @@ fn a_request_takes_what_an_earlier_step_was_answered() {
 fn a_request_whose_value_is_missing_changes_nothing() {
     let refused = history(&format!("{JOIN},{}", SYNC.replace("5000", "1"))).unwrap_err();
     assert!(
-        matches!(refused, ModelError::UnresolvedReference { .. }),
+        matches!(refused, ModelError::InvalidRequestStep { .. }),
         "{refused}"
     );
 }

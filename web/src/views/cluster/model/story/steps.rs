@@ -14,7 +14,7 @@ pub fn sentence(action: &Action) -> Say {
         Action::Kafka(command) => of_kafka(command),
         Action::Client { id, command } => of_client(id, command),
         Action::NetworkFault(fault) => {
-            let key = match fault.harm {
+            let key = match fault.kind {
                 NetworkFault::Cut => keys::STEP_CUT,
                 NetworkFault::Lost(Direction::Request) => keys::STEP_LOSE_REQUEST,
                 NetworkFault::Lost(Direction::Response) => keys::STEP_LOSE_ANSWER,
