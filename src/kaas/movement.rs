@@ -240,7 +240,7 @@ fn hash_reason(before: &View, after: &View, group: &str) -> (Message, RuleId) {
             .with("slot", slot);
         return (message, RuleId::Divisor);
     };
-    let from = before.hash_coordinator(group).unwrap_or_default();
+    let from = before.hash_answer(group).unwrap_or_default();
     let (key, broker, broker_state) = match unavailability(after, from) {
         Some(_) if from == home => (keys::MOVE_HOME_DOWN, home, home_state),
         Some(state) => (keys::MOVE_ALTERNATE_DOWN, from, state),

@@ -155,7 +155,7 @@ impl View {
     /// Returns only the broker of [`View::owner`]. Skips hashing for a pinned group.
     #[must_use]
     pub fn coordinator(&self, group: &str) -> Option<&str> {
-        self.resolve(self.entry_of(group), || self.hash_coordinator(group))
+        self.resolve(self.entry_of(group), || self.hash_answer(group))
             .0
     }
 
@@ -178,12 +178,12 @@ impl View {
     /// Looks up the coordinator of a transactional id, which is always placed by hash.
     #[must_use]
     pub fn transaction_owner(&self, transactional_id: &str) -> Ownership<'_> {
-        Ownership::by_hash(self.hash_coordinator(transactional_id))
+        Ownership::by_hash(self.hash_answer(transactional_id))
     }
 
     /// Returns the broker that hash placement selects, ignoring entries.
     #[must_use]
-    pub fn hash_coordinator(&self, key: &str) -> Option<&str> {
+    pub fn hash_answer(&self, key: &str) -> Option<&str> {
         self.brokers.id(self.brokers.route(key).coordinator?)
     }
 

@@ -104,7 +104,7 @@ fn dropped(cluster: &Cluster, events: &[Event]) -> usize {
             return false;
         };
         let coordinates = cluster.applied(broker).is_some_and(|view| {
-            view.entry(group).or_else(|| view.hash_coordinator(group)) == Some(&**broker)
+            view.entry(group).or_else(|| view.hash_answer(group)) == Some(&**broker)
         });
         left && coordinates
     };

@@ -78,7 +78,7 @@ impl Redaction {
         self.replace(&mut group.group_id);
         for broker in [
             &mut group.owner,
-            &mut group.hash_coordinator,
+            &mut group.hash_answer,
             &mut group.home_broker,
         ] {
             self.replace_optional(broker);

@@ -192,7 +192,7 @@ fn check_entry_broker(
     index: u32,
 ) -> Option<Finding> {
     let named = file.assignment.consumer_groups.get(usize_of(index))?;
-    let next = view.hash_coordinator(group).unwrap_or("nobody");
+    let next = view.hash_answer(group).unwrap_or("nobody");
     let home = view.home(group).unwrap_or("nobody");
     let kind = match view.health(&named.broker) {
         None => ENTRY_NAMES_UNKNOWN_BROKER,

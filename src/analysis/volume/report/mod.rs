@@ -80,7 +80,7 @@ pub struct GroupReport {
     /// Number of entries for this group in `assignment.json`.
     pub entries: u32,
     /// The coordinator that the group would have without an entry.
-    pub hash_coordinator: Option<String>,
+    pub hash_answer: Option<String>,
     /// The broker that the hash selects when all brokers are alive.
     pub home_broker: Option<String>,
     /// The group's offsets file, if any.

@@ -27,7 +27,7 @@ pub(super) fn group_report(
             .is_some_and(|(view, owner)| view.serves(owner)),
         tier: ownership.map_or(Tier::None, |ownership| ownership.tier),
         entries: group.entries.map_or(0, |entries| entries.count),
-        hash_coordinator: ownership
+        hash_answer: ownership
             .and_then(|ownership| ownership.hash_broker)
             .map(str::to_owned),
         home_broker: view.and_then(|view| view.home(group.id)).map(str::to_owned),

@@ -116,7 +116,7 @@ fn is(group: &GroupReport, only: OnlyGroups) -> bool {
 
 /// Whether its entry and the hash name two brokers.
 pub fn differs(group: &GroupReport) -> bool {
-    group.entries > 0 && group.owner != group.hash_coordinator
+    group.entries > 0 && group.owner != group.hash_answer
 }
 
 /// Places in the report of the groups to show, in their order.
@@ -162,8 +162,7 @@ fn compare(
     match column {
         1 => (left.served, &left.owner).cmp(&(right.served, &right.owner)),
         2 => tier(left).cmp(&tier(right)),
-        3 => (!differs(left), &left.hash_coordinator)
-            .cmp(&(!differs(right), &right.hash_coordinator)),
+        3 => (!differs(left), &left.hash_answer).cmp(&(!differs(right), &right.hash_answer)),
         4 => offsets(left).cmp(&offsets(right)),
         5 => left_aside.fence.cmp(&right_aside.fence),
         6 => worst(left_aside).cmp(&worst(right_aside)),
@@ -194,7 +193,7 @@ fn cells(volume: &Opened, group: &GroupReport, aside: &Aside) -> Html {
             <td class="g" title={group.group_id.clone()}>{ ui::name(&group.group_id) }</td>
             <td>{ coordinator(&volume.report, group) }</td>
             <td class={class}>{ ui::icon(icon) }{ t(tier) }if group.entries > 1 { { format!(" ×{}", group.entries) } }</td>
-            <td class={classes!(differs(group).then_some("ne"))}>{ if differs(group) { "≠ " } else { "" } }{ group.hash_coordinator.as_deref().map_or_else(dash, ui::name) }</td>
+            <td class={classes!(differs(group).then_some("ne"))}>{ if differs(group) { "≠ " } else { "" } }{ group.hash_answer.as_deref().map_or_else(dash, ui::name) }</td>
             <td class="n">{ offsets }</td>
             <td class="mono">{ match aside.fence {
                 Some(fence) => {
