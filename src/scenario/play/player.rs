@@ -5,7 +5,7 @@ use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::base::time::Millis;
 use crate::scenario::Scenario;
-use crate::scenario::step::{Action, Request, Step};
+use crate::scenario::step::{Action, Step};
 use crate::sim::{Observer, Simulation};
 
 /// Observes a scenario step by step.
@@ -13,9 +13,9 @@ pub(super) trait StepObserver<'s>: Observer {
     /// Whether it must see the cluster after every single change.
     fn needs_intermediate_states(&self) -> bool;
 
-    /// Whether it reads the response in the same step as the request.
-    fn reads_response(&self, request: &Request) -> bool {
-        request.expected.is_some()
+    /// Whether it reads the state or the response as part of this step.
+    fn reads_result(&self, step: &Step) -> bool {
+        matches!(&step.action, Action::Request(request) if request.expected.is_some())
     }
 
     /// The next time between steps at which it wants [`StepObserver::sample`] to be called.
@@ -64,8 +64,8 @@ pub(super) fn play<'s>(
         advance(step.at, simulation, observer).map_err(aborted(index))?;
         let applied = scenario.apply_step(index, simulation, Some(observer));
         let consumed = applied.steps;
-        if matches!(&step.action, Action::Request(request) if observer.reads_response(request)) {
-            // Reading the response counts as a step of its own, so timers that are due run first.
+        if observer.reads_result(step) {
+            // Reading the result counts as a step of its own, so timers that are due run first.
             simulation
                 .advance_observed(step.at, Some(observer))
                 .map_err(aborted(index))?;

@@ -90,7 +90,7 @@ impl<'s> StepObserver<'s> for Recorder<'s> {
         self.log.has_timelines()
     }
 
-    fn reads_response(&self, _request: &Request) -> bool {
+    fn reads_result(&self, _step: &Step) -> bool {
         true
     }
 
