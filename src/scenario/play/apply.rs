@@ -51,10 +51,11 @@ impl Scenario {
         simulation: &mut Simulation,
         observer: Option<&mut (dyn Observer + '_)>,
     ) -> AppliedStep {
-        if let Some(touch) = self.touch_command(index, simulation) {
+        if let Ok(cluster) = simulation.system().kaas()
+            && let Some(touch) = self.touch_command(index, cluster).map(Command::Kaas)
+        {
             let result = match simulation.apply_observed(&touch, observer) {
-                // A broker that is down closes the connection, which changes nothing.
-                Err(ModelError::BrokerDown { .. } | ModelError::UnknownBroker { .. }) => Ok(None),
+                Err(error) if is_unreachable_broker(&error) => Ok(None),
                 result => result.map(|()| Some(touch)),
             };
             return AppliedStep { steps: 2, result };
@@ -64,16 +65,29 @@ impl Scenario {
         AppliedStep { steps: 1, result }
     }
 
-    fn touch_command(&self, index: usize, simulation: &Simulation) -> Option<Command> {
-        let cluster = simulation.system().kaas().ok()?;
+    /// The command for the two steps from `index`, if they are a touch that no member can notice.
+    pub(super) fn touch_command(
+        &self,
+        index: usize,
+        cluster: &kaas::cluster::Cluster,
+    ) -> Option<kaas::command::Command> {
         let touch = self
             .touch_at(index)
             .filter(|touch| touch.is_first(cluster))?;
-        Some(Command::Kaas(kaas::command::Command::Touch {
+        Some(kaas::command::Command::Touch {
             group: touch.group.to_owned(),
             broker: Some(touch.broker.to_owned()),
-        }))
+        })
     }
+}
+
+/// Whether a touch failed only because its broker is down. In a scenario that is a closed
+/// connection and not an error.
+pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
+    matches!(
+        error,
+        ModelError::BrokerDown { .. } | ModelError::UnknownBroker { .. }
+    )
 }
 
 impl Action {

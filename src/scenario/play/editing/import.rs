@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::{Edit, EditHistory, request_edit};
 use crate::base::error::ModelError;
 use crate::kaas::cluster::Cluster;
+use crate::scenario::play::apply::is_unreachable_broker;
 use crate::scenario::{Action, Scenario, Touch};
 
 impl EditHistory {
@@ -43,12 +44,19 @@ impl EditHistory {
                 self.push(Edit::Advance { ms })?;
             }
             let groups = self.touched_groups(scenario, steps.clone());
-            if groups.is_empty() {
-                steps.start += 1;
-                self.push(edit)?;
-            } else {
+            let touch = scenario.touch_command(steps.start, self.cluster());
+            if !groups.is_empty() {
                 steps.start += 2 * groups.len();
                 self.push(Edit::Touch { groups })?;
+            } else if let Some(command) = touch.filter(|_| steps.len() >= 2) {
+                steps.start += 2;
+                match self.push(Edit::Command { command }) {
+                    Err(error) if is_unreachable_broker(&error) => {}
+                    result => result?,
+                }
+            } else {
+                steps.start += 1;
+                self.push(edit)?;
             }
         }
         Ok(left_out)
