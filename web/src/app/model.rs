@@ -7,9 +7,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{
-    CostError, CostMetric, {self},
-};
+use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::assignment::Health;
 use orrery::base::cast::{u32_of, usize_of};
 use orrery::base::error::ModelError;
@@ -22,9 +20,7 @@ use orrery::protocol::api::ErrorCode;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::editing::{Balance, Edit, EditHistory, MoveCounts, Step, health_commands};
-use orrery::scenario::{
-    Action, Flavor, Head, Scenario, {self},
-};
+use orrery::scenario::{self, Action, Flavor, Head, Scenario};
 
 pub use self::record::Record;
 use crate::app::demo;

@@ -24,9 +24,7 @@ use crate::app::messages::{keys, say, t};
 use crate::app::model::Model;
 use crate::app::state::{Action, State};
 use crate::platform::browser;
-use crate::platform::reading::{
-    Progress, {self},
-};
+use crate::platform::reading::{self, Progress};
 
 /// A volume with what is wrong in it.
 #[derive(Clone, Debug)]

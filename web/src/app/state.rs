@@ -16,9 +16,7 @@ use crate::app::link::Linked;
 use crate::app::messages::{keys, say, tell};
 use crate::app::model::{Model, UserCommand, Version};
 use crate::app::open::Opened;
-use crate::app::player::{
-    Act, Player, {self},
-};
+use crate::app::player::{self, Act, Player};
 use crate::app::text::FileText;
 use crate::app::view_state::ViewState;
 use crate::views::cluster::model::density::Density;

@@ -12,12 +12,8 @@ use web_sys::{
 };
 use yew::UseReducerDispatcher;
 
-use crate::app::messages::{
-    Key, keys, t, {self},
-};
-use crate::app::share::{
-    Form, Source, {self},
-};
+use crate::app::messages::{self, Key, keys, t};
+use crate::app::share::{self, Form, Source};
 use crate::app::state::{Action, Notice, State, Theme};
 use crate::app::view_state::ViewState;
 use crate::platform::paint;

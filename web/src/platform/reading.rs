@@ -5,9 +5,7 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, AsyncIterator, Date, Function, IteratorNext, Promise, Reflect, Uint8Array};
-use orrery::base::json::{
-    Json, {self},
-};
+use orrery::base::json::{self, Json};
 use orrery::input::policy::{Limits, is_at_top, is_secret, may_open};
 use orrery::volume::report::LazyReport;
 use orrery::volume::{File, FileKind, NOT_UTF8, Severity};
@@ -19,9 +17,7 @@ use web_sys::{
 };
 
 use crate::app::messages::{keys, say, t};
-use crate::app::open::{
-    Dispatch, Folder, Item, Opened, Source, analysed, call, {self},
-};
+use crate::app::open::{self, Dispatch, Folder, Item, Opened, Source, analysed, call};
 use crate::app::state::{Action, Reading};
 use crate::platform::{archive, browser};
 use crate::views::diagnose::sentences;

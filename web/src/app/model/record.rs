@@ -7,9 +7,7 @@ use orrery::assignment::Health;
 use orrery::cluster::ASSIGNMENT;
 use orrery::command::{Command, Setup};
 use orrery::scenario::editing::{Edit, Step};
-use orrery::scenario::{
-    Action, Flavor, Scenario, Step as Written, {self},
-};
+use orrery::scenario::{self, Action, Flavor, Scenario, Step as Written};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use serde_json::{Map, Value};

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use orrery::scenario::editing::Edit;
 
 use crate::app::messages::{keys, say, t};
-use crate::app::model::{
-    Model, {self},
-};
+use crate::app::model::{self, Model};
 use crate::app::names;
 
 /// The steps up to the present one.

@@ -3,9 +3,7 @@
 use orrery::kaas::movement::Move;
 
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::model::{
-    Model, {self},
-};
+use crate::app::model::{self, Model};
 use crate::app::names;
 
 /// The steps up to the present one, the moves of the last, and a link if there is one.

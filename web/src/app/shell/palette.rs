@@ -7,14 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::keyboard::{
-    KEYS, Press, Run, {self},
-};
+use super::keyboard::{self, KEYS, Press, Run};
 use super::share::{COPIES, DOWNLOADS};
 use crate::app::Shared;
-use crate::app::examples::{
-    EXAMPLES, {self},
-};
+use crate::app::examples::{self, EXAMPLES};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::model::UserCommand;
 use crate::app::shell::matching::Wanted;

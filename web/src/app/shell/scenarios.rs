@@ -6,12 +6,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::app::Shared;
-use crate::app::examples::{
-    EXAMPLES, Example, {self},
-};
-use crate::app::keep::{
-    Kept, {self},
-};
+use crate::app::examples::{self, EXAMPLES, Example};
+use crate::app::keep::{self, Kept};
 use crate::app::messages::{keys, say, t};
 use crate::app::model::Model;
 use crate::app::state::Action;

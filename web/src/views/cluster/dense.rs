@@ -18,9 +18,7 @@ use crate::app::shell::keyboard;
 use crate::app::state::{Action, Filter, Selected, Theme};
 use crate::platform::browser;
 use crate::views::cluster::model::density::Density;
-use crate::views::cluster::model::plot::{
-    Block, Colours, Grid, Kind, Shape, Way, {self},
-};
+use crate::views::cluster::model::plot::{self, Block, Colours, Grid, Kind, Shape, Way};
 use crate::views::cluster::model::scene::{Card, Chip, Shown};
 use crate::widgets::ui;
 

@@ -7,9 +7,7 @@ use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::flights::{
-    Places, {self},
-};
+use super::flights::{self, Places};
 use crate::app::Shared;
 use crate::app::shell::keyboard;
 use crate::app::state::Selected;

@@ -1,8 +1,6 @@
 //! Lessons for people on call: a symptom, a question that the model answers, and what to look at.
 
-use orrery::content::{
-    Lesson, Translated, {self},
-};
+use orrery::content::{self, Lesson, Translated};
 use yew::prelude::*;
 
 use crate::app::Shared;
@@ -10,9 +8,7 @@ use crate::app::messages::{keys, locale, say, t};
 use crate::app::state::Action;
 use crate::platform::browser;
 use crate::views::cluster::story::{scene, timeline};
-use crate::views::learn::model::lessons::{
-    Answers, {self},
-};
+use crate::views::learn::model::lessons::{self, Answers};
 use crate::widgets::ui;
 
 /// The view.

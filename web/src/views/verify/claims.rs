@@ -12,9 +12,7 @@ use super::prove::open_on_click;
 use crate::app::Shared;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::views::learn::lessons::marked;
-use crate::views::verify::model::claims::{
-    ClaimCard, Recheck, Section, {self},
-};
+use crate::views::verify::model::claims::{self, ClaimCard, Recheck, Section};
 use crate::widgets::ui;
 
 /// Which claims are shown.

@@ -6,9 +6,7 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use orrery::base::messages::Message;
 use orrery::protocol::rules::Rules;
-use orrery::volume::{
-    Severity, {self},
-};
+use orrery::volume::{self, Severity};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlTextAreaElement};

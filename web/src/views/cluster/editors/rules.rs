@@ -4,9 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use gloo::timers::callback::Timeout;
-use orrery::analysis::inspect::{
-    CostError, CostMetric, {self},
-};
+use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::base::messages::grouped;
 use orrery::cluster::Cluster;
 use orrery::protocol::rules::{RULES, Rules as Variants};

@@ -9,9 +9,7 @@ use orrery::kaas::coordinator::{LogLine, MoveDirection};
 use orrery::ownership::Tier;
 use yew::prelude::*;
 
-use super::nav::{
-    Part, {self},
-};
+use super::nav::{self, Part};
 use super::{Subject, due, heading, history, section};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::names;

@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{
-    OwnerReason, PartitionOwner, {self},
-};
+use orrery::analysis::inspect::{self, OwnerReason, PartitionOwner};
 use orrery::assignor::Why;
 use orrery::cluster::{GroupState, MemberView};
 use yew::prelude::*;

@@ -1,8 +1,6 @@
 //! The offsets of the group: committed, pending, and the stamp of their file.
 
-use orrery::analysis::inspect::{
-    OffsetRow, {self},
-};
+use orrery::analysis::inspect::{self, OffsetRow};
 use orrery::base::messages::grouped;
 use orrery::cluster::GroupOffsets;
 use yew::prelude::*;

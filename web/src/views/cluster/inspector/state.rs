@@ -1,8 +1,6 @@
 //! The group in the memory of its coordinator: its state and how it came there, members, copies, what is next.
 
-use orrery::analysis::inspect::{
-    ResidentState, StaleCopy, StateTransition, {self},
-};
+use orrery::analysis::inspect::{self, ResidentState, StaleCopy, StateTransition};
 use orrery::protocol::event::Cause;
 use yew::prelude::*;
 

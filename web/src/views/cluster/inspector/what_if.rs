@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{
-    Hypothesis, {self},
-};
+use orrery::analysis::inspect::{self, Hypothesis};
 use orrery::assignment::Health;
 use orrery::explain;
 use yew::prelude::*;

@@ -1,13 +1,9 @@
 //! Why this broker: the argument in numbered steps, and whether everybody says so.
 
-use orrery::analysis::inspect::{
-    CoordinatorAnswer, NoEntry, {self},
-};
+use orrery::analysis::inspect::{self, CoordinatorAnswer, NoEntry};
 use orrery::assignment::Health;
 use orrery::base::messages::grouped;
-use orrery::explain::{
-    BrokerChoice, Explanation, Step, StepDetail, {self},
-};
+use orrery::explain::{self, BrokerChoice, Explanation, Step, StepDetail};
 use orrery::ownership::Tier;
 use yew::prelude::*;
 

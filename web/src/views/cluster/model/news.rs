@@ -4,9 +4,7 @@ use orrery::assignment::Health;
 use orrery::protocol::event::EventKind;
 
 use crate::app::messages::{Say, keys, say};
-use crate::app::model::{
-    Model, {self},
-};
+use crate::app::model::{self, Model};
 use crate::views::cluster::model::scene::{Card, Chip, Scene};
 
 /// What there is to say.

@@ -6,9 +6,7 @@ use orrery::kaas::rules;
 use orrery::ownership::Tier;
 use orrery::protocol::event::Inputs;
 use orrery::protocol::rules::{RuleRef, Verdict};
-use orrery::scenario::{
-    Request, {self},
-};
+use orrery::scenario::{self, Request};
 use yew::prelude::*;
 
 use super::seconds;

@@ -11,9 +11,7 @@ use yew::prelude::*;
 use super::{Props, letter};
 use crate::app::events;
 use crate::app::messages::{Key, keys, say, t};
-use crate::views::cluster::model::story::{
-    Subject, Version, {self},
-};
+use crate::views::cluster::model::story::{self, Subject, Version};
 use crate::widgets::ui;
 
 /// The bill.

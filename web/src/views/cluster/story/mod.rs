@@ -10,9 +10,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
-use orrery::scenario::{
-    Flavor, SETTLE_MS, Stride, {self},
-};
+use orrery::scenario::{self, Flavor, SETTLE_MS, Stride};
 use yew::prelude::*;
 
 use super::timeline::transport::times;
@@ -21,9 +19,7 @@ use crate::app::messages::{Key, keys, say, t};
 use crate::app::shell::app;
 use crate::app::state::{Action, Asked};
 use crate::platform::browser;
-use crate::views::cluster::model::story::{
-    Change, PACES, Story, Turn, Version, {self},
-};
+use crate::views::cluster::model::story::{self, Change, PACES, Story, Turn, Version};
 use crate::widgets::same::Same;
 use crate::widgets::ui;
 

@@ -8,9 +8,7 @@ use yew::prelude::*;
 use super::rows::Rows;
 use super::{Props, Reel, due};
 use crate::app::Shared;
-use crate::app::events::{
-    Entry, Kind, {self},
-};
+use crate::app::events::{self, Entry, Kind};
 use crate::app::messages::{Key, keys, t};
 use crate::app::state::{Action, Selected};
 use crate::widgets::ui;

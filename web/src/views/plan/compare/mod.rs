@@ -14,9 +14,7 @@ use yew::prelude::*;
 use crate::app::Shared;
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::shell::app;
-use crate::views::plan::model::comparison::{
-    Compared, Kind, {self},
-};
+use crate::views::plan::model::comparison::{self, Compared, Kind};
 use crate::widgets::same::Same;
 
 /// The view.

@@ -8,9 +8,7 @@ use crate::app::Shared;
 use crate::app::messages::{Key, keys, t};
 use crate::app::state::Action;
 use crate::platform::browser;
-use crate::views::plan::model::comparison::{
-    Between, Choice, Kind, List, Moment, {self},
-};
+use crate::views::plan::model::comparison::{self, Between, Choice, Kind, List, Moment};
 use crate::widgets::ui;
 
 /// Before, after, the swap between them, and the kind of comparison.

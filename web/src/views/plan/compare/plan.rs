@@ -19,12 +19,8 @@ use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::share::csv::Table;
 use crate::app::state::{Action, Selected, View};
 use crate::platform::browser;
-use crate::views::plan::model::plan::{
-    Act, Way, {self},
-};
-use crate::widgets::chart::{
-    Bar, {self},
-};
+use crate::views::plan::model::plan::{self, Act, Way};
+use crate::widgets::chart::{self, Bar};
 use crate::widgets::choice::Choice;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;

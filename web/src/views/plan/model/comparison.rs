@@ -9,9 +9,7 @@ use orrery::ownership::{Tier, View};
 use orrery::protocol::rules::{Divisor, Rules};
 
 use crate::app::messages::{Say, keys, say, t};
-use crate::app::model::{
-    Model, {self},
-};
+use crate::app::model::{self, Model};
 use crate::app::open::Opened;
 use crate::app::state::State;
 

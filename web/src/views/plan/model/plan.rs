@@ -3,9 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use orrery::analysis::arguments::{
-    ArgumentError, {self},
-};
+use orrery::analysis::arguments::{self, ArgumentError};
 use orrery::analysis::inspect::RolloutStart;
 use orrery::base::error::ModelError;
 use orrery::base::json::Json;

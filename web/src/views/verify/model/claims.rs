@@ -3,9 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use orrery::content::{
-    Claim, Document, Evidence, {self},
-};
+use orrery::content::{self, Claim, Document, Evidence};
 
 /// A claim with the state of its card.
 pub struct ClaimCard {
@@ -54,9 +52,7 @@ fn card(claim: &'static Claim) -> Rc<ClaimCard> {
 #[cfg(test)]
 mod tests {
     use orrery::content::Check;
-    use orrery::scenario::{
-        Playback, {self},
-    };
+    use orrery::scenario::{self, Playback};
 
     use super::*;
     use crate::app::model::Model;

@@ -3,15 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::base::json::{
-    Json, Kind, {self},
-};
+use orrery::base::json::{self, Json, Kind};
 use orrery::cluster::Cluster;
 use orrery::protocol::api::{ErrorCode, Response};
 use orrery::scenario::editing::{Edit, EditHistory};
-use orrery::scenario::{
-    Api, Field, Flavor, Problem, Type, escaped, literal, reference, {self},
-};
+use orrery::scenario::{self, Api, Field, Flavor, Problem, Type, escaped, literal, reference};
 
 use super::exchange::{Exchange, exchanges, sent};
 use crate::app::messages::tell;

@@ -106,9 +106,7 @@ const STILL_MS: u64 = 1500;
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{
-        Playback, {self},
-    };
+    use orrery::scenario::{self, Playback};
 
     use super::*;
 

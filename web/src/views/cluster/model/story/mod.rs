@@ -9,9 +9,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::base::json::quoted;
-use orrery::scenario::{
-    Flavor, Playback, SETTLE_MS, Scenario, Stride, {self},
-};
+use orrery::scenario::{self, Flavor, Playback, SETTLE_MS, Scenario, Stride};
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};

@@ -79,9 +79,7 @@ pub fn states(clients: &[ClientSnapshot]) -> Vec<(State, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{
-        Playback, {self},
-    };
+    use orrery::scenario::{self, Playback};
 
     use super::*;
 
