@@ -37,7 +37,7 @@ interface Scenarios {
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;
   snapshotOf(text: string): string | undefined;
-  total(all: number, failed: number, unsupported: number): string;
+  total(all: number, failed: number): string;
 }
 
 export const orrery = entry as unknown as typeof Api;

@@ -74,7 +74,7 @@ help-assign-example = Example file:
 
 help-run = run scenarios and check expectations
 help-run-details =
-    Runs scenarios and reports each failed expectation with the actual value. Unsupported steps are reported and do not fail the run.
+    Runs scenarios and reports each failed expectation with the actual value.
 
     Exit codes: 0 all passed, 1 failed expectation, 2 bad input, 3 limit reached.
 help-run-paths = scenario files, or directories to search for *.json
