@@ -151,14 +151,13 @@ impl Volume {
         }
     }
 
-    /// Whether the group has an entry in the accepted assignment or a top-level offsets file, and
-    /// therefore appears in reports.
+    /// Whether the group has an entry in the accepted assignment or an offsets file.
     #[must_use]
     pub fn knows_group(&self, group_id: &str) -> bool {
         let has_entry = self
             .accepted()
             .is_some_and(|assignment| assignment.entries_of(group_id).next().is_some());
-        has_entry || (!group_id.contains('/') && self.file_of(group_id).is_some())
+        has_entry || self.file_of(group_id).is_some()
     }
 
     /// Whether `__consumer_offsets` was listed completely.
@@ -325,10 +324,19 @@ mod tests {
             ]
         );
         assert!(volume.outside.is_empty());
-        assert_eq!(
-            ["g", "a/b", "x"].map(|id| volume.knows_group(id)),
-            [true, false, false]
-        );
+    }
+
+    #[test]
+    fn knows_groups_by_their_offsets_file_at_any_depth() {
+        let known = ["g", "team/app", "eu/team/app"];
+        let files = known.map(|id| file(&format!("__consumer_offsets/{id}.json")));
+        let volume = Volume::read(files.into());
+        for id in known {
+            assert!(volume.knows_group(id), "{id}");
+        }
+        for id in ["x", "team", "app", "team/other"] {
+            assert!(!volume.knows_group(id), "{id}");
+        }
     }
 
     fn ids(files: &[GroupFile]) -> Vec<&str> {
