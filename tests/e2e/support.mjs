@@ -85,9 +85,7 @@ export function unpacked(t, name) {
  */
 async function browser(t) {
   users += 1;
-  // Chromium refuses to start its sandbox as root. Without this option Playwright always passes --no-sandbox.
-  const chromiumSandbox = process.getuid?.() !== 0;
-  running ??= chromium.launch({ executablePath: executable(), args: FLAGS, chromiumSandbox });
+  running ??= chromium.launch({ executablePath: executable(), args: FLAGS });
   const started = await running;
   t.after(async () => {
     await Promise.all(started.contexts().map((context) => context.close()));
