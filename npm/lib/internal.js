@@ -59,3 +59,12 @@ export function unknownGroups(files, groupIds) {
 export function isSecret(path) {
   return core().isSecret(path);
 }
+
+/**
+ * Whether the text is JSON that declares itself a scenario.
+ * @param {string} text
+ */
+export function isScenario(text) {
+  // Avoids copying a large archive into Wasm memory, which never shrinks.
+  return text.length <= core().readPolicy().limits.fileBytes && core().isScenario(text);
+}

@@ -1,5 +1,6 @@
-//! The core's read policy, for the directory reader in volume.js.
+//! The core's read policy and format detection, for the readers in JavaScript.
 
+use orrery::input::detect;
 use orrery::input::policy::{self, Budget, Layout, Limits};
 use orrery::volume::NOT_UTF8;
 use serde::Serialize;
@@ -32,6 +33,13 @@ pub fn may_open(path: &str) -> bool {
 #[must_use]
 pub fn is_secret(path: &str) -> bool {
     policy::is_secret(path)
+}
+
+/// Whether the text is JSON that declares itself a scenario.
+#[wasm_bindgen(js_name = isScenario)]
+#[must_use]
+pub fn is_scenario(text: &str) -> bool {
+    detect::is_scenario(text)
 }
 
 /// Tracks how much of the limits one volume has used.

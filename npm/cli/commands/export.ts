@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { Command } from "commander";
 
-import { isSecret } from "../../lib/internal.js";
+import { isScenario, isSecret } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
 import { isRereadable, loadPageFiles } from "../input.ts";
 import { scenarios } from "../library.ts";
@@ -30,7 +30,7 @@ async function readIfScenario(path: string): Promise<string | undefined> {
   try {
     if (isSecret(basename(path)) || !(await isRereadable(path))) return undefined;
     const text = await readFile(path, "utf8");
-    return Object.hasOwn(JSON.parse(text), "scenario") ? text : undefined;
+    return isScenario(text) ? text : undefined;
   } catch {
     // The path is read as a volume next, which reports any error.
     return undefined;

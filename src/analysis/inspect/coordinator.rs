@@ -1,5 +1,6 @@
 //! Which broker each running broker names as a group's coordinator, and why a group is not pinned.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use indexmap::IndexMap;
@@ -83,4 +84,18 @@ pub fn no_entry<'e>(
         _ => None,
     });
     retired.last().map_or(NoEntry::Inactive, NoEntry::Retired)
+}
+
+/// The groups whose first entry in `assignment.json` names a running broker, sorted by id.
+#[must_use]
+pub fn groups_pinned_to_running_brokers(cluster: &Cluster) -> Vec<String> {
+    let Some(view) = cluster.file_view() else {
+        return Vec::new();
+    };
+    let mut pinned: BTreeMap<&str, &str> = BTreeMap::new();
+    for entry in &view.assignment().consumer_groups {
+        pinned.entry(&entry.group_id).or_insert(&entry.broker);
+    }
+    pinned.retain(|_, broker| cluster.process(broker).is_some_and(|(up, _)| up));
+    pinned.into_keys().map(str::to_owned).collect()
 }

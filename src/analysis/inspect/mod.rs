@@ -12,7 +12,8 @@ mod tests;
 mod what_if;
 
 pub use coordinator::{
-    CoordinatorAnswer, NoEntry, coordinator_answers, next_coordinator, no_entry,
+    CoordinatorAnswer, NoEntry, coordinator_answers, groups_pinned_to_running_brokers,
+    next_coordinator, no_entry,
 };
 pub use group_state::{ResidentState, StaleCopy, StateTransition, stale_copies, state_transitions};
 pub use offsets::{OffsetRow, offset_rows};

@@ -2,7 +2,7 @@
 
 mod record;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -182,7 +182,7 @@ impl Model {
             ..Setup::default()
         };
         let mut model = Self::start(&volume.name, setup)?;
-        let groups = model.reported_by_entry();
+        let groups = inspect::groups_pinned_to_running_brokers(model.cluster());
         if !groups.is_empty() {
             model.edit(Edit::Touch { groups })?;
         }
@@ -653,23 +653,6 @@ impl Model {
         health_commands(self.session.cluster(), broker, health)
             .into_iter()
             .try_for_each(|command| self.edit(Edit::Command { command }))
-    }
-
-    fn reported_by_entry(&self) -> Vec<String> {
-        let cluster = self.session.cluster();
-        let Some(view) = cluster.file_view() else {
-            return Vec::new();
-        };
-        let entries = &view.assignment().consumer_groups;
-        let mut seen: BTreeMap<&str, &str> = BTreeMap::new();
-        for entry in entries {
-            seen.entry(&entry.group_id).or_insert(&entry.broker);
-        }
-        let runs = |broker: &str| cluster.process(broker).is_some_and(|(up, _)| up);
-        seen.into_iter()
-            .filter(|(_, broker)| runs(broker))
-            .map(|(group, _)| group.to_owned())
-            .collect()
     }
 }
 

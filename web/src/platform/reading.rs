@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::{Array, AsyncIterator, Date, Function, IteratorNext, Promise, Reflect, Uint8Array};
-use orrery::base::json::{self, Json};
-use orrery::input::policy::{Limits, is_at_top, is_secret, may_open};
+use orrery::cluster::ASSIGNMENT;
+use orrery::input::detect::{self, Format};
+use orrery::input::policy::{Limits, is_secret, may_open};
 use orrery::volume::report::LazyReport;
 use orrery::volume::{File, FileKind, NOT_UTF8, Severity};
 use wasm_bindgen::prelude::Closure;
@@ -58,9 +59,7 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
             what: What::File(file),
         },
     ] = found.as_slice()
-        && ARCHIVES
-            .iter()
-            .any(|end| path.to_lowercase().ends_with(end))
+        && detect::is_archive_name(path)
     {
         return archived(file, progress).await;
     }
@@ -70,9 +69,9 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
         && !file.path.contains('/')
     {
         let text = file.text.as_deref().unwrap_or_default();
-        match Kind::of(text) {
-            Kind::Scenario => return Some(played(text)),
-            Kind::Unknown if file.path != ASSIGNMENT => {
+        match Format::of(text) {
+            Format::Scenario => return Some(played(text)),
+            Format::Unknown if file.path != ASSIGNMENT => {
                 let unknown = || say(keys::FILE_UNKNOWN).name("file", &name).text();
                 let problem = file.problem.as_ref();
                 let told = problem.map_or_else(unknown, |problem| format!("{name}: {problem}"));
@@ -81,8 +80,8 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
             _ => {}
         }
     }
-    let files: Vec<File> = files.into_iter().map(placed).collect();
-    if !files.iter().any(belongs) {
+    let files: Vec<File> = files.into_iter().map(detect::with_volume_path).collect();
+    if !files.iter().any(detect::may_belong_to_volume) {
         return Some(Action::failed(archive::none_in(&name)));
     }
     let skipped = skipped.into_iter().map(|found| found.path).collect();
@@ -119,75 +118,19 @@ async fn archived(file: &web_sys::File, progress: &Progress) -> Option<Action> {
 }
 
 async fn of_text(text: String, progress: &Progress) -> Option<Action> {
-    let path = match Kind::of(&text) {
-        Kind::Scenario => return Some(played(&text)),
-        Kind::Assignment => ASSIGNMENT,
-        Kind::Offsets => "__consumer_offsets/pasted.json",
-        Kind::Unknown => return Some(Action::failed(t(keys::PASTED_UNKNOWN))),
+    let format = Format::of(&text);
+    if format == Format::Scenario {
+        return Some(played(&text));
+    }
+    let Some(path) = format.volume_path("pasted.json") else {
+        return Some(Action::failed(t(keys::PASTED_UNKNOWN)));
     };
-    let file = file(path.to_owned(), Ok(text));
+    let file = file(path, Ok(text));
     opened(t(keys::PASTED), vec![file], Vec::new(), progress).await
 }
 
 fn played(text: &str) -> Action {
     open::scenario(text).unwrap_or_else(Action::failed)
-}
-
-/// What a text on its own is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
-    Scenario,
-    Assignment,
-    Offsets,
-    Unknown,
-}
-
-impl Kind {
-    fn of(text: &str) -> Self {
-        let json = json::parse(text).ok();
-        let has = |name: &str| match &json {
-            Some(json) => json.get(name).is_some(),
-            // A torn file is opened too: the finding says where it is torn.
-            None => text.contains(&format!("\"{name}\"")),
-        };
-        if has("scenario") {
-            Self::Scenario
-        } else if ["assignmentVersion", "consumerGroups"].into_iter().any(has) {
-            Self::Assignment
-        } else if has("offsets") || json.as_ref().is_some_and(is_plain_map) {
-            Self::Offsets
-        } else {
-            Self::Unknown
-        }
-    }
-}
-
-/// `{"topic/0":5}`, as old releases wrote offsets.
-fn is_plain_map(json: &Json) -> bool {
-    let members = json.as_object().unwrap_or_default();
-    let offset = |member: &json::Member| {
-        member.key.contains('/') && member.value.as_integer::<i64>().is_some()
-    };
-    !members.is_empty() && members.iter().all(offset)
-}
-
-/// A file that came without its folder is put where a volume has it.
-fn placed(mut file: File) -> File {
-    if !file.path.contains('/') && file.path != ASSIGNMENT {
-        match file.text.as_deref().map(Kind::of) {
-            Some(Kind::Assignment) => file.path = ASSIGNMENT.to_owned(),
-            Some(Kind::Offsets) => file.path = format!("__consumer_offsets/{}", file.path),
-            _ => {}
-        }
-    }
-    file
-}
-
-/// Whether a volume has something like this, or may have: nobody knows what could not be read.
-fn belongs(file: &File) -> bool {
-    let mut parts = file.path.split('/').rev().enumerate();
-    file.problem.is_some()
-        || parts.any(|(from_end, part)| part == "__cluster" || is_at_top(part, from_end == 0))
 }
 
 /// Something found on the disk.
@@ -596,11 +539,6 @@ thread_local! {
     static TURN: Cell<u32> = const { Cell::new(0) };
 }
 
-const ASSIGNMENT: &str = "assignment.json";
-/// Also those that are refused: as archives, not as texts.
-const ARCHIVES: &[&str] = &[
-    ".tar", ".tar.gz", ".tgz", ".zip", ".tar.zst", ".tar.xz", ".tar.bz2", ".7z", ".rar",
-];
 /// Files that are read at the same time.
 const BATCH: usize = 64;
 /// Files that are sorted at a stretch.
@@ -614,71 +552,3 @@ const SHOWN_EVERY_MS: f64 = 250.0;
 const TURN_MS: f64 = 20.0;
 /// Findings that are named while a volume is being read.
 const KNOWN_MAX: usize = 4;
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_text_on_its_own_is_known_by_what_it_says() {
-        let cases = [
-            (r#"{"scenario":1,"steps":[]}"#, Kind::Scenario),
-            (r#"{"assignmentVersion":3,"brokers":[]}"#, Kind::Assignment),
-            (
-                r#"{"controllerEpoch":1,"consumerGroups":[{"gro"#,
-                Kind::Assignment,
-            ),
-            (r#"{"offsets":{"t/0":5}}"#, Kind::Offsets),
-            (r#"{"t/0":5,"t/1":6}"#, Kind::Offsets),
-            (r#"{"offsets":{"t/0""#, Kind::Offsets),
-            (r#"{"t":5}"#, Kind::Unknown),
-            ("{}", Kind::Unknown),
-            ("see you at 5", Kind::Unknown),
-        ];
-        for (text, kind) in cases {
-            assert_eq!(Kind::of(text), kind, "{text}");
-        }
-    }
-
-    #[test]
-    fn a_volume_has_a_file_or_a_folder_that_kaas_knows() {
-        let cases = [
-            ("backup/__cluster", true),
-            ("backup/txn_state", true),
-            ("backup/assignment.json", true),
-            ("__consumer_offsets/orders.json", true),
-            ("backup", false),
-            ("photos/2024/assignment.json.png", false),
-        ];
-        for (path, expected) in cases {
-            let found = file(path.to_owned(), Ok(String::new()));
-            assert_eq!(belongs(&found), expected, "{path}");
-        }
-        assert!(belongs(&file(
-            "backup".to_owned(),
-            Err("denied".to_owned())
-        )));
-    }
-
-    #[test]
-    fn files_without_a_folder_are_put_where_a_volume_has_them() {
-        let cases = [
-            (
-                "assignment (1).json",
-                r#"{"assignmentVersion":3}"#,
-                "assignment.json",
-            ),
-            (
-                "orders.json",
-                r#"{"offsets":{}}"#,
-                "__consumer_offsets/orders.json",
-            ),
-            ("x/orders.json", r#"{"offsets":{}}"#, "x/orders.json"),
-            ("notes.txt", "hello", "notes.txt"),
-        ];
-        for (path, text, expected) in cases {
-            let placed = placed(file(path.to_owned(), Ok(text.to_owned())));
-            assert_eq!(placed.path, expected);
-        }
-    }
-}
