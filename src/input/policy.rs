@@ -173,7 +173,10 @@ impl Budget {
     }
 
     /// Like [`Self::admit_file`] without the charge, for declared sizes that may be wrong.
-    pub(super) fn check_file(&self, bytes: u64) -> Result<(), Problem> {
+    ///
+    /// # Errors
+    /// [`Problem::Size`] or [`Problem::Total`].
+    pub fn check_file(&self, bytes: u64) -> Result<(), Problem> {
         self.limits.check_file_size(bytes)?;
         self.check_total(bytes)
     }

@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::paths::find_root;
+
 /// A file or directory of a volume snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct File {
@@ -46,6 +48,22 @@ pub enum FileKind {
 pub const NOT_UTF8: &str = "not UTF-8";
 
 impl File {
+    /// The entry that marks the volume in `files` as incompletely listed.
+    #[must_use]
+    pub fn truncation(files: &[Self], reason: String) -> Self {
+        let root = find_root(files.iter().map(|file| file.path.as_str()));
+        Self {
+            path: if root.is_empty() {
+                ".".to_owned()
+            } else {
+                root.join("/")
+            },
+            kind: FileKind::Dir,
+            text: None,
+            problem: Some(reason),
+        }
+    }
+
     /// Borrows the file.
     #[must_use]
     pub fn view(&self) -> FileView<'_> {

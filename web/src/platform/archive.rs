@@ -12,7 +12,7 @@ pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
         let told = match refusal {
             ArchiveError::NoArchive => of("no-archive"),
             ArchiveError::NoVolume => return none_in(name),
-            ArchiveError::Unread { problem } => of("unread").name("reason", &told(&problem)),
+            ArchiveError::Unread { problem } => of("unread").name("reason", &describe(&problem)),
             ArchiveError::Several { folders } => of("several").name("folders", &folders.join(", ")),
         };
         told.name("file", name).text()
@@ -21,7 +21,7 @@ pub fn files(name: &str, bytes: &[u8]) -> Result<Vec<File>, String> {
         path: entry.path,
         kind: entry.kind,
         text: entry.text,
-        problem: entry.problem.as_ref().map(told),
+        problem: entry.problem.as_ref().map(describe),
     };
     Ok(entries.into_iter().map(file).collect())
 }
@@ -31,7 +31,8 @@ pub fn none_in(name: &str) -> String {
     of("no-volume").name("file", name).text()
 }
 
-fn told(problem: &Problem) -> String {
+/// Why a file or part of a volume was not read.
+pub fn describe(problem: &Problem) -> String {
     let told = match *problem {
         Problem::Link => of("link"),
         Problem::Special => of("special"),

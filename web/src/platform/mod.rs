@@ -2,5 +2,6 @@
 
 pub mod archive;
 pub mod browser;
+mod budget;
 pub mod paint;
 pub mod reading;

@@ -20,6 +20,7 @@ use web_sys::{
 use crate::app::messages::{keys, say, t};
 use crate::app::open::{self, Dispatch, Folder, Item, Opened, Source, analysed, call};
 use crate::app::state::{Action, Reading};
+use crate::platform::budget::FolderBudget;
 use crate::platform::{archive, browser};
 use crate::views::diagnose::sentences;
 
@@ -46,7 +47,8 @@ pub fn cancel(dispatch: &Dispatch) {
 
 /// `None`: given up.
 async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
-    let found = walk(items, progress).await?;
+    let mut budget = FolderBudget::new(Limits::DEFAULT);
+    let found = walk(items, &mut budget, progress).await?;
     let (found, skipped): (Vec<Found>, Vec<Found>) =
         found.into_iter().partition(|found| !is_secret(&found.path));
     let name = match found.first() {
@@ -63,7 +65,7 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
     {
         return archived(file, progress).await;
     }
-    let files = read(found, progress).await?;
+    let files = read(found, &mut budget, progress).await?;
     if let [file] = files.as_slice()
         && file.kind == FileKind::File
         && !file.path.contains('/')
@@ -80,7 +82,8 @@ async fn of_items(items: Vec<Item>, progress: &Progress) -> Option<Action> {
             _ => {}
         }
     }
-    let files: Vec<File> = files.into_iter().map(detect::with_volume_path).collect();
+    let mut files: Vec<File> = files.into_iter().map(detect::with_volume_path).collect();
+    budget.report_truncation(&mut files);
     if !files.iter().any(detect::may_belong_to_volume) {
         return Some(Action::failed(archive::none_in(&name)));
     }
@@ -149,9 +152,14 @@ enum What {
 }
 
 /// What was given, and everything below it.
-async fn walk(items: Vec<Item>, progress: &Progress) -> Option<Vec<Found>> {
+async fn walk(
+    items: Vec<Item>,
+    budget: &mut FolderBudget,
+    progress: &Progress,
+) -> Option<Vec<Found>> {
     let mut found = Vec::new();
     let mut folders = Vec::new();
+    let items = budget.admit_entries(items);
     let of = items.len();
     for item in items {
         progress.rest(found.len(), of).await?;
@@ -181,7 +189,8 @@ async fn walk(items: Vec<Item>, progress: &Progress) -> Option<Vec<Found>> {
         };
         found.push(Found { path, what });
         let (inner, files) = inside.unwrap_or_default();
-        folders.extend(inner);
+        let files = budget.admit_entries(files);
+        folders.extend(budget.admit_entries(inner));
         let (paths, files): (Vec<String>, Vec<Promise>) = files.into_iter().unzip();
         let files = settled(files.into_iter()).await;
         progress.goes_on()?;
@@ -290,7 +299,11 @@ fn reads(path: &str) -> bool {
     !path.contains('/') || may_open(path)
 }
 
-async fn read(found: Vec<Found>, progress: &Progress) -> Option<Vec<File>> {
+async fn read(
+    found: Vec<Found>,
+    budget: &mut FolderBudget,
+    progress: &Progress,
+) -> Option<Vec<File>> {
     let of = found.len();
     // First what concerns every group: after that a finding about one group is certain.
     let is_group = |found: &Found| found.path.contains("__consumer_offsets/");
@@ -310,11 +323,11 @@ async fn read(found: Vec<Found>, progress: &Progress) -> Option<Vec<File>> {
     sorted.sort_by(by_path);
     found.append(&mut sorted);
     progress.report(0, of);
-    let stop = Closure::new(stop_if_large);
     let mut files = Vec::with_capacity(of);
     let mut found = found.into_iter().peekable();
     while found.peek().is_some() {
         let batch: Vec<Found> = found.by_ref().take(BATCH).collect();
+        let stop = abort_over_budget(budget.clone());
         let ends = settled(batch.iter().map(|found| read_whole(found, &stop))).await;
         progress.goes_on()?;
         files.extend(
@@ -335,7 +348,7 @@ async fn read(found: Vec<Found>, progress: &Progress) -> Option<Vec<File>> {
                         problem: None,
                     },
                     What::Refused(reason) => file(found.path, Err(reason)),
-                    What::File(of) => file(found.path, text(&of, end)),
+                    What::File(of) => file(found.path, text(&of, end, budget)),
                 }),
         );
         if files.len() >= common && files.len() < of {
@@ -364,24 +377,31 @@ fn read_whole(found: &Found, stop: &Closure<dyn Fn(ProgressEvent)>) -> Promise {
     })
 }
 
-#[expect(clippy::needless_pass_by_value, reason = "as a closure takes it")]
-fn stop_if_large(event: ProgressEvent) {
-    if let Some(reader) = event.target().filter(|_| event.total() > FILE_BYTES_MAX) {
-        reader.unchecked_into::<FileReader>().abort();
-    }
+/// A progress handler that aborts reading a file that cannot fit. Files are charged after their
+/// batch, in path order, so that the result does not depend on which read ends first.
+fn abort_over_budget(budget: FolderBudget) -> Closure<dyn Fn(ProgressEvent)> {
+    Closure::new(move |event: ProgressEvent| {
+        if budget.check_file(event.total() as u64).is_err()
+            && let Some(reader) = event.target()
+        {
+            reader.unchecked_into::<FileReader>().abort();
+        }
+    })
 }
 
-fn text(of: &web_sys::File, end: Result<JsValue, JsValue>) -> Result<String, String> {
+fn text(
+    of: &web_sys::File,
+    end: Result<JsValue, JsValue>,
+    budget: &mut FolderBudget,
+) -> Result<String, String> {
     let reader = get(&end.map_err(|error| reason(&error))?, "target");
     let result = get(&reader, "result");
-    if result.is_null() && of.size() <= FILE_BYTES_MAX {
+    if result.is_null() {
+        budget.check_file(of.size() as u64)?;
         return Err(reason(&get(&reader, "error")));
     }
     let bytes = Uint8Array::new(&result);
-    if result.is_null() || f64::from(bytes.length()) > FILE_BYTES_MAX {
-        let limit = say(keys::FILE_TOO_LARGE).count("limit", FILE_BYTES_MAX as u64);
-        return Err(limit.text());
-    }
+    budget.admit_file(bytes.length().into())?;
     String::from_utf8(bytes.to_vec()).map_err(|_| NOT_UTF8.to_owned())
 }
 
@@ -543,8 +563,6 @@ thread_local! {
 const BATCH: usize = 64;
 /// Files that are sorted at a stretch.
 const SORTED: usize = 1 << 14;
-/// The read policy's size limit, in the type that browsers report sizes in.
-const FILE_BYTES_MAX: f64 = Limits::DEFAULT.file_bytes as f64;
 /// What a person notices as waiting.
 const PATIENCE_MS: u32 = 500;
 const SHOWN_EVERY_MS: f64 = 250.0;
