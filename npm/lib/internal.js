@@ -4,7 +4,7 @@ import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask } from "./error.js";
 
-/** @import { Assigned, AssignGroup, Translated, Volume } from "./types.js" */
+/** @import { Assigned, AssignGroup, BrokerChange, Translated, Volume } from "./types.js" */
 
 /**
  * @typedef {object} Lesson
@@ -41,6 +41,16 @@ export function correctAnswer(lessonName) {
 export function assignRounds(assignor, group) {
   const { text, written } = check.json(group, "group");
   return { rounds: ask(() => core().assignRounds(assignor, text), { group: written }) };
+}
+
+/**
+ * Finds the first change that `plan` rejects. Steps count from 1.
+ * @param {Volume} files
+ * @param {readonly BrokerChange[]} changes
+ * @returns {{ step: number, messages: string[] } | null}
+ */
+export function invalidStep(files, changes, redact = false) {
+  return ask(() => core().invalidStep(check.volume(files, "files").files, JSON.stringify(changes), redact));
 }
 
 /**

@@ -5,15 +5,17 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
-use orrery::analysis::arguments;
+use orrery::analysis::arguments::{self, StepError};
 use orrery::analysis::redact::Redaction;
+use orrery::base::json;
+use orrery::kaas::command::Setup;
 use orrery::kaas::movement::{Handover, Move};
 use orrery::plan::Rollout;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::analysis::parse_rules;
-use crate::convert::to_json;
+use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 
@@ -42,6 +44,32 @@ pub fn plan(
         redaction.plan(&mut plan);
     }
     encode(plan)
+}
+
+/// Returns the number and error messages of the first invalid change in a list, or null.
+#[wasm_bindgen(js_name = invalidStep)]
+pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<JsValue, JsValue> {
+    let volume = read_volume(files);
+    let assignment = accepted_assignment(&volume, "files")?;
+    let changes = json::parse(changes).map_err(in_argument("changes"))?;
+    let steps = changes.as_array().unwrap_or_default();
+    let Err(StepError { step, mut error }) =
+        arguments::check_steps(steps, &assignment, &Setup::default())
+    else {
+        return Ok(JsValue::NULL);
+    };
+    if redact {
+        error = Redaction::of(&[&volume]).refusal(error);
+    }
+    let problems = error.problems.iter();
+    let messages = problems.map(|problem| problem.message.text()).collect();
+    to_js(&InvalidStep { step, messages })
+}
+
+#[derive(Serialize)]
+struct InvalidStep {
+    step: usize,
+    messages: Vec<String>,
 }
 
 /// Serializes the plan with its moves in separate tables, which api.js expands.

@@ -1,7 +1,7 @@
 import { Command } from "commander";
 
 import { refuse } from "../../lib/error.js";
-import { unknownGroups } from "../../lib/internal.js";
+import { invalidStep, unknownGroups } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
 import type { BrokerChange, Plan } from "../../types.d.ts";
 import { loadVolume, readText, withVolume } from "../input.ts";
@@ -83,9 +83,16 @@ async function plan(path: string, steps: Step[], options: Options): Promise<void
   const { redact } = options;
   const volume = await loadVolume(path);
 
-  const result = withVolume(volume, (files) =>
-    withStepNumber(changes, (prefix) => orrery.plan(files, prefix, { active, redact })),
-  );
+  const result = withVolume(volume, (files) => {
+    try {
+      return orrery.plan(files, changes, { active, redact });
+    } catch (error) {
+      if (!(error instanceof orrery.OrreryError) || error.file !== undefined || changes.length === 1) throw error;
+      const invalid = invalidStep(files, changes, redact);
+      if (invalid !== null) refuse("plan-step", { step: invalid.step, message: invalid.messages.join(" ") });
+      throw error;
+    }
+  });
   // A lone assignment.json has no offsets files, so most groups would look unknown.
   if (Array.isArray(active) && volume.single === undefined) warnUnknown(unknownGroups(volume.files, active), redact);
   printResult(options, result, (all) => planDocument(result, redact ? REDACTED_PATH : path, all));
@@ -139,24 +146,6 @@ async function loadActive(source?: string): Promise<"all" | "entries" | string[]
   }
   if (source.endsWith(".json")) throw new UsageError("usage-active", { path: safe(source) });
   return text.split(/\r?\n/).filter((line) => line !== "");
-}
-
-/** Plans all changes. If that fails, plans ever longer prefixes to name the first step that is rejected. */
-function withStepNumber(changes: BrokerChange[], planOf: (prefix: BrokerChange[]) => Plan): Plan {
-  try {
-    return planOf(changes);
-  } catch (error) {
-    if (!(error instanceof orrery.OrreryError) || error.file !== undefined || changes.length === 1) throw error;
-    for (let step = 1; step <= changes.length; step++) {
-      try {
-        planOf(changes.slice(0, step));
-      } catch (cause) {
-        if (!(cause instanceof orrery.OrreryError)) throw cause;
-        refuse("plan-step", { step, message: (cause.problems ?? [cause]).map(({ message }) => message).join(" ") });
-      }
-    }
-    throw error;
-  }
 }
 
 /** Warns of --active groups that the volume does not have, which are probably typing errors. */

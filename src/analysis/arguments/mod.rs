@@ -10,7 +10,8 @@ mod syntax;
 pub use assignor::{parse_assignor, parse_group};
 pub use error::{ArgumentError, Problem};
 pub use plan::{
-    assignment_of, changes_from_json, parse_active_groups, parse_changes, plan_of_volume,
+    StepError, assignment_of, changes_from_json, check_steps, parse_active_groups, parse_changes,
+    plan_of_volume,
 };
 pub use recompute::{for_javascript, recompute_text};
 

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use super::syntax::{BrokerList, Count, GroupSelection, Selection, read};
 use super::{ArgumentError, rule_ids};
 use crate::analysis::plan::{
-    Active, AllKeyword, BrokerSelection, Change, PlanInput, Rollout, ShutdownMode, rollout,
+    Active, AllKeyword, BrokerSelection, Change, DryRun, PlanInput, Rollout, ShutdownMode, rollout,
 };
 use crate::analysis::volume::report::group_ids;
 use crate::analysis::volume::{AssignmentFile, Content, Volume};
@@ -40,12 +40,51 @@ pub fn changes_from_json(
     json: &Json,
     assignment: &Assignment,
 ) -> Result<Vec<Change>, ArgumentError> {
+    read_changes(json, &mut broker_ids(assignment))
+}
+
+/// The first step of a plan that is malformed or cannot be applied.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StepError {
+    /// The number of the step, from 1.
+    pub step: usize,
+    /// Why the step is rejected.
+    pub error: ArgumentError,
+}
+
+/// Checks the steps of a plan in one pass. Each step is a change or a list of changes.
+///
+/// # Errors
+/// The first invalid step. An assignment that no plan can start from fails step 1.
+pub fn check_steps(
+    steps: &[Json],
+    assignment: &Assignment,
+    setup: &Setup,
+) -> Result<(), StepError> {
+    let mut brokers = broker_ids(assignment);
+    let mut run = DryRun::new(assignment, setup);
+    let mut check = |json: &Json| -> Result<(), ArgumentError> {
+        let changes = read_changes(json, &mut brokers)?;
+        let run = run.as_mut().map_err(|error| error.message())?;
+        Ok(changes.iter().try_for_each(|change| run.apply(change))?)
+    };
+    for (step, json) in (1..).zip(steps) {
+        check(json).map_err(|error| StepError { step, error })?;
+    }
+    Ok(())
+}
+
+fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
+    let rows = assignment.brokers.iter();
+    rows.map(|row| row.id.clone()).collect()
+}
+
+/// Parses changes and updates `brokers`, on which a later `scale` depends.
+fn read_changes(json: &Json, brokers: &mut BTreeSet<String>) -> Result<Vec<Change>, ArgumentError> {
     let operations = read(json, |node| match node.json.kind {
         Kind::Array(_) => node.elements().map(operation).collect(),
         _ => Some(vec![operation(node)?]),
     })?;
-    let rows = assignment.brokers.iter();
-    let mut brokers: BTreeSet<String> = rows.map(|row| row.id.clone()).collect();
     if brokers.is_empty() {
         return Err(Message::new(keys::EXPLAIN_NO_ROWS).into());
     }
@@ -53,7 +92,7 @@ pub fn changes_from_json(
     for operation in operations {
         let these = match operation {
             Operation::Change(change) => vec![change],
-            Operation::Scale(count) => scaled(&brokers, count.get())?,
+            Operation::Scale(count) => scaled(brokers, count.get())?,
         };
         for change in &these {
             match change {
@@ -355,5 +394,27 @@ mod tests {
                 "Broker \"spare\" has no number after a name that all share, as in kaas-0: add and remove brokers by name.",
             ]
         );
+    }
+
+    #[test]
+    fn check_steps_names_the_first_invalid_step() {
+        let setup = Setup::default();
+        let cluster = crate::kaas::cluster::Cluster::new(&setup).unwrap();
+        let assignment = cluster.reference().unwrap().assignment();
+        let cases = [
+            (r#"[{"scale":5},{"down":"kaas-4"},{"scale":2}]"#, None),
+            (r#"[{"scale":5},{"down":"kaas-5"}]"#, Some(2)),
+            (r#"[{"restart":"all"},{"scale":0}]"#, Some(2)),
+            (r#"[{"down":"kaas-9"},{"scale":0}]"#, Some(1)),
+            (
+                r#"[[{"add":"kaas-3"},{"add":"kaas-4"}],{"add":"kaas-4"}]"#,
+                Some(2),
+            ),
+        ];
+        for (text, expected) in cases {
+            let steps = json::parse(text).unwrap();
+            let outcome = check_steps(steps.as_array().unwrap(), assignment, &setup);
+            assert_eq!(outcome.err().map(|error| error.step), expected, "{text}");
+        }
     }
 }

@@ -28,7 +28,8 @@ pub struct RolloutStart {
     pub next_broker: String,
     /// The assignment, with every broker alive.
     pub assignment: Assignment,
-    setup: Setup,
+    /// The setup to simulate with.
+    pub setup: Setup,
 }
 
 impl RolloutStart {

@@ -15,6 +15,7 @@ use serde::Serialize;
 use self::classes::{GroupClasses, Groups, hash_period};
 use self::impact::Impact;
 pub use self::order::{Order, cheapest_order};
+pub(crate) use self::play::DryRun;
 use self::play::simulate;
 pub use self::rollout::{PlanInput, Rollout, VariantOutcome, rollout, rollout_as_given};
 use crate::base::error::ModelError;

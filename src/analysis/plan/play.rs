@@ -10,6 +10,7 @@ use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::limits::{PLAN_STEPS_MAX, within};
 use crate::base::messages::{Key, Message, keys};
+use crate::kaas::assignment::Assignment;
 use crate::kaas::cluster::{ASSIGNMENT, Cluster};
 use crate::kaas::command::{Command, Setup};
 use crate::kaas::movement::{self, Move};
@@ -24,12 +25,7 @@ pub(super) fn simulate(
     changes: &[Change],
     setup: &Setup,
 ) -> Result<Plan, ModelError> {
-    let text = classes.start.to_text();
-    let setup = Setup {
-        volume: [(ASSIGNMENT.to_owned(), text)].into_iter().collect(),
-        ..setup.clone()
-    };
-    let cluster = Cluster::new(&setup)?;
+    let cluster = start_cluster(&classes.start, setup)?;
     let mut run = PlanRun {
         cluster,
         classes,
@@ -44,7 +40,7 @@ pub(super) fn simulate(
     for change in changes {
         // "all" depends on earlier changes, so each change is expanded just before it runs.
         for step in expand_change(&run.cluster, change) {
-            within("steps of a plan", u64_of(steps.len()) + 1, PLAN_STEPS_MAX)?;
+            check_step_count(steps.len() + 1)?;
             steps.push(run.step(step)?);
         }
     }
@@ -62,6 +58,42 @@ pub(super) fn simulate(
     })
 }
 
+fn start_cluster(assignment: &Assignment, setup: &Setup) -> Result<Cluster, ModelError> {
+    Cluster::new(&Setup {
+        volume: [(ASSIGNMENT.to_owned(), assignment.to_text())].into(),
+        ..setup.clone()
+    })
+}
+
+fn check_step_count(steps: usize) -> Result<(), ModelError> {
+    within("steps of a plan", u64_of(steps), PLAN_STEPS_MAX)
+}
+
+/// Checks changes one at a time on a cluster without groups, which do not affect their validity.
+pub(crate) struct DryRun {
+    cluster: Cluster,
+    steps: usize,
+}
+
+impl DryRun {
+    pub(crate) fn new(assignment: &Assignment, setup: &Setup) -> Result<Self, ModelError> {
+        let mut assignment = assignment.clone();
+        assignment.consumer_groups.clear();
+        let cluster = start_cluster(&assignment, setup)?;
+        Ok(Self { cluster, steps: 0 })
+    }
+
+    pub(crate) fn apply(&mut self, change: &Change) -> Result<(), ModelError> {
+        for step in expand_change(&self.cluster, change) {
+            self.steps += 1;
+            check_step_count(self.steps)?;
+            step.apply(&mut self.cluster)?;
+            self.cluster.take_events();
+        }
+        Ok(())
+    }
+}
+
 struct PlanRun<'k> {
     cluster: Cluster,
     classes: &'k GroupClasses<'k>,
@@ -74,15 +106,7 @@ struct PlanRun<'k> {
 impl PlanRun<'_> {
     fn step(&mut self, step: StepAction) -> Result<PlanStep, ModelError> {
         let before = self.cluster.reference().cloned();
-        for command in &step.commands {
-            self.cluster.apply(command)?;
-        }
-        if let Some(rules) = step.rules {
-            self.cluster.set_rules(rules);
-        }
-        if let Some(command) = refresh(&self.cluster) {
-            self.cluster.apply(&command)?;
-        }
+        step.apply(&mut self.cluster)?;
         let joined = self.join(&step.commands);
         let after = self.cluster.reference();
         let (load, unserved) = self.loads();
@@ -196,6 +220,19 @@ struct StepAction {
 }
 
 impl StepAction {
+    fn apply(&self, cluster: &mut Cluster) -> Result<(), ModelError> {
+        for command in &self.commands {
+            cluster.apply(command)?;
+        }
+        if let Some(rules) = self.rules {
+            cluster.set_rules(rules);
+        }
+        if let Some(command) = refresh(cluster) {
+            cluster.apply(&command)?;
+        }
+        Ok(())
+    }
+
     fn new(key: Key, broker: &str, command: fn(String) -> Command) -> Self {
         Self::of_all(key, &[broker.to_owned()], command)
     }

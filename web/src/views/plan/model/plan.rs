@@ -70,12 +70,12 @@ pub fn ways(start: &RolloutStart, best: Option<&Order>) -> Vec<Way> {
 /// A rollout that somebody has put together, or why there is none.
 pub fn own(start: &RolloutStart, acts: &[Act], title: String) -> Result<Way, String> {
     play(start, acts, title).map_err(|error| {
-        // With fewer steps another one may be at fault than with all of them.
-        let first = (1..acts.len()).find_map(|at| {
-            let played = play(start, &acts[..at], String::new());
-            Some((at, played.err()?))
-        });
-        let (at, error) = first.unwrap_or((acts.len(), error));
+        let steps = acts.iter().map(|act| Value::from(act.changes()).into());
+        let steps: Vec<Json> = steps.collect();
+        let (at, error) = match arguments::check_steps(&steps, &start.assignment, &start.setup) {
+            Err(first) => (first.step, first.error),
+            Ok(()) => (acts.len(), error),
+        };
         let problems = error.problems.iter();
         let problems = problems.map(|problem| tell(&problem.message));
         let problems = problems.collect::<Vec<_>>().join(" ");
