@@ -116,6 +116,14 @@ impl Flavor {
 }
 
 impl Scenario {
+    /// Like [`parse`], for a JSON value.
+    ///
+    /// # Errors
+    /// Every problem found, each with its JSON path.
+    pub fn from_json(file: Json) -> Result<Self, ScenarioError> {
+        checked(&without_duplicates(file), ParseOptions::default())
+    }
+
     /// Builds a scenario from a head and steps. The result equals that of [`parse`] on its text.
     ///
     /// # Errors

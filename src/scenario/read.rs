@@ -168,12 +168,7 @@ pub(crate) fn read_json(text: &str) -> Result<Json, ScenarioError> {
 
 /// Like [`read_json`], but keeps duplicate keys.
 pub(crate) fn as_written(text: &str) -> Result<Json, ScenarioError> {
-    if text.len() > FILE_MAX {
-        let message = Message::new(keys::SCENARIO_FILE_SIZE)
-            .with("value", u64_of(text.len()))
-            .with("limit", u64_of(FILE_MAX));
-        return Err(Path::Root.problem_at(Pos::default(), message).into());
-    }
+    check_size(text)?;
     json::parse(text).map_err(|error| {
         ScenarioError::of(Problem {
             path: error.path,
@@ -185,6 +180,17 @@ pub(crate) fn as_written(text: &str) -> Result<Json, ScenarioError> {
             message: error.message,
         })
     })
+}
+
+/// Rejects text of more than [`FILE_MAX`] bytes.
+pub(crate) fn check_size(text: &str) -> Result<(), ScenarioError> {
+    if text.len() > FILE_MAX {
+        let message = Message::new(keys::SCENARIO_FILE_SIZE)
+            .with("value", u64_of(text.len()))
+            .with("limit", u64_of(FILE_MAX));
+        return Err(Path::Root.problem_at(Pos::default(), message).into());
+    }
+    Ok(())
 }
 
 const STEPS: Path<'static> = Path::Root.key("steps");

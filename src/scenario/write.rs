@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 use super::pattern::escaped;
 use super::step::{Action, Request, Step};
 use super::value::{self, OneLine, array, is_object, number, object, string, without_duplicates};
-use super::{Head, TOUCH};
+use super::{Flavor, Head, ScenarioError, StepParser, TOUCH};
 use crate::base::json::{self, Json, Kind};
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
@@ -130,6 +130,19 @@ fn file_value(text: &str) -> Json {
 }
 
 impl Step {
+    /// A step that only lets time pass until `at`: an expectation that always holds.
+    ///
+    /// # Errors
+    /// Those of [`StepParser::parse`].
+    pub fn wait_until(at: Millis) -> Result<Self, ScenarioError> {
+        let step = json!({"expectCount": {"event": "move"}, "is": {"$atLeast": 0}}).into();
+        Ok(Self {
+            at,
+            action: StepParser::for_flavor(Flavor::Kaas).parse(&step)?,
+            source: with_at(at, &step),
+        })
+    }
+
     /// The same step at another time.
     #[must_use]
     pub fn moved_to(&self, at: Millis) -> Self {

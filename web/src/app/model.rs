@@ -11,7 +11,6 @@ use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::assignment::Health;
 use orrery::base::cast::{u32_of, usize_of};
 use orrery::base::error::ModelError;
-use orrery::base::json;
 use orrery::base::messages::Message;
 use orrery::cluster::{Cluster, offsets_path};
 use orrery::command::{Apply, ApplyWord, Command, Setup};
@@ -21,6 +20,7 @@ use orrery::protocol::event::Event;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::editing::{Balance, Edit, EditHistory, MoveCounts, Step, health_commands};
 use orrery::scenario::{self, Action, Flavor, Head, Scenario};
+use serde_json::json;
 
 pub use self::record::Record;
 use crate::app::demo;
@@ -553,14 +553,10 @@ impl Model {
 
     /// Has a client delete a group. Returns the step, and what the broker answers.
     pub fn delete(&mut self, broker: &str, group: &str) -> Result<(Edit, ErrorCode), String> {
-        let (broker, group) = (json::quoted(broker), json::quoted(group));
-        let text = format!(
-            r#"{{"scenario":1,"name":"delete","title":"delete","flavor":"kaas","brokers":[{broker}],"steps":[
-            {{"request":"DeleteGroups","broker":{broker},"body":{{"groupsNames":[{group}]}}}}]}}"#
-        );
-        let scenario = scenario::parse(&text).map_err(|error| error.to_string())?;
-        let request = scenario.steps.first().and_then(scenario::request_edit);
-        let request = request.ok_or_else(|| t(keys::ONLY_KAAS))?;
+        let step =
+            json!({"request": "DeleteGroups", "broker": broker, "body": {"groupsNames": [group]}});
+        let request =
+            Edit::from_request(step.into(), &self.session).map_err(|error| error.to_string())?;
         self.edit(request.clone())?;
         let answers = self.last_step().map(|step| &*step.answers);
         let answer = answers.unwrap_or_default().last();
@@ -615,8 +611,7 @@ impl Model {
         let mut steps = steps.to_vec();
         if steps.last().is_none_or(|last| last.at < end) {
             // A scenario has at least one step, and time passes only up to the last.
-            let last = scenario::parse(NOTHING).map_err(|error| error.to_string())?;
-            steps.extend(last.steps.iter().map(|step| step.moved_to(end)));
+            steps.push(scenario::Step::wait_until(end).map_err(|error| error.to_string())?);
         }
         let scenario = Scenario::compose(&head, &steps);
         scenario
@@ -677,8 +672,6 @@ fn turnovers(session: &EditHistory, skip: usize) -> Vec<Rc<MoveCounts>> {
         .collect()
 }
 
-/// An expectation that always holds: the step that does nothing.
-const NOTHING: &str = r#"{"scenario":1,"name":"n","title":"n","flavor":"kaas","steps":[{"expectCount":{"event":"move"},"is":{"$atLeast":0}}]}"#;
 /// Characters of a scenario's title.
 const TITLE_MAX: usize = 300;
 /// What was done, as a sentence.

@@ -9,9 +9,10 @@ use crate::base::messages::{Message, keys};
 use crate::protocol::handler;
 use crate::scenario::error::{Path, ScenarioError};
 use crate::scenario::pattern::literal;
+use crate::scenario::read::check_size;
 use crate::scenario::reference::reference;
 use crate::scenario::step::{Action, Request, Step};
-use crate::scenario::value::{list, member, number, text, text_of};
+use crate::scenario::value::{list, member, number, text, text_of, without_duplicates};
 use crate::scenario::{Flavor, StepParser, read_json, wire};
 
 /// The edit that sends a step's request. `None` for any other kind of step.
@@ -27,7 +28,22 @@ pub fn request_edit(step: &Step) -> Option<Edit> {
 /// # Errors
 /// Every problem found, each with its JSON path, line and column.
 pub fn request(step: &str, history: &EditHistory) -> Result<Edit, ScenarioError> {
-    let step = read_json(step)?;
+    parse_request(read_json(step)?, history)
+}
+
+impl Edit {
+    /// Like [`request`], for a JSON value.
+    ///
+    /// # Errors
+    /// Every problem found, each with its JSON path.
+    pub fn from_request(step: Json, history: &EditHistory) -> Result<Self, ScenarioError> {
+        // The step must fit into a file when the session is saved.
+        check_size(&step.to_text())?;
+        parse_request(without_duplicates(step), history)
+    }
+}
+
+fn parse_request(step: Json, history: &EditHistory) -> Result<Edit, ScenarioError> {
     let refuse = |path: &Path<'_>, value: &Json, message| {
         Err(ScenarioError::of(path.problem(value, message)))
     };

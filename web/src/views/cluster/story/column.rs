@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery::base::json::quoted;
 use orrery::scenario::{Action, Flavor};
 use yew::prelude::*;
 
@@ -132,12 +131,11 @@ fn Now(props: &Props) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let id = new_id(&props.story, &group);
-            let step = format!(
-                "{{\"client\":\"start\",\"id\":{},\"group\":{}}}",
-                quoted(&id),
-                quoted(&group)
-            );
-            props.changes(&Change::Do(step));
+            props.changes(&Change::step(&[
+                ("client", "start"),
+                ("id", &id),
+                ("group", &group),
+            ]));
         })
     };
     let oninput = {
@@ -185,8 +183,8 @@ fn of_selected(props: &Props) -> Html {
             <h3>{ ui::name(id) }</h3>
             <div class="row">
                 { for commands.iter().map(|(what, label)| {
-                    let step = format!("{{{what},\"{field}\":{}}}", quoted(id));
-                    html! { <button type="button" class="btn sm" onclick={props.change(Change::Do(step))}>{ t(*label) }</button> }
+                    let step = Change::step(&[*what, &[(field, &**id)]].concat());
+                    html! { <button type="button" class="btn sm" onclick={props.change(step)}>{ t(*label) }</button> }
                 }) }
             </div>
         </>
@@ -194,23 +192,26 @@ fn of_selected(props: &Props) -> Html {
 }
 
 /// Steps without whom they are about, and what buttons call them.
-type Commands = &'static [(&'static str, Key)];
+type Commands = &'static [(&'static [(&'static str, &'static str)], Key)];
 
 const OF_CLIENT: Commands = &[
-    (r#""client":"crash""#, keys::CLIENT_DO_CRASH),
-    (r#""client":"stop""#, keys::CLIENT_DO_STOP),
+    (&[("client", "crash")], keys::CLIENT_DO_CRASH),
+    (&[("client", "stop")], keys::CLIENT_DO_STOP),
     (
-        r#""client":"pause","what":"process""#,
+        &[("client", "pause"), ("what", "process")],
         keys::CLIENT_DO_FREEZE,
     ),
-    (r#""client":"pause","what":"poll""#, keys::CLIENT_DO_PAUSE),
-    (r#""client":"resume""#, keys::CLIENT_DO_RESUME),
+    (
+        &[("client", "pause"), ("what", "poll")],
+        keys::CLIENT_DO_PAUSE,
+    ),
+    (&[("client", "resume")], keys::CLIENT_DO_RESUME),
 ];
 const OF_BROKER: Commands = &[
-    (r#""cluster":"isolate""#, keys::BROKER_DO_ISOLATE),
-    (r#""cluster":"rejoin""#, keys::BROKER_DO_REJOIN),
-    (r#""cluster":"cut""#, keys::BROKER_DO_CUT),
-    (r#""cluster":"heal""#, keys::BROKER_DO_HEAL),
+    (&[("cluster", "isolate")], keys::BROKER_DO_ISOLATE),
+    (&[("cluster", "rejoin")], keys::BROKER_DO_REJOIN),
+    (&[("cluster", "cut")], keys::BROKER_DO_CUT),
+    (&[("cluster", "heal")], keys::BROKER_DO_HEAL),
 ];
 /// Steps that are listed.
 const STEPS_SHOWN: usize = 200;

@@ -320,17 +320,21 @@ fn picked(props: &Props, turn: impl Fn(usize) -> Option<Turn> + 'static) -> Call
 }
 
 fn open_example(dispatch: &UseReducerDispatcher<Story>) {
-    let asked = Asked {
-        number: 0,
-        text: Rc::from(story::example()),
-        at: None,
-    };
-    open(&asked, dispatch);
+    start(story::example(), None, dispatch);
 }
 
 /// Puts a scenario on the stage of this view.
 fn open(asked: &Asked, dispatch: &UseReducerDispatcher<Story>) {
-    let film = scenario::parse(&asked.text).map_err(|error| error.to_string());
+    start(scenario::parse(&asked.text), asked.at, dispatch);
+}
+
+/// Plays a scenario and shows it at virtual time `at`, or shows its error.
+fn start(
+    parsed: Result<scenario::Scenario, scenario::ScenarioError>,
+    at: Option<u64>,
+    dispatch: &UseReducerDispatcher<Story>,
+) {
+    let film = parsed.map_err(|error| error.to_string());
     let film = film.and_then(|scenario| {
         scenario::Playback::start(scenario).map_err(|error| error.to_string())
     });
@@ -338,7 +342,6 @@ fn open(asked: &Asked, dispatch: &UseReducerDispatcher<Story>) {
         Ok(film) => {
             let last = film.scenario().steps.last().map_or(0, |step| step.at);
             let version = Version::new(&t(keys::STORY_TOLD), film);
-            let at = asked.at;
             let end = (last + SETTLE_MS).max(at.unwrap_or_default());
             play(version, end, dispatch.clone(), move |version| {
                 Turn::Open(version, at)

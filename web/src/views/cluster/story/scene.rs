@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use orrery::assignment::Health;
-use orrery::base::json::quoted;
 use orrery::client::State;
 use orrery::scenario::Flavor;
 use orrery::sim::ClientSnapshot;
@@ -87,8 +86,7 @@ fn commands(props: &SceneProps, broker: &str, health: Health) -> Html {
         return Html::default();
     };
     let command = |word: &str, label: Key| {
-        let step = format!("{{\"cluster\":\"{word}\",\"broker\":{}}}", quoted(broker));
-        let onclick = changes.change(Change::Do(step));
+        let onclick = changes.change(Change::step(&[("cluster", word), ("broker", broker)]));
         let label = say(label).name("broker", broker).text();
         let (key, short) = match word {
             "kill" => (0, keys::DEED_KILL),

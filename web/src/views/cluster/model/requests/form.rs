@@ -7,7 +7,9 @@ use orrery::base::json::{self, Json, Kind};
 use orrery::cluster::Cluster;
 use orrery::protocol::api::{ErrorCode, Response};
 use orrery::scenario::editing::{Edit, EditHistory};
-use orrery::scenario::{self, Api, Field, Flavor, Problem, Type, escaped, literal, reference};
+use orrery::scenario::{
+    self, Api, Field, Flavor, Problem, ScenarioError, Type, escaped, literal, reference,
+};
 
 use super::exchange::{Exchange, exchanges, sent};
 use crate::app::messages::tell;
@@ -222,8 +224,7 @@ impl Form {
             edit: Err(Vec::new()),
         };
         let mut body = form.usual_body(cluster, &producer);
-        form.step = form.written(&body);
-        let usual = scenario::request(&form.step.to_text(), session).ok();
+        let usual = Edit::from_request(form.written(&body), session).ok();
         let usual = usual.as_ref().and_then(sent);
         let effective = |field: &Field| {
             let filled = usual.and_then(|(_, request)| request.body.get(&field.name));
@@ -252,8 +253,11 @@ impl Form {
         form.step = form.written(&body);
         let json = draft.json.as_ref().filter(|_| draft.is_json);
         form.edit = match (json, troubles.is_empty()) {
-            (Some(json), _) => read(json, session, true),
-            (None, true) => read(&form.step.to_text(), session, false),
+            (Some(json), _) => {
+                scenario::request(json, session).map_err(|error| troubles_of(error, true))
+            }
+            (None, true) => Edit::from_request(form.step.clone(), session)
+                .map_err(|error| troubles_of(error, false)),
             (None, false) => Err(troubles),
         };
         Some(form)
@@ -385,16 +389,15 @@ impl Form {
     }
 }
 
-/// Reads a step; `is_typed`: a person typed it and looks for lines and columns.
-fn read(step: &str, session: &EditHistory, is_typed: bool) -> Result<Edit, Vec<Trouble>> {
+/// The problems of a step. They have a line and column only if the user typed the step as JSON.
+fn troubles_of(error: ScenarioError, is_typed: bool) -> Vec<Trouble> {
     let trouble = |problem: Problem| Trouble {
         field: field_of(&problem.path),
         place: is_typed.then_some((problem.at.line, problem.at.column)),
         reason: tell(&problem.message),
         path: problem.path,
     };
-    scenario::request(step, session)
-        .map_err(|error| error.problems.into_iter().map(trouble).collect())
+    error.problems.into_iter().map(trouble).collect()
 }
 
 /// `topics` of `$.body.topics[0].name`, `broker` of `$.broker`.

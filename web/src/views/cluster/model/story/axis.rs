@@ -106,13 +106,13 @@ const STILL_MS: u64 = 1500;
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{self, Playback};
+    use orrery::scenario::Playback;
 
     use super::*;
 
     #[test]
     fn idle_time_is_short_and_every_moment_has_its_place() {
-        let story = scenario::parse(&crate::views::cluster::model::story::example()).unwrap();
+        let story = crate::views::cluster::model::story::example().unwrap();
         let film = Playback::new(story, 120_000).unwrap();
         let axis = Axis::new([&film].into_iter());
         assert_eq!((axis.share(0), axis.share(120_000)), (0.0, 1.0));

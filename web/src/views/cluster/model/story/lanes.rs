@@ -192,13 +192,12 @@ pub const NOWHERE: &str = "nowhere";
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario;
 
     use super::*;
 
     #[test]
     fn a_group_is_drawn_where_it_lives_and_otherwise_while_nobody_has_it() {
-        let story = scenario::parse(&crate::views::cluster::model::story::example()).unwrap();
+        let story = crate::views::cluster::model::story::example().unwrap();
         let film = Playback::new(story, 120_000).unwrap();
         let lanes = Lanes::new(&film);
         let told = |lanes: &[(Arc<str>, Lane)], id: &str| {

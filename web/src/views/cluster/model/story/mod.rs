@@ -8,8 +8,9 @@ pub mod steps;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::base::json::quoted;
+use orrery::base::json::Json;
 use orrery::scenario::{self, Flavor, Playback, SETTLE_MS, Scenario, Stride};
+use serde_json::json;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};
@@ -103,8 +104,8 @@ pub enum Turn {
 /// How a story is to go on, or to have gone.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
-    /// Something happens at the moment that is shown: a step without its time.
-    Do(String),
+    /// Something happens at the moment that is shown: the fields of a step, without `at`.
+    Do(Vec<(String, Json)>),
     /// This step does not happen.
     Without(usize),
     /// In the other system.
@@ -147,9 +148,10 @@ impl Story {
         };
         let mut end = film.end();
         let (name, film) = match change {
-            Change::Do(step) => {
-                let step = step.replacen('{', &format!("{{\"at\":{now},"), 1);
-                let film = told(story.edited(None, Some(&step)))?;
+            Change::Do(fields) => {
+                let mut step = vec![("at".to_owned(), json!(now).into())];
+                step.extend_from_slice(fields);
+                let film = told(story.edited_with_json(None, Some(Json::object(step))))?;
                 // What happens late needs time to show what comes of it.
                 end = end.max(now + SETTLE_MS);
                 // It stands after those of its time.
@@ -184,6 +186,14 @@ impl Story {
             }
         };
         Ok((Version::new(&name, film), end))
+    }
+}
+
+impl Change {
+    /// Adds a step with these string fields.
+    pub fn step(fields: &[(&str, &str)]) -> Self {
+        let field = |&(name, value): &(&str, &str)| (name.to_owned(), Json::string(value));
+        Self::Do(fields.iter().map(field).collect())
     }
 }
 
@@ -338,19 +348,25 @@ pub fn system(flavor: Flavor) -> Key {
 }
 
 /// The story that the view begins with: three groups of consumers, and a broker dies.
-pub fn example() -> String {
-    // One at each broker.
-    let groups = ["billing", "orders", "payments"];
-    let starts = groups.iter().flat_map(|group| {
-        (1..=3).map(move |number| {
-            format!("{{\"at\":0,\"client\":\"start\",\"id\":\"{group}-{number}\",\"group\":\"{group}\"}},")
-        })
+pub fn example() -> Result<Scenario, scenario::ScenarioError> {
+    let mut steps = Vec::new();
+    // One group on each broker.
+    for group in ["billing", "orders", "payments"] {
+        for number in 1..=3 {
+            let id = format!("{group}-{number}");
+            steps.push(json!({"at": 0, "client": "start", "id": id, "group": group}));
+        }
+    }
+    steps.push(json!({"at": 60_000, "cluster": "kill", "broker": "kaas-1"}));
+    let file = json!({
+        "scenario": 1,
+        "name": "a-broker-dies",
+        "title": t(keys::STORY_EXAMPLE),
+        "flavor": "kaas",
+        "clock": "auto",
+        "brokers": ["kaas-0", "kaas-1", "kaas-2"],
+        "topics": {"t": 6},
+        "steps": steps,
     });
-    let starts: String = starts.collect();
-    let title = quoted(&t(keys::STORY_EXAMPLE));
-    format!(
-        "{{\"scenario\":1,\"name\":\"a-broker-dies\",\"title\":{title},\"flavor\":\"kaas\",\"clock\":\"auto\",\
-         \"brokers\":[\"kaas-0\",\"kaas-1\",\"kaas-2\"],\"topics\":{{\"t\":6}},\"steps\":[{starts}\
-         {{\"at\":60000,\"cluster\":\"kill\",\"broker\":\"kaas-1\"}}]}}"
-    )
+    Scenario::from_json(file.into())
 }

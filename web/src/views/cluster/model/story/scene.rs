@@ -79,13 +79,13 @@ pub fn states(clients: &[ClientSnapshot]) -> Vec<(State, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use orrery::scenario::{self, Playback};
+    use orrery::scenario::Playback;
 
     use super::*;
 
     #[test]
     fn clients_stand_where_they_look_for_their_group() {
-        let story = scenario::parse(&crate::views::cluster::model::story::example()).unwrap();
+        let story = crate::views::cluster::model::story::example().unwrap();
         let film = Playback::new(story, 120_000).unwrap();
         let told = |at: u64| -> Vec<String> {
             let picture = film.snapshot(film.frames_by(at));
