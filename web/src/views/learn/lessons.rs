@@ -93,11 +93,11 @@ fn One(props: &OneProps) -> Html {
         is_given.then(|| lessons::solution(lesson)).flatten()
     });
     let before = use_memo(lesson, |lesson| lessons::before(lesson));
-    let film = solution
+    let playback = solution
         .as_ref()
         .as_ref()
-        .map(|solution| solution.film.clone());
-    let film = film.or_else(|| (*before).clone());
+        .map(|solution| solution.playback.clone());
+    let playback = playback.or_else(|| (*before).clone());
     let at = use_state_eq(|| u32::MAX);
     use_effect_with(props.given.is_some(), {
         let (at, solution) = (at.setter(), solution.clone());
@@ -129,16 +129,16 @@ fn One(props: &OneProps) -> Html {
                     </section>
                 }
             </article>
-            if let Some(film) = film {
+            if let Some(playback) = playback {
                 <aside class="lst" aria-label={t(keys::RUN_NOW)}>
                     <div class="row">
-                        <b class="mono">{ ui::clock(film.time(*at)) }</b>
+                        <b class="mono">{ ui::clock(playback.time(*at)) }</b>
                         if let Some(solution) = &*solution {
                             <button type="button" class="btn sm" onclick={props.shared.on(Action::Story(solution.text.clone(), None))}>{ ui::icon("clock") }{ t(keys::LESSON_OPEN) }</button>
                         }
                     </div>
-                    <scene::Scene film={film.clone()} at={(*at).min(film.len())} />
-                    <timeline::Timeline film={film.clone()} at={(*at).min(film.len())} onseek={
+                    <scene::Scene playback={playback.clone()} at={(*at).min(playback.len())} />
+                    <timeline::Timeline playback={playback.clone()} at={(*at).min(playback.len())} onseek={
                         let at = at.setter();
                         Callback::from(move |frames| at.set(frames))
                     } />

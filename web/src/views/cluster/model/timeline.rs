@@ -1,7 +1,7 @@
-//! The steps of a session as a film: where each stands on the time axis, and what happened there. No DOM.
+//! Lays out a session's steps and events on the time axis. No DOM.
 //!
-//! Steps of one instant stand apart, and time in which nothing happens is short. So a place on the
-//! timeline is not a time: it is how long playing takes until there, in ms.
+//! Simultaneous steps are spread out and idle time is compressed. An x position is therefore
+//! playback time in ms, not virtual time.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,12 +12,12 @@ use orrery::protocol::event::{Event, EventKind};
 
 use crate::app::model::Model;
 
-/// All steps with what is drawn of them.
+/// The positions of all steps, and the lanes of events.
 #[derive(Debug, Default)]
 pub struct Timeline {
-    /// Where the state after so many steps stands; the first is the start.
+    /// The x position of the initial state and of the state after each step.
     pub stops: Vec<u32>,
-    /// Virtual time at places of the timeline, in order.
+    /// Virtual time at x positions, in ascending order.
     pub times: Vec<Time>,
     /// Versions of the file, each with its step.
     pub versions: Vec<(usize, i64)>,
@@ -31,10 +31,10 @@ pub struct Timeline {
     pub clients: Lane,
 }
 
-/// From this place on it is so late.
+/// Virtual time at an x position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Time {
-    /// The place.
+    /// The x position.
     pub x: u32,
     /// Virtual time in ms.
     pub at: u64,
@@ -45,20 +45,20 @@ pub struct Time {
 /// One row of marks.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Lane {
-    /// In the order of their places.
+    /// Sorted by x position.
     pub marks: Vec<Mark>,
     /// When its broker was down.
     pub downs: Vec<Down>,
 }
 
-/// Something that happened, once or several times.
+/// One event, or several merged events of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Its place.
+    /// The x position.
     pub x: u32,
-    /// What.
+    /// The kind of event.
     pub sign: Sign,
-    /// How often.
+    /// The number of events.
     pub count: u32,
 }
 
@@ -69,9 +69,9 @@ pub enum Sign {
     Version(i64),
     /// This broker took the lease.
     Lease(Arc<str>),
-    /// The broker took up a version, and with it gained and lost so many groups.
+    /// The broker loaded a version, with the numbers of groups gained and lost.
     Applied(u32, u32),
-    /// Others took up a version, and the broker gained and lost so many groups by that.
+    /// Other brokers loaded a version, with the numbers of groups this one gained and lost.
     Moved(u32, u32),
     /// A group left the broker's memory.
     Swept,
@@ -89,12 +89,12 @@ pub enum Sign {
     Refused(&'static str),
 }
 
-/// A broker is down from here to there.
+/// An interval in which a broker is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Down {
-    /// The place at which it stopped.
+    /// The x position at which it stopped.
     pub from: u32,
-    /// The place at which it was back.
+    /// The x position at which it restarted.
     pub to: Option<u32>,
     /// When it stopped; `None`: before the start.
     pub since: Option<u64>,
@@ -103,14 +103,14 @@ pub struct Down {
 /// The stretch of timeline that the lanes show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
-    /// The place at its left end.
+    /// The x position of its left edge.
     pub start: u32,
-    /// How much it shows.
+    /// Its width.
     pub span: u32,
 }
 
 impl Timeline {
-    /// The film of a model.
+    /// Lays out all steps of a model.
     pub fn new(model: &Model) -> Self {
         let mut timeline = Self {
             stops: vec![0],
@@ -134,7 +134,7 @@ impl Timeline {
             }
             timeline.brokers.push((broker, lane));
         }
-        // Who had a group in memory last.
+        // The broker that last held each group in memory.
         let mut homes: BTreeMap<Arc<str>, usize> = BTreeMap::new();
         for (index, step) in model.steps().iter().enumerate() {
             let before = timeline.stops.last().copied().unwrap_or_default();
@@ -154,7 +154,7 @@ impl Timeline {
                 let mut here = marks.take_while(|mark| mark.x > before);
                 match here.find(|mark| matches!(mark.sign, Sign::Applied(..))) {
                     Some(mark) => mark.sign = Sign::Applied(own.gained, own.lost),
-                    // Of one that is down the lane says so.
+                    // The lane already shows that the broker is down.
                     None if lane.downs.last().is_some_and(|down| down.to.is_none()) => {}
                     None => lane.marks.push(Mark {
                         x,
@@ -175,19 +175,19 @@ impl Timeline {
         Some(&lanes.find(|(broker, _)| **broker == *id)?.1)
     }
 
-    /// How long the step after so many steps is shown at the usual pace, in ms.
+    /// The playback duration of the step that follows a state, in ms at normal speed.
     pub fn shown(&self, steps: usize) -> u32 {
         let [now, next] = [steps, steps + 1].map(|step| self.stop(step));
         next.saturating_sub(now).clamp(STEP, SHOWN_MAX)
     }
 
-    /// Where the state after so many steps stands.
+    /// The x position of the state after a number of steps.
     pub fn stop(&self, steps: usize) -> u32 {
         let last = self.stops.last();
         self.stops.get(steps).or(last).copied().unwrap_or_default()
     }
 
-    /// The state whose stop is nearest to a place.
+    /// The state nearest to an x position.
     pub fn nearest(&self, x: u32) -> usize {
         let after = self.stops.partition_point(|stop| *stop < x);
         let far = |step: usize| self.stop(step).abs_diff(x);
@@ -209,7 +209,7 @@ impl Timeline {
         Window { start, span }
     }
 
-    /// How much timeline it takes until it is so late.
+    /// The distance on the x axis to a virtual time.
     fn pass(&mut self, x: u32, now: u64, then: u64) -> u32 {
         let Some(passes) = then.checked_sub(now).filter(|passes| *passes > 0) else {
             return 0;
@@ -288,7 +288,7 @@ impl Timeline {
 }
 
 impl Lane {
-    /// The marks of a window, those together that would cover each other.
+    /// The marks in a window, with overlapping marks merged.
     pub fn within(&self, window: Window, apart: u32) -> Vec<Vec<Mark>> {
         let from = self.marks.partition_point(|mark| mark.x < window.start);
         let marks = self.marks.iter().skip(from);
@@ -309,7 +309,7 @@ impl Lane {
         heaps.into_iter().map(|heap| heap.marks).collect()
     }
 
-    /// Adds a mark, to one of its kind if that stands at the same place.
+    /// Adds a mark, or merges it into one of the same kind and position.
     fn add(&mut self, mark: Mark) {
         let here = self.marks.iter_mut().rev();
         let mut here = here.take_while(|other| other.x == mark.x);
@@ -328,7 +328,7 @@ impl Sign {
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }
 
-    /// Takes up what a later sign of the same kind says.
+    /// Merges a later sign of the same kind into this one.
     fn join(&mut self, later: Self) {
         match (self, later) {
             (Self::Applied(gained, lost), Self::Applied(more, less)) => {
@@ -343,7 +343,7 @@ impl Sign {
 }
 
 impl Window {
-    /// A place as a share of the window; outside of 0 to 1 for what it does not show.
+    /// An x position as a fraction of the window; outside 0 to 1 if it is not visible.
     pub fn share(&self, x: u32) -> f64 {
         (f64::from(x) - f64::from(self.start)) / f64::from(self.span)
     }
@@ -354,16 +354,16 @@ pub fn share_of(step: usize, of: usize) -> f64 {
     f64::from(u32_of(step)) / f64::from(u32_of(of.max(1)))
 }
 
-/// A step takes at least so much timeline, also where no time passes.
+/// The minimum width of a step, even if no virtual time passes.
 const STEP: u32 = 1000;
-/// From the state before a step to what happened in it.
+/// The distance from the state before a step to its events.
 const LEAD: u32 = 150;
-/// Time in which nothing happens takes at least and at most so much.
+/// The minimum and maximum width of idle time.
 const IDLE_MIN: u32 = 250;
 const IDLE_MAX: u32 = 850;
-/// A step with much in it is shown for so long.
+/// The maximum playback duration of a step.
 const SHOWN_MAX: u32 = 3000;
-/// What the lanes show at first.
+/// The initial width of the window.
 const WINDOW: u32 = 6400;
 
 #[cfg(test)]
@@ -423,7 +423,7 @@ mod tests {
             timeline.controller.marks.last(),
             Some(&mark(5150, Sign::Version(43), 1))
         );
-        // It lost them when the others took up the version before.
+        // It lost them when the other brokers loaded the previous version.
         let last = lane("kaas-1").marks.iter().rev().take(3).rev().cloned();
         assert_eq!(
             last.collect::<Vec<_>>(),

@@ -22,16 +22,16 @@ pub fn Impact(props: &Props) -> Html {
     let (shown, other) = (story.version().cloned(), story.other().cloned());
     let paid = |version: &Option<Version>, frames: &dyn Fn(&Version) -> u32| {
         let version = version.as_ref();
-        version.map(|version| version.film.impact(frames(version)))
+        version.map(|version| version.playback.impact(frames(version)))
     };
     let bills = use_memo((shown.clone(), story.at), |(version, at)| {
         paid(version, &|_| *at)
     });
     let others = use_memo((other.clone(), now), |(version, now)| {
-        paid(version, &|version| version.film.frames_by(*now))
+        paid(version, &|version| version.playback.frames_by(*now))
     });
     let all = use_memo(shown.clone(), |version| {
-        paid(version, &|version| version.film.len())
+        paid(version, &|version| version.playback.len())
     });
     let Some(shown) = shown else {
         return Html::default();
@@ -190,7 +190,7 @@ fn refusals(bills: &BTreeMap<Arc<str>, Paid>, groups: &[&Arc<str>]) -> Html {
 
 /// What clients were told in the two systems.
 fn heard(shown: &Version, other: &Version) -> Html {
-    let [own, of_other] = [shown, other].map(|version| version.film.scenario().head.flavor);
+    let [own, of_other] = [shown, other].map(|version| version.playback.scenario().head.flavor);
     if own == of_other {
         return Html::default();
     }
@@ -203,7 +203,7 @@ fn heard(shown: &Version, other: &Version) -> Html {
         <table class="heard">
             <caption>{ t(keys::TWIN_HEARD) }</caption>
             <thead><tr><td></td>{ for [own, of_other].map(|flavor| html! { <th scope="col">{ t(story::system(flavor)) }</th> }) }<td></td></tr></thead>
-            <tbody>{ for orrery::scenario::response_counts(&shown.film, &other.film).iter().map(|heard| {
+            <tbody>{ for orrery::scenario::response_counts(&shown.playback, &other.playback).iter().map(|heard| {
                 let (class, word) = verdict(heard.differs);
                 let rules: Vec<&str> = heard.rules.iter().map(|rule| rule.as_str()).collect();
                 html! {
@@ -220,11 +220,11 @@ fn heard(shown: &Version, other: &Version) -> Html {
 
 /// Where two versions part.
 fn parting(shown: &Version, other: &Version) -> Html {
-    let [own, of_other] = [shown, other].map(|version| version.film.scenario().head.flavor);
+    let [own, of_other] = [shown, other].map(|version| version.playback.scenario().head.flavor);
     if own != of_other {
         return Html::default();
     }
-    let Some(parting) = shown.film.first_difference(&other.film) else {
+    let Some(parting) = shown.playback.first_difference(&other.playback) else {
         return html! { <p class="part">{ t(keys::RUN_SAME) }</p> };
     };
     let told = |event: Option<&orrery::protocol::event::Event>| match event {

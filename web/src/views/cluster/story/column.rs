@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::Props;
 use crate::app::messages::{Key, keys, say, t};
 use crate::views::cluster::editors::rules::ASKED;
-use crate::views::cluster::model::story::{Change, Reel, Story, Subject, steps};
+use crate::views::cluster::model::story::{Change, SharedPlayback, Story, Subject, steps};
 use crate::widgets::ui;
 
 /// What was done in the story and what can still be done.
@@ -24,12 +24,12 @@ pub fn Column(props: &Props) -> Html {
         return Html::default();
     };
     let now = props.story.now();
-    let steps = &version.film.scenario().steps;
+    let steps = &version.playback.scenario().steps;
     let done = steps.iter().filter(|step| step.at <= now).count();
     html! {
         <section class="panel rsteps" aria-label={t(keys::STEPS)}>
             <header><h2>{ t(keys::STEPS) }</h2></header>
-            <Steps film={version.film.clone()} {done} {onremove} />
+            <Steps playback={version.playback.clone()} {done} {onremove} />
             <Now ..props.clone() />
             { rules(props) }
         </section>
@@ -39,7 +39,7 @@ pub fn Column(props: &Props) -> Html {
 /// What [`Steps`] gets.
 #[derive(Clone, PartialEq, Properties)]
 struct StepsProps {
-    film: Reel,
+    playback: SharedPlayback,
     /// Steps up to the moment that is shown.
     done: usize,
     /// Tells the story without a step.
@@ -49,8 +49,8 @@ struct StepsProps {
 /// The steps of the story.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
-    let film = &props.film;
-    let steps = film.scenario().steps.iter().enumerate();
+    let playback = &props.playback;
+    let steps = playback.scenario().steps.iter().enumerate();
     let told =
         steps.filter(|(_, step)| !matches!(step.action, Action::Expect(_) | Action::Answer(_)));
     html! {
@@ -58,14 +58,14 @@ fn Steps(props: &StepsProps) -> Html {
             <ol tabindex="0">
                 { for told.clone().take(STEPS_SHOWN).map(|(at, step)| {
                     let sentence = steps::sentence(&step.action);
-                    let why = film.rejected_steps().iter().find(|(step, _)| *step as usize == at);
+                    let why = playback.rejected_steps().iter().find(|(step, _)| *step as usize == at);
                     let without = say(keys::STORY_WITHOUT).name("step", &sentence.text()).text();
                     html! {
                         <li key={at} class={classes!((at >= props.done).then_some("later"))}>
                             <span class="t">{ ui::clock(step.at) }</span>
                             <span class="x">{ sentence.html() }if let Some((_, why)) = why { <em class="e">{ crate::app::messages::tell(why) }</em> }</span>
                             // A story has at least one step.
-                            if film.scenario().steps.len() > 1 {
+                            if playback.scenario().steps.len() > 1 {
                                 <button type="button" class="btn sm icon ghost" aria-label={without.clone()} title={without} onclick={props.onremove.reform(move |_| at)}>{ ui::icon("x") }</button>
                             }
                         </li>
@@ -82,7 +82,7 @@ fn rules(props: &Props) -> Html {
     let head = props
         .story
         .version()
-        .map(|version| &version.film.scenario().head);
+        .map(|version| &version.playback.scenario().head);
     let Some(head) = head.filter(|head| head.flavor == Flavor::Kaas) else {
         return Html::default();
     };
@@ -162,7 +162,7 @@ fn new_id(story: &Story, group: &str) -> String {
     let group: String = group.chars().take(80).map(fine).collect();
     let steps = story
         .version()
-        .map(|version| &version.film.scenario().steps);
+        .map(|version| &version.playback.scenario().steps);
     let is_free = |own: &String| {
         let mut steps = steps.into_iter().flatten();
         !steps.any(|step| matches!(&step.action, Action::Client { id, .. } if **id == **own))

@@ -16,24 +16,26 @@ use crate::widgets::ui;
 #[component]
 pub fn Log(props: &Props) -> Html {
     let story = &props.story;
-    let film = story.version().map(|version| version.film.clone());
+    let playback = story.version().map(|version| version.playback.clone());
     let found: Rc<Vec<(u32, usize)>> = use_memo(
-        (film.clone(), story.selected.clone()),
-        |(film, selected)| {
-            let Some(film) = film else { return Vec::new() };
-            let frames = 0..film.len();
+        (playback.clone(), story.selected.clone()),
+        |(playback, selected)| {
+            let Some(playback) = playback else {
+                return Vec::new();
+            };
+            let frames = 0..playback.len();
             let events = frames.flat_map(|frame| {
-                let first = film.events_before(frame);
-                (first..film.events_before(frame + 1)).map(move |at| (frame + 1, at))
+                let first = playback.events_before(frame);
+                (first..playback.events_before(frame + 1)).map(move |at| (frame + 1, at))
             });
             let concerns = |at: usize| {
-                let event = film.events().get(at);
+                let event = playback.events().get(at);
                 event.is_some_and(|event| selected.as_ref().is_none_or(|who| concerns(event, who)))
             };
             events.filter(|(_, at)| concerns(*at)).collect()
         },
     );
-    let Some(film) = film else {
+    let Some(playback) = playback else {
         return Html::default();
     };
     let played = found.partition_point(|(frames, _)| *frames <= story.at);
@@ -43,7 +45,7 @@ pub fn Log(props: &Props) -> Html {
             let Some((frames, event)) = found.get(at).copied() else {
                 return Html::default();
             };
-            let Some(event) = film.events().get(event) else {
+            let Some(event) = playback.events().get(event) else {
                 return Html::default();
             };
             let dispatch = dispatch.clone();

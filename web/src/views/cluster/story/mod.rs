@@ -102,7 +102,7 @@ pub fn Running(shared: &Shared) -> Html {
     // For links, and for the time after this tab.
     let text = use_memo(props.story.version().cloned(), |version| {
         let version = version.as_ref()?;
-        Some(Rc::<str>::from(version.film.scenario().to_text()))
+        Some(Rc::<str>::from(version.playback.scenario().to_text()))
     });
     use_effect_with((text, props.story.now(), props.story.playing), {
         let dispatch = shared.dispatch.clone();
@@ -126,7 +126,7 @@ pub fn Running(shared: &Shared) -> Html {
         <main id="main" class="vmain run" tabindex="-1" aria-label={t(keys::RUN)}>
             <div class="vhead">
                 <div>
-                    <h1>{ story.version().map(|version| version.film.scenario().head.title.clone()) }</h1>
+                    <h1>{ story.version().map(|version| version.playback.scenario().head.title.clone()) }</h1>
                     <p>{ t(keys::RUN_ABOUT) }</p>
                 </div>
                 { systems(&props) }
@@ -139,7 +139,7 @@ pub fn Running(shared: &Shared) -> Html {
                     <column::Column ..props.clone() />
                     <section class="rmain" aria-label={t(keys::RUN_NOW)}>
                         { player(&props) }
-                        <scene::Scene film={version.film.clone()} at={story.at} selected={story.selected.clone()} dispatch={props.dispatch.clone()} changes={Some(props.clone())} />
+                        <scene::Scene playback={version.playback.clone()} at={story.at} selected={story.selected.clone()} dispatch={props.dispatch.clone()} changes={Some(props.clone())} />
                         { tapes(&props, version) }
                     </section>
                     <aside class="rside" aria-label={t(keys::RUN_COST)}>
@@ -169,13 +169,13 @@ fn tapes(props: &Props, shown: &Version) -> Html {
     let (story, onseek) = (&props.story, props.dispatch_seek());
     let other = story.other();
     let name = |version: usize| other.is_some().then(|| letter(version));
-    let beside = other.map(|other| other.film.clone());
+    let beside = other.map(|other| other.playback.clone());
     html! {
         <>
-            <timeline::Timeline name={name(story.shown)} film={shown.film.clone()} other={beside} at={story.at} between={story.between} selected={story.selected.clone()} {onseek}
+            <timeline::Timeline name={name(story.shown)} playback={shown.playback.clone()} other={beside} at={story.at} between={story.between} selected={story.selected.clone()} {onseek}
                 onmoment={props.to_moment()} />
             if let (Some(other), Some(against)) = (other, story.against) {
-                <timeline::Timeline name={name(against)} film={other.film.clone()} other={shown.film.clone()} at={other.film.frames_by(story.now())} between={story.now()} selected={story.selected.clone()}
+                <timeline::Timeline name={name(against)} playback={other.playback.clone()} other={shown.playback.clone()} at={other.playback.frames_by(story.now())} between={story.now()} selected={story.selected.clone()}
                     onseek={props.seek_by(other)} onmoment={props.to_moment()} />
             }
         </>
@@ -192,7 +192,9 @@ impl Props {
         );
         Callback::from(move |frames| {
             if let Some(shown) = &shown {
-                dispatch.dispatch(Turn::Seek(shown.film.frames_by(other.film.time(frames))));
+                dispatch.dispatch(Turn::Seek(
+                    shown.playback.frames_by(other.playback.time(frames)),
+                ));
             }
         })
     }
@@ -213,7 +215,7 @@ fn systems(props: &Props) -> Html {
     let Some(version) = props.story.version() else {
         return Html::default();
     };
-    let present = version.film.scenario().head.flavor;
+    let present = version.playback.scenario().head.flavor;
     let choice = |flavor: Flavor| {
         let on = present == flavor;
         let onclick = match on {
@@ -289,7 +291,7 @@ fn player(props: &Props) -> Html {
             { button("story-back", "stepb", keys::STEP_BACK, Turn::Go(false)) }
             { button("story-play", play.0, play.1, Turn::Toggle) }
             { button("story-on", "stepf", keys::STEP_FORWARD, Turn::Go(true)) }
-            { button("story-last", "last", keys::LAST_STEP, Turn::Seek(version.film.len())) }
+            { button("story-last", "last", keys::LAST_STEP, Turn::Seek(version.playback.len())) }
             <label class="stride"><span class="vh">{ t(keys::STRIDE) }</span>
                 <select class="btn sm" onchange={chosen}>
                     { for strides.iter().map(|(stride, label)| html! { <option selected={*stride == story.stride}>{ t(*label) }</option> }) }
@@ -301,7 +303,7 @@ fn player(props: &Props) -> Html {
                 </select>
             </label>
             <b class="mono">{ ui::clock(story.now()) }</b>
-            <span class="dim">{ say(keys::RUN_OF).name("time", &ui::clock(version.film.end())).text() }</span>
+            <span class="dim">{ say(keys::RUN_OF).name("time", &ui::clock(version.playback.end())).text() }</span>
             <button type="button" class="btn sm" onclick={props.change(Change::Longer)}>{ t(keys::RUN_LONGER) }</button>
         </div>
     }
@@ -334,14 +336,14 @@ fn start(
     at: Option<u64>,
     dispatch: &UseReducerDispatcher<Story>,
 ) {
-    let film = parsed.map_err(|error| error.to_string());
-    let film = film.and_then(|scenario| {
+    let playback = parsed.map_err(|error| error.to_string());
+    let playback = playback.and_then(|scenario| {
         scenario::Playback::start(scenario).map_err(|error| error.to_string())
     });
-    match film {
-        Ok(film) => {
-            let last = film.scenario().steps.last().map_or(0, |step| step.at);
-            let version = Version::new(&t(keys::STORY_TOLD), film);
+    match playback {
+        Ok(playback) => {
+            let last = playback.scenario().steps.last().map_or(0, |step| step.at);
+            let version = Version::new(&t(keys::STORY_TOLD), playback);
             let end = (last + SETTLE_MS).max(at.unwrap_or_default());
             play(version, end, dispatch.clone(), move |version| {
                 Turn::Open(version, at)
@@ -359,10 +361,10 @@ fn play(
     done: impl FnOnce(Version) -> Turn + 'static,
 ) {
     PLAYS.set(PLAYS.get() + 1);
-    let film = Rc::unwrap_or_clone(version.film.0);
+    let playback = Rc::unwrap_or_clone(version.playback.0);
     piece(
         Piece {
-            film,
+            playback,
             name: version.name,
             end,
             dispatch,
@@ -375,7 +377,7 @@ fn play(
 
 /// A version that is being played.
 struct Piece {
-    film: scenario::Playback,
+    playback: scenario::Playback,
     name: Rc<str>,
     end: u64,
     dispatch: UseReducerDispatcher<Story>,
@@ -384,13 +386,15 @@ struct Piece {
 }
 
 fn piece(mut piece: Piece, instants: u64, done: impl FnOnce(Version) -> Turn + 'static) {
-    match piece.film.advance(piece.end, instants) {
+    match piece.playback.advance(piece.end, instants) {
         Ok(true) => {
-            let version = Version::new(&piece.name, piece.film);
+            let version = Version::new(&piece.name, piece.playback);
             piece.dispatch.dispatch(done(version));
         }
         Ok(false) => {
-            piece.dispatch.dispatch(Turn::Busy(Some(piece.film.end())));
+            piece
+                .dispatch
+                .dispatch(Turn::Busy(Some(piece.playback.end())));
             browser::after_paint(move || {
                 // Somebody has stopped it, or wants another one.
                 if PLAYS.get() == piece.play {

@@ -11,14 +11,14 @@ use yew::prelude::*;
 use super::Props;
 use crate::app::messages::{Key, keys, say, t};
 use crate::views::cluster::model::story::scene::{Here, Place, places, states};
-use crate::views::cluster::model::story::{Change, Reel, Story, Subject, Turn};
+use crate::views::cluster::model::story::{Change, SharedPlayback, Story, Subject, Turn};
 use crate::widgets::ui;
 
 /// What [`Scene`] gets.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SceneProps {
-    /// The film.
-    pub film: Reel,
+    /// The playback.
+    pub playback: SharedPlayback,
     /// Frames before the moment that is shown.
     pub at: u32,
     /// Whom somebody follows.
@@ -35,8 +35,8 @@ pub struct SceneProps {
 /// The scene.
 #[component]
 pub fn Scene(props: &SceneProps) -> Html {
-    let picture = use_memo((props.film.clone(), props.at), |(film, at)| {
-        film.snapshot(*at)
+    let picture = use_memo((props.playback.clone(), props.at), |(playback, at)| {
+        playback.snapshot(*at)
     });
     let places = use_memo(picture.clone(), |picture| places(picture));
     html! {
@@ -96,7 +96,7 @@ fn commands(props: &SceneProps, broker: &str, health: Health) -> Html {
         };
         html! { <button type="button" {key} class="btn sm" title={label.clone()} aria-label={label} {onclick}>{ t(short) }</button> }
     };
-    let is_kaas = props.film.scenario().head.flavor == Flavor::Kaas;
+    let is_kaas = props.playback.scenario().head.flavor == Flavor::Kaas;
     let commands = match health {
         Health::Dead => vec![command("restart", keys::PALETTE_START)],
         Health::Alive if is_kaas => vec![

@@ -6,20 +6,20 @@ use yew::prelude::*;
 use crate::app::messages::{keys, say, t};
 use crate::views::cluster::model::story::axis::Axis;
 use crate::views::cluster::model::story::lanes::{Band, Lane, Lanes, NOWHERE};
-use crate::views::cluster::model::story::{Reel, Subject};
+use crate::views::cluster::model::story::{SharedPlayback, Subject};
 use crate::widgets::ui;
 
 /// What [`Timeline`] gets.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TimelineProps {
-    /// What the film is called beside another one.
+    /// What the playback is called beside another one.
     #[prop_or_default]
     pub name: Option<String>,
-    /// The film.
-    pub film: Reel,
-    /// The film that it is compared with.
+    /// The playback.
+    pub playback: SharedPlayback,
+    /// The playback that it is compared with.
     #[prop_or_default]
-    pub other: Option<Reel>,
+    pub other: Option<SharedPlayback>,
     /// Frames before the moment that is shown.
     pub at: u32,
     /// Virtual ms that is shown if it lies between two frames.
@@ -38,20 +38,20 @@ pub struct TimelineProps {
 /// The tape.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let films = (props.film.clone(), props.other.clone());
-    let axis = use_memo(films, |(film, other)| {
-        Axis::new(std::iter::once(&**film).chain(other.as_deref()))
+    let films = (props.playback.clone(), props.other.clone());
+    let axis = use_memo(films, |(playback, other)| {
+        Axis::new(std::iter::once(&**playback).chain(other.as_deref()))
     });
-    let lanes = use_memo(props.film.clone(), |film| Lanes::new(film));
-    let film = &props.film;
-    let now = props.between.unwrap_or_else(|| film.time(props.at));
+    let lanes = use_memo(props.playback.clone(), |playback| Lanes::new(playback));
+    let playback = &props.playback;
+    let now = props.between.unwrap_or_else(|| playback.time(props.at));
     let go = {
         let (props, axis) = (props.clone(), axis.clone());
         move |share: f64| {
             let at = axis.moment(share);
             match &props.onmoment {
                 Some(onmoment) => onmoment.emit(at),
-                None => props.onseek.emit(props.film.frames_by(at)),
+                None => props.onseek.emit(props.playback.frames_by(at)),
             }
         }
     };
@@ -70,7 +70,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     });
     // The slider stands above the tape, so its places are those of time. Keys go from frame to frame.
     let onkeydown = {
-        let (last, at, onseek) = (film.len(), props.at, props.onseek.clone());
+        let (last, at, onseek) = (playback.len(), props.at, props.onseek.clone());
         Callback::from(move |event: KeyboardEvent| {
             let to = match event.key().as_str() {
                 "ArrowRight" | "ArrowUp" => at.saturating_add(1).min(last),
@@ -87,7 +87,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             <>
                 <span class={classes!("nm", class)}>{ name }</span>
                 <svg class={classes!("ln", class)}>
-                    { for lane.bands.iter().map(|band| drawn(&axis, band, film.end())) }
+                    { for lane.bands.iter().map(|band| drawn(&axis, band, playback.end())) }
                     { for lane.errors.iter().map(|at| {
                         let x = percent(axis.share(*at));
                         html! { <line class="er" x1={x.clone()} x2={x} y1="2" y2="12" /> }

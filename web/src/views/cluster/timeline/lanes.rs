@@ -11,14 +11,14 @@ use crate::widgets::ui;
 
 /// The lanes. A click goes to the step there; the slider above does the same by keys.
 pub fn lanes(props: &Props) -> Html {
-    let (state, timeline) = (&props.shared.state, &props.film.timeline);
+    let (state, timeline) = (&props.shared.state, &props.history.timeline);
     let window = timeline.window(state.model.cursor(), state.player.zoom);
     let head = timeline.stop(state.model.cursor());
     let onclick = {
-        let (dispatch, film) = (props.shared.dispatch.clone(), props.film.clone());
+        let (dispatch, history) = (props.shared.dispatch.clone(), props.history.clone());
         Callback::from(move |event: MouseEvent| {
             if let Some(x) = place_of(&event, window) {
-                dispatch.dispatch(Action::Seek(film.timeline.nearest(x)));
+                dispatch.dispatch(Action::Seek(history.timeline.nearest(x)));
             }
         })
     };

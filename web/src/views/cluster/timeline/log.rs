@@ -6,7 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::rows::Rows;
-use super::{Props, Reel, due};
+use super::{Props, SharedTimeline, due};
 use crate::app::Shared;
 use crate::app::events::{self, Entry, Kind};
 use crate::app::messages::{Key, keys, t};
@@ -29,7 +29,7 @@ pub struct Search {
 
 /// Keeps the search while another panel is shown.
 #[hook]
-pub fn use_search(shared: &Shared, film: &Reel) -> Search {
+pub fn use_search(shared: &Shared, history: &SharedTimeline) -> Search {
     let filter = use_state_eq(|| Filter::Events(None));
     let text = use_state_eq(String::new);
     let kind = match *filter {
@@ -37,9 +37,9 @@ pub fn use_search(shared: &Shared, film: &Reel) -> Search {
         Filter::Due => None,
     };
     let state = shared.state.clone();
-    let wanted = (film.clone(), kind, (*text).clone());
-    let found = use_memo(wanted, move |(film, kind, text)| {
-        film.index.find(&state.model, *kind, text)
+    let wanted = (history.clone(), kind, (*text).clone());
+    let found = use_memo(wanted, move |(history, kind, text)| {
+        history.index.find(&state.model, *kind, text)
     });
     Search {
         filter,
@@ -50,7 +50,7 @@ pub fn use_search(shared: &Shared, film: &Reel) -> Search {
 
 /// The event log.
 pub fn log(props: &Props, search: &Search) -> Html {
-    let (index, model) = (&props.film.index, &props.shared.state.model);
+    let (index, model) = (&props.history.index, &props.shared.state.model);
     let Search {
         filter,
         text,

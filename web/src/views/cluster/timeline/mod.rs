@@ -29,18 +29,18 @@ use crate::widgets::same::Same;
 #[component]
 pub fn TimelinePanel(shared: &Shared) -> Html {
     let state = &shared.state;
-    let film = use_memo(state.model.edition(), |_| Film {
+    let history = use_memo(state.model.edition(), |_| IndexedTimeline {
         timeline: Timeline::new(&state.model),
         index: Index::new(&state.model),
     });
     let due = use_memo(state.scene.clone(), |_| Due::new(&state.model));
-    use_player(shared, &film.timeline);
-    let film = Same(film);
-    let search = log::use_search(shared, &film);
+    use_player(shared, &history.timeline);
+    let history = Same(history);
+    let search = log::use_search(shared, &history);
     let opened = use_state(|| false);
     let props = Props {
         shared: shared.clone(),
-        film,
+        history,
         due,
         opened,
     };
@@ -65,21 +65,21 @@ pub struct Props {
     /// What every component gets.
     pub shared: Shared,
     /// The steps on the time axis and their events.
-    pub film: Reel,
+    pub history: SharedTimeline,
     /// What happens next.
     pub due: Rc<Due>,
     /// Whether a phone shows the panels, which have no room beside the rest.
     pub opened: UseStateHandle<bool>,
 }
 
-/// What is made of a history once, whatever step of it is shown.
-pub struct Film {
+/// The timeline and event index of a history, independent of the cursor.
+pub struct IndexedTimeline {
     timeline: Timeline,
     index: Index,
 }
 
-/// A film, compared by pointer.
-pub type Reel = Same<Film>;
+/// An indexed timeline, compared by pointer.
+pub type SharedTimeline = Same<IndexedTimeline>;
 
 /// While the steps play, one timer at a time; it goes with the component. Nobody watches a hidden page.
 #[hook]

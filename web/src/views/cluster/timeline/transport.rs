@@ -23,7 +23,7 @@ pub fn transport(props: &Props) -> Html {
         false => ("btn sm icon play", "play", keys::PLAY, "Space"),
     };
     let zoom = |by: i32| {
-        let [now, then] = [0, by].map(|by| props.film.timeline.window(at, player.zoom + by));
+        let [now, then] = [0, by].map(|by| props.history.timeline.window(at, player.zoom + by));
         (now.span != then.span).then_some(Act::Zoom(by))
     };
     let all = |buttons: &[(Face, Option<Act>)]| -> Html {
@@ -125,7 +125,7 @@ pub fn times(percent: u32) -> String {
 
 /// All steps, the versions among them, and what the lanes show of it.
 fn timeline(props: &Props) -> Html {
-    let (shared, timeline) = (&props.shared, &props.film.timeline);
+    let (shared, timeline) = (&props.shared, &props.history.timeline);
     let (model, player) = (&shared.state.model, shared.state.player);
     let (at, of) = (model.cursor(), model.len());
     let percent = |share: f64| format!("{}%", ui::decimal(share * 100.0));

@@ -8,7 +8,7 @@ use orrery::content::{Answer, Lesson};
 use orrery::scenario::Playback;
 use serde_json::{Value, json};
 
-use crate::views::cluster::model::story::{Reel, first_trouble};
+use crate::views::cluster::model::story::{SharedPlayback, first_trouble};
 use crate::widgets::same::Same;
 
 /// What a lesson shows once the user has answered.
@@ -17,7 +17,7 @@ pub struct Solution {
     /// The index of the correct answer.
     pub correct: usize,
     /// The simulation up to the time at which the answer is checked.
-    pub film: Reel,
+    pub playback: SharedPlayback,
     /// The frame in which the problem first appears.
     pub at: u32,
     /// The text of the scenario.
@@ -29,23 +29,23 @@ pub fn solution(lesson: &Lesson) -> Option<Solution> {
     let correct = lesson.correct_answer().ok()??;
     let answer = lesson.answers.get(correct)?;
     let (_, checked_at) = answer.times().ok()?;
-    let film = run_until(answer, checked_at)?;
+    let playback = run_until(answer, checked_at)?;
     Some(Solution {
         correct,
-        at: first_trouble(&film),
-        film,
+        at: first_trouble(&playback),
+        playback,
         text: answer.scenario_text().into(),
     })
 }
 
 /// Runs the lesson up to its question.
-pub fn before(lesson: &Lesson) -> Option<Reel> {
+pub fn before(lesson: &Lesson) -> Option<SharedPlayback> {
     let answer = lesson.answers.first()?;
     let (asked_at, _) = answer.times().ok()?;
     run_until(answer, asked_at)
 }
 
-fn run_until(answer: &Answer, end: Millis) -> Option<Reel> {
+fn run_until(answer: &Answer, end: Millis) -> Option<SharedPlayback> {
     let scenario = answer.scenario().ok()?;
     Some(Same(Rc::new(Playback::new(scenario, end).ok()?)))
 }
@@ -79,9 +79,9 @@ mod tests {
         for lesson in orrery::content::lessons() {
             let solution = solution(lesson).unwrap();
             let before = before(lesson).unwrap();
-            assert!(before.end() <= solution.film.end(), "{}", lesson.name);
+            assert!(before.end() <= solution.playback.end(), "{}", lesson.name);
             assert_eq!(
-                solution.film.events().get(..before.events().len()),
+                solution.playback.events().get(..before.events().len()),
                 Some(before.events()),
                 "{}",
                 lesson.name

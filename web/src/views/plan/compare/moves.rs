@@ -165,7 +165,7 @@ fn stage_button(shared: &Shared) -> Html {
             let state = &shared.state;
             let between = &state.compare.between;
             if between.kind == Kind::Rules {
-                let [before, after] = between.parse_rules(&state.model);
+                let [before, after] = between.rules_of(&state.model);
                 let other = if between.rules_first { before } else { after };
                 for rule in RULES {
                     if let Some(variant) = other

@@ -64,7 +64,7 @@ pub fn open_button() -> Html {
 pub fn rules(shared: &Shared) -> Html {
     let state = &shared.state;
     let between = &state.compare.between;
-    let [before, after] = between.parse_rules(&state.model);
+    let [before, after] = between.rules_of(&state.model);
     let other = if between.rules_first { before } else { after };
     let present = state.model.rules();
     html! {

@@ -148,7 +148,7 @@ impl Between {
     }
 
     /// The rules before and after.
-    pub fn parse_rules(&self, model: &Model) -> [Rules; 2] {
+    pub fn rules_of(&self, model: &Model) -> [Rules; 2] {
         let present = model.rules();
         let other = self.rules.unwrap_or_else(|| match Rules::default() {
             real if real != present => real,
@@ -185,7 +185,7 @@ impl Between {
             }
             Kind::Rules => {
                 // What the page chose by itself stays chosen.
-                let [before, after] = self.parse_rules(&state.model);
+                let [before, after] = self.rules_of(&state.model);
                 next.rules = Some(if self.rules_first { before } else { after });
                 next.rules_first = !self.rules_first;
             }
@@ -216,7 +216,7 @@ pub fn compare(state: &State) -> Result<Compared, String> {
             (steps.map(|step| model.side(step)), names, None)
         }
         Kind::Rules => {
-            let [before, after] = between.parse_rules(model);
+            let [before, after] = between.rules_of(model);
             let ((before, all_before), (after, all_after)) =
                 (model.side_under(before)?, model.side_under(after)?);
             let names = if between.rules_first {
@@ -503,7 +503,7 @@ mod tests {
             let sides = |between: &Between| {
                 (
                     between.steps_of(&state.model),
-                    between.parse_rules(&state.model),
+                    between.rules_of(&state.model),
                     between.sources_of(&state),
                 )
             };

@@ -24,9 +24,9 @@ impl Axis {
     /// The line of some films, so that what is the same stands below each other.
     pub fn new<'f>(films: impl Iterator<Item = &'f Playback>) -> Self {
         let mut moments: Vec<u64> = vec![0];
-        for film in films {
-            moments.extend(film.frames().iter().map(|frame| frame.at));
-            moments.push(film.end());
+        for playback in films {
+            moments.extend(playback.frames().iter().map(|frame| frame.at));
+            moments.push(playback.end());
         }
         moments.sort();
         moments.dedup();
@@ -113,16 +113,16 @@ mod tests {
     #[test]
     fn idle_time_is_short_and_every_moment_has_its_place() {
         let story = crate::views::cluster::model::story::example().unwrap();
-        let film = Playback::new(story, 120_000).unwrap();
-        let axis = Axis::new([&film].into_iter());
+        let playback = Playback::new(story, 120_000).unwrap();
+        let axis = Axis::new([&playback].into_iter());
         assert_eq!((axis.share(0), axis.share(120_000)), (0.0, 1.0));
-        let shares: Vec<f64> = film
+        let shares: Vec<f64> = playback
             .frames()
             .iter()
             .map(|frame| axis.share(frame.at))
             .collect();
         assert!(shares.is_sorted());
-        for frame in film.frames() {
+        for frame in playback.frames() {
             // A place is found again to the thousandth of a second that a share can tell.
             assert!(axis.moment(axis.share(frame.at)).abs_diff(frame.at) <= 1);
         }

@@ -45,15 +45,15 @@ pub struct Band {
 }
 
 impl Lanes {
-    /// The lanes of a film.
-    pub fn new(film: &Playback) -> Self {
+    /// The lanes of a playback.
+    pub fn new(playback: &Playback) -> Self {
         let mut brokers: BTreeMap<Arc<str>, Lane> = BTreeMap::new();
         let mut groups: BTreeMap<Arc<str>, Lane> = BTreeMap::new();
-        for broker in film.snapshot(0).brokers {
+        for broker in playback.snapshot(0).brokers {
             brokers.entry(broker.id).or_default().begin(0, "up", None);
         }
         let mut clients: BTreeMap<Arc<str>, (Arc<str>, Lane)> = BTreeMap::new();
-        for event in film.events() {
+        for event in playback.events() {
             if let (Some(client), Some(group)) = (&event.client, &event.group) {
                 let (_, lane) = clients
                     .entry(client.clone())
@@ -198,8 +198,8 @@ mod tests {
     #[test]
     fn a_group_is_drawn_where_it_lives_and_otherwise_while_nobody_has_it() {
         let story = crate::views::cluster::model::story::example().unwrap();
-        let film = Playback::new(story, 120_000).unwrap();
-        let lanes = Lanes::new(&film);
+        let playback = Playback::new(story, 120_000).unwrap();
+        let lanes = Lanes::new(&playback);
         let told = |lanes: &[(Arc<str>, Lane)], id: &str| {
             let (_, lane) = lanes.iter().find(|(own, _)| **own == *id).unwrap();
             let bands = lane.bands.iter();

@@ -49,13 +49,13 @@ pub struct Version {
     /// What is special about it.
     pub name: Rc<str>,
     /// What happens.
-    pub film: Reel,
+    pub playback: SharedPlayback,
     /// Whether a person has made it, or was at a moment of it: then it stays beside another story.
     pub is_own: bool,
 }
 
-/// A film, compared by pointer.
-pub type Reel = Same<Playback>;
+/// A playback, compared by pointer.
+pub type SharedPlayback = Same<Playback>;
 
 /// Somebody in a story.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,7 +132,7 @@ impl Story {
     pub fn now(&self) -> u64 {
         let frame = || {
             self.version()
-                .map_or(0, |version| version.film.time(self.at))
+                .map_or(0, |version| version.playback.time(self.at))
         };
         self.between.unwrap_or_else(frame)
     }
@@ -140,25 +140,25 @@ impl Story {
     /// The beginning of the version that a change makes, and up to when it is to be played.
     pub fn changed(&self, change: &Change) -> Result<(Version, u64), String> {
         let shown = self.version().ok_or_else(String::new)?;
-        let (film, now) = (&shown.film, self.now());
-        let story = film.scenario();
+        let (playback, now) = (&shown.playback, self.now());
+        let story = playback.scenario();
         let told = |story: Result<Scenario, scenario::ScenarioError>| {
             let story = story.map_err(|error| error.to_string())?;
-            film.branch(story).map_err(|error| error.to_string())
+            playback.branch(story).map_err(|error| error.to_string())
         };
-        let mut end = film.end();
-        let (name, film) = match change {
+        let mut end = playback.end();
+        let (name, playback) = match change {
             Change::Do(fields) => {
                 let mut step = vec![("at".to_owned(), json!(now).into())];
                 step.extend_from_slice(fields);
-                let film = told(story.edited_with_json(None, Some(Json::object(step))))?;
+                let playback = told(story.edited_with_json(None, Some(Json::object(step))))?;
                 // What happens late needs time to show what comes of it.
                 end = end.max(now + SETTLE_MS);
                 // It stands after those of its time.
-                let mut steps = film.scenario().steps.iter();
+                let mut steps = playback.scenario().steps.iter();
                 let step = steps.rfind(|step| step.at <= now);
                 let name = step.map(|step| steps::sentence(&step.action).text());
-                (name.unwrap_or_default(), film)
+                (name.unwrap_or_default(), playback)
             }
             Change::Without(at) => {
                 let step = story.steps.get(*at);
@@ -169,8 +169,8 @@ impl Story {
             Change::Twin => {
                 let twin = scenario::translate(story).map_err(|error| error.to_string())?;
                 let name = t(system(twin.scenario.head.flavor));
-                let film = Playback::start(twin.scenario).map_err(|error| error.to_string())?;
-                (name, film)
+                let playback = Playback::start(twin.scenario).map_err(|error| error.to_string())?;
+                (name, playback)
             }
             Change::Rule(rule, variant) => {
                 let mut head = story.head.clone();
@@ -182,10 +182,10 @@ impl Story {
             }
             Change::Longer => {
                 end += SETTLE_MS;
-                (shown.name.to_string(), (**film).clone())
+                (shown.name.to_string(), (**playback).clone())
             }
         };
-        Ok((Version::new(&name, film), end))
+        Ok((Version::new(&name, playback), end))
     }
 }
 
@@ -198,11 +198,11 @@ impl Change {
 }
 
 impl Version {
-    /// A version with its film, which may still have to be played.
-    pub fn new(name: &str, film: Playback) -> Self {
+    /// A version with its playback, which may still have to be played.
+    pub fn new(name: &str, playback: Playback) -> Self {
         Self {
             name: Rc::from(name),
-            film: Same(Rc::new(film)),
+            playback: Same(Rc::new(playback)),
             is_own: false,
         }
     }
@@ -222,8 +222,9 @@ impl Reducible for Story {
         }
         match turn {
             Turn::Open(version, at) => {
-                let film = &version.film;
-                let shown_from = at.map_or_else(|| first_trouble(film), |at| film.frames_by(at));
+                let playback = &version.playback;
+                let shown_from =
+                    at.map_or_else(|| first_trouble(playback), |at| playback.frames_by(at));
                 let mut versions = next.versions;
                 versions.retain(|version| version.is_own);
                 versions.push(Version {
@@ -242,7 +243,7 @@ impl Reducible for Story {
                 };
             }
             Turn::Add(version, now) => {
-                next.at = version.film.frames_by(now).max(1);
+                next.at = version.playback.frames_by(now).max(1);
                 next.against = Some(next.shown);
                 next.shown = next.versions.len();
                 next.versions.push(Version {
@@ -255,7 +256,7 @@ impl Reducible for Story {
             Turn::Extend(at, version) => {
                 next.between = Some(self.now());
                 if let Some(known) = next.versions.get_mut(at) {
-                    known.film = version.film;
+                    known.playback = version.playback;
                 }
                 next.busy = None;
             }
@@ -264,7 +265,7 @@ impl Reducible for Story {
                 next.playing = false;
             }
             Turn::Moment(at) => {
-                let frames = self.version().map(|version| version.film.frames_by(at));
+                let frames = self.version().map(|version| version.playback.frames_by(at));
                 next.at = frames.unwrap_or_default();
                 next.between = Some(at).filter(|at| *at != next.now());
                 next.playing = false;
@@ -292,7 +293,7 @@ impl Reducible for Story {
                 next.shown = version.min(self.versions.len().saturating_sub(1));
                 next.at = next
                     .version()
-                    .map_or(0, |version| version.film.frames_by(now));
+                    .map_or(0, |version| version.playback.frames_by(now));
             }
             Turn::Select(subject) => next.selected = subject,
             Turn::Refuse(problem) => {
@@ -308,20 +309,20 @@ impl Reducible for Story {
 impl Story {
     fn stepped(&self, forward: bool) -> u32 {
         self.version().map_or(0, |version| match forward {
-            true => version.film.next(self.at, self.stride),
-            false => version.film.previous(self.at, self.stride),
+            true => version.playback.next(self.at, self.stride),
+            false => version.playback.previous(self.at, self.stride),
         })
     }
 
     fn is_at_end(&self) -> bool {
         let version = self.version();
-        version.is_none_or(|version| self.at >= version.film.len())
+        version.is_none_or(|version| self.at >= version.playback.len())
     }
 }
 
 /// The moment at which something first happens to a broker, else the end.
-pub fn first_trouble(film: &Playback) -> u32 {
-    let steps = &film.scenario().steps;
+pub fn first_trouble(playback: &Playback) -> u32 {
+    let steps = &playback.scenario().steps;
     let is_trouble = |step: u32| {
         let step = steps.get(step as usize);
         step.is_some_and(|step| {
@@ -331,9 +332,9 @@ pub fn first_trouble(film: &Playback) -> u32 {
             )
         })
     };
-    let mut frames = film.frames().iter();
+    let mut frames = playback.frames().iter();
     let first = frames.position(|frame| frame.step.is_some_and(is_trouble));
-    first.map_or(film.len(), |first| first as u32 + 1)
+    first.map_or(playback.len(), |first| first as u32 + 1)
 }
 
 /// Per cent of the usual pace, the usual one first.

@@ -86,9 +86,9 @@ mod tests {
     #[test]
     fn clients_stand_where_they_look_for_their_group() {
         let story = crate::views::cluster::model::story::example().unwrap();
-        let film = Playback::new(story, 120_000).unwrap();
+        let playback = Playback::new(story, 120_000).unwrap();
         let told = |at: u64| -> Vec<String> {
-            let picture = film.snapshot(film.frames_by(at));
+            let picture = playback.snapshot(playback.frames_by(at));
             let places = places(&picture).into_iter().map(|place| {
                 let groups = place.groups.iter().map(|group| {
                     let mark = match (&group.own, group.ghost) {
