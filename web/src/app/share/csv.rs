@@ -57,6 +57,7 @@ impl Table {
     /// Adds a row.
     pub fn row(&mut self, cells: &[&str]) {
         // Some spreadsheets trim unquoted cells or split them at tabs, which could expose a formula.
+        // `csv` sets the quote style per writer, not per cell, so the whole row is quoted.
         let is_ambiguous = |cell: &&str| cell.contains('\t') || cell.trim() != *cell;
         match cells.iter().any(is_ambiguous) {
             true => self.quoted_row(cells),
@@ -118,6 +119,21 @@ mod tests {
                 format!("{expected},{expected}\r\n")
             );
         }
+    }
+
+    #[test]
+    fn a_tab_or_edge_space_quotes_its_whole_row_and_no_other() {
+        let mut table = Table::new(&["1", "a\tb", ""]);
+        table.row(&["2", "a ", "=c"]);
+        table.row(&["3", "a,b", "c"]);
+        assert_eq!(
+            table.finish(),
+            concat!(
+                "\"1\",\"a\tb\",\"\"\r\n",
+                "\"2\",\"a \",\"'=c\"\r\n",
+                "3,\"a,b\",c\r\n"
+            )
+        );
     }
 
     #[test]
