@@ -67,7 +67,7 @@ test("browser.js asks for init() in every call before it", () => {
 
 /** Runs `setup`, imports the entry as `orrery`, runs `script`, and returns what both stored in `seen`. */
 function run(entry, script, setup = "") {
-  const source = `
+  const around = `
     import { readFileSync } from "node:fs";
     const seen = {};
     ${setup}
@@ -75,5 +75,5 @@ function run(entry, script, setup = "") {
     ${script}
     console.log(JSON.stringify(seen));
   `;
-  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "--eval", source], { encoding: "utf8" }));
+  return JSON.parse(execFileSync(process.execPath, ["--input-type=module", "--eval", around], { encoding: "utf8" }));
 }
