@@ -13,7 +13,7 @@ use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::hash::fnv1a_32;
 use crate::base::limits::BROKERS_MAX;
 use crate::base::messages::{Message, keys};
-use crate::kaas::assignment::{Assignment, Health};
+use crate::kaas::assignment::{Assignment, GroupEntry, Health};
 use crate::kaas::cluster::DEFAULT_BROKERS;
 use crate::kaas::movement::Move;
 use crate::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
@@ -105,6 +105,19 @@ pub(super) struct GroupClasses<'g> {
     class_of: Vec<usize>,
 }
 
+/// The parts of an assignment that a plan needs, with only these entries.
+pub(super) fn reduced_assignment(given: &Assignment, entries: Vec<GroupEntry>) -> Assignment {
+    Assignment {
+        controller_epoch: given.controller_epoch,
+        assignment_version: given.assignment_version,
+        generated_at: given.generated_at.clone(),
+        controller: given.controller.clone(),
+        brokers: given.brokers.clone(),
+        consumer_groups: entries,
+        ..Assignment::default()
+    }
+}
+
 impl<'g> GroupClasses<'g> {
     pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
         let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
@@ -138,15 +151,7 @@ impl<'g> GroupClasses<'g> {
         Self {
             representatives,
             active: active.map(|(group, _)| group.id.clone()).collect(),
-            start: Assignment {
-                controller_epoch: given.controller_epoch,
-                assignment_version: given.assignment_version,
-                generated_at: given.generated_at.clone(),
-                controller: given.controller.clone(),
-                brokers: given.brokers.clone(),
-                consumer_groups: entries,
-                ..Assignment::default()
-            },
+            start: reduced_assignment(given, entries),
             groups,
             period,
             class_of,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::classes::GroupClasses;
+use super::classes::{GroupClasses, reduced_assignment};
 use super::impact::{GroupCount, Rejoins};
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
@@ -77,9 +77,7 @@ pub(crate) struct DryRun {
 
 impl DryRun {
     pub(crate) fn new(assignment: &Assignment, setup: &Setup) -> Result<Self, ModelError> {
-        let mut assignment = assignment.clone();
-        assignment.consumer_groups.clear();
-        let cluster = start_cluster(&assignment, setup)?;
+        let cluster = start_cluster(&reduced_assignment(assignment, Vec::new()), setup)?;
         Ok(Self { cluster, steps: 0 })
     }
 
