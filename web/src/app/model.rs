@@ -555,8 +555,8 @@ impl Model {
     pub fn delete(&mut self, broker: &str, group: &str) -> Result<(Edit, ErrorCode), String> {
         let step =
             json!({"request": "DeleteGroups", "broker": broker, "body": {"groupsNames": [group]}});
-        let request =
-            Edit::from_request(step.into(), &self.session).map_err(|error| error.to_string())?;
+        let request = Edit::from_request(scenario::escaped(&step.into()), &self.session)
+            .map_err(|error| error.to_string())?;
         self.edit(request.clone())?;
         let answers = self.last_step().map(|step| &*step.answers);
         let answer = answers.unwrap_or_default().last();
@@ -829,6 +829,19 @@ fn is_broker(id: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn deleting_a_group_treats_its_id_as_text() {
+        for group in ["$$x", "$j.memberId"] {
+            let mut model = Model::empty("test").unwrap();
+            model
+                .push(UserCommand::Touch(vec![group.to_owned()]), false)
+                .unwrap();
+            let broker = model.cluster().coordinator(group).unwrap().to_owned();
+            assert_eq!(model.delete(&broker, group).unwrap().1, ErrorCode::None);
+            assert!(!model.cluster().has_group(group));
+        }
+    }
 
     #[test]
     fn ids_are_sorted_by_what_adding_them_would_bring() {
