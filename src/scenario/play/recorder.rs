@@ -300,7 +300,11 @@ impl Recorder<'_> {
         }
     }
 
-    fn write(&mut self, at: Millis, step: Json) {
+    fn write(&mut self, at: Millis, mut step: Json) {
+        // A step without a time takes that of the step before it, which may have been dropped.
+        if at != self.last_step_at && step.get("at").is_none() {
+            put(&mut step, "at", number(at));
+        }
         self.last_step_at = at;
         self.steps.push(step);
     }
