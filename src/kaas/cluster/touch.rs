@@ -53,7 +53,7 @@ impl Cluster {
 
     /// Returns the coordinator that a client would discover through the first running broker, if
     /// that coordinator is running. A broker in bootstrap mode returns itself.
-    fn discover_coordinator(&self, group: &str) -> Option<Arc<str>> {
+    pub(crate) fn discover_coordinator(&self, group: &str) -> Option<Arc<str>> {
         let lowest = self.brokers.values().find(|b| b.up)?;
         let named = match (&lowest.applied, lowest.source) {
             (Some(view), _) => view.owner(group).broker.map(Arc::from),

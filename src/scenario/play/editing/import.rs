@@ -4,9 +4,8 @@ use std::ops::Range;
 
 use super::{Edit, EditHistory, request_edit};
 use crate::base::error::ModelError;
-use crate::kaas::cluster::Cluster;
 use crate::scenario::play::apply::is_unreachable_broker;
-use crate::scenario::{Action, Scenario, Touch};
+use crate::scenario::{Action, Scenario};
 
 impl EditHistory {
     /// Applies a range of steps as edits. Touches of one time become one edit, and expectations
@@ -74,17 +73,11 @@ impl EditHistory {
                     .is_some_and(|step| step.at <= cluster.now())
             })
             .map_while(|index| scenario.touch_at(index))
-            .take_while(|touch| touch.is_first(cluster) && goes_to_coordinator(touch, cluster))
+            .take_while(|touch| {
+                touch.is_first(cluster)
+                    && cluster.discover_coordinator(touch.group).as_deref() == Some(touch.broker)
+            })
             .map(|touch| touch.group.to_owned())
             .collect()
     }
-}
-
-/// Whether FindCoordinator would lead a client to the broker that the touch names.
-fn goes_to_coordinator(touch: &Touch<'_>, cluster: &Cluster) -> bool {
-    let lowest = cluster.live().into_iter().next();
-    let named = cluster.owner(touch.group, lowest.as_deref()).broker;
-    named
-        .or(lowest)
-        .is_some_and(|broker| *broker == *touch.broker)
 }
