@@ -171,7 +171,7 @@ gate-unowned = seconds without a reader, of all partitions together: { $value }
 refuted = { $id }: the model no longer shows this: { $evidence }
 recorded = { $file }: recorded
 playing = { $file }: a long story; playing it can take minutes
-serving = Serving on this machine only; Ctrl+C ends it. A reload of the page reads the volume anew.
+serving = Serving on this machine only; Ctrl+C ends it.
 twin-snapshot = the volume that the scenario names is left out: the other system has none
 unwritten = the output cannot be written ({ $reason })
 
