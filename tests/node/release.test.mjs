@@ -6,13 +6,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { differences, maskProse } from "./release/compare.mjs";
+import { corrected } from "./release/corrections.mjs";
 import { fixtures } from "./release/inputs.mjs";
 import { observe, SUITES } from "./release/suites.mjs";
 import { folder, home, json, tests } from "./support/project.mjs";
 
 for (const suite of SUITES) {
   test(`${suite}: results are compatible with the release`, async () => {
-    const found = differences(json(`fixtures/release/${suite}.json`), await observe(suite, home), suite);
+    const expected = await corrected(suite, json(`fixtures/release/${suite}.json`));
+    const found = differences(expected, await observe(suite, home), suite);
     assert.ok(found.length === 0, found.join("\n"));
   });
 }
