@@ -678,6 +678,7 @@ export type RuleId =
   | "load"
   | "fenced-write"
   | "closed-connection"
+  | "api-version"
   | "coordinates"
   | "find-coordinator"
   | "no-address"

@@ -30,3 +30,4 @@ pub mod rules;
 pub(crate) mod takeover;
 pub mod transaction_files;
 pub(crate) mod transactions;
+pub mod versions;

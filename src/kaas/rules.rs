@@ -38,6 +38,8 @@ macro_rules! define_rules {
 define_rules! {
     /// A broker that stops or is down closes its connections.
     CLOSED = "closed-connection", "kafka_server.rs";
+    /// A request in a version that kaas does not serve gets only the error code UNSUPPORTED_VERSION.
+    API_VERSION = "api-version", "main.rs";
     /// A broker serves a group only if its own loaded assignment makes it the coordinator.
     COORDINATES = "coordinates", "coordinator.rs";
     /// FindCoordinator uses the group's entry, or else hash placement; transactional ids always use

@@ -288,6 +288,8 @@ pub enum Response {
     AddOffsetsToTxn(ErrorCode),
     /// The error code.
     EndTxn(ErrorCode),
+    /// The broker does not serve this version of the named API. Only the error code is sent.
+    UnsupportedVersion(&'static str),
     /// The connection closed without a response because the broker stopped or was down.
     #[strum(serialize = "")]
     Disconnected,
@@ -523,6 +525,8 @@ error_codes! {
     InvalidSessionTimeout = "INVALID_SESSION_TIMEOUT" 26,
     /// The group is rebalancing and the member must rejoin.
     RebalanceInProgress = "REBALANCE_IN_PROGRESS" 27,
+    /// The broker does not serve this version of the API.
+    UnsupportedVersion = "UNSUPPORTED_VERSION" 35,
     /// The request is malformed.
     InvalidRequest = "INVALID_REQUEST" 42,
     /// The producer id does not belong to the transactional id.
@@ -592,7 +596,10 @@ impl Response {
     /// Returns the API name, or an empty string for a closed connection.
     #[must_use]
     pub fn name(&self) -> &'static str {
-        self.into()
+        match self {
+            Self::UnsupportedVersion(api) => api,
+            _ => self.into(),
+        }
     }
 
     /// Returns the top-level error, or else the first error of a group, member or partition.
@@ -626,6 +633,7 @@ impl Response {
             | Self::AddOffsetsToTxn(error)
             | Self::EndTxn(error) => *error,
             Self::AddPartitionsToTxn(topics) => partitions(topics),
+            Self::UnsupportedVersion(_) => ErrorCode::UnsupportedVersion,
             Self::Disconnected => ErrorCode::None,
         }
     }

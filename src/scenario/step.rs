@@ -55,6 +55,8 @@ pub struct Request {
     pub name: Option<String>,
     /// The API version.
     pub version: u64,
+    /// Whether the step omits `apiVersion`, so that a lower version is sent if the broker needs it.
+    pub negotiates_version: bool,
     /// The sender's client id.
     pub client_id: String,
     /// The receiving broker.

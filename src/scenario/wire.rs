@@ -167,6 +167,7 @@ pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json
             object([("resultsByTopic", array(topics))])
         }
         Response::AddOffsetsToTxn(error) | Response::EndTxn(error) => object([error_field(*error)]),
+        Response::UnsupportedVersion(_) => return object([error_field(response.error())]),
         Response::Disconnected => return object([("disconnected", truth(true))]),
     };
     if let Some(api) = api(response.name()) {

@@ -227,6 +227,7 @@ impl Step {
                 lose: None,
                 request_delay_ms: 0,
                 answer_delay_ms: 0,
+                negotiates_version: false,
             };
             Self {
                 at,

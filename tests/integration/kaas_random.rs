@@ -194,7 +194,7 @@ impl Run {
             _ => "kaas-0".to_owned(),
         };
         let (request, about) = self.body(&group, &who);
-        let version = self.random.below(10) as i16;
+        let version = orrery::kaas::versions::negotiate(&request, self.random.below(10) as i16);
         if self.print {
             println!(
                 "t={} to {broker} v{version}: {request:?}",

@@ -209,7 +209,11 @@ impl Script {
                 broker: if is_kaas { "kaas-0" } else { "b0" }.into(),
                 name: None,
                 // Before v4 Kafka gives a newcomer its id without sending it away first.
-                version: if is_join { 3 } else { 5 },
+                version: if is_join {
+                    3
+                } else {
+                    orrery::kaas::versions::negotiate(&request, 5)
+                },
                 client_id: format!("c{client}").into(),
                 request,
                 delay_ms: 0,

@@ -1,4 +1,4 @@
-//! AddOffsetsToTxn (API key 25), versions 0 to 4.
+//! AddOffsetsToTxn (API key 25), versions 0 to 3.
 //!
 //! Unlike Kafka, kaas records the group id instead of an offsets partition. It rejects an empty
 //! group id with error code 50.

@@ -1,4 +1,4 @@
-//! EndTxn (API key 26), versions 0 to 5.
+//! EndTxn (API key 26), versions 0 to 3.
 //!
 //! Unlike Kafka, kaas resolves pending offsets only on the transaction coordinator, so they are
 //! lost if another broker coordinates the group. An invalid state returns error code 50.

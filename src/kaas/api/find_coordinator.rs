@@ -1,4 +1,4 @@
-//! FindCoordinator (API key 10), versions 0 to 6.
+//! FindCoordinator (API key 10), versions 0 to 4.
 //!
 //! From v4, a request can name several keys. Unlike Kafka, kaas returns node id 0 with an error.
 //!

@@ -1,4 +1,4 @@
-//! InitProducerId (API key 22), versions 0 to 5.
+//! InitProducerId (API key 22), versions 0 to 4.
 //!
 //! Unlike Kafka, kaas does not abort the previous instance's open transaction.
 //!

@@ -1,4 +1,4 @@
-//! JoinGroup (API key 11), versions 0 to 9.
+//! JoinGroup (API key 11), versions 2 to 9.
 //!
 //! Unlike Kafka, kaas admits unknown member ids, never returns `MEMBER_ID_REQUIRED` (KIP-394) and
 //! does not replace static members (KIP-345). It does not validate the group id, session timeout,

@@ -1,7 +1,7 @@
-//! ListGroups (API key 16), versions 0 to 5.
+//! ListGroups (API key 16), versions 0 to 4.
 //!
 //! Unlike Kafka, kaas lists only groups in memory, not those that only have an offsets file. The
-//! state filter (v4+) is case-sensitive and the type filter (v5) is ignored.
+//! state filter (v4+) is case-sensitive.
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs.
 

@@ -1,7 +1,7 @@
 //! The request handlers of a kaas broker, one module per API.
 //!
-//! Each module states the versions that the model accepts, how kaas differs from Kafka, and what is
-//! not modelled. kaas' own version limits are not enforced.
+//! Each module states the versions that kaas serves, how it differs from Kafka, and what is not
+//! modelled.
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs and the group handlers.
 

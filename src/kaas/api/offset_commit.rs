@@ -1,4 +1,4 @@
-//! OffsetCommit (API key 8), versions 0 to 9.
+//! OffsetCommit (API key 8), versions 2 to 8.
 //!
 //! Unlike Kafka, kaas validates neither the member, the generation nor the partitions, and the
 //! group need not be in memory. A failed write is reported as success unless it was fenced. The

@@ -1,4 +1,4 @@
-//! OffsetFetch (API key 9), versions 0 to 9.
+//! OffsetFetch (API key 9), versions 1 to 8.
 //!
 //! From v8, a request can name several groups. Unlike Kafka, kaas reads only its cache, which the
 //! group's first JoinGroup fills. It ignores `requireStable` and cannot list all of a group's

@@ -1,4 +1,4 @@
-//! TxnOffsetCommit (API key 28), versions 0 to 4.
+//! TxnOffsetCommit (API key 28), versions 0 to 3.
 //!
 //! Unlike Kafka, kaas keeps pending offsets only in memory and validates neither the member nor the
 //! producer epoch.

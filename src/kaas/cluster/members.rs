@@ -259,7 +259,7 @@ mod tests {
         let message = RequestEnvelope {
             broker: Arc::from("kaas-1"),
             name: None,
-            version: 5,
+            version: crate::kaas::versions::negotiate(&request, 5),
             client_id: Arc::from(client),
             request,
             delay_ms: 0,

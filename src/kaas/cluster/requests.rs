@@ -8,8 +8,8 @@ use crate::kaas::api::handle_find_coordinator;
 use crate::kaas::context::{BrokerEnv, HandlerContext, Timer, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Group, State};
-use crate::kaas::rules;
-use crate::protocol::api::Request;
+use crate::kaas::{rules, versions};
+use crate::protocol::api::{Request, Response};
 use crate::protocol::event::{Cause, PartitionOffset};
 use crate::protocol::handler::{Deadline, InboundRequest, RequestEnvelope, ResponseEnvelope};
 
@@ -55,15 +55,19 @@ impl Cluster {
         if !self.is_up(broker) {
             return self.close_connections(broker, &because);
         }
-        let found = match &request.body {
+        let immediate = match &request.body {
+            body if !versions::supported(body).contains(&request.version) => Some((
+                Response::UnsupportedVersion(body.name()),
+                rules::API_VERSION,
+            )),
             Request::FindCoordinator(find) => {
                 Some(handle_find_coordinator(&self.brokers, find, broker))
             }
             _ => None,
         };
-        self.with_broker(broker, because, |broker, context| match found {
-            Some((found, rule)) => {
-                context.respond(&request.correlation_id, None, found, rule, Vec::new())
+        self.with_broker(broker, because, |broker, context| match immediate {
+            Some((response, rule)) => {
+                context.respond(&request.correlation_id, None, response, rule, Vec::new())
             }
             None => broker.handle(context, request),
         });

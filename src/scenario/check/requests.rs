@@ -7,6 +7,7 @@ use super::messages::{flavor_only, name_taken};
 use crate::base::cast::u64_of;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
+use crate::protocol::api::ErrorCode;
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::fields::{Api, Body, api, is_foreign, need, versions};
 use crate::scenario::step::{Action, Answer, ExpectedResponse, Request};
@@ -191,6 +192,11 @@ impl Context {
             return need(stands_alone, path, pattern, || {
                 Message::new(keys::SCENARIO_DISCONNECTED).with("value", brief(pattern))
             });
+        }
+        // This response has a top-level error code even where the API defines none.
+        let error = pattern.get("errorCode").and_then(Json::as_str);
+        if members(pattern).len() == 1 && error == Some(ErrorCode::UnsupportedVersion.as_str()) {
+            return Ok(());
         }
         Body::pattern(named.request.version).check(pattern, &named.api.response, path)?;
         each_reference(pattern, path, &|name, path, value| {

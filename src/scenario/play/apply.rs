@@ -7,12 +7,13 @@ use crate::assignor::Assignor;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::client::leader;
+use crate::kaas::versions;
 use crate::protocol::api::{self, Bytes, Response};
 use crate::protocol::handler;
 use crate::scenario::step::{Action, Lost, Request};
 use crate::scenario::value::text_of;
 use crate::scenario::{Flavor, Head, Scenario, fields, wire};
-use crate::sim::{Command, Exchange, Observer, ScriptedRequest, Setup, Simulation};
+use crate::sim::{Command, Exchange, Observer, ScriptedRequest, Setup, Simulation, System};
 use crate::{kaas, kafka};
 
 /// The outcome of [`Scenario::apply_step`].
@@ -130,11 +131,15 @@ fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedR
     {
         sync.assignments = leader_assignments(*assignor, join, simulation)?;
     }
+    let mut version = i16::try_from(step.version).unwrap_or(i16::MAX);
+    if step.negotiates_version && matches!(simulation.system(), System::Kaas(_)) {
+        version = versions::negotiate(&request, version);
+    }
     Ok(ScriptedRequest {
         message: handler::RequestEnvelope {
             broker: Arc::from(step.broker.as_str()),
             name: step.name.as_deref().map(Arc::from),
-            version: i16::try_from(step.version).unwrap_or(i16::MAX),
+            version,
             client_id: Arc::from(step.client_id.as_str()),
             request,
             delay_ms: step.request_delay_ms,

@@ -43,6 +43,7 @@ impl RequestStep {
     ) -> Request {
         let api = self.request.0;
         let name = self.name.map(|name| name.0);
+        let negotiates_version = self.api_version.is_none();
         let version = self.api_version.map_or(api.default, |version| version.0);
         let (client_id, broker) = match join {
             Some(join) => (join.client_id.as_str(), join.broker.as_str()),
@@ -61,6 +62,7 @@ impl RequestStep {
                 .map(|(name, expected)| Answer { name, expected }),
             name,
             version,
+            negotiates_version,
             client_id: self.client_id.map_or_else(|| client_id.into(), |id| id.0),
             broker: self.broker.map_or_else(|| broker.into(), |id| id.0),
             body: expand::body(source, api, version, join),

@@ -1,6 +1,7 @@
 # The rules of the kaas coordinators (src/kaas/rules.rs), as rule-ID.
 
 rule-closed-connection = A broker that is down or dies closes its connections.
+rule-api-version = A request in a version that kaas does not serve gets only the error code UNSUPPORTED_VERSION.
 rule-coordinates = Only the broker that both tiers of its own assignment name answers for a group.
 rule-find-coordinator = FindCoordinator: entry, then hash; for transactional ids the hash alone.
 rule-no-address = The coordinator has no address, or there is none: an error with node id 0, which is also kaas-0.
