@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use fnv::FnvBuildHasher;
+use indexmap::IndexMap;
+
 use super::Topics;
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
 use crate::protocol::api::{Bytes, JoinGroupResponse};
@@ -16,8 +19,14 @@ pub(crate) fn assignments(
     joined: &JoinGroupResponse,
     topics: &Topics,
 ) -> Result<Vec<(Arc<str>, Bytes)>, Exception> {
+    // kaas lists a member once per JoinGroup request. The Java client keeps the last subscription.
+    let by_id: IndexMap<_, _, FnvBuildHasher> = joined
+        .members
+        .iter()
+        .map(|member| (&member.member_id, member))
+        .collect();
     // Skip members whose metadata is not a valid subscription.
-    let members = joined.members.iter().filter_map(|member| {
+    let members = by_id.values().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
         let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());
         Some(Member::read(assignor, id, instance, &subscription))

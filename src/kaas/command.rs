@@ -76,6 +76,9 @@ pub struct Config {
     /// Number of transaction slot files.
     #[serde(rename = "txnNumSlots")]
     pub txn_slots: NonZeroU32,
+    /// The value at which each process starts to count member ids, which is 0 in kaas. With `None`,
+    /// ids are unique in the cluster, as the vectors assume.
+    pub first_member_id: Option<u64>,
 }
 
 /// An operator action or injected fault.
@@ -205,7 +208,7 @@ impl Config {
     /// values change nothing.
     #[must_use]
     pub fn with(mut self, key: &str, value: u64) -> Self {
-        let interval = match key {
+        let setting = match key {
             "statusMs" => &mut self.status_ms,
             "aliveCheckMs" => &mut self.alive_check_ms,
             "filePollMs" => &mut self.file_poll_ms,
@@ -215,9 +218,10 @@ impl Config {
                 self.txn_slots = slots.unwrap_or(self.txn_slots);
                 return self;
             }
+            "firstMemberId" => self.first_member_id.insert(0),
             _ => return self,
         };
-        *interval = value;
+        *setting = value;
         self
     }
 }
@@ -230,6 +234,7 @@ impl Default for Config {
             file_poll_ms: 1000,
             reaper_ms: 10_000,
             txn_slots: TXN_SLOTS,
+            first_member_id: None,
         }
     }
 }

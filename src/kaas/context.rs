@@ -40,6 +40,8 @@ pub(crate) struct BrokerEnv<'t> {
     pub(crate) rules: &'t Rules,
     /// Number of transaction slots.
     pub(crate) slots: NonZeroU32,
+    /// The start of the member id counter, or `None` for unique ids.
+    pub(crate) first_member_id: Option<u64>,
     /// Whether all of the broker's file access fails.
     pub(crate) volume_lost: bool,
 }
@@ -101,14 +103,6 @@ impl HandlerContext<'_> {
         };
         self.emit(group, what, if works { rule } else { failure });
         works
-    }
-
-    /// Generates a member id in kaas' format: the principal, a dash and 16 hexadecimal digits.
-    ///
-    /// kaas restarts its counters with each process; simulated ids never repeat.
-    pub(crate) fn new_member_id(&mut self) -> Arc<str> {
-        let (number, _) = self.out.random();
-        Arc::from(format!("ANONYMOUS-{number:016x}"))
     }
 }
 

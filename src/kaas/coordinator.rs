@@ -37,6 +37,8 @@ pub(crate) struct Broker {
     pub(crate) resident: Arc<BTreeMap<Arc<str>, Arc<Group>>>,
     pub(crate) offsets: OffsetStore,
     pub(crate) producer_ids: ProducerIdBlock,
+    /// The number of member ids that this process has counted, over all groups.
+    pub(crate) member_ids_issued: u64,
     pub(crate) log: Arc<Vec<LogLine>>,
     /// The groups in the last status report that reached the controller (clock `auto` only).
     pub(crate) reported: Arc<BTreeSet<Arc<str>>>,
@@ -112,6 +114,7 @@ impl Broker {
             resident: Arc::default(),
             offsets: OffsetStore::default(),
             producer_ids: ProducerIdBlock::default(),
+            member_ids_issued: 0,
             log: Arc::default(),
             reported: Arc::default(),
             reported_draining: false,

@@ -41,18 +41,30 @@ impl Broker {
             );
         }
         self.create(context, group);
-        self.with_group(context, group, |handler| handler.join(request, body));
+        let id = if body.member_id.is_empty() {
+            self.new_member_id(context)
+        } else {
+            body.member_id.clone()
+        };
+        self.with_group(context, group, |handler| handler.join(id, request, body));
+    }
+
+    /// Generates a member id. kaas writes the principal, which is empty without authentication, and
+    /// the process's counter with its lowest byte first.
+    fn new_member_id(&mut self, context: &mut HandlerContext<'_>) -> Arc<str> {
+        let Some(first) = context.env.first_member_id else {
+            let (unique, _) = context.out.random();
+            return format!("ANONYMOUS-{unique:016x}").into();
+        };
+        let counter = first.wrapping_add(self.member_ids_issued);
+        self.member_ids_issued += 1;
+        format!("-{:016x}", counter.swap_bytes()).into()
     }
 }
 
 impl GroupContext<'_, '_> {
     /// Admits the member without validation and defers the response until the join phase ends.
-    fn join(&mut self, request: &InboundRequest, body: &JoinGroup) {
-        let id = if body.member_id.is_empty() {
-            self.context.new_member_id()
-        } else {
-            body.member_id.clone()
-        };
+    fn join(&mut self, id: Arc<str>, request: &InboundRequest, body: &JoinGroup) {
         let is_new = self.admit(&id, request, body);
         self.rebalance_on_join(is_new);
         let request = request.correlation_id.clone();

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::Cluster;
 use crate::base::error::ModelError;
 use crate::kaas::api::handle_find_coordinator;
+use crate::kaas::command::Config;
 use crate::kaas::context::{BrokerEnv, HandlerContext, Timer, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Group, State};
@@ -93,7 +94,11 @@ impl Cluster {
         because: Cause,
         run: impl FnOnce(&mut Broker, &mut HandlerContext<'_>) -> Outcome,
     ) -> Option<Outcome> {
-        let slots = self.config_of(id).txn_slots;
+        let Config {
+            txn_slots: slots,
+            first_member_id,
+            ..
+        } = self.config_of(id);
         let broker = self.brokers.get_mut(id)?;
         let (happened, answered) = (self.out.events.len(), self.out.answers.len());
         let mut context = HandlerContext {
@@ -108,6 +113,7 @@ impl Cluster {
                 files: &mut self.files,
                 rules: &self.rules,
                 slots,
+                first_member_id,
                 volume_lost: broker.volume_lost(),
             },
             out: &mut self.out,

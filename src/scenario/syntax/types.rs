@@ -173,6 +173,7 @@ pub(super) fn settings(node: Node<'_>, flavor: Flavor) {
             ("filePollMs", positive),
             ("reaperMs", positive),
             ("txnNumSlots", positive),
+            ("firstMemberId", unsigned),
         ],
     };
     record(node, fields);
