@@ -15,24 +15,31 @@ mod codegen;
 fn main() -> Result<(), Box<dyn Error>> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
     let out = PathBuf::from(env::var("OUT_DIR")?);
-    let mut sources = String::new();
-    for locale in ["en", "zh"] {
+    let [english, chinese] = ["en", "zh"].map(|locale| {
         let directory = format!("src/base/messages/{locale}");
         println!("cargo::rerun-if-changed={directory}");
-        let mut paths = fs::read_dir(root.join(directory))?
-            .map(|entry| entry.map(|entry| entry.path()))
-            .collect::<Result<Vec<_>, _>>()?;
-        paths.retain(|path| path.extension().is_some_and(|extension| extension == "ftl"));
-        paths.sort();
-        for path in paths {
-            codegen::read_ids(&path)?;
-            let name = path.file_stem().unwrap_or_default();
-            writeln!(sources, "({locale:?}, {name:?}, include_str!({path:?})),")?;
-        }
+        codegen::catalogues(&root.join(directory))
+    });
+    let (english, chinese) = (english?, chinese?);
+    let mut source = format!(
+        "static CATALOGUES: [(&str, Translations); {}] = [",
+        english.len()
+    );
+    for path in english {
+        let name = path.file_stem().unwrap_or_default();
+        let translation = match chinese.iter().find(|other| other.file_stem() == Some(name)) {
+            Some(path) => format!("include_str!({path:?})"),
+            None => r#""""#.to_owned(),
+        };
+        writeln!(
+            source,
+            "({name:?}, Translations::new(include_str!({path:?}), {translation})),"
+        )?;
     }
-    fs::write(out.join("catalogues.rs"), format!("&[{sources}]"))?;
+    fs::write(out.join("catalogues.rs"), source + "];")?;
 
     let ids = codegen::read_ids(&root.join("src/base/messages/en/core.ftl"))?;
-    fs::write(out.join("keys.rs"), codegen::constants("Core", &ids))?;
+    let keys = codegen::constants(&ids, |id| format!("Key::new(Catalogue::Core, {id:?})"));
+    fs::write(out.join("keys.rs"), keys)?;
     Ok(())
 }

@@ -1,9 +1,10 @@
 //! Formatting and consistency of the message catalogues.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
-use orrery::base::messages::{Arg, Catalogue, Key, Locale, Message, Segment};
+use orrery::base::messages::{Arg, Catalogue, Key, Locale, Message, Segment, Translations};
 use orrery::kaas::rules;
 
 use crate::support::{read, stem, tests};
@@ -14,7 +15,8 @@ mod codegen;
 
 #[test]
 fn counts_are_exact_grouped_and_select_plurals() {
-    let key = Key::new(Catalogue::Page, "prove-steps");
+    let source = "steps = { $count } { $count ->\n [one] step\n *[other] steps\n }";
+    let messages = Translations::new(source, "");
     let cases = [
         (0, "0 steps"),
         (1, "1 step"),
@@ -24,7 +26,10 @@ fn counts_are_exact_grouped_and_select_plurals() {
     ];
     for (count, expected) in cases {
         let args = [("count", Arg::Count(count))];
-        assert_eq!(key.format(Locale::English, &args), expected);
+        assert_eq!(
+            messages.format("steps", Locale::English, &args).unwrap(),
+            expected
+        );
     }
 }
 
@@ -57,6 +62,7 @@ fn nested_messages_use_the_same_locale() {
 
 #[test]
 fn segments_separate_arguments_and_still_select_on_them() {
+    let source = "card = { $broker }，槽位 { $slot }，{ $health ->\n [draining] 排空\n *[other] 存活\n }，协调 { $count }";
     // The broker's name equals the text of the selected variant.
     let args = [
         ("broker", "排空".into()),
@@ -65,7 +71,9 @@ fn segments_separate_arguments_and_still_select_on_them() {
         ("count", Arg::Count(2000)),
     ];
     assert_eq!(
-        Key::new(Catalogue::Page, "card").segments(Locale::Chinese, &args),
+        Translations::new("", source)
+            .segments("card", Locale::Chinese, &args)
+            .unwrap(),
         [
             Segment::Argument("排空".to_owned()),
             Segment::Literal("，槽位 1，排空，协调 2,000".to_owned()),
@@ -93,11 +101,7 @@ fn messages_for_the_page_are_translated() {
         "scenario-run-",
         "scenario-record-",
     ];
-    for (name, exempt) in [
-        ("page", &[][..]),
-        ("findings", &[]),
-        ("core", &not_on_the_page),
-    ] {
+    for (name, exempt) in [("findings", &[][..]), ("core", &not_on_the_page)] {
         let chinese = variables_by_id("zh", name);
         let untranslated: Vec<String> = variables_by_id("en", name)
             .into_keys()
@@ -121,6 +125,24 @@ fn translations_use_only_the_ids_and_variables_of_the_english_catalogue() {
 }
 
 #[test]
+fn page_catalogues_use_their_prefix_and_are_fully_translated() {
+    let root = tests().join("../web/messages");
+    let [english, chinese] = ["en", "zh"].map(|tag| codegen::catalogues(&root.join(tag)).unwrap());
+    assert_eq!(english.len(), chinese.len());
+    for (path, translation) in english.iter().zip(&chinese) {
+        let prefix = format!("{}-", stem(path));
+        let mut translated = variables_in(translation);
+        for (id, variables) in variables_in(path) {
+            assert!(id.starts_with(&prefix), "{id} must start with {prefix}");
+            let used = translated.remove(&id);
+            let used = used.unwrap_or_else(|| panic!("{id} has no Chinese text"));
+            assert!(used.is_subset(&variables), "{id}: {used:?}");
+        }
+        assert_eq!(translated, BTreeMap::new(), "no English text");
+    }
+}
+
+#[test]
 fn invalid_catalogues_fail_the_build() {
     let cases = [
         ("a = x\n .b = y", "message a must have a value and no"),
@@ -135,7 +157,11 @@ fn invalid_catalogues_fail_the_build() {
 
 /// Reads a catalogue and returns the variables that each message uses.
 pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<String>> {
-    let source = read(&tests().join(format!("../src/base/messages/{locale}/{name}.ftl")));
+    variables_in(&tests().join(format!("../src/base/messages/{locale}/{name}.ftl")))
+}
+
+fn variables_in(path: &Path) -> BTreeMap<String, BTreeSet<String>> {
+    let source = read(path);
     let resource = fluent_syntax::parser::parse(source).unwrap();
     let messages = resource.body.into_iter().filter_map(|entry| match entry {
         Entry::Message(message) => Some((message.id.name, variables(&message.value?))),

@@ -1,6 +1,6 @@
 // @ts-check
 // Builds the page in two forms: dist/web for a web server, and dist/orrery.html, which opens from disk.
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
@@ -31,7 +31,7 @@ export async function buildSite() {
   const styles = {};
   for (const path of styleSheets(template)) {
     // Values must stay as written: the page parses durations and colours from them.
-    const source = readFileSync(join("web", path));
+    const source = path === "assets/app.css" ? appStyles() : readFileSync(join("web", path));
     styles[path] = (await transform(source, { loader: "css", minifyWhitespace: true, logLevel: "warning" })).code;
   }
 
@@ -51,4 +51,11 @@ export async function buildSite() {
   cpSync("LICENSE", "dist/web/LICENSE.txt");
   writeFileSync("dist/orrery.html", inlinedPage(template, { script, wasm, styles, licences }));
   return inputs;
+}
+
+/** base.css, followed by the style sheet of each area in name order. */
+function appStyles() {
+  const shared = ["tokens.css", "base.css"];
+  const areas = readdirSync("web/assets").filter((name) => name.endsWith(".css") && !shared.includes(name));
+  return ["base.css", ...areas.sort()].map((name) => readFileSync(join("web/assets", name), "utf8")).join("\n");
 }

@@ -2,9 +2,24 @@
 //! library.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::error::Error;
+use std::path::{Path, PathBuf};
 
 use fluent_syntax::ast::Entry;
+
+/// Lists the Fluent files of a directory in name order, and checks each with [`read_ids`].
+pub fn catalogues(directory: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
+    let mut paths = Vec::new();
+    for entry in std::fs::read_dir(directory)? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|extension| extension == "ftl") {
+            read_ids(&path)?;
+            paths.push(path);
+        }
+    }
+    paths.sort();
+    Ok(paths)
+}
 
 /// Reads the message ids of a Fluent file.
 ///
@@ -42,13 +57,13 @@ pub fn parse_ids(source: &str) -> Result<BTreeSet<String>, String> {
     Ok(ids)
 }
 
-/// Returns Rust source with one `Key` constant per id. `catalogue` names a `Catalogue` variant.
+/// Returns Rust source with one `Key` constant per id. `key` returns its expression.
 ///
 /// A missing message is then a compile error, and an unused one is reported as dead code.
-pub fn constants(catalogue: &str, ids: &BTreeSet<String>) -> String {
+pub fn constants(ids: &BTreeSet<String>, key: impl Fn(&str) -> String) -> String {
     let constants = ids.iter().map(|id| {
         let name = id.to_uppercase().replace('-', "_");
-        format!("pub(crate) const {name}: Key = Key::new(Catalogue::{catalogue}, {id:?});\n")
+        format!("pub(crate) const {name}: Key = {};\n", key(id))
     });
     constants.collect()
 }

@@ -1,15 +1,17 @@
 //! User-facing messages and their translations.
 //!
 //! The core returns a [`Message`], a key with arguments, and the caller formats it in a [`Locale`].
-//! The texts for the core, the npm package, the command line and the page are Fluent files in `en/`
+//! The texts for the core, the npm package and the command line are Fluent files in `en/`
 //! and `zh/`; see [`Catalogue`].
 
 mod catalogue;
 mod key;
+mod translations;
 
 pub use catalogue::{Catalogue, Locale};
-pub use key::{Key, Segment};
+pub use key::Key;
 use serde::{Serialize, Serializer, ser::SerializeMap};
+pub use translations::{Segment, Translations};
 
 /// One generated constant per message of `en/core.ftl`.
 pub(crate) mod keys {

@@ -2,17 +2,35 @@
 
 use std::cell::Cell;
 
-use orrery::base::messages::{Arg, Message, Segment};
-pub use orrery::base::messages::{Key, Locale};
+pub use orrery::base::messages::Locale;
+use orrery::base::messages::{Arg, Message, Segment, Translations};
 use yew::prelude::*;
 
 use crate::app::names;
 
-/// One generated constant per message of `src/base/messages/en/page.ftl`.
+/// One generated constant per message of `web/messages/en`.
 pub mod keys {
-    use orrery::base::messages::{Catalogue, Key};
+    use super::Key;
 
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+}
+
+/// Identifies a message of the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Key {
+    /// The Fluent message id.
+    pub id: &'static str,
+}
+
+static MESSAGES: Translations = Translations::new(ENGLISH, CHINESE);
+const ENGLISH: &str = include_str!(concat!(env!("OUT_DIR"), "/en.ftl"));
+const CHINESE: &str = include_str!(concat!(env!("OUT_DIR"), "/zh.ftl"));
+
+/// Finds a message whose id is only known at run time.
+pub fn lookup(id: &str) -> Option<Key> {
+    let mut ids = ENGLISH.lines().filter_map(|line| line.split_once(" ="));
+    ids.find(|(found, _)| *found == id)
+        .map(|(id, _)| Key { id })
 }
 
 thread_local! {
@@ -70,15 +88,26 @@ impl Say {
         self
     }
 
+    /// Adds a text verbatim.
+    #[must_use]
+    pub fn arg(mut self, name: &'static str, value: impl ToString) -> Self {
+        self.args.push((name, Arg::Text(value.to_string())));
+        self
+    }
+
     /// Formats the message as plain text.
     pub fn text(&self) -> String {
-        self.key.format(locale(), &self.args)
+        MESSAGES
+            .format(self.key.id, locale(), &self.args)
+            .unwrap_or_default()
     }
 
     /// Formats the message with its text arguments in bold and bidi-isolated.
     pub fn html(&self) -> Html {
-        let segments = self.key.segments(locale(), &self.args).into_iter();
+        let segments = MESSAGES.segments(self.key.id, locale(), &self.args);
         segments
+            .into_iter()
+            .flatten()
             .map(|segment| match segment {
                 Segment::Literal(text) => html! { { text } },
                 Segment::Argument(name) => html! { <b><bdi>{ name }</bdi></b> },

@@ -1,48 +1,38 @@
-//! The document, its links and storage, and the state that all views share.
+//! The document, its links and storage, and the frame around the views.
 
-pub mod demo;
-pub mod events;
-pub mod examples;
-pub mod keep;
-pub mod link;
+pub mod commands;
+pub mod document;
+pub mod drafts;
 pub mod messages;
-pub mod model;
 pub mod names;
-pub mod open;
-pub mod player;
+pub mod notice;
+mod preferences;
+pub mod progress;
+pub mod route;
 pub mod share;
 pub mod shell;
-pub mod state;
-pub mod text;
-pub mod view_state;
+mod signal;
+mod state;
+pub mod volume;
 
-use yew::prelude::*;
+pub use preferences::Theme;
 
-use crate::app::state::{Action, State};
-use crate::widgets::same::Same;
+use self::document::Document;
+use self::route::Route;
 
-/// What every component gets.
-#[derive(Clone, PartialEq, Properties)]
-pub struct Shared {
-    /// The state of the page.
-    pub state: Handle,
-    /// Where actions go; never changes.
-    pub dispatch: UseReducerDispatcher<State>,
+/// A request to replace the document. The previous one stays under Recent.
+#[derive(Clone, PartialEq)]
+pub struct Open {
+    pub document: Document,
+    pub route: Route,
 }
 
-/// The state, compared by pointer.
-pub type Handle = Same<State>;
-
-impl Shared {
-    /// A callback that dispatches one action, whatever the event says.
-    pub fn on<E: 'static>(&self, action: Action) -> Callback<E> {
-        let dispatch = self.dispatch.clone();
-        Callback::from(move |_| dispatch.dispatch(action.clone()))
-    }
-
-    /// A callback that makes an action out of the event.
-    pub fn map<E: 'static>(&self, action: impl Fn(E) -> Action + 'static) -> Callback<E> {
-        let dispatch = self.dispatch.clone();
-        Callback::from(move |event| dispatch.dispatch(action(event)))
+impl Open {
+    /// Shows the document in the Cluster view.
+    pub fn new(document: Document) -> Self {
+        Self {
+            document,
+            route: Route::default(),
+        }
     }
 }

@@ -1,7 +1,5 @@
-//! Browser APIs: storage, the address, the clipboard, files and the canvas.
+//! Wrappers for browser APIs.
 
-pub mod archive;
+pub mod address;
 pub mod browser;
-mod budget;
-pub mod paint;
-pub mod reading;
+pub mod dom;

@@ -1,4 +1,4 @@
-//! Numbers as bars, on the page and as a file.
+//! A bar chart that can be downloaded as SVG.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, XmlSerializer};
@@ -11,15 +11,15 @@ use crate::widgets::ui;
 
 /// A bar with its label and value.
 pub struct Bar {
-    /// What stands before it.
+    /// The text before the bar.
     pub label: String,
     /// Its length.
     pub value: u64,
-    /// Whether it is hatched, as the title says what that means.
+    /// Whether it is hatched. The title must explain the hatching.
     pub hatched: bool,
 }
 
-/// A chart under its title. Its numbers stand in a table beside it.
+/// Draws the chart. Callers also show its numbers in a table.
 pub fn bars(title: &str, bars: &[Bar]) -> Html {
     let most = bars.iter().map(|bar| bar.value).max();
     let most = most.unwrap_or_default().max(1) as f64;
@@ -33,14 +33,14 @@ pub fn bars(title: &str, bars: &[Bar]) -> Html {
             serializer.serialize_to_string(chart.unchecked_ref()).ok()
         });
         if let Some(text) = text {
-            browser::save("chart.svg", "image/svg+xml", &text);
+            browser::download("chart.svg", "image/svg+xml", &text);
         }
     });
     // The colours are for the file; on the page those of the theme win.
     html! {
-        <figure class="fig">
+        <figure class="chart">
             <svg class="bars" xmlns="http://www.w3.org/2000/svg" viewBox={format!("0 0 560 {height}")} role="img" aria-label={title.to_owned()}
-                font-family="system-ui,sans-serif" font-size="12" fill="#131c2b">
+                font-family="system-ui,sans-serif" font-size="13" fill="#131c2b">
                 <pattern id="hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                     <path class="bar" d="M0 0h2v5H0z" fill="#cb38b2" />
                 </pattern>
@@ -51,14 +51,14 @@ pub fn bars(title: &str, bars: &[Bar]) -> Html {
                     let fill = if bar.hatched { "url(#hatch)" } else { "#cb38b2" };
                     html! {
                         <g key={at}>
-                            <text x="148" y={(y + 13).to_string()} text-anchor="end">{ names::clipped(&bar.label, 21) }</text>
+                            <text x="148" y={(y + 13).to_string()} text-anchor="end">{ names::clipped(&bar.label, 19) }</text>
                             <rect class={(!bar.hatched).then_some("bar")} x="156" y={y.to_string()} width={ui::decimal(width)} height="16" {fill} />
                             <text x={ui::decimal(width + 162.0)} y={(y + 13).to_string()} font-weight="650">{ orrery::base::messages::grouped(bar.value) }</text>
                         </g>
                     }
                 }) }
             </svg>
-            <button type="button" class="btn sm" {onclick}>{ ui::icon("export") }{ t(keys::CHART_SAVE) }</button>
+            <button type="button" class="btn small" {onclick}>{ ui::icon("export") }{ t(keys::COMMON_DOWNLOAD_CHART) }</button>
         </figure>
     }
 }

@@ -1,130 +1,242 @@
-//! The frame of a menu that hangs below its button: focus, arrow keys, and a click elsewhere.
+//! A menu button and its items, after the WAI-ARIA menu button pattern.
 
-use wasm_bindgen::JsCast;
-use web_sys::Element;
+use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
+use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-use crate::app::Shared;
-use crate::app::messages::{Key, t};
-use crate::app::shell::keyboard;
-use crate::app::state::Action;
+use crate::platform::dom;
 use crate::widgets::ui;
 
-/// What [`Popup`] gets.
 #[derive(PartialEq, Properties)]
-pub struct PopupProps {
-    /// What every component gets.
-    pub shared: Shared,
-    /// Name of the menu.
+pub struct MenuProps {
     pub label: AttrValue,
-    /// Where it hangs.
+    /// Shown instead of the label, which remains the accessible name.
+    #[prop_or_default]
+    pub icon: Option<&'static str>,
+    /// Extra classes of the button.
     #[prop_or_default]
     pub class: Classes,
-    /// What stands above the items, e.g. a search field; it has the focus first.
-    #[prop_or_default]
-    pub above: Html,
-    /// Groups of items.
+    /// Mounted only while the menu is open.
     pub children: Html,
 }
 
-/// An open menu. Its items are elements with a role that starts with `menuitem`.
+/// A button that opens a list of [`MenuItem`]s.
 #[component]
-pub fn Popup(props: &PopupProps) -> Html {
-    let popup = use_node_ref();
-    use_effect_with((), {
-        let popup = popup.clone();
-        move |()| {
-            let before = gloo::utils::document().active_element();
-            let first = popup.cast::<Element>().and_then(|popup| {
-                let first = popup.query_selector("input, [role^=menuitem]");
-                first.ok().flatten()
-            });
-            if let Some(first) = first {
-                ui::focus_element(&first);
+pub fn Menu(props: &MenuProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let button = use_node_ref();
+    let close = use_callback(
+        (is_open.setter(), button.clone()),
+        |(), (is_open, button)| {
+            is_open.set(false);
+            dom::focus_node(button);
+        },
+    );
+    let onclick = {
+        let is_open = is_open.clone();
+        move |event: MouseEvent| {
+            event.stop_propagation();
+            is_open.set(!*is_open);
+        }
+    };
+    let name = props.icon.map(|_| props.label.clone());
+    html! {
+        <div class="menu">
+            <button ref={&button} type="button" class={classes!("btn", props.icon.map(|_| "icon"), props.class.clone())}
+                aria-haspopup="menu" aria-expanded={is_open.to_string()} aria-label={name.clone()} title={name} {onclick}>
+                if let Some(icon) = props.icon {
+                    { ui::icon(icon) }
+                } else {
+                    <span class="menu-label">{ &props.label }</span>{ ui::icon_as("chev", "menu-arrow") }
+                }
+            </button>
+            if *is_open {
+                <Popup label={&props.label} {button} {close}>{ props.children.clone() }</Popup>
             }
-            move || ui::focus_again(before)
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct MenuGroupProps {
+    pub label: AttrValue,
+    pub children: Html,
+}
+
+/// Items under a heading.
+#[component]
+pub fn MenuGroup(props: &MenuGroupProps) -> Html {
+    html! {
+        <div role="group" aria-label={&props.label}>
+            <div class="menu-heading" aria-hidden="true">{ &props.label }</div>
+            { props.children.clone() }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct MenuItemProps {
+    pub label: AttrValue,
+    /// A second line that describes the item.
+    #[prop_or_default]
+    pub hint: Option<AttrValue>,
+    /// Makes the item a checkbox, or with `radio` a radio button.
+    #[prop_or_default]
+    pub checked: Option<bool>,
+    #[prop_or_default]
+    pub radio: bool,
+    #[prop_or_default]
+    pub disabled: bool,
+    pub on_select: Callback<()>,
+}
+
+/// An item that closes its menu and then calls `on_select`.
+#[component]
+pub fn MenuItem(props: &MenuItemProps) -> Html {
+    let menu = use_context::<CloseMenu>();
+    let on_select = props.on_select.clone();
+    let onclick = move |event: MouseEvent| {
+        event.stop_propagation();
+        if let Some(CloseMenu(close)) = &menu {
+            close.emit(());
+        }
+        on_select.emit(());
+    };
+    let role = match props.checked {
+        None => "menuitem",
+        Some(_) if props.radio => "menuitemradio",
+        Some(_) => "menuitemcheckbox",
+    };
+    html! {
+        <button type="button" class="menu-item" {role} tabindex="-1" disabled={props.disabled} {onclick}
+            aria-checked={props.checked.map(|checked| checked.to_string())} aria-description={props.hint.clone()}>
+            <span>
+                { &props.label }
+                if let Some(hint) = &props.hint { <small aria-hidden="true">{ hint }</small> }
+            </span>
+            if props.checked == Some(true) { { ui::icon("check") } }
+        </button>
+    }
+}
+
+#[derive(Clone, PartialEq)]
+struct CloseMenu(Callback<()>);
+
+#[derive(PartialEq, Properties)]
+struct PopupProps {
+    label: AttrValue,
+    button: NodeRef,
+    close: Callback<()>,
+    children: Html,
+}
+
+#[component]
+fn Popup(props: &PopupProps) -> Html {
+    let popup = use_node_ref();
+    use_effect_with(
+        (popup.clone(), props.button.clone(), props.close.clone()),
+        |(popup, button, close)| {
+            let elements = popup.cast().zip(button.cast());
+            let listeners = elements.map(|(popup, button)| show(popup, button, close.clone()));
+            move || drop(listeners)
+        },
+    );
+    let onkeydown = {
+        let (popup, close) = (popup.clone(), props.close.clone());
+        move |event: KeyboardEvent| {
+            event.stop_propagation();
+            if event.key() == "Tab" {
+                close.emit(());
+            } else if event.key() == "Escape" {
+                event.prevent_default();
+                close.emit(());
+            } else if let Some(item) = popup.cast().and_then(|popup| item_for_key(&popup, &event)) {
+                event.prevent_default();
+                dom::focus_element(&item);
+            }
+        }
+    };
+    html! {
+        <div ref={popup} class="menu-popup" popover="manual" role="menu" tabindex="0" aria-label={&props.label} {onkeydown}>
+            <ContextProvider<CloseMenu> context={CloseMenu(props.close.clone())}>
+                { props.children.clone() }
+            </ContextProvider<CloseMenu>>
+        </div>
+    }
+}
+
+/// Shows the popup in the top layer, where no ancestor clips it. Returns its listeners.
+fn show(popup: HtmlElement, button: Element, close: Callback<()>) -> [EventListener; 2] {
+    let _ = popup.show_popover();
+    place(&popup, &button);
+    dom::focus_element(dom::elements(&popup, ITEMS).first().unwrap_or(&popup));
+    let menu = popup.parent_element();
+    let outside = EventListener::new(&document(), "pointerdown", move |event| {
+        let target = event.target_dyn_into::<Node>();
+        if menu
+            .as_ref()
+            .is_some_and(|menu| !menu.contains(target.as_ref()))
+        {
+            close.emit(());
         }
     });
-    let onkeydown = {
-        let (popup, dispatch) = (popup.clone(), props.shared.dispatch.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(popup) = popup.cast::<Element>() else {
-                return;
-            };
-            if event.key() == "Tab" {
-                dispatch.dispatch(Action::Menu(None));
-            } else if let Some(next) = next(&popup, &event) {
-                event.prevent_default();
-                ui::focus_element(&next);
-            }
-        })
+    let resize = EventListener::new(&window(), "resize", move |_| place(&popup, &button));
+    [outside, resize]
+}
+
+/// Puts the popup below its button, or above if it does not fit and there is more room.
+fn place(popup: &HtmlElement, button: &Element) {
+    let anchor = button.get_bounding_client_rect();
+    let window_width = f64::from(document_element().client_width());
+    let window_height = f64::from(document_element().client_height());
+    let (above, below) = (anchor.top(), window_height - anchor.bottom());
+    let opens_up = f64::from(popup.scroll_height()) + 2.0 * GAP > below && above > below;
+    let set = |name, pixels: f64| {
+        let _ = popup.style().set_property(name, &format!("{pixels}px"));
     };
-    html! {
-        <>
-            <div class="scrim" onclick={props.shared.on(Action::Menu(None))}></div>
-            <div class={classes!("pop", props.class.clone())} ref={popup} {onkeydown}>
-                { props.above.clone() }
-                <div role="menu" aria-label={props.label.clone()}>{ props.children.clone() }</div>
-            </div>
-        </>
-    }
-}
-
-/// What an item shows: its name, and what a person wants to know before choosing it.
-pub fn words(icon: &'static str, name: Html, hint: Option<String>) -> Html {
-    html! {
-        <>{ ui::icon(icon) }<span>{ name }if let Some(hint) = hint { <i>{ hint }</i> }</span></>
-    }
-}
-
-/// An item that does something and closes the menu.
-pub fn item(
-    shared: &Shared,
-    icon: &'static str,
-    name: Key,
-    hint: Option<Key>,
-    run: impl Fn(&Shared) + 'static,
-) -> Html {
-    let onclick = {
-        let shared = shared.clone();
-        Callback::from(move |_: MouseEvent| {
-            shared.dispatch.dispatch(Action::Menu(None));
-            run(&shared);
-        })
+    set(
+        "max-height",
+        if opens_up { above } else { below } - 2.0 * GAP,
+    );
+    let size = popup.get_bounding_client_rect();
+    let top = if opens_up {
+        above - GAP - size.height()
+    } else {
+        anchor.bottom() + GAP
     };
-    html! {
-        <button type="button" role="menuitem" tabindex="-1" key={name.id} {onclick}>{ words(icon, html! { {t(name)} }, hint.map(t)) }</button>
-    }
+    let fits = anchor.left() + size.width() + GAP <= window_width;
+    let left = if fits {
+        anchor.left()
+    } else {
+        anchor.right() - size.width()
+    };
+    set("top", top);
+    set("left", left.max(GAP));
 }
 
-fn next(popup: &Element, event: &KeyboardEvent) -> Option<Element> {
-    let items = keyboard::elements(popup, "[role^=menuitem]:not(:disabled)");
+/// The item that an arrow key, Home, End or an initial letter moves to.
+fn item_for_key(popup: &Element, event: &KeyboardEvent) -> Option<Element> {
+    let items = dom::elements(popup, ITEMS);
     let target = event.target_dyn_into::<Element>();
-    let at = items.iter().position(|item| Some(item) == target.as_ref());
-    let last = items.len().checked_sub(1)?;
-    let key = event.key();
-    let to = match (key.as_str(), at) {
-        ("ArrowDown", None) => 0,
-        ("ArrowDown", Some(at)) => (at + 1) % items.len(),
-        ("ArrowUp", None | Some(0)) => last,
-        ("ArrowUp", Some(at)) => at - 1,
-        ("Home", Some(_)) => 0,
-        ("End", Some(_)) => last,
-        (letter, Some(at)) if letter.chars().count() == 1 && !event.ctrl_key() => {
-            // A letter goes to the search field, else to the next item that starts with it.
-            if let Ok(Some(field)) = popup.query_selector("input") {
-                ui::focus_element(&field);
-                return None;
-            }
-            let starts = |item: &Element| {
-                let text = item.dyn_ref::<web_sys::HtmlElement>()?.inner_text();
-                Some(text.to_lowercase().starts_with(&letter.to_lowercase()))
-            };
-            let order = (at + 1..items.len()).chain(0..=at);
-            let mut matching = order.filter(|at| items.get(*at).and_then(starts) == Some(true));
-            matching.next()?
-        }
-        _ => return None,
-    };
-    items.get(to).cloned()
+    let current = items
+        .iter()
+        .position(|item| Some(item) == target.as_ref())
+        .unwrap_or_default();
+    if let Some(index) = dom::index_for_key(&event.key(), current, items.len()) {
+        return items.get(index).cloned();
+    }
+    let letter = event.key().to_lowercase();
+    if letter.chars().count() != 1 || event.ctrl_key() || event.meta_key() {
+        return None;
+    }
+    let mut following = items.iter().cycle().skip(current + 1).take(items.len());
+    let text = |item: &Element| item.text_content().unwrap_or_default().to_lowercase();
+    following
+        .find(|item| text(item).starts_with(&letter))
+        .cloned()
 }
+
+const ITEMS: &str = "[role^=menuitem]:not(:disabled)";
+/// Pixels between the popup and its button or the edge of the window.
+const GAP: f64 = 6.0;

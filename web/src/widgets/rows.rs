@@ -1,4 +1,4 @@
-//! A table of any length: only the rows in sight are in the document.
+//! A virtual table: only the visible rows are rendered.
 
 use std::cmp::Ordering;
 
@@ -18,10 +18,10 @@ pub struct Column {
     pub class: &'static str,
 }
 
-/// Column that orders the rows, and whether from its end.
+/// The sort column, and whether the order is descending.
 pub type Sort = (usize, bool);
 
-/// What [`Rows`] gets.
+/// Props of [`Rows`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct RowsProps {
     /// What the rows are, for screen readers.
@@ -30,41 +30,44 @@ pub struct RowsProps {
     pub columns: &'static [Column],
     /// Number of rows.
     pub count: usize,
-    /// Draws the cells of the row at this place. A new callback draws all of them again.
+    /// Draws the cells of the row at this index. A new callback draws all of them again.
     pub cells: Callback<usize, Html>,
-    /// The present order.
+    /// The current order.
+    #[prop_or_default]
     pub sort: Sort,
-    /// Somebody wants another one.
-    pub onsort: Callback<Sort>,
+    /// Receives the requested order. Without it, the headings are plain text.
+    #[prop_or_default]
+    pub onsort: Option<Callback<Sort>>,
     /// The chosen row.
     pub selected: Option<usize>,
-    /// Somebody chooses a row.
+    /// Receives the index of an activated row.
     pub onselect: Callback<usize>,
 }
 
 /// The table. All rows are equally high; arrow keys, `Home`, `End` and the page keys walk through them.
 #[component]
 pub fn Rows(props: &RowsProps) -> Html {
+    let id = ui::use_id();
     let frame = use_node_ref();
-    let sight = use_state_eq(Sight::default);
+    let viewport = use_state_eq(Viewport::default);
     let active = use_state_eq(|| props.selected.unwrap_or_default());
-    let look = {
-        let (frame, height, sight) = (frame.clone(), sight.height, sight.setter());
+    let measure = {
+        let (frame, height, viewport) = (frame.clone(), viewport.height, viewport.setter());
         move || {
-            if let Some(now) = Sight::of(&frame, height) {
-                sight.set(now);
+            if let Some(now) = Viewport::of(&frame, height) {
+                viewport.set(now);
             }
         }
     };
-    use_effect(look.clone());
-    use_effect_with(sight.height.to_bits(), {
-        let look = look.clone();
+    use_effect(measure.clone());
+    use_effect_with(viewport.height.to_bits(), {
+        let measure = measure.clone();
         move |_| {
-            let resized = EventListener::new(&gloo::utils::window(), "resize", move |_| look());
+            let resized = EventListener::new(&gloo::utils::window(), "resize", move |_| measure());
             move || drop(resized)
         }
     });
-    let height = sight.height;
+    let height = viewport.height;
     // Another order or other rows: back to the chosen one, else to the start.
     use_effect_with((props.sort, props.count), {
         let (frame, active) = (frame.clone(), active.setter());
@@ -83,11 +86,11 @@ pub fn Rows(props: &RowsProps) -> Html {
             }
         }
     });
-    let first = sight.first.min(props.count);
-    let last = (first + sight.rows).min(props.count);
+    let first = viewport.first.min(props.count);
+    let last = (first + viewport.rows).min(props.count);
     let onkeydown = {
         let (frame, active) = (frame.clone(), active.clone());
-        let (count, page, onselect) = (props.count, sight.page, props.onselect.clone());
+        let (count, page, onselect) = (props.count, viewport.page, props.onselect.clone());
         Callback::from(move |event: KeyboardEvent| {
             let to = match event.key().as_str() {
                 "ArrowDown" => *active + 1,
@@ -110,47 +113,50 @@ pub fn Rows(props: &RowsProps) -> Html {
             reveal(&frame, height, to);
         })
     };
-    let descendant = (first..last).contains(&*active).then(|| id_of(*active));
+    let descendant = (first..last)
+        .contains(&*active)
+        .then(|| format!("{id}-{}", *active));
     html! {
-        <div class="vrows" ref={frame} onscroll={Callback::from(move |_: Event| look())}>
-            <table class="gtbl" role="grid" tabindex="0" aria-label={props.label.clone()} aria-rowcount={(props.count + 1).to_string()} aria-activedescendant={descendant} {onkeydown}>
+        <div class="virtual-rows" ref={frame} onscroll={Callback::from(move |_: Event| measure())}>
+            <table class="table" role="grid" tabindex="0" aria-label={props.label.clone()} aria-rowcount={(props.count + 1).to_string()} aria-activedescendant={descendant} {onkeydown}>
                 <colgroup>{ for props.columns.iter().map(|column| html! { <col key={column.name.id} class={column.class} /> }) }</colgroup>
                 <thead><tr aria-rowindex="1">{ for props.columns.iter().enumerate().map(|(at, column)| heading(props, at, column)) }</tr></thead>
                 <tbody>
-                    { gap("above", first, sight.height, props.columns.len()) }
-                    { for (first..last).map(|at| row(props, at, at == *active)) }
-                    { gap("below", props.count - last, sight.height, props.columns.len()) }
+                    { gap("above", first, viewport.height, props.columns.len()) }
+                    { for (first..last).map(|at| row(props, &id, at, at == *active)) }
+                    { gap("below", props.count - last, viewport.height, props.columns.len()) }
                 </tbody>
             </table>
         </div>
     }
 }
 
-/// The places of rows in the order that a person asked for; equal ones stay as they were.
+/// Sorts row indices stably.
 pub fn ordered(
-    places: Vec<usize>,
-    from_end: bool,
+    indices: Vec<usize>,
+    descending: bool,
     compare: impl Fn(usize, usize) -> Ordering,
 ) -> Vec<usize> {
-    let mut places = places;
-    places.sort_by(|left, right| {
+    let mut indices = indices;
+    indices.sort_by(|left, right| {
         let order = compare(*left, *right);
-        if from_end { order.reverse() } else { order }
+        if descending { order.reverse() } else { order }
     });
-    places
+    indices
 }
 
 fn heading(props: &RowsProps, at: usize, column: &Column) -> Html {
-    let (sorted, from_end) = props.sort;
+    let Some(onsort) = &props.onsort else {
+        return html! { <th key={column.name.id} scope="col" class={column.class}>{ t(column.name) }</th> };
+    };
+    let (sorted, descending) = props.sort;
     let is_sorted = sorted == at;
-    let direction = match (is_sorted, from_end) {
+    let direction = match (is_sorted, descending) {
         (false, _) => None,
         (true, false) => Some("ascending"),
         (true, true) => Some("descending"),
     };
-    let onclick = props
-        .onsort
-        .reform(move |_: MouseEvent| (at, is_sorted && !from_end));
+    let onclick = onsort.reform(move |_: MouseEvent| (at, is_sorted && !descending));
     // Keys on a heading are not for the rows.
     let onkeydown = Callback::from(|event: KeyboardEvent| {
         if matches!(event.key().as_str(), "Enter" | " ") {
@@ -161,18 +167,18 @@ fn heading(props: &RowsProps, at: usize, column: &Column) -> Html {
         <th key={column.name.id} scope="col" class={column.class} aria-sort={direction}>
             <button type="button" {onclick} {onkeydown}>
                 { t(column.name) }
-                if is_sorted { { ui::icon_as("sortd", if from_end { "" } else { "up" }) } }
+                if is_sorted { { ui::icon_as("sortd", if descending { "" } else { "up" }) } }
             </button>
         </th>
     }
 }
 
-fn row(props: &RowsProps, at: usize, is_active: bool) -> Html {
+fn row(props: &RowsProps, id: &str, at: usize, is_active: bool) -> Html {
     let is_selected = props.selected == Some(at);
     let onclick = props.onselect.reform(move |_: MouseEvent| at);
     html! {
-        <tr key={at} id={id_of(at)} aria-rowindex={(at + 2).to_string()} aria-selected={is_selected.to_string()}
-            class={classes!(is_selected.then_some("sel"), is_active.then_some("at"))} {onclick}>
+        <tr key={at} id={format!("{id}-{at}")} aria-rowindex={(at + 2).to_string()} aria-selected={is_selected.to_string()}
+            class={classes!(is_selected.then_some("selected"), is_active.then_some("active"))} {onclick}>
             { props.cells.emit(at) }
         </tr>
     }
@@ -188,18 +194,15 @@ fn gap(key: &'static str, rows: usize, height: f64, columns: usize) -> Html {
     }
 }
 
-fn id_of(at: usize) -> String {
-    format!("row-{at}")
-}
-
-/// Brings a row into sight, if it is not there.
+/// Brings a row into view.
 fn reveal(frame: &NodeRef, height: f64, at: usize) {
-    let (Some(sight), Some(frame)) = (Sight::of(frame, height), frame.cast::<Element>()) else {
+    let (Some(viewport), Some(frame)) = (Viewport::of(frame, height), frame.cast::<Element>())
+    else {
         return;
     };
-    let top = (at as f64 * sight.height) as i32;
-    let bottom = top + sight.height.ceil() as i32;
-    let room = frame.client_height() - sight.head;
+    let top = (at as f64 * viewport.height) as i32;
+    let bottom = top + viewport.height.ceil() as i32;
+    let room = frame.client_height() - viewport.head;
     if top < frame.scroll_top() {
         frame.set_scroll_top(top);
     } else if bottom > frame.scroll_top() + room {
@@ -207,9 +210,9 @@ fn reveal(frame: &NodeRef, height: f64, at: usize) {
     }
 }
 
-/// What of the rows can be seen.
+/// The rendered range of rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
-struct Sight {
+struct Viewport {
     /// First row in the document.
     first: usize,
     /// Rows in the document.
@@ -218,11 +221,11 @@ struct Sight {
     page: usize,
     /// Height of a row.
     height: f64,
-    /// Height of the headings, which stay in sight.
+    /// Height of the headings, which are sticky.
     head: i32,
 }
 
-impl Sight {
+impl Viewport {
     /// The height is the last one known: there may be no row to measure. `None`: no table.
     fn of(frame: &NodeRef, height: f64) -> Option<Self> {
         let frame = frame.cast::<Element>()?;
@@ -243,18 +246,18 @@ impl Sight {
     }
 }
 
-impl Default for Sight {
+impl Default for Viewport {
     fn default() -> Self {
         Self {
             first: 0,
             rows: 2 * MARGIN,
             page: 1,
-            height: 28.0,
+            height: 32.0,
             head: 0,
         }
     }
 }
 
-/// Rows in the document above and below those in sight.
+/// Rows in the document above and below the visible ones.
 const MARGIN: usize = 24;
 const STEP: usize = 12;

@@ -3,9 +3,16 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// The same thing as before, not an equal one: comparing volumes or films would cost more than any drawing.
+/// An `Rc` that is compared by pointer, for props that are too large to compare by value.
 #[derive(Debug)]
 pub struct Same<T>(pub Rc<T>);
+
+impl<T> Same<T> {
+    /// Wraps a value that equals only its own clones.
+    pub fn new(value: T) -> Self {
+        Self(Rc::new(value))
+    }
+}
 
 impl<T> Clone for Same<T> {
     fn clone(&self) -> Self {

@@ -1,47 +1,6 @@
-//! Tables for spreadsheets. Column names are the same in every language, for those who compute with them.
+//! Writes CSV files that are safe to open in a spreadsheet.
 
 use csv::{QuoteStyle, Terminator, WriterBuilder};
-
-use crate::app::model::Model;
-
-/// Every move so far, with its reason.
-pub fn moves(model: &Model) -> String {
-    let mut table = Table::new(&["step", "ms", "group", "from", "to", "reason", "rule"]);
-    for (step, at, moved) in model.moves() {
-        for moved in moved {
-            let name = |broker: Option<&str>| broker.unwrap_or_default().to_owned();
-            table.row(&[
-                &step.to_string(),
-                &at.to_string(),
-                &moved.group_id,
-                &name(moved.from.as_deref()),
-                &name(moved.to.as_deref()),
-                &moved.reason.text(),
-                moved.rule.as_str(),
-            ]);
-        }
-    }
-    table.finish()
-}
-
-/// Every event so far; `trace` is the line that the command line prints.
-pub fn events(model: &Model) -> String {
-    let mut table = Table::new(&["step", "ms", "broker", "group", "event", "rule", "trace"]);
-    for (step, done) in (1..).zip(model.steps().iter().take(model.cursor())) {
-        for event in &*done.events {
-            table.row(&[
-                &step.to_string(),
-                &event.at.to_string(),
-                event.broker.as_deref().unwrap_or_default(),
-                event.group.as_deref().unwrap_or_default(),
-                event.what.name(),
-                event.rule.as_str(),
-                &event.to_string(),
-            ]);
-        }
-    }
-    table.finish()
-}
 
 /// A CSV file (RFC 4180) in which no spreadsheet takes a cell for a formula.
 pub struct Table(Vec<u8>);
@@ -134,20 +93,5 @@ mod tests {
                 "3,\"a,b\",c\r\n"
             )
         );
-    }
-
-    #[test]
-    fn the_demo_has_twelve_moves() {
-        let model = Model::demo();
-        let table = moves(&model);
-        assert_eq!(table.lines().count(), 13);
-        let line = table.lines().find(|line| line.contains("risk.limits"));
-        let line = line.unwrap();
-        assert!(
-            line.starts_with("5,20000,risk.limits,kaas-1,kaas-2,"),
-            "{line}"
-        );
-        let events = events(&model);
-        assert_eq!(events.lines().count(), model.trace().len() + 1);
     }
 }

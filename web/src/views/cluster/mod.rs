@@ -1,19 +1,19 @@
-//! The Stage and Run views.
+//! The Cluster view.
 
-pub mod card;
-pub mod chip;
-pub mod dense;
-pub mod editors;
-pub mod flights;
-pub mod health;
-pub mod inspector;
-pub mod model;
-pub mod requests;
-pub mod selection;
-pub mod send;
-pub mod several;
-pub mod stage;
-pub mod story;
-pub mod table;
-pub mod timeline;
-pub mod trails;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ClusterProps {
+    pub document: crate::app::document::Document,
+    pub selection: Option<crate::app::route::Selection>,
+    pub theme: crate::app::Theme,
+    pub on_action: Callback<crate::app::document::DocumentAction>,
+    pub options: crate::app::route::Options,
+    pub on_navigate: Callback<crate::app::route::Navigation>,
+    pub on_open: Callback<crate::app::Open>,
+}
+
+#[component]
+pub fn ClusterView(_: &ClusterProps) -> Html {
+    html! { <h1>{ "Cluster" }</h1> }
+}

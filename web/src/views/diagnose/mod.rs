@@ -1,4 +1,11 @@
-//! The Snapshot view: the findings about a volume.
+//! The Diagnose view.
 
-pub mod sentences;
-pub mod snapshot;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct DiagnoseProps {}
+
+#[component]
+pub fn DiagnoseView(_: &DiagnoseProps) -> Html {
+    html! { <h1>{ "Diagnose" }</h1> }
+}

@@ -1,5 +1,15 @@
-//! The Prove view: invariants and claims.
+//! The Verify view.
 
-pub mod claims;
-pub mod model;
-pub mod prove;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct VerifyProps {
+    pub options: crate::app::route::Options,
+    pub on_navigate: Callback<crate::app::route::Navigation>,
+    pub on_open: Callback<crate::app::Open>,
+}
+
+#[component]
+pub fn VerifyView(_: &VerifyProps) -> Html {
+    html! { <h1>{ "Verify" }</h1> }
+}

@@ -1,0 +1,232 @@
+//! The part of the page's state that the URL holds: view, selection, lesson and each view's options.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::str::FromStr;
+use std::sync::Arc;
+
+use yew::AttrValue;
+
+/// A top-level view of the document.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum View {
+    #[default]
+    Cluster,
+    Diagnose,
+    Plan,
+    Learn,
+    Verify,
+}
+
+impl View {
+    /// The views in the order of the header.
+    pub const ALL: [Self; 5] = [
+        Self::Cluster,
+        Self::Diagnose,
+        Self::Plan,
+        Self::Learn,
+        Self::Verify,
+    ];
+
+    /// The name in URLs.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Diagnose => "diagnose",
+            Self::Plan => "plan",
+            Self::Learn => "learn",
+            Self::Verify => "verify",
+        }
+    }
+
+    /// Also accepts the names in older links.
+    fn from_name(name: &str) -> Option<Self> {
+        match name {
+            "stage" | "run" => Some(Self::Cluster),
+            "snapshot" => Some(Self::Diagnose),
+            "compare" => Some(Self::Plan),
+            "lessons" => Some(Self::Learn),
+            "prove" => Some(Self::Verify),
+            _ => Self::ALL.into_iter().find(|view| view.name() == name),
+        }
+    }
+}
+
+/// The selected group or broker. It need not exist in the document.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Selection {
+    Group(Arc<str>),
+    Broker(Arc<str>),
+}
+
+/// The URL parameters of one view. The view defines their names and validates their values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Options(Rc<BTreeMap<String, String>>);
+
+impl Options {
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name).map(String::as_str)
+    }
+
+    /// The value, if it is present and valid.
+    pub fn parse<T: FromStr>(&self, name: &str) -> Option<T> {
+        self.get(name)?.parse().ok()
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
+    #[must_use]
+    pub fn with(mut self, name: &str, value: impl ToString) -> Self {
+        Rc::make_mut(&mut self.0).insert(name.to_owned(), value.to_string());
+        self
+    }
+
+    #[must_use]
+    pub fn without(mut self, name: &str) -> Self {
+        Rc::make_mut(&mut self.0).remove(name);
+        self
+    }
+}
+
+/// What the page shows of its document.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Route {
+    pub view: View,
+    pub selection: Option<Selection>,
+    pub lesson: Option<AttrValue>,
+    options: [Options; View::ALL.len()],
+}
+
+/// A change of the route.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Navigation {
+    Show(View),
+    Select(Option<Selection>),
+    /// Selects, and shows the Cluster view.
+    Inspect(Selection),
+    /// Shows a lesson, or the list of lessons.
+    Lesson(Option<AttrValue>),
+    /// Replaces all options of a view.
+    Options(View, Options),
+    /// Sets or removes one option of a view.
+    SetOption(View, &'static str, Option<String>),
+}
+
+impl Route {
+    /// A view with no selection and default options.
+    pub fn of(view: View) -> Self {
+        Self {
+            view,
+            ..Self::default()
+        }
+    }
+
+    pub fn options(&self, view: View) -> Options {
+        self.options[view as usize].clone()
+    }
+
+    #[must_use]
+    pub fn after(&self, navigation: Navigation) -> Self {
+        let mut next = self.clone();
+        match navigation {
+            Navigation::Show(view) => next.view = view,
+            Navigation::Select(selection) => next.selection = selection,
+            Navigation::Inspect(selection) => {
+                (next.view, next.selection) = (View::Cluster, Some(selection))
+            }
+            Navigation::Lesson(lesson) => (next.view, next.lesson) = (View::Learn, lesson),
+            Navigation::Options(view, options) => next.options[view as usize] = options,
+            Navigation::SetOption(view, name, value) => next.set_option(view, name, value),
+        }
+        next
+    }
+
+    /// Whether the routes differ in options at most, and so share a history entry.
+    pub fn is_same_page(&self, other: &Self) -> bool {
+        self.view == other.view && self.selection == other.selection && self.lesson == other.lesson
+    }
+
+    /// The route as names and values, without defaults.
+    pub fn parameters(&self) -> Vec<(String, String)> {
+        let view = (self.view != View::default()).then(|| ("view", self.view.name()));
+        let selection = self.selection.as_ref().map(|selection| match selection {
+            Selection::Group(id) => ("group", &**id),
+            Selection::Broker(id) => ("broker", &**id),
+        });
+        let lesson = self.lesson.as_deref().map(|name| ("lesson", name));
+        let common = [view, selection, lesson].into_iter().flatten();
+        let options = View::ALL
+            .iter()
+            .zip(&self.options)
+            .flat_map(|(view, options)| {
+                let options = options.0.iter();
+                options.map(|(name, value)| (format!("{}.{name}", view.name()), value.clone()))
+            });
+        common
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .chain(options)
+            .collect()
+    }
+
+    /// Applies one of [`Self::parameters`]. Returns `None` for an unknown parameter or view.
+    pub fn set_parameter(&mut self, name: &str, value: &str) -> Option<()> {
+        match name {
+            "view" => self.view = View::from_name(value)?,
+            "group" => self.selection = Some(Selection::Group(value.into())),
+            "broker" => self.selection = Some(Selection::Broker(value.into())),
+            "lesson" => self.lesson = Some(value.to_owned().into()),
+            // The names in older links.
+            "as" => self.set_parameter("cluster.layout", value)?,
+            "groups" => self.set_parameter("cluster.density", value)?,
+            "panel" => self.set_parameter("cluster.drawer", value)?,
+            _ => {
+                let (view, name) = name.split_once('.')?;
+                self.set_option(View::from_name(view)?, name, Some(value.to_owned()));
+            }
+        }
+        Some(())
+    }
+
+    fn set_option(&mut self, view: View, name: &str, value: Option<String>) {
+        let options = std::mem::take(&mut self.options[view as usize]);
+        self.options[view as usize] = match value {
+            Some(value) => options.with(name, value),
+            None => options.without(name),
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parameters_restore_the_route() {
+        assert_eq!(Route::default().parameters(), []);
+        for view in View::ALL {
+            let route = Route::default()
+                .after(Navigation::Lesson(Some("a".into())))
+                .after(Navigation::Inspect(Selection::Group("\"&=\n".into())))
+                .after(Navigation::SetOption(view, "a.b", Some(String::new())))
+                .after(Navigation::Show(view));
+            let mut restored = Route::default();
+            for (name, value) in route.parameters() {
+                restored.set_parameter(&name, &value).unwrap();
+            }
+            assert_eq!(restored, route);
+        }
+    }
+
+    #[test]
+    fn older_names_are_translated_and_unknown_ones_rejected() {
+        let mut route = Route::default();
+        route.set_parameter("view", "compare").unwrap();
+        route.set_parameter("as", "table").unwrap();
+        assert_eq!(route.set_parameter("view", "other"), None);
+        assert_eq!(route.set_parameter("other.name", "1"), None);
+        assert_eq!(route.view, View::Plan);
+        assert_eq!(route.options(View::Cluster).get("layout"), Some("table"));
+    }
+}

@@ -1,3 +1,0 @@
-//! View data of the lessons.
-
-pub mod lessons;

@@ -1,4 +1,0 @@
-//! View data of the Compare view.
-
-pub mod comparison;
-pub mod plan;

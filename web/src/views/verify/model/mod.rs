@@ -1,3 +1,0 @@
-//! View data of the claims.
-
-pub mod claims;

@@ -1,0 +1,40 @@
+//! A section that expands on request.
+
+use yew::prelude::*;
+
+use crate::widgets::ui;
+
+#[derive(PartialEq, Properties)]
+pub struct FoldProps {
+    pub title: AttrValue,
+    /// The initial state. A change of this prop also opens or closes the section.
+    #[prop_or_default]
+    pub open: bool,
+    #[prop_or_default]
+    pub on_toggle: Callback<bool>,
+    /// Mounted only while the section is open.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// A disclosure button and its content.
+#[component]
+pub fn Fold(props: &FoldProps) -> Html {
+    let is_open = use_state_eq(|| props.open);
+    use_effect_with((props.open, is_open.setter()), |(open, is_open)| {
+        is_open.set(*open)
+    });
+    let (setter, next) = (is_open.setter(), !*is_open);
+    let onclick = props.on_toggle.reform(move |_| {
+        setter.set(next);
+        next
+    });
+    html! {
+        <div class="fold">
+            <button type="button" class="fold-title" aria-expanded={is_open.to_string()} {onclick}>
+                { ui::icon("chevr") }{ &props.title }
+            </button>
+            if *is_open { <div class="fold-body">{ props.children.clone() }</div> }
+        </div>
+    }
+}
