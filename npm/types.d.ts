@@ -677,6 +677,8 @@ export type RuleId =
   | "unload"
   | "load"
   | "fenced-write"
+  | "election"
+  | "preferred-leader"
   | "closed-connection"
   | "api-version"
   | "coordinates"

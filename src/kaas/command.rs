@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::time::Millis;
 use crate::kaas::routing::TXN_SLOTS;
+use crate::protocol::Elections;
 use crate::protocol::rules::Rules;
 
 /// The initial state of a cluster. The defaults match the scenario format.
@@ -24,6 +25,8 @@ pub struct Setup {
     pub config: Config,
     /// Whether periodic tasks run as time advances.
     pub clock: Clock,
+    /// Whether a stopped controller is replaced automatically.
+    pub elections: Elections,
     /// The initial controller. Defaults to the one in the volume's assignment, or else the lowest
     /// broker id.
     pub controller: Option<String>,
@@ -90,6 +93,12 @@ pub struct Config {
 pub enum Command {
     /// Kills the broker process. The broker stays registered.
     Kill { broker: String },
+    /// Sends SIGTERM. It acts as [`Command::Kill`], except that a controller releases its lease.
+    Shutdown { broker: String },
+    /// Switches automatic controller elections on or off.
+    Elections { mode: Elections },
+    /// Switches the periodic tasks on or off.
+    Clock { mode: Clock },
     /// Starts a new broker process, first killing the running one, if any.
     Restart { broker: String },
     /// Restarts the broker with setting overrides, keyed as in a scenario's `config`.

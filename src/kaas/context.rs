@@ -28,6 +28,10 @@ pub(crate) enum TimerKind {
     JoinPhase { group: Arc<str> },
     /// A delayed request reaches the broker.
     Arrival(Box<InboundRequest>),
+    /// Another broker acquires the lease of this stopped controller.
+    Lease,
+    /// A new controller stops waiting for brokers to connect.
+    ControllerGrace,
 }
 
 /// The context of one request or timer on a kaas broker.
@@ -62,6 +66,8 @@ impl TimerKind {
             }
             Self::JoinPhase { group } => ("round", Some(group.clone()), None),
             Self::Arrival(_) => ("arrival", None, None),
+            Self::Lease => ("lease", None, None),
+            Self::ControllerGrace => ("controller-grace", None, None),
         }
     }
 }

@@ -47,7 +47,7 @@ impl Broker {
             TimerKind::JoinPhase { group } => {
                 self.with_group(context, group, |handler| handler.complete_join_phase(true));
             }
-            TimerKind::Arrival(_) => {}
+            TimerKind::Arrival(_) | TimerKind::Lease | TimerKind::ControllerGrace => {}
         }
     }
 

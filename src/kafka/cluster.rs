@@ -3,18 +3,21 @@
 //!
 //! Source: apache/kafka 1eb7644, CoordinatorRuntime.java, KafkaApis.scala.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::config::Config;
 use super::context::{HandlerContext, ShardEnv, Timer, TimerKind};
 use super::coordinator::{Coordinator, Topics};
+use super::elections::place_replicas;
+use super::leaders::Handover;
 use super::rules;
 use super::store::Store;
 use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
-use crate::base::time::{Millis, WallTime};
+use crate::base::time::{Millis, TimerId, WallTime};
+use crate::protocol::Elections;
 use crate::protocol::api::Request;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::{InboundRequest, Outbox, RequestEnvelope, ResponseEnvelope};
@@ -31,6 +34,8 @@ pub struct Setup {
     pub config: Config,
     /// Overrides for the leaders of offsets partitions, which are otherwise assigned round robin.
     pub leaders: BTreeMap<u32, Option<String>>,
+    /// Whether failed leaders are replaced automatically.
+    pub elections: Elections,
     /// The RFC 3339 time of virtual time 0.
     pub started_at: Option<String>,
     /// Seeds the random part of member ids, and nothing else.
@@ -45,6 +50,33 @@ pub enum Command {
         /// The broker id.
         broker: String,
     },
+    /// A controlled shutdown: other replicas take over, then the process stops.
+    Shutdown {
+        /// The broker id.
+        broker: String,
+    },
+    /// Moves the broker's partitions to other replicas. It is not elected until it restarts.
+    Demote {
+        /// The broker id.
+        broker: String,
+    },
+    /// Registers and starts a broker. A new broker holds no replicas.
+    Add {
+        /// The broker id.
+        broker: String,
+    },
+    /// Shuts the broker down and unregisters it. Its replicas are not reassigned.
+    Remove {
+        /// The broker id.
+        broker: String,
+    },
+    /// Switches automatic leader elections on or off.
+    Elections {
+        /// The new mode.
+        mode: Elections,
+    },
+    /// Returns partitions to their preferred leaders.
+    ElectPreferred,
     /// Starts a new broker process, which resumes leading its former partitions that have no
     /// leader.
     Restart {
@@ -113,6 +145,15 @@ pub struct Cluster {
     pub(super) brokers: BTreeMap<Arc<str>, Broker>,
     /// Leader of each offsets partition.
     pub(super) leaders: Arc<Vec<Option<Arc<str>>>>,
+    /// Replicas of each offsets partition, with the preferred leader first.
+    pub(super) replicas: Arc<Vec<Vec<Arc<str>>>>,
+    pub(super) elections: Elections,
+    /// The timer of the next preferred leader election.
+    pub(super) imbalance_check: Option<TimerId>,
+    /// The settings that an added broker starts with.
+    pub(super) config: Config,
+    /// Unregistered brokers. Connections to them fail.
+    pub(super) removed: BTreeSet<Arc<str>>,
     /// The content of the partitions that no leader has loaded.
     pub(super) logs: BTreeMap<u32, Store>,
     pub(super) topics: Arc<Topics>,
@@ -129,6 +170,27 @@ pub(super) struct Broker {
     pub(super) led: Vec<u32>,
     /// Set while the broker is isolated. Holds its last topic metadata.
     pub(super) isolated: Option<Arc<Topics>>,
+    /// Whether the broker has given up leadership until its next start.
+    pub(super) demoted: bool,
+    /// Set from the broker's last heartbeat until the controller fences it.
+    pub(super) session_end: Option<TimerId>,
+}
+
+impl Broker {
+    /// Creates a running broker that leads no partitions.
+    pub(super) fn new(config: Config) -> Self {
+        Self {
+            up: true,
+            coordinator: Coordinator {
+                config,
+                ..Coordinator::default()
+            },
+            led: Vec::new(),
+            isolated: None,
+            demoted: false,
+            session_end: None,
+        }
+    }
 }
 
 impl Cluster {
@@ -162,6 +224,11 @@ impl Cluster {
             started_at,
             brokers: start_brokers(&ids, setup.config)?,
             leaders: Arc::new(vec![None; crate::base::cast::usize_of(partitions)]),
+            replicas: Arc::default(),
+            elections: setup.elections,
+            imbalance_check: None,
+            config: setup.config,
+            removed: BTreeSet::new(),
             logs: BTreeMap::new(),
             topics: Arc::new(
                 setup
@@ -179,8 +246,15 @@ impl Cluster {
                 Some(None) => None,
                 Some(Some(named)) => Some(cluster.require_broker(named)?),
             };
-            cluster.transfer_partition(partition, leader.as_ref(), 0);
+            let preferred = leader.as_ref().unwrap_or(id);
+            let first = ids
+                .iter()
+                .position(|id| id == preferred)
+                .unwrap_or_default();
+            Arc::make_mut(&mut cluster.replicas).push(place_replicas(&ids, first, partition));
+            cluster.transfer_partition(partition, leader.as_ref(), &Handover::by_command(0));
         }
+        cluster.run_elections(&Cause::Command, 0);
         cluster.out.events.clear();
         Ok(cluster)
     }
@@ -191,7 +265,10 @@ impl Cluster {
     /// # Errors
     /// Fails if the broker is unknown.
     pub fn send(&mut self, message: RequestEnvelope) -> Result<u64, ModelError> {
-        let broker = self.require_broker(&message.broker)?;
+        let broker = match self.removed.get(&message.broker) {
+            Some(removed) => removed.clone(),
+            None => self.require_broker(&message.broker)?,
+        };
         let delay = message.delay_ms;
         let request = self.out.register(message);
         let id = request.correlation_id.id;
@@ -245,6 +322,12 @@ impl Cluster {
                 let id = self.require_running(broker)?;
                 self.kill(&id);
             }
+            Command::Shutdown { broker } => self.shut_down(&self.require_running(broker)?),
+            Command::Demote { broker } => self.demote(&self.require_running(broker)?),
+            Command::Add { broker } => self.add(broker)?,
+            Command::Remove { broker } => self.remove(&self.require_broker(broker)?),
+            Command::Elections { mode } => self.set_elections(*mode),
+            Command::ElectPreferred => self.elect_preferred(&Cause::Command),
             Command::Restart {
                 broker,
                 load_ms,
@@ -253,18 +336,7 @@ impl Cluster {
                 let id = self.require_broker(broker)?;
                 self.restart(&id, *load_ms, config);
             }
-            Command::Isolate { broker } => {
-                let id = self.require_broker(broker)?;
-                let topics = self.topics.clone();
-                if let Some(broker) = self
-                    .brokers
-                    .get_mut(&id)
-                    .filter(|broker| broker.isolated.is_none())
-                {
-                    broker.isolated = Some(topics);
-                    self.emit_external(Some(&id), EventKind::BrokerIsolated);
-                }
-            }
+            Command::Isolate { broker } => self.isolate(&self.require_broker(broker)?),
             Command::Rejoin { broker } => {
                 let id = self.require_broker(broker)?;
                 self.rejoin(&id);
@@ -279,7 +351,7 @@ impl Cluster {
                     .map(|broker| self.require_running(broker))
                     .transpose()?;
                 let partitions = self.partitions(partitions)?;
-                self.move_leaders(&partitions, to.as_ref(), *load_ms);
+                self.move_leaders(&partitions, to.as_ref(), &Handover::by_command(*load_ms));
             }
             Command::SetTopic {
                 topic,
@@ -288,6 +360,7 @@ impl Cluster {
             } => self.set_topic(topic, *partitions, *create)?,
             Command::DeleteTopic { topic } => self.delete_topic(topic)?,
         }
+        self.run_elections(&Cause::Command, 0);
         self.record_state();
         Ok(())
     }
@@ -406,13 +479,19 @@ impl Cluster {
     }
 
     fn fire(&mut self, timer: Timer) {
-        if let TimerKind::Arrival(request) = timer.kind {
-            return self.deliver(&timer.broker, *request);
-        }
-        let partition = timer.partition;
         let because = Cause::Timer {
             timer: timer.kind.describe().0,
         };
+        match timer.kind {
+            TimerKind::Arrival(request) => self.deliver(&timer.broker, *request),
+            TimerKind::BrokerSession => self.on_session_end(&timer.broker, &because),
+            TimerKind::PreferredLeader => self.elect_preferred(&because),
+            _ => self.fire_on_shard(timer, because),
+        }
+    }
+
+    fn fire_on_shard(&mut self, timer: Timer, because: Cause) {
+        let partition = timer.partition;
         self.with_broker(&timer.broker, because, |coordinator, context, _| {
             context.env.partition = partition;
             let Some(shard) = coordinator.shards.get_mut(&partition) else {
@@ -435,8 +514,8 @@ impl Cluster {
                 }
                 TimerKind::Expiry => shard.expire(context),
                 TimerKind::Loaded => shard.load(context),
-                // Handled above, because an arriving request has no partition yet.
-                TimerKind::Arrival(_) => {}
+                // These timers belong to no partition.
+                TimerKind::Arrival(_) | TimerKind::BrokerSession | TimerKind::PreferredLeader => {}
                 TimerKind::WriteTimeout { request, response } => {
                     context.respond(&request, None, response, rules::FENCED_WRITE, Vec::new());
                 }
@@ -550,16 +629,7 @@ fn start_brokers(
 ) -> Result<BTreeMap<Arc<str>, Broker>, ModelError> {
     let mut brokers = BTreeMap::new();
     for id in ids {
-        let broker = Broker {
-            up: true,
-            coordinator: Coordinator {
-                config,
-                ..Coordinator::default()
-            },
-            led: Vec::new(),
-            isolated: None,
-        };
-        if brokers.insert(id.clone(), broker).is_some() {
+        if brokers.insert(id.clone(), Broker::new(config)).is_some() {
             return Err(ModelError::BrokerExists {
                 broker: id.to_string(),
             });

@@ -42,6 +42,10 @@ pub(crate) enum TimerKind {
     Loaded,
     /// A delayed request reaches the broker.
     Arrival(Box<InboundRequest>),
+    /// The broker's session with the controller expires.
+    BrokerSession,
+    /// The controller returns partitions to their preferred leaders.
+    PreferredLeader,
     /// An unacknowledged write times out.
     WriteTimeout {
         request: CorrelationId,
@@ -62,6 +66,8 @@ impl TimerKind {
             Self::Expiry => ("expiry", None, None),
             Self::Loaded => ("loaded", None, None),
             Self::Arrival(_) => ("arrival", None, None),
+            Self::BrokerSession => ("broker-session", None, None),
+            Self::PreferredLeader => ("preferred-leader", None, None),
             Self::WriteTimeout { .. } => ("write-timeout", None, None),
         }
     }

@@ -11,6 +11,7 @@ pub mod config;
 mod context;
 mod coordinator;
 mod driver;
+mod elections;
 pub mod group;
 mod leaders;
 mod member;

@@ -49,6 +49,11 @@ pub(crate) struct GroupRecord {
 }
 
 impl Store {
+    /// Returns the groups that loading restores.
+    pub(crate) fn group_ids(&self) -> impl Iterator<Item = &Arc<str>> {
+        self.groups.keys()
+    }
+
     /// Writes a group metadata record.
     pub(crate) fn put_group(&mut self, group: &Group, assignments: BTreeMap<Arc<str>, Bytes>) {
         let record = GroupRecord {

@@ -10,13 +10,14 @@ use super::offsets::partition_offset;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
 use crate::base::cast::{u32_of, usize_of};
+use crate::protocol::Elections;
 use crate::protocol::event::PartitionOffset;
 use crate::protocol::handler::Deadline;
 
 /// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
 pub struct GroupView<'g> {
-    group: &'g Group,
+    pub(crate) group: &'g Group,
     store: &'g Store,
 }
 
@@ -71,6 +72,26 @@ impl Cluster {
         self.leaders.get(usize_of(self.partition(key)))?.as_ref()
     }
 
+    /// Returns the leader of each offsets partition.
+    #[must_use]
+    pub fn offsets_leaders(&self) -> &[Option<Arc<str>>] {
+        &self.leaders
+    }
+
+    /// Returns the replicas of an offsets partition, with the preferred leader first.
+    #[must_use]
+    pub fn replicas(&self, partition: u32) -> &[Arc<str>] {
+        self.replicas
+            .get(usize_of(partition))
+            .map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns whether failed leaders are replaced automatically.
+    #[must_use]
+    pub const fn elections(&self) -> Elections {
+        self.elections
+    }
+
     /// Returns the running brokers that consider themselves the group's coordinator, sorted.
     #[must_use]
     pub fn claimants(&self, group: &str) -> Vec<Arc<str>> {
@@ -106,11 +127,15 @@ impl Cluster {
         own.map(|(id, _)| id).or_else(|| self.leader(key))
     }
 
-    /// Returns the groups in any broker's memory.
+    /// Returns the groups in any broker's memory, and those that await an automatic election.
     #[must_use]
     pub fn group_ids(&self) -> BTreeSet<Arc<str>> {
         let brokers = self.broker_ids();
-        brokers.flat_map(|broker| self.resident(broker)).collect()
+        let mut ids: BTreeSet<_> = brokers.flat_map(|broker| self.resident(broker)).collect();
+        if self.elections == Elections::Auto {
+            ids.extend(self.logs.values().flat_map(Store::group_ids).cloned());
+        }
+        ids
     }
 
     /// Returns the groups in one broker's memory.

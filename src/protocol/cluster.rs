@@ -3,10 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::protocol::event::Event;
 use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
+
+/// How Kafka's offsets partition leaders and kaas' controller are replaced after a failure.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Elections {
+    /// Only by a command.
+    #[default]
+    Manual,
+    /// By the cluster, after the same delays as in the real system.
+    Auto,
+}
 
 /// The brokers of one system, as a state machine in virtual time.
 ///

@@ -70,8 +70,9 @@ pub struct Deadline {
     /// The broker that owns the timer.
     pub broker: Arc<str>,
     /// The timer's name. Kafka has `session`, `initial-delay`, `join-phase`, `sync-deadline`,
-    /// `expiry`, `loaded` and `write-timeout`; kaas has `session` and `round`. In both, `arrival`
-    /// delivers a delayed request.
+    /// `expiry`, `loaded`, `write-timeout`, `broker-session` and `preferred-leader`; kaas has
+    /// `session`, `round`, `lease` and `controller-grace`. In both, `arrival` delivers a delayed
+    /// request.
     pub what: &'static str,
     /// The affected group, if any.
     pub group: Option<Arc<str>>,

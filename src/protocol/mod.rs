@@ -7,4 +7,4 @@ pub mod event;
 pub mod handler;
 pub mod rules;
 
-pub use cluster::Cluster;
+pub use cluster::{Cluster, Elections};

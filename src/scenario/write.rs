@@ -14,6 +14,7 @@ use crate::base::json::{self, Json, Kind};
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Start};
+use crate::protocol::Elections;
 use crate::protocol::rules::{RULES, Rules};
 
 /// Writes a file with one head field or step on each line.
@@ -50,6 +51,7 @@ struct HeadFields<'h> {
     topics: Option<&'h BTreeMap<String, u32>>,
     config: Option<Map<String, Value>>,
     clock: Option<&'h Clock>,
+    elections: Option<&'h Elections>,
     controller: Option<&'h String>,
     start: Option<&'h Start>,
     volume: Option<&'h BTreeMap<String, String>>,
@@ -71,6 +73,7 @@ pub(crate) fn head_json(head: &Head) -> Json {
         topics: setup.topics.as_ref(),
         config: unless_default(&setup.config).map(changed_settings),
         clock: unless_default(&setup.clock),
+        elections: unless_default(&setup.elections),
         controller: setup.controller.as_ref(),
         start: unless_default(&setup.start),
         volume: unless_default(&setup.volume),

@@ -23,6 +23,7 @@ mod bills;
 mod claims;
 mod controller;
 mod corpus;
+mod elections;
 mod engine;
 mod explore;
 mod findings;

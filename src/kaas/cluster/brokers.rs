@@ -40,6 +40,13 @@ impl Cluster {
         Ok(())
     }
 
+    pub(super) fn shut_down(&mut self, broker: &str) -> Result<(), ModelError> {
+        let id = self.require_running(broker)?;
+        self.release_lease(&id);
+        self.stop(&id);
+        Ok(())
+    }
+
     pub(super) fn restart(&mut self, broker: &str) -> Result<(), ModelError> {
         if self.removed.contains(broker) {
             self.admit(broker, false)?;
@@ -96,6 +103,7 @@ impl Cluster {
 
     pub(super) fn remove(&mut self, broker: &str) -> Result<(), ModelError> {
         let id = self.require_broker(broker)?;
+        self.release_lease(&id);
         self.stop(&id);
         let deregister = |broker: &mut Broker| std::mem::take(&mut broker.registered);
         self.alter(&id, deregister, EventKind::BrokerDeregistered);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::error::ModelError;
+use crate::base::time::{Millis, TimerId};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::command::{Apply, Clock};
 use crate::kaas::controller::{self, ControllerView, Decision, Inputs};
@@ -16,6 +17,10 @@ use crate::protocol::rules::RuleId;
 pub(super) struct Lease {
     pub(super) holder: Option<Arc<str>>,
     pub(super) epoch: i64,
+    /// While the holder is down: the time from which another broker can acquire the lease.
+    pub(super) free_at: Option<Millis>,
+    /// The timer of the pending automatic election.
+    pub(super) election: Option<TimerId>,
 }
 
 /// The controller's in-memory state.
@@ -100,16 +105,21 @@ impl Cluster {
     }
 
     fn elect(&mut self, to: &Arc<str>) -> Result<(), ModelError> {
+        self.acquire_lease(to, &Cause::Command);
+        self.load_controller_state();
+        self.recompute(&Cause::BecameController)
+    }
+
+    pub(super) fn acquire_lease(&mut self, to: &Arc<str>, because: &Cause) {
         // The first controller has epoch 1. Each later election increments it.
         if self.lease.holder.is_some() {
             self.lease.epoch = self.lease.epoch.saturating_add(1);
         }
         self.lease.holder = Some(to.clone());
-        self.load_controller_state();
+        self.controller = None;
         let epoch = self.lease.epoch;
         let what = EventKind::ControllerElected { epoch };
-        self.emit(Some(to), None, what, &Cause::Command, RuleId::Lease);
-        self.recompute(&Cause::BecameController)
+        self.emit(Some(to), None, what, because, RuleId::Lease);
     }
 
     /// Initializes the controller's state from `assignment.json`. A missing or invalid file counts

@@ -11,6 +11,7 @@ mod driver;
 mod events;
 mod files;
 mod forecast;
+mod lease;
 mod loading;
 mod members;
 mod periodic;
@@ -41,6 +42,7 @@ use crate::kaas::controller::Decision;
 use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
 pub use crate::kaas::files::{ASSIGNMENT, offsets_group, offsets_path};
+use crate::protocol::Elections;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::Outbox;
 use crate::protocol::rules::Rules;
@@ -67,6 +69,7 @@ pub struct Cluster {
     now: Millis,
     started_at: WallTime,
     clock: Clock,
+    elections: Elections,
     topics: Arc<BTreeMap<Arc<str>, u32>>,
     out: Outbox<Timer>,
     /// The state after each event, if intermediate states are being recorded.
@@ -105,12 +108,16 @@ impl Cluster {
         if done.is_err() {
             self.topic_event = before;
         }
+        self.schedule_election();
         done
     }
 
     fn execute(&mut self, command: &Command, coalesced: bool) -> Result<(), ModelError> {
         match command {
             Command::Kill { broker } => self.kill(broker)?,
+            Command::Shutdown { broker } => self.shut_down(broker)?,
+            Command::Elections { mode } => self.elections = *mode,
+            Command::Clock { mode } => self.set_clock(*mode),
             Command::Restart { broker } => self.restart(broker)?,
             Command::Reconfigure { broker, config } => self.reconfigure(broker, config)?,
             Command::Drain { broker } => self.drain(broker)?,

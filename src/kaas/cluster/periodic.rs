@@ -11,6 +11,19 @@ use crate::kaas::command::{Clock, Config};
 use crate::protocol::event::Cause;
 
 impl Cluster {
+    /// Returns whether periodic tasks run as time advances.
+    #[must_use]
+    pub const fn clock(&self) -> Clock {
+        self.clock
+    }
+
+    pub(super) fn set_clock(&mut self, clock: Clock) {
+        // Under the manual clock the controller knew every broker's current status.
+        if std::mem::replace(&mut self.clock, clock) == Clock::Manual {
+            self.send_reports(&self.live());
+        }
+    }
+
     /// Runs everything due up to and including `t`. Within an instant, timers precede periodic
     /// tasks.
     pub(super) fn run_until(&mut self, t: Millis) -> Result<(), ModelError> {

@@ -76,15 +76,19 @@ impl Cluster {
 
     /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: &Timer) {
-        if let TimerKind::Arrival(request) = &timer.kind {
-            return self.deliver(&timer.broker, request);
-        }
         let because = Cause::Timer {
             timer: timer.kind.describe().0,
         };
-        self.with_broker(&timer.broker, because, |broker, context| {
-            broker.on_timer(context, &timer.kind)
-        });
+        match &timer.kind {
+            TimerKind::Arrival(request) => self.deliver(&timer.broker, request),
+            TimerKind::Lease => self.on_lease_free(&because),
+            TimerKind::ControllerGrace => self.on_grace_end(),
+            kind => {
+                self.with_broker(&timer.broker, because, |broker, context| {
+                    broker.on_timer(context, kind)
+                });
+            }
+        }
     }
 
     /// Runs a handler on a broker. Returns `None` if the broker does not exist.
@@ -128,10 +132,11 @@ impl Cluster {
 
     /// Cancels a stopped broker's timers and closes the connections of its pending requests.
     pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
-        let is_arrival = |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_));
+        let is_external =
+            |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::Lease);
         self.out
             .timers
-            .retain(|timer| timer.broker != *broker || is_arrival(timer));
+            .retain(|timer| timer.broker != *broker || is_external(timer));
         let answered = self.out.answers.len();
         for correlation_id in self.out.in_flight_at(broker) {
             self.out

@@ -29,6 +29,7 @@ impl Cluster {
             now: 0,
             started_at: WallTime::default(),
             clock: setup.clock,
+            elections: setup.elections,
             topics: Arc::default(),
             out: Outbox::new(setup.seed),
             recorded_states: None,
@@ -42,6 +43,8 @@ impl Cluster {
             lease: Lease {
                 holder: None,
                 epoch: 1,
+                free_at: None,
+                election: None,
             },
             controller: None,
             decisions: Arc::from([]),
@@ -58,6 +61,7 @@ impl Cluster {
             Start::Bootstrap => cluster.start_bootstrap(),
             Start::Running => cluster.start_running(setup, view)?,
         }
+        cluster.schedule_election();
         cluster.out.events.clear();
         Ok(cluster)
     }

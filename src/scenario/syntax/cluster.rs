@@ -12,8 +12,9 @@ use super::types::{
 use crate::base::json::Json;
 use crate::base::json::de::{Envelope, Node};
 use crate::client::{Direction, Fault, NetworkFault, TrafficFilter};
-use crate::kaas::command::Command;
+use crate::kaas::command::{Clock, Command};
 use crate::kafka::cluster as kafka;
+use crate::protocol::Elections;
 use crate::scenario::Flavor;
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::step::{Action, Lost};
@@ -105,6 +106,15 @@ enum ClusterStep {
         apply: Option<ApplyTo>,
     },
     Reap,
+    Shutdown(OnBroker),
+    Demote(OnBroker),
+    ElectPreferred,
+    Elections {
+        mode: Elections,
+    },
+    Clock {
+        mode: Clock,
+    },
 }
 
 #[derive(Deserialize)]
@@ -198,6 +208,12 @@ impl ClusterStep {
         use kafka::{Command, PartitionSelector};
         Some(match self {
             Self::Kill(OnBroker { broker }) => Command::Kill { broker: broker.0 },
+            Self::Shutdown(OnBroker { broker }) => Command::Shutdown { broker: broker.0 },
+            Self::Demote(OnBroker { broker }) => Command::Demote { broker: broker.0 },
+            Self::Add(OnBroker { broker }) => Command::Add { broker: broker.0 },
+            Self::Remove(OnBroker { broker }) => Command::Remove { broker: broker.0 },
+            Self::Elections { mode } => Command::Elections { mode },
+            Self::ElectPreferred => Command::ElectPreferred,
             Self::Isolate { broker, .. } => Command::Isolate { broker: broker.0 },
             Self::Rejoin(OnBroker { broker }) => Command::Rejoin { broker: broker.0 },
             Self::Restart {
@@ -319,7 +335,16 @@ impl ClusterStep {
                 broker: broker.map(|id| id.0),
             },
             Self::Reap => Command::Reap,
-            Self::Leader { .. } | Self::Lose(_) | Self::Delay(_) | Self::Cut(_) | Self::Heal(_) => {
+            Self::Shutdown(OnBroker { broker }) => Command::Shutdown { broker: broker.0 },
+            Self::Elections { mode } => Command::Elections { mode },
+            Self::Clock { mode } => Command::Clock { mode },
+            Self::Leader { .. }
+            | Self::Demote(_)
+            | Self::ElectPreferred
+            | Self::Lose(_)
+            | Self::Delay(_)
+            | Self::Cut(_)
+            | Self::Heal(_) => {
                 return None;
             }
         })

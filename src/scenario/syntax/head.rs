@@ -16,6 +16,7 @@ use crate::base::messages::{Message, keys};
 use crate::kaas::cluster::{ASSIGNMENT, topics_of};
 use crate::kaas::command::{Clock, Setup, Start};
 use crate::kafka::cluster as kafka;
+use crate::protocol::Elections;
 use crate::scenario::value::{brief, is_object, members, text_of, unsigned};
 use crate::scenario::{Flavor, Head};
 
@@ -40,6 +41,7 @@ pub(crate) struct HeadSyntax {
     topics: Option<Topics>,
     offsets_leaders: Option<OffsetsLeaders>,
     clock: Option<Clock>,
+    elections: Option<Elections>,
     controller: Option<BrokerId>,
     start: Option<Start>,
     volume: Option<Volume>,
@@ -106,6 +108,7 @@ impl HeadSyntax {
                 None => default_topics(rows("partitions")),
             }),
             clock: self.clock.unwrap_or_default(),
+            elections: self.elections.unwrap_or_default(),
             controller: self.controller.map(|id| id.0),
             start: self.start.unwrap_or_default(),
             volume,
@@ -145,6 +148,7 @@ fn kafka_setup(
     let mut setup = kafka::Setup {
         brokers: shared.brokers.clone(),
         topics: shared.topics.clone().unwrap_or_default(),
+        elections: shared.elections,
         started_at: shared.started_at.clone(),
         seed: seed.unwrap_or_default(),
         ..kafka::Setup::default()
