@@ -17,6 +17,7 @@ import { openCommand } from "./commands/open.ts";
 import { planCommand } from "./commands/plan.ts";
 import { runCommand } from "./commands/run.ts";
 import { twinCommand } from "./commands/twin.ts";
+import { localized, selectLanguage } from "./language.ts";
 import { orrery } from "./library.ts";
 import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
 import { rejectOptionsAsValues, UsageError } from "./usage.ts";
@@ -38,6 +39,7 @@ const COMMANDS = [
 
 async function main(args: string[]): Promise<void> {
   try {
+    selectLanguage(args);
     const program = createProgram().hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
     await program.parseAsync(resolveHelpTopic(program, args), { from: "user" });
   } catch (error) {
@@ -47,16 +49,17 @@ async function main(args: string[]): Promise<void> {
 
 function createProgram(): Command {
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
-  const program = new Command("kaas-orrery")
+  const program = localized(new Command("kaas-orrery"))
     .description(sentence("help-program"))
-    .version(version, "--version")
+    .version(version, "--version", sentence("help-version"))
+    .helpCommand("help [command]", sentence("help-help"))
     .addHelpText("after", `\n${sentence("help-program-details")}`)
     .showHelpAfterError(sentence("usage-help-program"))
     .configureOutput({ writeErr: warn })
     .enablePositionalOptions()
     .exitOverride();
   for (const create of COMMANDS) {
-    const command = create().copyInheritedSettings(program);
+    const command = localized(create()).copyInheritedSettings(program);
     program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
   }
   return program;
@@ -65,7 +68,7 @@ function createProgram(): Command {
 /** Makes `--help COMMAND` mean `help COMMAND`, and lets commander suggest a name if there is no such command. */
 function resolveHelpTopic(program: Command, args: string[]): string[] {
   const [first, topic] = args;
-  if (!topic || !["help", "--help", "-h"].includes(first)) return args;
+  if (!topic || topic.startsWith("--lang") || !["help", "--help", "-h"].includes(first)) return args;
   return program.commands.some((command) => command.name() === topic) ? ["help", topic] : [topic];
 }
 
@@ -82,7 +85,7 @@ function reportError(error: unknown, commandName?: string): number {
     return ExitCode.badInput;
   }
   // Not from the catalogue: formatting a message needs the Wasm module, which may be what failed.
-  warn("kaas-orrery is broken here; please report this with what you did:");
+  warn("kaas-orrery: internal error. Please report it with the command that you ran:");
   warn((error instanceof Error && error.stack) || String(error));
   return ExitCode.internalError;
 }

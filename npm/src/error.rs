@@ -5,6 +5,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 use crate::convert::to_js;
+use crate::messages::locale;
 
 /// Returns a `map_err` function that attributes an error to the named argument.
 pub fn in_argument<E: Into<ArgumentError>>(name: &'static str) -> impl Fn(E) -> JsValue {
@@ -35,7 +36,7 @@ impl ThrownError {
     pub fn new(about: &'static str, error: impl Into<ArgumentError>) -> Self {
         let details = |problem: &Problem| ProblemDetails {
             code: problem.message.key.id,
-            message: problem.message.text(),
+            message: problem.message.text_in(locale()),
             path: problem.path.clone(),
             line: problem.at.map(|at| at.line),
             column: problem.at.map(|at| at.column),

@@ -1,7 +1,24 @@
 //! The message catalogues of the package and its command line.
 
+use std::cell::Cell;
+
 use orrery::base::messages::{Arg, Catalogue, Locale};
 use wasm_bindgen::prelude::*;
+
+thread_local! {
+    static LOCALE: Cell<Locale> = const { Cell::new(Locale::English) };
+}
+
+/// Sets the language of errors and of text for the command line. Results stay in English.
+#[wasm_bindgen(js_name = setLanguage)]
+pub fn set_language(tag: &str) {
+    LOCALE.set(Locale::from_tag(tag));
+}
+
+/// The locale that [`set_language`] selected.
+pub fn locale() -> Locale {
+    LOCALE.get()
+}
 
 /// Formats a message, or returns `undefined` for an unknown id. `names` and `values` are parallel.
 #[wasm_bindgen(js_name = formatMessage)]
@@ -13,8 +30,17 @@ pub fn format_message(
     values: Vec<String>,
 ) -> Option<String> {
     let names = names.iter().map(String::as_str);
-    let args: Vec<_> = names.zip(values.into_iter().map(Arg::from)).collect();
+    let args: Vec<_> = names.zip(values.into_iter().map(argument)).collect();
     [Catalogue::Package, Catalogue::Cli]
         .into_iter()
         .find_map(|catalogue| catalogue.format(id, Locale::from_tag(language), &args))
+}
+
+/// Numbers arrive formatted. Only 1 has a plural form of its own in the supported languages.
+fn argument(value: String) -> Arg {
+    if value == "1" {
+        Arg::Count(1)
+    } else {
+        Arg::Text(value)
+    }
 }

@@ -28,7 +28,6 @@ export function analyzeCommand(): Command {
     .addOption(
       new Option("--explain <code>", sentence("help-analyze-explain")).conflicts(["failOn", "format", "all", "redact"]),
     )
-    .option("--lang <language>", sentence("help-analyze-lang"))
     .action(analyze);
 }
 

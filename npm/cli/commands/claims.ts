@@ -1,17 +1,16 @@
 import { Command } from "commander";
 
-import { sentence } from "../../lib/messages.js";
+import { language as currentLanguage, sentence } from "../../lib/messages.js";
 import type { Claim } from "../../types.d.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, print, printResult, warn } from "../output.ts";
-import { formatOption, invalidValue, languageOption, oneOf, parseLanguage, suggestion, UsageError } from "../usage.ts";
+import { formatOption, invalidValue, oneOf, suggestion, UsageError } from "../usage.ts";
 import { claimDocument, claimsDocument, told, VERDICTS } from "../verdicts.js";
 
 interface Options {
   verdict?: string;
   scenario?: string;
   format?: string;
-  lang?: string;
 }
 
 export function claimsCommand(): Command {
@@ -22,12 +21,11 @@ export function claimsCommand(): Command {
     .option("--verdict <verdict>", sentence("help-claims-verdict"))
     .option("--scenario <name>", sentence("help-claims-scenario"))
     .addOption(formatOption())
-    .addOption(languageOption())
     .action(claims);
 }
 
 function claims(id: string | undefined, options: Options): void {
-  const language = parseLanguage(options.lang);
+  const language = currentLanguage();
   if (options.scenario !== undefined) {
     if (id === undefined) throw new UsageError("usage-missing", { name: "claim" });
     print(findScenario(findClaim(id), options.scenario));

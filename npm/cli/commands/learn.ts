@@ -1,12 +1,11 @@
 import { Command } from "commander";
 import { correctAnswer, lessons } from "../../lib/internal.js";
-import { sentence } from "../../lib/messages.js";
+import { language as currentLanguage, sentence } from "../../lib/messages.js";
 import { ExitCode, print } from "../output.ts";
-import { invalidValue, type Language, languageOption, parseInteger, parseLanguage, UsageError } from "../usage.ts";
+import { invalidValue, type Language, parseInteger, UsageError } from "../usage.ts";
 
 interface Options {
   answer?: string;
-  lang?: string;
 }
 
 type Lesson = ReturnType<typeof lessons>[number];
@@ -17,12 +16,11 @@ export function learnCommand(): Command {
     .description(sentence("help-learn-details"))
     .argument("[lesson]", sentence("help-learn-lesson"))
     .option("--answer <n>", sentence("help-learn-answer"))
-    .addOption(languageOption())
     .action(learn);
 }
 
 function learn(wanted: string | undefined, options: Options): void {
-  const language = parseLanguage(options.lang);
+  const language = currentLanguage();
   const all = lessons();
   if (wanted === undefined) {
     if (options.answer !== undefined) throw new UsageError("usage-missing", { name: "lesson" });

@@ -1,35 +1,44 @@
-### Messages of the command line (npm/cli). All arguments are strings.
+### Messages of the command line (npm/cli). Arguments are strings; "1" selects the variant [one].
 
 ## Help. commander wraps long lines to the terminal.
 
 help-program = Shows which broker coordinates a consumer group in kaas and Apache Kafka, and why.
 help-program-details =
+    Check a running cluster (RELEASE is its Helm release):
+      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data __cluster |
+        kaas-orrery analyze -
+
     Volumes are only read, and their credentials are never opened.
-    Results go to stdout, diagnostics to stderr.
+    Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
 
     Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
-help-volume = a __cluster directory, its parent, an archive (.tar, .tar.gz, .zip) or an assignment.json; - reads stdin
+help-title = { $title }:
+help-help = show help for a command
+help-version = print the version
+help-volume = a __cluster directory, its parent, an archive (tar, gzip, zstd, zip) or an assignment.json; - reads stdin
 help-format = text (default), json or md
 help-all = do not shorten lists and names in text and md
 help-redact = replace names with group-1, topic-3, broker-2 and so on
 help-lang = en (default) or zh
+help-now = when the snapshot was taken, such as 2026-09-07T03:15:00Z, or "now" (default: its newest modification time)
+help-transaction-slots = the chart's broker.txnState.numSlots (default: inferred from the volume)
 
-help-analyze = list a volume's groups and findings
+help-analyze = check a kaas volume for problems
 help-analyze-details =
-    Lists the brokers, groups and transactions of a volume with their coordinators, and reports findings.
+    Prints a verdict, then each error and warning with the affected groups and what to do, then the brokers, groups and transactions.
 
-    Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input.
+    Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input or damaged copy.
 help-analyze-fail-on = lowest severity that exits with 1: error (default), warning, info or none
 help-analyze-explain = describe a finding code and its remedy; takes no path
 help-analyze-lang = language of --explain: en (default) or zh
 
-help-explain = explain a group's coordinator
+help-explain = explain a group's coordinator in kaas
 help-explain-details =
-    Shows which broker coordinates a group, each step of the calculation, and the smallest changes that would move it. Requires --volume or --brokers.
+    Shows which kaas broker coordinates a group, the group's findings, each step of the calculation, and the smallest changes that would move it. Requires --volume or --brokers. Apache Kafka selects coordinators differently.
 
     Exit codes: 0 success, 2 bad input.
 help-explain-group = group id; put -- before an id that starts with a dash, and write "" for the empty id
-help-explain-brokers = comma-separated brokers to use instead of a volume; the group is placed by hash
+help-explain-brokers = broker ids, or their number, to use instead of a volume; the group is placed by hash
 help-explain-dead = which of --brokers are dead
 help-explain-draining = which of --brokers are draining
 
@@ -37,31 +46,8 @@ help-diff = compare the coordinators of two volumes
 help-diff-details =
     Lists the groups whose coordinator differs between two volumes, with the reason.
 
-    Exit codes: 0 whether or not groups moved, 2 bad input.
+    Exit codes: 0 whether or not groups moved, 2 bad input or damaged copy.
 help-diff-after = the volume to compare it with
-
-help-plan = predict the impact of broker changes
-help-plan-details =
-    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and incorrect rule variants.
-
-    Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input.
-help-plan-steps = Steps (repeatable, applied in the order given; ids are comma-separated):
-help-plan-restart = rolling restart of these brokers, or of "all" running brokers
-help-plan-down = crash brokers and leave them down
-help-plan-drain = mark brokers as draining and leave them up
-help-plan-add = add brokers
-help-plan-remove = remove brokers permanently
-help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
-help-plan-rule = switch to a rule variant, such as divisor=alive-count
-help-plan-how = how restarted brokers stop: crash (default; their groups fall back to the hash) or drain (their groups are pinned to other brokers first)
-help-plan-batch = brokers to restart at a time (default: 1)
-help-plan-active = groups assumed to have members: entries (default; those pinned in assignment.json), all, or a file with one id per line or a JSON array of ids
-help-plan-fail-on =
-    exit with 1 above a limit; repeatable, needs quotes:
-    "moved>N"     moves over all steps
-    "touched>N"   groups that move at least once
-    "unserved>N"  unserved groups after any step
-    "unowned>N"   partition-seconds unconsumed
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -89,7 +75,7 @@ help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
     Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
-help-twin-file = scenario file of either flavor
+help-twin-file = scenario file for either system
 
 help-open = serve the page on 127.0.0.1
 help-open-details =
@@ -132,11 +118,50 @@ help-claims-claim = id of one claim to show in full
 help-claims-verdict = list only holds, conditional, false or not-modelled
 help-claims-scenario = print one of the claim's scenarios, for kaas-orrery run
 
+## plan
+
+help-plan = predict the impact of broker changes
+help-plan-details =
+    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and incorrect rule variants.
+
+    Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input.
+help-plan-steps = Steps (repeatable, applied in the order given; ids are comma-separated):
+help-plan-restart = rolling restart of these brokers, or of "all" running brokers
+help-plan-down = crash brokers and leave them down
+help-plan-drain = mark brokers as draining and leave them up
+help-plan-add = add brokers
+help-plan-remove = remove brokers permanently
+help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
+help-plan-rule = switch to a rule variant, such as divisor=alive-count
+help-plan-how = how restarted brokers stop: crash (default; their groups fall back to the hash) or drain (their groups are pinned to other brokers first)
+help-plan-batch = brokers to restart at a time (default: 1)
+help-plan-active = groups assumed to have members: entries (default; those pinned in assignment.json), all, or a file with one id per line or a JSON array of ids
+help-plan-fail-on =
+    exit with 1 above a limit; repeatable, needs quotes:
+    "moved>N"     moves over all steps
+    "touched>N"   groups that move at least once
+    "unserved>N"  unserved groups after any step
+    "unowned>N"   partition-seconds unconsumed
+plan-step = step { $step }: { $message }
+plan-strangers = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
+gate = { $what }; --fail-on allows { $limit }
+gate-moved = moves: { $value }
+gate-touched = groups that move: { $value }
+gate-unserved = groups that nobody serves after a step: { $value }
+gate-unowned = seconds without a reader, of all partitions together: { $value }
+
 ## Usage errors
 
 usage-error = error: { $message }
 usage-help = See kaas-orrery { $name } --help
 usage-help-program = See kaas-orrery --help
+usage-unknown-command = unknown command '{ $name }'
+usage-unknown-option = unknown option '{ $name }'
+usage-similar = Did you mean { $name }?
+usage-no-value = option '{ $name }' needs a value
+usage-no-option = option '{ $name }' is required
+usage-conflict = option '{ $name }' cannot be used with option '{ $other }'
+usage-excess = too many arguments for '{ $name }': expected { $expected }, got { $got }
 usage-missing = missing required argument '{ $name }'
 usage-ambiguous = { $name } needs a value; to pass one that starts with a dash, write { $name }={ $value }
 usage-value = invalid value "{ $value }" for { $name }; expected { $known }
@@ -161,26 +186,205 @@ usage-port = cannot serve on port { $port } ({ $reason }); choose another with -
 ## Diagnostics
 
 no-browser = Could not start a browser. Open the URL manually.
-plan-step = step { $step }: { $message }
-plan-strangers = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
-gate = { $what }; --fail-on allows { $limit }
-gate-moved = moves: { $value }
-gate-touched = groups that move: { $value }
-gate-unserved = groups that nobody serves after a step: { $value }
-gate-unowned = seconds without a reader, of all partitions together: { $value }
-refuted = { $id }: the model no longer shows this: { $evidence }
+refuted = { $id }: this evidence no longer reproduces: { $evidence }
 recorded = { $file }: recorded
-playing = { $file }: a long story; playing it can take minutes
-serving = Serving on this machine only; Ctrl+C ends it.
-twin-snapshot = the volume that the scenario names is left out: the other system has none
+playing = { $file }: this scenario is long and can take minutes
+serving = Serving on this machine only. Press Ctrl+C to stop.
+twin-snapshot = The scenario's snapshot is ignored, because Apache Kafka has no equivalent.
 unwritten = the output cannot be written ({ $reason })
+progress-analyzing = Analyzing groups…
+progress-simulating = Simulating…
+progress-exploring = Exploring states up to depth { $depth }…
+progress-writing = Writing the result: { $megabytes } MB
 
-## Reports
+## Tables
+
+show-more = … and { $count } more (--all shows them)
+show-shortened = { $name }… ({ $count } characters)
+show-unknown = unknown
+show-state = { $health ->
+    [alive] alive
+    [draining] draining
+    [dead] dead
+   *[gone] not listed
+}
+column-broker = broker
+column-coordinator = coordinator
+column-difference = difference
+column-epoch = epoch
+column-findings = findings
+column-from = from
+column-group = group
+column-groups = groups
+column-hash = by hash
+column-health = health
+column-home = preferred
+column-assignment = assignment
+column-kept = kept
+column-revoked = revoked
+column-member = member
+column-offsets = offsets
+column-partition = partition
+column-partitions = partitions
+column-pinned = pinned
+column-placement = placement
+column-producer = producer id
+column-reason = reason
+column-request = request
+column-response = response
+column-rules = rules
+column-slot = slot
+column-state = state
+column-to = to
+column-topic = topic
+column-transaction = transactional id
+column-transactions = transactions
+
+## analyze
+
+analyze-title = { $verdict } ({ $path })
+analyze-finding = { $severity ->
+    [error] Error
+    [warning] Warning
+   *[info] Note
+}: { $code }
+analyze-affected = Affected groups ({ $count }): { $groups }
+analyze-advice = What to do: { $advice }
+analyze-notes = Notes
+analyze-note = { $message } [{ $code }{ $count ->
+    [one] {""}
+   *[other] , 1 of { $count }
+}]
+analyze-details = More on a finding: kaas-orrery analyze --explain CODE
+analyze-brokers = Brokers
+analyze-groups = Groups
+analyze-transactions = Transactions
+analyze-unavailable = { $broker } (unavailable)
+analyze-placement = { $tier ->
+    [explicit] pinned
+    [hash] hash
+   *[none] -
+}
+analyze-no-file = no file
+analyze-unreadable = unreadable
+
+## explain
+
+explain-served = In kaas, the coordinator of group { $group } is { $broker } ({ $health })
+explain-unserved = In kaas, group { $group } has no available coordinator
+explain-problems = The group has { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}.
+explain-kafka = Apache Kafka differs: its coordinator is the leader of __consumer_offsets-{ $partition } (with the default 50 partitions).
+explain-lookup = How kaas selects the coordinator
+explain-changes = What would move the group
+explain-changes-none = No single change or pair of changes would move it.
+explain-changes-skipped = Not searched: there are too many brokers.
+
+## diff
+
+diff-title = { $moved } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} changed coordinator
+diff-only-before = Only in the first volume: { $count }
+diff-only-after = Only in the second volume: { $count }
+
+## assign
+
+assign-round = Round { $round }: { $assignor }
+assign-totals = { $partitions ->
+    [one] 1 partition
+   *[other] { $partitions } partitions
+}: { $kept } kept, { $moved } moved ({ $withheld } withheld until the next round); { $least } to { $most } per member
+assign-changed = Partitions that change owner
+assign-reason = { $why ->
+    [kept] already owned
+    [share] within the member's quota
+    [extra] remainder
+    [rack] replica in the same rack
+    [balanced] member had the fewest
+    [moved] previous owner had more
+   *[withheld] withheld until revoked
+}
+assign-exception = Kafka's assignor throws { $exception }, so no member gets an assignment.
+assign-differences = The assignors differ on { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}.
+
+## twin
+
+twin-summary = Responses that clients receive, until one minute after the last step
+twin-left-out = Steps without an equivalent in { $system }: { $steps }
+twin-difference = { $differs ->
+    [by-design] by design
+    [defect] defect
+   *[none] none
+}
+
+## explore
+
+explore-title = { $violated } of { $count } invariants violated ({ $rules })
+explore-default-rules = the rules of kaas
+explore-bounds = Checked { $states ->
+    [one] 1 state
+   *[other] { $states } states
+} of { $brokers } brokers and { $groups } groups, up to depth { $depth }.
+explore-holds = Invariants that hold in all these states
+explore-violated = Violated: { $invariant }
+
+## learn
+
+learn-begin = Start with: kaas-orrery learn 1
+learn-answer = Answer with: kaas-orrery learn { $number } --answer N
+learn-correct = Correct. The simulation confirms it.
+learn-incorrect = Incorrect. The simulation shows: { $answer }
+learn-remedy = What to do: { $remedy }
+learn-checks = How to confirm it:
+
+## claims
+
+claims-title = { $count ->
+    [one] 1 claim
+   *[other] { $count } claims
+}
+claims-column-verdict = verdict
+claims-column-id = claim
+claims-column-statement = statement
+claims-verdict = { $verdict ->
+    [holds] holds
+    [conditional] holds with conditions
+    [false] false
+   *[not-modelled] not modelled
+    }
+claims-separator = { ", " }
+claims-labelled = { $label }: { $text }
+claims-more = Reasoning and evidence: kaas-orrery claims CLAIM
+claims-source = Source: { $document }, paragraph { $places }
+claims-for = Supporting evidence
+claims-against = Contradicting evidence
+claims-reproduce = To reproduce
+claims-invariant-holds = Invariant { $invariant } holds for every sequence of { $events ->
+    [one] 1 event
+   *[other] { $events } events
+}
+claims-invariant-breaks = Invariant { $invariant } is violated after { $events ->
+    [one] 1 event
+   *[other] { $events } events
+}
+claims-brokers = { $all } brokers ({ $alive } alive)
+claims-moves = From { $from } to { $to }: { $moved } of { $groups } groups move
+
+## render.js
 
 show-assignment = assignment version { $version }, written by { $controller } at { $at }
 show-no-assignment = no assignment.json that brokers accept: nobody coordinates anything
 show-unread-assignment = assignment.json could not be read here: who coordinates the groups is unknown
-show-unknown = unknown
 show-totals = { $brokers }; { $groups }: { $explicit } by an entry, { $hash } by the hash, { $unserved } served by nobody; { $offsets }; { $transactions }
 show-twin = What its clients are answered in { $one }, and in { $other }, up to a minute after the last step
 show-left-out = steps for which the other system has no word: { $steps }
@@ -204,7 +408,6 @@ show-shares = { $partitions }: { $kept } stay, { $moved } move ({ $withheld } of
 show-placed = Partitions that did not simply stay
 show-exception = Kafka's own code fails here with { $exception }, and nobody gets anything
 show-differ = { $count } of them go to different members
-show-more = … and { $count } more; --all shows them, --format json has everything
 show-no-row = has no row
 show-health = is { $health }
 show-stranger = The volume has neither an entry nor offsets of this group; a broker would coordinate it all the same.
@@ -225,36 +428,3 @@ show-wrong = Under wrong rules
 show-wrong-same = As many moves with { $variants }.
 show-in-all = In all
 show-plan = { $moves } of { $touched } (of { $groups }); at the end { $moved } with another coordinator than at the start
-
-## learn
-
-learn-begin = Begin with: kaas-orrery learn 1
-learn-answer = Answer with: kaas-orrery learn { $number } --answer N
-learn-correct = Right, says the simulation.
-learn-incorrect = The simulation says: { $answer }
-learn-remedy = Now: { $remedy }
-learn-checks = To be sure, look at:
-
-## claims
-
-claims-title = { $count } claims
-claims-column-verdict = verdict
-claims-column-id = claim
-claims-column-statement = what it says
-claims-verdict = { $verdict ->
-    [holds] holds
-    [conditional] holds with conditions
-    [false] false
-   *[not-modelled] not modelled
-    }
-claims-separator = { ", " }
-claims-labelled = { $label }: { $text }
-claims-more = Why, and what shows it: kaas-orrery claims CLAIM
-claims-source = Said in { $document }, paragraph { $places }
-claims-for = For it
-claims-against = Against it
-claims-reproduce = To see it happen
-claims-invariant-holds = No { $events } events break { $invariant }
-claims-invariant-breaks = { $events } events break { $invariant }
-claims-brokers = { $all } brokers, { $alive } of them alive
-claims-moves = { $from }, then { $to }: { $moved } of { $groups } groups move

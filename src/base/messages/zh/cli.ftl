@@ -1,12 +1,306 @@
-### Messages of the commands that take --lang. All others fall back to English.
+### Messages of the command line (npm/cli). Arguments are strings; "1" selects the variant [one].
+
+## Help. commander wraps long lines to the terminal.
+
+help-program = 显示 kaas 和 Apache Kafka 中由哪个 broker 协调消费者组，以及原因。
+help-program-details =
+    检查运行中的集群（RELEASE 是其 Helm release 名称）：
+      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data __cluster |
+        kaas-orrery analyze - --lang zh
+
+    只读取卷，从不打开其中的凭据。
+    结果写入 stdout，诊断信息写入 stderr。设置 NO_COLOR 可关闭颜色。
+
+    退出码：0 成功，1 检查未通过，2 输入有误，3 达到模拟上限。
+help-title = { $title ->
+    [Usage] 用法
+    [Arguments] 参数
+    [Options] 选项
+    [Commands] 命令
+   *[other] { $title }
+}：
+help-help = 显示命令的帮助
+help-version = 显示版本
+help-volume = __cluster 目录、其父目录、 归档（tar、gzip、zstd、zip）或 assignment.json；- 表示 stdin
+help-format = text（默认）、json 或 md
+help-all = 在 text 和 md 中不缩短列表和名称
+help-redact = 将名称替换为 group-1、topic-3、broker-2 等
+help-lang = en（默认）或 zh
+help-now = 快照时间，如 2026-09-07T03:15:00Z 或 "now" （默认：最新的文件修改时间）
+help-transaction-slots = chart 的 broker.txnState.numSlots （默认：根据卷推断）
+
+help-analyze = 检查 kaas 卷是否有问题
+help-analyze-details =
+    先给出结论，再列出错误和警告、受影响的消费者组及处理方法， 最后列出 broker、消费者组和事务。
+
+    退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误或副本损坏。
+help-analyze-fail-on = 使退出码为 1 的最低级别： error（默认）、warning、info 或 none
+help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
+help-analyze-lang = en（默认）或 zh
+
+help-explain = 解释消费者组在 kaas 中的协调器
+help-explain-details =
+    显示协调该消费者组的 kaas broker、该组的问题、 每一步计算以及会使其迁移的最小变更。 需要 --volume 或 --brokers。Apache Kafka 选择协调器的方式不同。
+
+    退出码：0 成功，2 输入有误。
+help-explain-group = 组 id；以短横线开头时在前面加 --，空 id 写作 ""
+help-explain-brokers = 用 broker id 列表或 broker 数量代替卷； 消费者组按哈希放置
+help-explain-dead = --brokers 中已宕机的 broker
+help-explain-draining = --brokers 中正在排空的 broker
+
+help-diff = 比较两个卷中的协调器
+help-diff-details =
+    列出两个卷之间协调器不同的消费者组及原因。
+
+    退出码：0 无论是否有迁移，2 输入有误或副本损坏。
+help-diff-after = 与之比较的卷
+
+help-assign = 对消费者组运行分区分配器
+help-assign-details =
+    显示 Kafka 分配器分给每个成员的分区及原因。
+
+    退出码：0 成功，2 输入有误。
+help-assign-file = 包含该组主题和成员的 JSON 文件
+help-assign-assignor = range（默认）、roundrobin、sticky、 cooperative-sticky、uniform 或 server-range；指定两个则进行比较
+help-assign-example = 示例文件：
+
+help-run = 运行场景并检查预期
+help-run-details =
+    运行场景，报告每个未满足的预期及实际值。
+
+    退出码：0 全部通过，1 预期未满足，2 输入有误，3 达到上限。
+help-run-paths = 场景文件，或从中查找 *.json 的目录
+help-run-trace = 输出每个事件
+help-run-seed = 生成成员 id 所用的种子，0 到 2^53-1
+help-run-format = text（默认），或 json（每个场景一行）
+help-run-record = 重写文件，用实际值替换 "?" 占位符
+help-run-all = 与 --record 一起使用：替换所有预期
+
+help-twin = 在 kaas 和 Apache Kafka 中运行同一场景
+help-twin-details =
+    在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
+
+    退出码：0 成功，2 输入有误或没有对应场景，3 达到上限。
+help-twin-file = 任一系统的场景文件
+
+help-open = 在 127.0.0.1 上提供页面
+help-open-details =
+    在 127.0.0.1 上提供页面并输出 URL。 卷由随机令牌保护，每次刷新时重新读取。
+
+    退出码：卷无法读取或端口被占用时为 2。
+help-open-port = 端口，或 8080-8179 这样的范围 （取第一个空闲端口；默认：任意空闲端口）
+help-open-open = 在默认浏览器中打开 URL
+
+help-export = 将页面导出为单个 HTML 文件
+help-export-details =
+    将页面作为可离线使用的单个 HTML 文件写入 stdout。 嵌入的卷包含组名和位移，不含凭据。
+
+    退出码：0 成功，2 输入有误。
+help-export-path = 要嵌入的卷或场景
+help-export-html = 输出 HTML（必需）
+
+help-explore = 在所有事件顺序下检查不变式
+help-explore-details =
+    在含 3 个 broker 和 2 个消费者组的 kaas 集群中搜索所有事件顺序， 报告成立的不变式，以及其余不变式的最短反例。 JSON 输出以场景形式给出反例。
+
+    退出码：0 无论不变式是否成立，2 输入有误。
+help-explore-file = 使用该场景的 "rules"（默认：kaas 的规则）
+help-explore-depth = 最大事件数，1 到 9（默认：6）
+
+help-learn = 学习值班课程
+help-learn-details =
+    给出症状并询问接下来会发生什么。使用 --answer 时模拟该故障， 并显示原因、处理方法和检查项。
+
+    退出码：0 成功，1 回答错误，2 输入有误。
+help-learn-lesson = 编号或名称；省略则列出所有课程
+help-learn-answer = 所选答案的编号
+
+help-claims = 用模型检验文档中的论断
+help-claims-details =
+    列出 kaas 文档消费者组一章和 Kafka GroupCoordinator 概述中的论断及结论，并重新运行其证据。
+
+    退出码：0 成功，1 证据无法复现，2 输入有误。
+help-claims-claim = 要完整显示的论断 id
+help-claims-verdict = 只列出 holds、conditional、false 或 not-modelled
+help-claims-scenario = 输出该论断的一个场景，供 kaas-orrery run 使用
+
+## plan
+
+
+## Usage errors
+
+usage-error = 错误：{ $message }
+usage-help = 参见 kaas-orrery { $name } --help --lang zh
+usage-help-program = 参见 kaas-orrery --help --lang zh
+usage-unknown-command = 未知命令 '{ $name }'
+usage-unknown-option = 未知选项 '{ $name }'
+usage-similar = 是否想输入 { $name }？
+usage-no-value = 选项 '{ $name }' 需要一个值
+usage-no-option = 必须指定选项 '{ $name }'
+usage-conflict = 选项 '{ $name }' 不能与选项 '{ $other }' 同时使用
+usage-excess = '{ $name }' 的参数过多：应为 { $expected } 个，实际为 { $got } 个
+usage-missing = 缺少必需的参数 '{ $name }'
+usage-ambiguous = { $name } 需要一个值；值以短横线开头时请写作 { $name }={ $value }
+usage-value = { $name } 的值 "{ $value }" 无效；应为 { $known }
+usage-requires = { $name } 需要与 { $other } 一起使用
+usage-empty = { $name } 中有空名称
+usage-source = 必须指定 --volume 或 --brokers
+usage-broker = broker "{ $name }" 不在 --brokers 中（{ $known }）
+usage-twice = broker "{ $name }" 在 --brokers 中出现了两次
+usage-both = broker "{ $name }" 同时出现在 --dead 和 --draining 中
+usage-finding = 未知的问题代码 "{ $id }"。是否想输入 { $closest }？已知代码：{ $known }
+usage-claim = 未知的论断 "{ $id }"。是否想输入 { $closest }？kaas-orrery claims 可列出所有论断。
+usage-explain = --explain 不能与路径（{ $path }）同时使用
+usage-stdin = 两个卷中只能有一个从 stdin 读取
+usage-steps = 计划至少需要一个步骤：{ $known }
+usage-gate = --fail-on 的值 "{ $value }" 无效；应为 { $known }（在 shell 中需加引号）
+usage-assignors = --assignor 接受一个分配器，或两个用于比较
+usage-no-scenarios = { $path }：未找到 .json 文件
+usage-active = { $path }：应为 JSON 字符串数组
+usage-write = { $path }：无法写入（{ $reason }）
+usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口
+
+## Diagnostics
+
+no-browser = 无法启动浏览器，请手动打开该 URL。
+refuted = { $id }：此证据已无法复现：{ $evidence }
+recorded = { $file }：已录制
+playing = { $file }：场景较长，可能需要几分钟
+serving = 仅在本机提供服务。按 Ctrl+C 停止。
+twin-snapshot = Apache Kafka 没有对应的卷，因此忽略该场景的快照。
+unwritten = 无法写入输出（{ $reason }）
+progress-analyzing = 正在分析消费者组…
+progress-simulating = 正在模拟…
+progress-exploring = 正在搜索状态，最大深度 { $depth }…
+progress-writing = 正在写入结果：{ $megabytes } MB
+
+## Tables
+
+show-more = … 另有 { $count } 项（用 --all 显示）
+show-shortened = { $name }…（{ $count } 个字符）
+show-unknown = 未知
+show-state = { $health ->
+    [alive] 存活
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 不在列表中
+}
+column-broker = broker
+column-coordinator = 协调器
+column-difference = 差异
+column-epoch = epoch
+column-findings = 问题
+column-from = 从
+column-group = 消费者组
+column-groups = 消费者组
+column-hash = 哈希结果
+column-health = 状态
+column-home = 首选 broker
+column-assignment = 分配结果
+column-kept = 保留
+column-revoked = 撤销
+column-member = 成员
+column-offsets = 位移数
+column-partition = 分区
+column-partitions = 分区数
+column-pinned = 已固定
+column-placement = 放置方式
+column-producer = 生产者 id
+column-reason = 原因
+column-request = 请求
+column-response = 响应
+column-rules = 规则
+column-slot = 槽位
+column-state = 状态
+column-to = 到
+column-topic = 主题
+column-transaction = 事务 id
+column-transactions = 事务
+
+## analyze
+
+analyze-title = { $verdict }（{ $path }）
+analyze-finding = { $severity ->
+    [error] 错误
+    [warning] 警告
+   *[info] 提示
+}：{ $code }
+analyze-affected = 受影响的消费者组（{ $count } 个）：{ $groups }
+analyze-advice = 处理方法：{ $advice }
+analyze-notes = 提示
+analyze-note = { $message }[{ $code }，共 { $count } 条]
+analyze-details = 查看问题详情：kaas-orrery analyze --explain CODE --lang zh
+analyze-brokers = Broker
+analyze-groups = 消费者组
+analyze-transactions = 事务
+analyze-unavailable = { $broker }（不可用）
+analyze-placement = { $tier ->
+    [explicit] 固定
+    [hash] 哈希
+   *[none] -
+}
+analyze-no-file = 无文件
+analyze-unreadable = 无法读取
+
+## explain
+
+explain-served = 在 kaas 中，消费者组 { $group } 的协调器是 { $broker }（{ $health }）
+explain-unserved = 在 kaas 中，消费者组 { $group } 没有可用的协调器
+explain-problems = 该组有 { $errors } 个错误、{ $warnings } 个警告。
+explain-kafka = Apache Kafka 则不同：协调器是 __consumer_offsets-{ $partition } 的 leader（按默认的 50 个分区）。
+explain-lookup = kaas 如何选择协调器
+explain-changes = 哪些变更会使该组迁移
+explain-changes-none = 任何一项或两项变更都不会使其迁移。
+explain-changes-skipped = 未搜索：broker 数量过多。
+
+## diff
+
+diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
+diff-only-before = 仅在第一个卷中：{ $count }
+diff-only-after = 仅在第二个卷中：{ $count }
+
+## assign
+
+assign-round = 第 { $round } 轮：{ $assignor }
+assign-totals = { $partitions } 个分区：保留 { $kept } 个，迁移 { $moved } 个（其中 { $withheld } 个留到下一轮）；每个成员 { $least } 到 { $most } 个
+assign-changed = 更换所有者的分区
+assign-reason = { $why ->
+    [kept] 原已持有
+    [share] 在成员配额内
+    [extra] 余数
+    [rack] 同机架有副本
+    [balanced] 该成员分区最少
+    [moved] 原所有者分区较多
+   *[withheld] 等待撤销后再分配
+}
+assign-exception = Kafka 的分配器抛出 { $exception }，所有成员都得不到分配。
+assign-differences = 两个分配器在 { $count } 个分区上结果不同。
+
+## twin
+
+twin-summary = 客户端收到的响应（统计到最后一步之后一分钟）
+twin-left-out = 在 { $system } 中没有对应操作的步骤：{ $steps }
+twin-difference = { $differs ->
+    [by-design] 设计使然
+    [defect] 缺陷
+   *[none] 无
+}
+
+## explore
+
+explore-title = { $count } 个不变式中有 { $violated } 个被违反（{ $rules }）
+explore-default-rules = kaas 的规则
+explore-bounds = 已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
+explore-holds = 在所有这些状态下都成立的不变式
+explore-violated = 被违反：{ $invariant }
 
 ## learn
 
 learn-begin = 开始：kaas-orrery learn 1 --lang zh
 learn-answer = 回答：kaas-orrery learn { $number } --lang zh --answer N
 learn-correct = 正确，与模拟结果一致。
-learn-incorrect = 模拟结果是： { $answer }
-learn-remedy = 怎么办： { $remedy }
+learn-incorrect = 回答错误。模拟结果是：{ $answer }
+learn-remedy = 处理方法：{ $remedy }
 learn-checks = 如需确认，请检查：
 
 ## claims
@@ -25,9 +319,9 @@ claims-separator = ，
 claims-labelled = { $label }：{ $text }
 claims-more = 原因和依据：kaas-orrery claims CLAIM --lang zh
 claims-source = 出处：{ $document }，第 { $places } 段
-claims-for = 支持
-claims-against = 反对
-claims-reproduce = 亲自查看
+claims-for = 支持的证据
+claims-against = 相反的证据
+claims-reproduce = 复现方法
 claims-invariant-holds = 任何 { $events } 个事件都不会破坏 { $invariant }
 claims-invariant-breaks = { $events } 个事件即可破坏 { $invariant }
 claims-brokers = { $all } 个 broker（其中 { $alive } 个存活）

@@ -1,0 +1,45 @@
+// --lang, and translations of the text that commander writes.
+import type { Command } from "commander";
+
+import { sentence, setLanguage } from "../lib/messages.js";
+import { languageOption, parseLanguage } from "./usage.ts";
+import { width } from "./words.js";
+
+/** commander has no catalogue, so its errors are recognized by their text. Others are printed as they are. */
+const COMMANDER_ERRORS = {
+  "usage-unknown-command": /^error: unknown command '(?<name>.*)'$/,
+  "usage-unknown-option": /^error: unknown option '(?<name>.*)'$/,
+  "usage-missing": /^error: missing required argument '(?<name>.*)'$/,
+  "usage-no-value": /^error: option '(?<name>.*)' argument missing$/,
+  "usage-no-option": /^error: required option '(?<name>.*)' not specified$/,
+  "usage-conflict": /^error: option '(?<name>.*)' cannot be used with option '(?<other>.*)'$/,
+  "usage-excess": /^error: too many arguments for '(?<name>.*)'\. Expected (?<expected>\d+) .* (?<got>\d+)\.$/,
+};
+
+/** Applies --lang before the arguments are parsed, because help texts are formatted when commands are defined. */
+export function selectLanguage(args: string[]): void {
+  const options = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
+  const last = options.findLast((arg, index) => options[index - 1] === "--lang" || arg.startsWith("--lang="));
+  if (last?.replace("--lang=", "").toLowerCase() === "zh") setLanguage("zh");
+}
+
+/** Adds --lang to a command, and translates its help headings and usage errors. */
+export function localized(command: Command): Command {
+  return command
+    .addOption(languageOption())
+    .hook("preAction", () => void parseLanguage(command.opts().lang))
+    .helpOption("-h, --help", sentence("help-help"))
+    .configureHelp({
+      displayWidth: width,
+      styleTitle: (title) => sentence("help-title", { title: title.replace(/[:：]$/, "") }),
+    })
+    .configureOutput({ outputError: (text, write) => write(text.split("\n").map(translateError).join("\n")) });
+}
+
+function translateError(line: string): string {
+  for (const [key, pattern] of Object.entries(COMMANDER_ERRORS)) {
+    const match = pattern.exec(line);
+    if (match) return sentence("usage-error", { message: sentence(key, match.groups) });
+  }
+  return line.replace(/^\(Did you mean (?:one of )?(.*)\?\)$/, (_, name) => sentence("usage-similar", { name }));
+}

@@ -1,0 +1,33 @@
+import { sentence } from "../../lib/messages.js";
+import type { Diff, Move } from "../../types.d.ts";
+import { type Block, columns, items, type List, line, section, table, title } from "../document.ts";
+import { count, named } from "../words.js";
+
+type MoveRow = Pick<Move, "groupId" | "from" | "to" | "reason">;
+
+export interface LazyDiff {
+  moved: List<MoveRow>;
+  onlyBefore: List<string>;
+  onlyAfter: List<string>;
+  totals: Diff["totals"];
+}
+
+export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
+  const only = (key: string, groups: List<string>) =>
+    section(
+      sentence(key, { count: count(groups.length) }),
+      groups.length === 0 ? [] : items(groups, all, (id) => named(id, all)),
+    );
+  return [
+    title(sentence("diff-title", { moved: count(diff.totals.moved), groups: count(diff.totals.groups) })),
+    line(paths.join(" → "), "dim"),
+    ...moveTable(diff.moved, all),
+    ...only("diff-only-before", diff.onlyBefore),
+    ...only("diff-only-after", diff.onlyAfter),
+  ];
+}
+
+export function moveTable(moves: List<MoveRow>, all: boolean, limit?: number): Block[] {
+  const row = ({ groupId, from, to, reason }: MoveRow) => [...[groupId, from, to].map((id) => named(id, all)), reason];
+  return table(columns("group", "from", "to", "reason"), moves, row, all, limit);
+}
