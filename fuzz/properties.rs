@@ -2,7 +2,8 @@
 
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
-use orrery::input::archive::{Limits, read};
+use orrery::input::archive::Limits;
+use orrery::input::{Opened, open_file};
 use orrery::scenario::{self, Outcome};
 use orrery::volume::{File, FileKind, Volume, report::analyze};
 
@@ -34,7 +35,7 @@ pub fn slot(bytes: &[u8]) {
 /// The reader keeps its limits, whatever sizes the archive declares.
 pub fn archive(bytes: &[u8]) {
     let length = u64::try_from(bytes.len()).expect("64 bits are enough");
-    if let Ok(entries) = read(&bytes.to_vec(), length, &LIMITS) {
+    if let Ok(Opened::Volume(entries)) = open_file(&bytes, length, "", &LIMITS) {
         let texts = entries.iter().filter_map(|entry| entry.text.as_ref());
         assert!(texts.map(String::len).sum::<usize>() <= 1 << 16);
         assert!(entries.len() <= 101);
@@ -69,6 +70,7 @@ fn volume(path: &str, bytes: &[u8]) {
         kind: FileKind::File,
         text: str::from_utf8(bytes).ok().map(str::to_owned),
         problem: None,
+        ..File::default()
     }]);
     let mut report = analyze(&volume);
     for finding in &report.findings {

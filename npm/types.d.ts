@@ -81,6 +81,10 @@ export interface VolumeFile {
   text?: string | null;
   /** Why there is no text. */
   problem?: string;
+  /** Modification time in Unix milliseconds, if the copy has one. */
+  modifiedMs?: number;
+  /** Effects of copying that `readVolume` undid. Those of an archive are on its first file. */
+  repairs?: ("utf16" | "utf32" | "byte-order-mark" | "notice" | "unsafe-paths")[];
 }
 
 /** What stands for a volume: its files, or the one assignment.json as JSON text or as an object. */
@@ -105,7 +109,7 @@ export interface VolumeLimits {
   totalBytes?: number;
   /** Files and directories. Default 1,000,000. */
   files?: number;
-  /** Bytes that a .tar.gz may unpack to, with all that is in it beside the volume. Default 16 GiB. */
+  /** Bytes that a compressed tar may unpack to, with all that is in it beside the volume. Default 16 GiB. */
   unpackedBytes?: number;
 }
 

@@ -1,13 +1,13 @@
 // Reads the files, volumes and scenarios that a command line names.
-import { isUtf8 } from "node:buffer";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 
-import { refuse } from "../lib/error.js";
-import { isSecret } from "../lib/internal.js";
+import { ask } from "../lib/error.js";
+import { openInput, STDIN } from "../lib/input.js";
+import { describeRepair, parseGroupIds } from "../lib/internal.js";
 import { sentence } from "../lib/messages.js";
 import type { VolumeFile } from "../types.d.ts";
-import { type LoadedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
+import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
 import { warn } from "./output.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 import { safe } from "./words.js";
@@ -15,11 +15,22 @@ import { safe } from "./words.js";
 /** Above any of these, a run can take minutes. */
 const LONG_SCENARIO = { characters: 1 << 18, virtualMs: 86_400_000, clients: 500 };
 
+/** Reads a text file or stdin, in any Unicode encoding and possibly compressed. */
 export async function readText(path: string): Promise<string> {
-  if (isSecret(basename(path))) refuse("problem-secret", {}, { file: path });
-  const bytes = await readFile(path).catch(unreadable(path));
-  if (!isUtf8(bytes)) refuse("problem-utf8", {}, { file: path });
-  return bytes.toString();
+  const input = await openInput(path);
+  return ask(() => input.text());
+}
+
+/** Reads a list of the volume's groups, and says how if it is more than one id per line. */
+export async function readGroupIds(path: string, files: VolumeFile[]): Promise<string[]> {
+  const text = await readText(path);
+  try {
+    const [ids, notes] = parseGroupIds(text, files);
+    for (const note of notes) warn(`${path}: ${note}`);
+    return ids;
+  } catch (error) {
+    throw error instanceof orrery.OrreryError ? Object.assign(error, { file: path }) : error;
+  }
 }
 
 /** A rejection handler that turns a system error into a usage error about `path`. */
@@ -31,34 +42,62 @@ export function unreadable(path: string): (error: unknown) => never {
 
 /** False for stdin and named pipes, which can be read only once. */
 export async function isRereadable(path: string): Promise<boolean> {
-  if (path === volumes.STDIN) return false;
+  if (path === STDIN) return false;
   const status = await stat(path);
   return status.isFile() || status.isDirectory();
 }
 
+/** Reads a volume's files, and warns of repairs and of parts that were not read to the end. */
 export async function loadVolume(path: string): Promise<LoadedVolume> {
-  const volume = await volumes.readTree(path);
-  warnIncomplete(volume.root, volume.files);
-  return volume;
+  return withWarnings(await volumes.readTree(path));
+}
+
+/** Reads a volume into the Wasm module. The caller reports what the copy lacks. */
+export function openVolume(path: string): Promise<OpenedVolume> {
+  return volumes.openTree(path);
 }
 
 /** Files for the page. A single file must be a valid assignment, so that an unrelated file is never embedded. */
 export async function loadPageFiles(path: string): Promise<VolumeFile[]> {
-  const volume = await loadVolume(path);
+  return pageFiles(await loadVolume(path));
+}
+
+/** The JSON of a scenario or of a volume's files, whichever the path holds. */
+export async function loadPageDocument(path: string): Promise<string> {
+  const status = await stat(path).catch(() => undefined);
+  if (path !== STDIN && !status?.isFile() && !status?.isFIFO()) return JSON.stringify(await loadPageFiles(path));
+  const input = await openInput(path);
+  if (input.isScenario()) {
+    const text = input.text();
+    scenarios.refuseWrong(text);
+    return text;
+  }
+  const single = input.isArchive() ? undefined : path;
+  return JSON.stringify(pageFiles(withWarnings({ root: path, single, files: ask(() => input.files()) })));
+}
+
+function pageFiles(volume: LoadedVolume): VolumeFile[] {
   if (volume.single !== undefined) requireAssignment(volume);
   return volume.files;
 }
 
-/** Warns of directories and archives that were not read to the end. No finding covers them. */
-export function warnIncomplete(root: string, files: VolumeFile[]): void {
-  for (const { path, kind, problem } of files) {
+function withWarnings(volume: LoadedVolume): LoadedVolume {
+  const { root, single, files } = volume;
+  for (const { path, kind, problem, repairs = [] } of files) {
+    for (const repair of repairs) warn(`${single ?? root}: ${describeRepair(repair)}`);
     if (kind === "dir" && problem !== undefined) warn(`${join(root, path)}: ${problem}`);
   }
+  return volume;
 }
 
 /** Throws unless brokers would accept the volume's assignment.json. */
 export function requireAssignment(volume: LoadedVolume): void {
   withVolume(volume, (files) => orrery.explain("", files));
+}
+
+/** Like {@link requireAssignment}, for an opened volume. */
+export function requireAccepted(opened: OpenedVolume): void {
+  withVolume({ ...opened, files: [] }, () => ask(() => opened.volume.requireAccepted(), { assignment: true }));
 }
 
 /** Calls `use` with the files. An error in one of them gets the path that the file has on disk. */
@@ -77,7 +116,7 @@ export async function loadScenario(file: string): Promise<ScenarioContext & { te
   const directory = scenarios.snapshotOf(text);
   const snapshot = directory === undefined ? [] : (await loadVolume(join(dirname(file), directory))).files;
   if (isLong(text)) warn(sentence("playing", { file }));
-  return { text, snapshot, stem: basename(file, ".json") };
+  return { text, snapshot, stem: (await isRereadable(file)) ? basename(file, ".json") : undefined };
 }
 
 function isLong(text: string): boolean {

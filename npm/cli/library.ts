@@ -1,4 +1,5 @@
 // The library as the commands see it. Its JavaScript is untyped, so this file gives it the published types.
+import type * as Glue from "../lib/core-glue.js";
 import * as entry from "../lib/node.js";
 import * as scenarioModule from "../lib/scenarios.js";
 import * as volumeModule from "../lib/volume.js";
@@ -13,20 +14,26 @@ export interface LoadedVolume {
   files: Api.VolumeFile[];
 }
 
+/** A volume that was read straight into the Wasm module. */
+export interface OpenedVolume extends Omit<LoadedVolume, "files"> {
+  volume: Glue.LoadedVolume;
+}
+
 /** What a scenario needs from the place where it is stored. */
 export interface ScenarioContext {
   snapshot: Api.VolumeFile[];
-  /** The file name without `.json`, which the scenario's name must equal. */
-  stem: string;
+  /** The file name without `.json`, which must contain the scenario's name. A pipe has none. */
+  stem?: string;
 }
 
 interface Volumes {
   STDIN: string;
-  readTree(path: string): Promise<LoadedVolume>;
+  readTree(path: string, limits?: Api.VolumeLimits, onProgress?: (bytes: number) => void): Promise<LoadedVolume>;
+  openTree(path: string, limits?: Api.VolumeLimits, onProgress?: (bytes: number) => void): Promise<OpenedVolume>;
   analyzeTree(
     path: string,
     options: { redact?: boolean },
-  ): Promise<{ root: string; directories: Api.VolumeFile[]; report: Api.VolumeReport }>;
+  ): Promise<{ volume: Glue.LoadedVolume; report: Api.VolumeReport }>;
 }
 
 interface Scenarios {

@@ -20,7 +20,7 @@ import { twinCommand } from "./commands/twin.ts";
 import { localized, selectLanguage } from "./language.ts";
 import { orrery } from "./library.ts";
 import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
-import { rejectOptionsAsValues, UsageError } from "./usage.ts";
+import { checkFormat, rejectOptionsAsValues, UsageError } from "./usage.ts";
 
 const COMMANDS = [
   analyzeCommand,
@@ -41,6 +41,7 @@ async function main(args: string[]): Promise<void> {
   try {
     selectLanguage(args);
     const program = createProgram().hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
+    program.hook("preAction", (_, command) => checkFormat(command));
     await program.parseAsync(resolveHelpTopic(program, args), { from: "user" });
   } catch (error) {
     process.exitCode = reportError(error, args[0]);

@@ -5,8 +5,11 @@
 import { type Command, Option } from "commander";
 import { closest } from "fastest-levenshtein";
 
+import { parseBrokers, splitNames } from "../lib/internal.js";
 import { sentence } from "../lib/messages.js";
 import { safe } from "./words.js";
+
+export { resolveBroker } from "../lib/internal.js";
 
 export type Language = "en" | "zh";
 
@@ -43,7 +46,7 @@ export function invalidValue(name: string, value: string, known: string): UsageE
 }
 
 export function oneOf<const T extends string>(value: string, name: string, choices: readonly T[]): T {
-  const choice = choices.find((choice) => choice === value);
+  const choice = choices.find((choice) => choice.toLowerCase() === value.trim().toLowerCase());
   if (choice === undefined) throw invalidValue(name, value, choices.join(", "));
   return choice;
 }
@@ -54,15 +57,33 @@ export function parseLanguage(value = "en"): Language {
 
 export function parseInteger(value: string, name: string, min: number, max: number): number {
   const number = Number(value);
-  if (!/^\d+$/.test(value) || number < min || number > max) throw invalidValue(name, value, `${min} … ${max}`);
+  if (!/^\d+$/.test(value.trim()) || number < min || number > max) throw invalidValue(name, value, `${min} … ${max}`);
   return number;
 }
 
-/** Splits comma-separated lists and trims each name. */
+/** Splits lists at commas, semicolons and white space. */
 export function parseNames(lists: string[], name: string): string[] {
-  const names = lists.flatMap((list) => list.split(",")).map((item) => item.trim());
-  if (names.includes("")) throw new UsageError("usage-empty", { name });
-  return names;
+  return lists.flatMap((list) => {
+    const names = splitNames(list);
+    // An unset shell variable leaves such a gap, and a missing broker would change every hash result.
+    if (names.length === 0 || /(^|,)\s*(,|$)/.test(list)) throw new UsageError("usage-empty", { name });
+    return names;
+  });
+}
+
+/** Like {@link parseNames}, but a single number is a count of brokers from kaas-0. */
+export function parseBrokerList(lists: string[], name: string): string[] {
+  return parseBrokers(parseNames(lists, name).join());
+}
+
+/** Rejects an unknown --format before the command does its work. */
+export function checkFormat(command: Command): void {
+  const { format } = command.opts();
+  if (format !== undefined) command.setOptionValue("format", oneOf(format, "--format", formatsOf(command)));
+}
+
+function formatsOf(command: Command): string[] {
+  return command.name() === "run" ? ["text", "json"] : ["text", "json", "md"];
 }
 
 /** Message arguments for a mistyped id: the id and the most similar known one. */

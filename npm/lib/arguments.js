@@ -1,4 +1,5 @@
 // Whether an argument is what it should be. The core is asked only with arguments that it can take.
+import { core } from "./core.js";
 import { refuse } from "./error.js";
 
 /** A string with a UTF-8 form. */
@@ -41,11 +42,18 @@ export function options(value, name, known) {
 
 /** JSON text of a text, an object or a list: {text, written}. `written`: the text is the caller's own. */
 export function json(value, name, expected = "JSON text or an object") {
-  if (typeof value === "string") return { text: text(value, name), written: true };
+  if (typeof value === "string") return { ...repaired(text(value, name)), written: true };
   if (typeof value !== "object" || value === null || hidesItsContent(value)) wrong(value, name, expected);
   if (!survivesJson(value, 0)) check(value, name, "$", new Set());
   // An object may have a say in how it is written, and say nothing.
   return { text: JSON.stringify(value) ?? wrong(value, name, expected), written: false };
+}
+
+/** Removes a byte order mark or kubectl's notices from JSON text. */
+function repaired(value) {
+  if ("{[".includes(value[0]) && "}]".includes(value.trimEnd().at(-1))) return { text: value };
+  const [text, repairs] = core().repairText(value);
+  return { text, repairs };
 }
 
 /** The same, or undefined where nothing is given. */
@@ -78,7 +86,7 @@ export function volume(value, name) {
     return { files, written: true };
   }
   const content = json(value, name, "a list of files, or assignment.json as text or as an object");
-  return { files: [{ path: "assignment.json", kind: "file", text: content.text }], written: content.written };
+  return { files: [{ path: "assignment.json", kind: "file", text: content.text, repairs: content.repairs }], written: content.written };
 }
 
 function file(value, name) {
@@ -87,6 +95,10 @@ function file(value, name) {
   if (kind !== "file" && kind !== "dir") wrong(kind, `${name}.kind`, '"file" or "dir"');
   const entry = { path: text(value.path, `${name}.path`), kind, text: value.text ?? null };
   if (entry.text !== null) text(entry.text, `${name}.text`);
+  if (value.modifiedMs !== undefined && value.modifiedMs !== null) {
+    entry.modifiedMs = Number.isFinite(value.modifiedMs) ? value.modifiedMs : wrong(value.modifiedMs, `${name}.modifiedMs`, "a number");
+  }
+  if (value.repairs) entry.repairs = strings(value.repairs, `${name}.repairs`);
   return problem === undefined || problem === null ? entry : { ...entry, problem: text(problem, `${name}.problem`) };
 }
 

@@ -71,10 +71,55 @@ export function isSecret(path) {
 }
 
 /**
- * Whether the text is JSON that declares itself a scenario.
+ * Splits names at commas, semicolons and white space.
  * @param {string} text
  */
-export function isScenario(text) {
-  // Avoids copying a large archive into Wasm memory, which never shrinks.
-  return text.length <= core().readPolicy().limits.fileBytes && core().isScenario(text);
+export function splitNames(text) {
+  return core().splitNames(text);
+}
+
+/**
+ * Parses a list or a count of brokers.
+ * @param {string} text
+ * @returns {string[]}
+ */
+export function parseBrokers(text) {
+  return ask(() => core().parseBrokers(text));
+}
+
+/**
+ * Returns the id of the known broker that a name, in any letter case, or a pod's name means.
+ * @param {string} name
+ * @param {string[]} known
+ * @returns {string}
+ */
+export function resolveBroker(name, known) {
+  return ask(() => core().resolveBroker(name, known));
+}
+
+/**
+ * Parses a list of the volume's groups.
+ * @param {string} text
+ * @param {Volume} files
+ * @returns {[ids: string[], notes: string[]]}
+ */
+export function parseGroupIds(text, files) {
+  return ask(() => core().parseGroupIds(text, check.volume(files, "files").files));
+}
+
+/**
+ * Returns a warning for each subscribed topic that the group does not define.
+ * @param {string} group
+ * @returns {string[]}
+ */
+export function groupWarnings(group) {
+  return ask(() => core().groupWarnings(group), { group: true });
+}
+
+/**
+ * Describes one of a file's `repairs`.
+ * @param {string} repair
+ */
+export function describeRepair(repair) {
+  return core().describeRepair(repair);
 }

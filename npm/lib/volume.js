@@ -1,16 +1,16 @@
 // Reads a volume from disk or from a pipe, in Node. Only what kaas keeps there for coordination is opened, nothing is
 // followed out of it, and nothing is ever written. What cannot be read becomes an entry that says why.
 import * as disk from "node:fs";
-import { constants, createReadStream, promises as fs, readSync } from "node:fs";
+import { constants, promises as fs } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-import { told, unpack } from "./archive.js";
 import { flag, integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
-import { isSecret, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
-import { refuse } from "./error.js";
+import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader, VolumeReport } from "./core-glue.js";
+import { ask, refuse } from "./error.js";
 import { Groups } from "./groups.js";
+import { openInput, STDIN } from "./input.js";
 import { sentence } from "./messages.js";
 
 /** See types.d.ts. */
@@ -26,27 +26,30 @@ export async function analyzeVolume(path, settings) {
 }
 
 /** The files, and the folder that their paths start from; `single` is the file that was named in place of a folder. */
-export async function readTree(path, limits) {
+export async function readTree(path, limits, onProgress) {
   const files = [];
-  const found = await new Reader(limitsOf(limits), (entry) => files.push(entry.bytes ? withText(entry) : entry)).volume(text(path, "path"));
-  return { ...found, files: files.sort(byPath) };
+  const { input, ...found } = await new Reader(limitsOf(limits), (entry) => files.push(entry.bytes ? withText(entry) : entry), onProgress).volume(text(path, "path"));
+  return { ...found, files: (input ? ask(() => input.files()) : files).sort(byPath) };
 }
 
-/** The report, the folder that its paths start from, and the directories that were not read to their end. */
-export async function analyzeTree(path, { limits, redact = false }) {
+/** Like readTree, but the files go straight into the Wasm module, and `volume` is their handle. */
+export async function openTree(path, limits, onProgress) {
   const core = new VolumeReader();
-  const directories = [];
-  const take = (entry) => {
-    const { path, kind, problem, text } = entry;
-    const bytes = typeof text === "string" ? encoder.encode(text) : entry.bytes;
-    if (bytes) roomFor(core, bytes.length).set(bytes);
-    if (bytes && core.file(path, bytes.length)) return;
-    core.name(path, kind === "dir", bytes ? readPolicy().notUtf8 : problem);
-    if (kind === "dir" && problem !== undefined) directories.push(entry);
+  const take = ({ path, kind, problem, bytes, modifiedMs }) => {
+    if (!bytes) return core.name(path, kind === "dir", problem);
+    roomFor(core, bytes.length).set(bytes);
+    core.file(path, bytes.length, modifiedMs);
   };
-  const { root } = await new Reader(limitsOf(limits), take).volume(text(path, "path"));
-  const made = core.report(redact);
-  return { root, directories: directories.sort(byPath), report: { ...JSON.parse(made.json()), groups: new Groups(made) } };
+  const { input, ...found } = await new Reader(limitsOf(limits), take, onProgress).volume(text(path, "path"));
+  if (input) ask(() => core.input(input));
+  return { ...found, volume: core.finish() };
+}
+
+/** The report, and the handle of its volume. */
+export async function analyzeTree(path, { limits, redact = false }) {
+  const { volume } = await openTree(path, limits);
+  const made = new VolumeReport(volume, redact);
+  return { volume, report: { ...JSON.parse(made.json()), groups: new Groups(made) } };
 }
 
 /** Hands each file and directory on when it is read: { path, kind, bytes | text, problem }. The bytes last as long as the call. */
@@ -56,68 +59,28 @@ class Reader {
   #take;
   #budget;
   #way = NEAR;
+  #onProgress;
+  #bytesRead = 0;
 
-  constructor(limits, take) {
+  constructor(limits, take, onProgress) {
+    this.#onProgress = onProgress;
     this.#limits = limits;
     this.#take = take;
     this.#budget = new ReadBudget(limits);
   }
 
   async volume(path) {
-    if (path === STDIN) return this.#piped(path, process.stdin);
-    const named = await about(path);
-    if (named.isFile()) return this.#single(path);
-    if (named.isFIFO()) return this.#piped(path, createReadStream(path));
+    const named = path === STDIN ? undefined : await about(path);
+    if (!named || named.isFile() || named.isFIFO()) {
+      const input = await openInput(path, this.#limits, this.#onProgress);
+      return input.isArchive() ? { root: path, input } : { root: dirname(path), single: path, input };
+    }
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });
     const root = await rootOf(path, this.#policy);
     // Who may list a directory may still not enter it, and would take its files for missing ones.
     await fs.access(root, constants.X_OK).catch(({ code }) => refuse("volume-closed", { path: root, reason: code }));
     await this.#root(root);
     return { root };
-  }
-
-  async #single(path) {
-    // A link may have another name than what it leads to.
-    const name = basename(await fs.realpath(path));
-    if (isSecret(name)) refuse("volume-secret", { path });
-    // After a crash an assignment.json may be nothing but zeros, and so is an empty archive.
-    if (!name.endsWith(".json") && (await this.#unpacked(path))) return { root: path };
-    if (ARCHIVE.test(name)) refuse("volume-no-archive", { path });
-    this.#take({ path: "assignment.json", kind: "file", ...atOnce(this.#content(path, 0)) });
-    return { root: dirname(path), single: path };
-  }
-
-  /** Takes the entries of an archive, piece by piece; false if the file is none. */
-  async #unpacked(path) {
-    const file = await fs.open(path).catch(({ code }) => refuse("usage-file", { path, reason: code }));
-    try {
-      const { size } = await file.stat();
-      return this.#archive({ length: size, read: (into, position) => readSync(file.fd, into, 0, into.length, position) }, path);
-    } finally {
-      await file.close();
-    }
-  }
-
-  /** A pipe has no end to begin with, where a zip archive has its directory: its bytes are kept until then. */
-  async #piped(path, stream) {
-    const pieces = [];
-    let length = 0;
-    for await (const piece of stream) {
-      length += piece.length;
-      if (length > this.#policy.streamBytesMax) refuse("volume-pipe", { path, limit: this.#policy.streamBytesMax });
-      pieces.push(piece);
-    }
-    if (length === 0) refuse("volume-nothing", { path });
-    const bytes = Buffer.concat(pieces);
-    if (this.#archive({ length, read: (into, position) => bytes.copy(into, 0, position) }, path)) return { root: path };
-    this.#take({ path: "assignment.json", kind: "file", bytes });
-    return { root: path, single: path };
-  }
-
-  #archive(bytes, path) {
-    const entries = unpack(bytes, path, this.#limits);
-    entries?.forEach(this.#take);
-    return entries !== undefined;
   }
 
   async #root(root) {
@@ -151,7 +114,7 @@ class Reader {
   /** Charges a file's size to the budget. If it does not fit, returns the problem in place of the content. */
   #overBudget(bytes) {
     const problem = this.#budget.admitFile(bytes);
-    return problem && { text: null, problem: told(problem) };
+    return problem && { text: null, problem };
   }
 
   #full() {
@@ -187,14 +150,15 @@ class Reader {
     try {
       // Not blocking: opening a pipe would wait for its other end.
       file = yield way.open(at, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0) | flags);
-      if (way === NEAR) {
-        // Nearly every file is so short that nobody has to ask for its size.
-        const length = disk.readSync(file, SHORT, 0, SHORT.length, 0);
-        if (length < SHORT.length) return this.#overBudget(length) ?? { bytes: SHORT.subarray(0, length) };
-      }
       const status = yield way.stat(file);
       if (!status.isFile()) return problem("problem-special");
-      return this.#overBudget(status.size) ?? { bytes: yield way.read(file) };
+      const refused = this.#overBudget(status.size);
+      if (refused) return refused;
+      const isShort = way === NEAR && status.size < SHORT.length;
+      const bytes = isShort ? SHORT.subarray(0, disk.readSync(file, SHORT, 0, SHORT.length, 0)) : yield way.read(file);
+      this.#onProgress?.((this.#bytesRead += bytes.length));
+      // Whole seconds, as in a tar archive.
+      return { bytes, modifiedMs: Math.floor(status.mtimeMs / 1000) * 1000 };
     } catch (error) {
       if (error.code === "ELOOP") return problem("problem-link");
       return problem("problem-read", { reason: error.code ?? error.message });
@@ -204,11 +168,11 @@ class Reader {
   }
 }
 
-function withText({ path, kind, bytes }) {
+function withText({ path, kind, bytes, modifiedMs }) {
   try {
-    return { path, kind, text: utf8.decode(bytes) };
+    return { path, kind, text: utf8.decode(bytes), ...(modifiedMs > 0 && { modifiedMs }) };
   } catch {
-    return { path, kind, text: null, problem: readPolicy().notUtf8 };
+    return { path, kind, text: null, problem: encodingProblem(bytes.subarray(0, 4)) };
   }
 }
 
@@ -238,15 +202,20 @@ async function about(path) {
   }
 }
 
-/** The `__cluster` directory: the one named, or the one in it. */
+/** The directory with the coordination state: the one named, or one in it. An empty `__cluster` is the last choice. */
 async function rootOf(path, { rootDir, layout }) {
   const inner = join(path, rootDir);
   const type = await typeOf(inner);
-  if (type === "dir") return inner;
   if (type === "link") refuse("volume-link", { path: inner });
-  const marks = await Promise.all(["assignment.json", ...layout.folders].map((name) => typeOf(join(path, name))));
-  if (basename(path) === rootDir || marks.some((mark) => mark !== "absent")) return path;
-  return refuse("volume-not-found", { path });
+  const hasState = async (at) => (await Promise.all(["assignment.json", ...layout.folders].map((name) => typeOf(join(at, name))))).some((mark) => mark !== "absent");
+  if (type === "dir" && (await hasState(inner))) return inner;
+  if (basename(path) === rootDir || (await hasState(path))) return path;
+  for (const mount of layout.mounts) {
+    const at = join(path, mount);
+    const isDirectory = (await typeOf(at)) === "dir" && (await typeOf(join(path, mount.split("/")[0]))) === "dir";
+    if (isDirectory && (await hasState(at))) return at;
+  }
+  return type === "dir" ? inner : refuse("volume-not-found", { path });
 }
 
 async function typeOf(at) {
@@ -282,10 +251,7 @@ function limitsOf(given) {
   return limits;
 }
 
-/** What stands for stdin in place of a path. */
-export const STDIN = "-";
-// An archive is known by its bytes; a file with such a name is meant to be one.
-const ARCHIVE = /\.(tar(\.\w+)?|t[a-z]z2?|zip|7z|rar)$/i;
+export { STDIN };
 const TOGETHER = 64;
 // Near files are read ten times as fast one by one, far ones side by side: a volume may be mounted over a network.
 const NEAR = { open: disk.openSync, stat: disk.fstatSync, read: (file) => disk.readFileSync(file), close: disk.closeSync };
@@ -294,5 +260,4 @@ const FAR = { open: promisify(disk.open), stat: promisify(disk.fstat), read: pro
 const FAR_MS = 2;
 const SLOW_MAX = 4;
 const SHORT = Buffer.allocUnsafeSlow(1 << 16);
-const encoder = new TextEncoder();
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });

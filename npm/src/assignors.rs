@@ -1,7 +1,8 @@
 //! Partition assignors.
 
-use orrery::analysis::arguments::{parse_assignor, parse_group};
+use orrery::analysis::arguments::{parse_assignor, parse_group, unknown_topics};
 use orrery::assignor::{Difference, Report, differences, rebalance};
+use orrery::base::messages::Message;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -40,6 +41,13 @@ pub fn compare_assignors(left: &str, right: &str, group: &str) -> Result<JsValue
         right,
         differs,
     })
+}
+
+/// Returns a warning for each subscribed topic that the group does not define.
+#[wasm_bindgen(js_name = groupWarnings)]
+pub fn group_warnings(group: &str) -> Result<Vec<String>, JsValue> {
+    let group = parse_group(group).map_err(in_argument("group"))?;
+    Ok(unknown_topics(&group).iter().map(Message::text).collect())
 }
 
 #[derive(Serialize)]

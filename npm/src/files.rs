@@ -22,6 +22,10 @@ extern "C" {
     fn text(this: &JsFile) -> Option<String>;
     #[wasm_bindgen(method, getter)]
     fn problem(this: &JsFile) -> Option<String>;
+    #[wasm_bindgen(method, getter, js_name = modifiedMs)]
+    fn modified_ms(this: &JsFile) -> Option<f64>;
+    #[wasm_bindgen(method, getter)]
+    fn repairs(this: &JsFile) -> JsValue;
 }
 
 impl From<JsFile> for File {
@@ -34,6 +38,11 @@ impl From<JsFile> for File {
             },
             text: file.text(),
             problem: file.problem(),
+            modified_ms: file.modified_ms().map(|time| time as i64),
+            repairs: serde_wasm_bindgen::from_value::<Option<_>>(file.repairs())
+                .ok()
+                .flatten()
+                .unwrap_or_default(),
         }
     }
 }

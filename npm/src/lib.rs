@@ -5,7 +5,6 @@
 //! types and error.js turns what is thrown here into an `OrreryError`.
 
 mod analysis;
-mod archive;
 mod assignors;
 mod bulk;
 mod cluster;
@@ -14,10 +13,13 @@ mod convert;
 mod error;
 mod explorer;
 mod files;
+mod input;
 mod memory;
 mod messages;
+mod names;
 mod plan;
 mod policy;
+mod report;
 mod routing;
 mod scenarios;
 mod vocabulary;

@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 /// Estimated bytes of parsed data per byte of JSON text.
-pub const PARSE_EXPANSION: usize = 8;
+pub const PARSE_EXPANSION: usize = 3;
 
 /// Returns the module's `WebAssembly.Memory`.
 #[wasm_bindgen(js_name = moduleMemory)]

@@ -1,8 +1,7 @@
-//! The core's read policy and format detection, for the readers in JavaScript.
+//! The core's read policy, for the readers in JavaScript.
 
-use orrery::input::detect;
-use orrery::input::policy::{self, Budget, Layout, Limits};
-use orrery::volume::NOT_UTF8;
+use orrery::base::messages::Locale;
+use orrery::input::policy::{self, Budget, Layout, Limits, Problem};
 use serde::Serialize;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
@@ -16,8 +15,6 @@ pub fn read_policy() -> Result<JsValue, JsValue> {
         root_dir: policy::ROOT_DIR,
         layout: policy::LAYOUT,
         limits: Limits::DEFAULT,
-        stream_bytes_max: policy::STREAM_BYTES_MAX,
-        not_utf8: NOT_UTF8,
     })
 }
 
@@ -35,11 +32,11 @@ pub fn is_secret(path: &str) -> bool {
     policy::is_secret(path)
 }
 
-/// Whether the text is JSON that declares itself a scenario.
-#[wasm_bindgen(js_name = isScenario)]
+/// Describes a file of a volume that starts with these bytes and is not UTF-8.
+#[wasm_bindgen(js_name = encodingProblem)]
 #[must_use]
-pub fn is_scenario(text: &str) -> bool {
-    detect::is_scenario(text)
+pub fn encoding_problem(start: &[u8]) -> String {
+    Problem::of_encoding(start).text_in(Locale::English)
 }
 
 /// Tracks how much of the limits one volume has used.
@@ -60,10 +57,11 @@ impl ReadBudget {
         self.0.admit_entries(count.into()) as u32
     }
 
-    /// Charges a file's size. Returns null, or the problem that prevents reading the file.
+    /// Charges a file's size. Returns the problem that prevents reading the file, if any.
     #[wasm_bindgen(js_name = admitFile)]
-    pub fn admit_file(&mut self, bytes: f64) -> Result<JsValue, JsValue> {
-        to_js(&self.0.admit_file(bytes as u64).err())
+    pub fn admit_file(&mut self, bytes: f64) -> Option<String> {
+        let problem = self.0.admit_file(bytes as u64).err()?;
+        Some(problem.text_in(Locale::English))
     }
 }
 
@@ -73,7 +71,4 @@ struct Policy {
     root_dir: &'static str,
     layout: Layout,
     limits: Limits,
-    stream_bytes_max: u64,
-    /// The `problem` by which the core recognizes a file with invalid UTF-8.
-    not_utf8: &'static str,
 }

@@ -11,7 +11,7 @@ use crate::files::JsFile;
 
 /// Runs a scenario on top of the files of its snapshot.
 ///
-/// `stem` is the file name without `.json`, which must equal the scenario's name. `file` labels the
+/// `stem` is the file name without `.json`, which must contain the scenario's name. `file` labels the
 /// reports. A trace can have hundreds of thousands of lines, so the JSON includes it only if
 /// `with_trace` is set.
 #[wasm_bindgen(js_name = playScenario)]
@@ -108,5 +108,8 @@ fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
         ))
     };
     let files = snapshot.into_iter().map(File::from);
-    files.filter_map(content).collect()
+    files
+        .filter(|file| !file.view().is_desktop_metadata())
+        .filter_map(content)
+        .collect()
 }

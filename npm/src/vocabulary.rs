@@ -1,6 +1,6 @@
 //! The closed sets of names that results can contain.
 //!
-//! tests/node compares them with the unions of types.d.ts and with package.ftl. Sample results
+//! tests/node compares them with the unions of types.d.ts. Sample results
 //! alone would miss a variant that no scenario produces.
 
 use std::collections::BTreeMap;
@@ -8,8 +8,6 @@ use std::collections::BTreeMap;
 use orrery::assignment::Health;
 use orrery::assignor::{Assignor, Exception, Why};
 use orrery::explain::Change;
-use orrery::input::archive::ArchiveError;
-use orrery::input::policy::Problem;
 use orrery::kaas::controller::DecisionKind;
 use orrery::ownership::Tier;
 use orrery::protocol::event::{Cause, EventKind};
@@ -35,14 +33,12 @@ pub fn vocabulary() -> Result<String, JsValue> {
         "findingCodes": finding_codes,
         "ruleVariants": rule_variants,
         "variants": {
-            "archiveError": ArchiveError::VARIANTS,
             "assignReason": Why::VARIANTS,
             "cause": Cause::VARIANTS,
             "change": Change::VARIANTS,
             "event": EventKind::VARIANTS,
             "exception": Exception::VARIANTS,
             "health": Health::VARIANTS,
-            "readProblem": Problem::VARIANTS,
             "rule": RuleId::VARIANTS,
             "tier": Tier::VARIANTS,
             "verdict": DecisionKind::VARIANTS,

@@ -1,11 +1,13 @@
-//! Streaming volume analysis: JavaScript never holds all files or all group reports at once.
+//! Volumes that are read straight into the module, so that JavaScript never holds their files.
 
-use orrery::analysis::redact::Redaction;
-use orrery::volume::report::{Analysis, GroupReport, LazyReport};
-use orrery::volume::{FileKind, FileView, Reader, Volume};
+use std::rc::Rc;
+
+use orrery::base::messages::Locale;
+use orrery::volume::{File, FileKind, FileView, Gap, Reader, Volume};
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_json;
+use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::input::Input;
 use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
 
 /// Accumulates the files of a volume. Paths are relative to `__cluster`.
@@ -13,7 +15,7 @@ use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
 #[derive(Default)]
 pub struct VolumeReader {
     reader: Reader,
-    /// Input buffer, reused because an allocation per file fragments the heap.
+    /// The buffer into which JavaScript writes each file.
     scratch: Vec<u8>,
     files: usize,
 }
@@ -31,27 +33,27 @@ impl VolumeReader {
         buffer_address(&mut self.scratch, bytes)
     }
 
-    /// Adds the first `bytes` of the buffer as a file. Returns false, adding nothing, for invalid
-    /// UTF-8.
-    pub fn file(&mut self, path: &str, bytes: usize) -> bool {
-        if self.files.is_multiple_of(FILES_PER_RESERVATION) {
-            reserve(FILES_PER_RESERVATION * BYTES_PER_FILE);
-        }
-        self.files += 1;
-        if bytes > LARGE_FILE_BYTES {
-            reserve(bytes.saturating_mul(PARSE_EXPANSION));
-        }
-        let text = self.scratch.get(..bytes).unwrap_or_default();
-        let Ok(text) = std::str::from_utf8(text) else {
-            return false;
+    /// Adds the first `bytes` of the buffer as a file.
+    pub fn file(&mut self, path: String, bytes: usize, modified_ms: Option<f64>) {
+        let modified_ms = modified_ms.map(|time| time as i64);
+        let content = if bytes > LARGE_FILE_BYTES {
+            self.scratch.truncate(bytes);
+            std::mem::take(&mut self.scratch)
+        } else {
+            self.scratch.get(..bytes).unwrap_or_default().to_vec()
         };
-        self.reader.take(FileView {
-            path,
-            kind: FileKind::File,
-            text: Some(text),
-            problem: None,
+        self.add(File {
+            modified_ms,
+            ..File::from_bytes(path, content, Locale::English)
         });
-        true
+    }
+
+    /// Adds the files of an archive, or a lone assignment.json.
+    pub fn input(&mut self, input: Input) -> Result<(), JsValue> {
+        for file in input.into_files()? {
+            self.add(file);
+        }
+        Ok(())
     }
 
     /// Adds a directory, or a file whose content was not read.
@@ -62,67 +64,74 @@ impl VolumeReader {
                 true => FileKind::Dir,
                 false => FileKind::File,
             },
-            text: None,
             problem: problem.as_deref(),
+            ..FileView::default()
         });
     }
 
-    /// Analyzes the files added so far.
+    /// Decodes the files added so far.
     #[must_use]
-    pub fn report(self, redact: bool) -> VolumeReport {
+    pub fn finish(self) -> LoadedVolume {
         reserve(self.files * BYTES_PER_FILE / 4);
-        let volume = self.reader.finish();
-        let mut analysis = Analysis::new(&volume);
-        while analysis.step(&volume) {}
-        let mut analyzed = analysis.finish(&volume);
-        let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-        if let Some(redaction) = &mut redaction {
-            redaction.report(&mut analyzed.report);
+        LoadedVolume(Rc::new(self.reader.finish()))
+    }
+
+    fn add(&mut self, file: File) {
+        if self.files.is_multiple_of(FILES_PER_RESERVATION) {
+            reserve(FILES_PER_RESERVATION * BYTES_PER_FILE);
         }
-        VolumeReport {
-            volume,
-            analyzed,
-            redaction,
+        self.files += 1;
+        let bytes = file.text.as_ref().map_or(0, String::len);
+        if bytes > LARGE_FILE_BYTES {
+            reserve(bytes.saturating_mul(PARSE_EXPANSION));
         }
+        self.reader.add(file);
     }
 }
 
-/// A report whose group entries are computed on demand.
+/// A decoded volume.
 #[wasm_bindgen]
-pub struct VolumeReport {
-    volume: Volume,
-    analyzed: LazyReport,
-    redaction: Option<Redaction>,
-}
+pub struct LoadedVolume(Rc<Volume>);
 
 #[wasm_bindgen]
-impl VolumeReport {
-    /// The report without its groups, as JSON.
-    pub fn json(&self) -> Result<String, JsValue> {
-        to_json(&self.analyzed.report)
-    }
-
-    /// Number of groups.
-    #[wasm_bindgen(getter)]
+impl LoadedVolume {
+    /// Decodes a list of files.
+    #[wasm_bindgen(constructor)]
     #[must_use]
-    pub fn length(&self) -> usize {
-        self.analyzed.len()
+    pub fn new(files: Vec<JsFile>) -> Self {
+        Self(Rc::new(read_volume(files)))
     }
 
-    /// Returns groups `start..end` as a JSON array with one group per line.
-    pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let groups = self.analyzed.groups(&self.volume, start..end);
-        let lines: Vec<String> = groups
-            .map(|group| self.line(group))
-            .collect::<Result<_, _>>()?;
-        Ok(format!("[{}]", lines.join(",\n")))
+    /// Says what was repaired in the copy and what it lacks.
+    #[must_use]
+    pub fn notes(&self, language: &str, redact: bool) -> Vec<String> {
+        let repairs = self.0.repairs.iter().map(|repair| repair.message());
+        let gaps = self.0.gaps().into_iter();
+        let gaps = gaps.map(|gap| if redact { gap.redacted() } else { gap }.message());
+        repairs
+            .chain(gaps)
+            .map(|note| note.text_in(Locale::from_tag(language)))
+            .collect()
     }
 
-    fn line(&self, mut group: GroupReport) -> Result<String, JsValue> {
-        if let Some(redaction) = &self.redaction {
-            redaction.group(&mut group);
-        }
-        to_json(&group)
+    /// Whether a part of the copy is cut off or could not be read.
+    #[wasm_bindgen(js_name = isDamaged)]
+    #[must_use]
+    pub fn is_damaged(&self) -> bool {
+        self.0.gaps().iter().any(Gap::is_damage)
+    }
+
+    /// Throws unless brokers would accept the volume's assignment.json.
+    #[wasm_bindgen(js_name = requireAccepted)]
+    pub fn require_accepted(&self) -> Result<(), JsValue> {
+        accepted_assignment(&self.0, "assignment").map(drop)
+    }
+}
+
+impl LoadedVolume {
+    /// The volume, for a result that outlives this handle.
+    pub fn shared(&self) -> Rc<Volume> {
+        self.0.clone()
     }
 }
 

@@ -210,6 +210,30 @@ impl Assignor {
             .find(|assignor| assignor.as_str() == name)
     }
 
+    /// Like [`Self::from_name`], but also accepts any letter case and Kafka's Java class names, as
+    /// in `partition.assignment.strategy`.
+    #[must_use]
+    pub fn from_setting(setting: &str) -> Option<Self> {
+        let plain = |name: &str| name.trim().to_lowercase().replace(['-', '_', ' '], "");
+        let setting = plain(setting);
+        let (package, class) = setting.rsplit_once('.').unwrap_or(("", &setting));
+        let name = class.strip_suffix("assignor").unwrap_or(class);
+        let assignor = Self::ALL
+            .into_iter()
+            .find(|assignor| plain(assignor.as_str()) == name)?;
+        match (package, assignor) {
+            ("org.apache.kafka.coordinator.group.assignor", Self::Range) => Some(Self::ServerRange),
+            (
+                "org.apache.kafka.coordinator.group.assignor"
+                | "org.apache.kafka.clients.consumer"
+                | "",
+                _,
+            ) => Some(assignor),
+            // A class of the same name in another package is a custom assignor.
+            _ => None,
+        }
+    }
+
     /// Assigns every partition of the subscribed topics. The result is sorted by partition.
     ///
     /// # Errors

@@ -5,6 +5,7 @@
 use std::fmt;
 
 use crate::base::messages::{Message, keys};
+use crate::base::names;
 use crate::base::time::Millis;
 
 /// A command that the model cannot carry out. The state is unchanged.
@@ -100,7 +101,11 @@ impl ModelError {
         match self {
             Self::UnknownBroker { broker, known } => Message::new(keys::ERROR_UNKNOWN_BROKER)
                 .with("broker", broker.as_str())
-                .with("known", known.join(", ")),
+                .with("known", known.join(", "))
+                .with(
+                    "hint",
+                    names::hint(broker, known.iter().map(String::as_str)),
+                ),
             Self::BrokerExists { broker } => {
                 Message::new(keys::ERROR_BROKER_EXISTS).with("broker", broker.as_str())
             }

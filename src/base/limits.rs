@@ -13,6 +13,18 @@ pub fn within(what: &'static str, got: u64, limit: u64) -> Result<(), ModelError
     Ok(())
 }
 
+/// Maximum number of group and partition entries in an `assignment.json`.
+pub const ASSIGNMENT_ENTRIES_MAX: u32 = 3_000_000;
+
+/// Maximum number of JSON values in a file of a volume, not counting those entries.
+pub const VOLUME_FILE_VALUES_MAX: u32 = 2_000_000;
+
+/// Maximum number of values in any other JSON text.
+pub const JSON_VALUES_MAX: u32 = 8_000_000;
+
+/// Maximum number of ids, or cells of a table, in a list.
+pub const LIST_IDS_MAX: u64 = 3_000_000;
+
 /// Maximum number of brokers in a cluster.
 pub const BROKERS_MAX: u32 = 64;
 

@@ -10,6 +10,12 @@ use fnv::FnvHashMap;
 #[derive(Clone, Debug)]
 pub struct Lookup<Key, Value>(FnvHashMap<Key, Value>);
 
+impl<Key, Value> Default for Lookup<Key, Value> {
+    fn default() -> Self {
+        Self(FnvHashMap::default())
+    }
+}
+
 impl<Key: Eq + Hash, Value> Lookup<Key, Value> {
     /// Creates an empty map with capacity for `keys` entries.
     #[must_use]

@@ -8,4 +8,5 @@ pub mod json;
 pub mod limits;
 pub(crate) mod lookup;
 pub mod messages;
+pub mod names;
 pub mod time;

@@ -1,9 +1,14 @@
 //! Detects what a file or pasted text contains.
 
-use crate::base::json::{self, Json};
+use std::fmt;
+
+use serde::de::{Deserializer as _, IgnoredAny, MapAccess, Visitor};
+
 use crate::input::policy::{ROOT_DIR, is_at_top};
 use crate::input::volume::File;
+use crate::kaas::assignment::Assignment;
 use crate::kaas::files::ASSIGNMENT;
+use crate::kaas::offsets::parse_key;
 
 /// The format of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +19,8 @@ pub enum Format {
     Assignment,
     /// The offsets file of a group.
     Offsets,
+    /// The log of a broker or client.
+    Log,
     /// None of these.
     Unknown,
 }
@@ -23,19 +30,27 @@ impl Format {
     /// its format can report where it is broken.
     #[must_use]
     pub fn of(text: &str) -> Self {
-        let json = json::parse(text).ok();
-        let has = |name: &str| match &json {
-            Some(json) => json.get(name).is_some(),
-            None => text.contains(&format!("\"{name}\"")),
-        };
-        if has("scenario") {
-            Self::Scenario
-        } else if ["assignmentVersion", "consumerGroups"].into_iter().any(has) {
-            Self::Assignment
-        } else if has("offsets") || json.as_ref().is_some_and(is_legacy_offsets) {
-            Self::Offsets
-        } else {
-            Self::Unknown
+        let mut keys = KeyScan::default();
+        let scanned = serde_json::Deserializer::from_str(text).deserialize_map(&mut keys);
+        if let Some(format) = keys.format {
+            return format;
+        }
+        if is_log(text) {
+            return Self::Log;
+        }
+        let mentioned = || MARKS.into_iter().find(|(key, _)| text.contains(key));
+        match (
+            scanned,
+            text.trim_start_matches('\u{feff}')
+                .trim_start()
+                .bytes()
+                .next(),
+        ) {
+            // `{"topic/0":5}`, as old kaas releases wrote offsets.
+            (Ok(()), _) if keys.count > 0 && keys.count == keys.partitions => Self::Offsets,
+            (Err(_), Some(b'{')) => mentioned().map_or(Self::Unknown, |(_, format)| format),
+            (_, Some(b'[')) if Assignment::parse(text).is_ok() => Self::Assignment,
+            _ => Self::Unknown,
         }
     }
 
@@ -45,20 +60,24 @@ impl Format {
         match self {
             Self::Assignment => Some(ASSIGNMENT.to_owned()),
             Self::Offsets => Some(format!("__consumer_offsets/{file_name}")),
-            Self::Scenario | Self::Unknown => None,
+            Self::Scenario | Self::Log | Self::Unknown => None,
         }
     }
 }
 
-/// Whether the text is well-formed JSON with a `scenario` field. Unlike [`Format::of`], this never
-/// matches an archive that contains a scenario.
+/// Whether a file name without its extension is `name`, or that of a copy such as `name (1)` or
+/// `Copy of Name`.
 #[must_use]
-pub fn is_scenario(text: &str) -> bool {
-    json::parse_skipping(text).is_ok_and(|json| json.get("scenario").is_some())
+pub fn is_file_name_of(stem: &str, name: &str) -> bool {
+    let stem = stem.to_lowercase();
+    stem.split_once(&name.to_lowercase())
+        .is_some_and(|(before, after)| {
+            let is_letter = |ch: char| ch.is_ascii_alphabetic();
+            !before.ends_with(is_letter) && !after.starts_with(is_letter)
+        })
 }
 
-/// Whether the name is that of an archive. Unsupported formats match too, so that the archive reader
-/// reports them.
+/// Whether the name is that of an archive. It only selects the error for other content.
 #[must_use]
 pub fn is_archive_name(name: &str) -> bool {
     let name = name.to_lowercase();
@@ -86,17 +105,59 @@ pub fn may_belong_to_volume(file: &File) -> bool {
         || parts.any(|(from_end, part)| part == ROOT_DIR || is_at_top(part, from_end == 0))
 }
 
-/// `{"topic/0":5}`, as old kaas releases wrote offsets.
-fn is_legacy_offsets(json: &Json) -> bool {
-    let members = json.as_object().unwrap_or_default();
-    let is_offset = |member: &json::Member| {
-        member.key.contains('/') && member.value.as_integer::<i64>().is_some()
-    };
-    !members.is_empty() && members.iter().all(is_offset)
+/// Whether one of the first lines has a log level and a time.
+fn is_log(text: &str) -> bool {
+    text.lines().take(LOG_LINES_CHECKED).any(|line| {
+        let mut words = line.split(|ch: char| !ch.is_ascii_uppercase());
+        line.contains(':')
+            && words.any(|word| ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"].contains(&word))
+    })
 }
 
+/// Reads the top-level keys of an object until one decides its format.
+#[derive(Default)]
+struct KeyScan {
+    format: Option<Format>,
+    count: usize,
+    /// Keys of the form `topic/partition`.
+    partitions: usize,
+}
+
+impl<'de> Visitor<'de> for &mut KeyScan {
+    type Value = ();
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
+        while let Some(key) = map.next_key::<String>()? {
+            self.format = MARKS
+                .into_iter()
+                .find_map(|(mark, format)| (mark == key).then_some(format));
+            if self.format.is_some() {
+                break;
+            }
+            self.count += 1;
+            self.partitions += usize::from(parse_key(&key).is_some());
+            map.next_value::<IgnoredAny>()?;
+        }
+        Ok(())
+    }
+}
+
+/// Top-level keys that only one format has.
+const MARKS: [(&str, Format); 5] = [
+    ("scenario", Format::Scenario),
+    ("controllerEpoch", Format::Assignment),
+    ("assignmentVersion", Format::Assignment),
+    ("consumerGroups", Format::Assignment),
+    ("offsets", Format::Offsets),
+];
+const LOG_LINES_CHECKED: usize = 20;
 const ARCHIVE_SUFFIXES: &[&str] = &[
-    ".tar", ".tar.gz", ".tgz", ".zip", ".tar.zst", ".tar.xz", ".tar.bz2", ".7z", ".rar",
+    ".tar", ".tar.gz", ".tgz", ".tzst", ".txz", ".tbz2", ".zip", ".tar.zst", ".tar.xz", ".tar.bz2",
+    ".7z", ".rar",
 ];
 
 #[cfg(test)]
@@ -110,19 +171,7 @@ mod tests {
             kind: FileKind::File,
             text: content.clone().ok(),
             problem: content.err(),
-        }
-    }
-
-    #[test]
-    fn is_scenario_requires_complete_json_with_a_top_level_field() {
-        assert!(is_scenario(r#"{"scenario":2}"#));
-        for text in [
-            r#"{"scenario":1,"#,
-            r#"{"a":{"scenario":1}}"#,
-            r#"["scenario"]"#,
-            "null",
-        ] {
-            assert!(!is_scenario(text), "{text}");
+            ..File::default()
         }
     }
 

@@ -1,6 +1,17 @@
-//! Reads user input: archives and volume snapshots, under one read policy.
+//! Reads user input: archives, text files, lists and volume snapshots, under one read policy.
+//!
+//! [`open()`] is the entry for bytes of any kind.
 
 pub mod archive;
+mod compression;
 pub mod detect;
+mod error;
+pub mod list;
+mod open;
 pub mod policy;
+pub mod text;
 pub mod volume;
+
+pub use self::error::InputError;
+pub use self::open::{Opened, open, open_file, open_stream};
+pub use self::text::{Repair, Text};

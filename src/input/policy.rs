@@ -5,7 +5,7 @@
 //! credentials. Depth needs no limit of its own: readers never follow links, and path length is
 //! bounded by the file system or, in archives, by [`PATH_BYTES_MAX`].
 
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
 /// The directory in which kaas stores its coordination state.
 pub const ROOT_DIR: &str = "__cluster";
@@ -13,8 +13,8 @@ pub const ROOT_DIR: &str = "__cluster";
 /// Maximum length of a path in an archive: Linux's `PATH_MAX`.
 pub const PATH_BYTES_MAX: usize = 4096;
 
-/// Maximum size of piped input, which must be buffered because zip needs random access.
-pub const STREAM_BYTES_MAX: u64 = 1 << 30;
+/// Maximum size of a piped zip archive, which must be buffered because its index comes last.
+pub const STREAM_BYTES_MAX: u64 = 256 << 20;
 
 /// The names that kaas uses in [`ROOT_DIR`].
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -27,6 +27,8 @@ pub struct Layout {
     pub endings: &'static [&'static str],
     /// Files with credentials or access rules, which are never opened.
     pub secrets: &'static [&'static str],
+    /// Where a pod has this directory: on the data volume, or on a control plane volume.
+    pub mounts: &'static [&'static str],
 }
 
 /// The layout of kaas-rs/kaas 44f5471.
@@ -41,6 +43,7 @@ pub const LAYOUT: Layout = Layout {
     ],
     endings: &[".json", ".json.tmp"],
     secrets: &["credentials.json", "acls.json"],
+    mounts: &["data/__cluster", "cluster"],
 };
 
 /// Whether a file found in a directory or archive may be opened. `path` is `/`-separated.
@@ -87,7 +90,7 @@ pub struct Limits {
     pub total_bytes: u64,
     /// Number of files and directories.
     pub files: u64,
-    /// Decompressed bytes of a `.tar.gz`, including entries outside the volume.
+    /// Decompressed bytes of a compressed tar archive, including entries outside the volume.
     pub unpacked_bytes: u64,
 }
 
@@ -194,10 +197,8 @@ impl Budget {
     }
 }
 
-/// Why a file or part of a volume was not read. Front ends supply the message.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, strum::VariantNames)]
-#[serde(tag = "key", rename_all = "kebab-case")]
-#[strum(serialize_all = "kebab-case")]
+/// Why a file or part of a volume was not read.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
     /// A symbolic or hard link.
     Link,
@@ -221,7 +222,6 @@ pub enum Problem {
     /// The name is too long.
     LongName {
         /// The limit in bytes.
-        #[serde(serialize_with = "as_decimal")]
         limit: u64,
     },
     /// Several archive entries have this name.
@@ -229,45 +229,47 @@ pub enum Problem {
     /// The file exceeds [`Limits::file_bytes`].
     Size {
         /// The size of the file.
-        #[serde(serialize_with = "as_decimal")]
         bytes: u64,
         /// The limit in bytes.
-        #[serde(serialize_with = "as_decimal")]
         limit: u64,
     },
     /// The volume exceeds [`Limits::total_bytes`].
     Total {
         /// The limit in bytes.
-        #[serde(serialize_with = "as_decimal")]
         limit: u64,
     },
     /// The content is not UTF-8.
     Utf8,
+    /// The content is UTF-16. That comes from copying, so the file on the volume is unknown.
+    Utf16,
     /// The entry is corrupt or truncated.
     Damaged,
     /// The volume exceeds [`Limits::files`].
     Count {
         /// The limit.
-        #[serde(serialize_with = "as_decimal")]
         limit: u64,
     },
     /// The archive exceeds [`Limits::unpacked_bytes`].
     Unpacked {
         /// The limit in bytes.
-        #[serde(serialize_with = "as_decimal")]
         limit: u64,
     },
     /// The archive is corrupt or truncated, and later entries are lost.
     Broken {
         /// Byte offset of the damage; for a `.tar.gz`, in the decompressed data.
-        #[serde(serialize_with = "as_decimal")]
         at: u64,
     },
 }
 
-/// An archive may declare any size, and JavaScript numbers are inexact beyond 2^53.
-fn as_decimal<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_str(number)
+impl Problem {
+    /// The problem of a file in a volume whose bytes are not UTF-8.
+    #[must_use]
+    pub const fn of_encoding(bytes: &[u8]) -> Self {
+        match bytes {
+            [0xff, 0xfe, _, 0, ..] | [0xfe, 0xff, 0, ..] => Self::Utf16,
+            _ => Self::Utf8,
+        }
+    }
 }
 
 #[cfg(test)]

@@ -3,10 +3,14 @@
 //! Source: kaas-rs/kaas 44f5471, assignment.rs (field names are camelCase, every field is
 //! required except `consumerGroups`, unknown fields are ignored by kaas and kept here).
 
+mod decoder;
+
 use std::sync::Arc;
 
 use serde::Serialize;
 
+pub(crate) use self::decoder::Decoder;
+pub use self::decoder::JsonIndex;
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
 use crate::base::messages::{Message, keys};
 
@@ -115,7 +119,7 @@ impl Assignment {
     /// # Errors
     /// The first violation, with JSON path, line and column.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
-        Self::of(&json::parse_skipping(text)?)
+        Ok(Decoder::default().finish(text)?.0)
     }
 
     /// Like [`Self::parse`], from parsed JSON. Use [`json::parse_skipping`] to match kaas exactly;
@@ -236,8 +240,7 @@ impl PartitionEntry {
 }
 
 impl GroupEntry {
-    /// Decodes one entry; see [`Assignment::of`].
-    pub(crate) fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
+    fn of(json: &Json, path: Path) -> Result<Self, JsonError> {
         let mut fields = Fields::of(json, path, &GROUP_FIELDS)?;
         Ok(Self {
             group_id: Arc::from(fields.string("groupId")?),

@@ -13,7 +13,7 @@ use crate::kaas::command::Setup;
 /// Options of [`parse_with`].
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ParseOptions<'o> {
-    /// The file name without `.json`, which `name` must equal.
+    /// The file name without `.json`, which must contain `name`.
     pub file_stem: Option<&'o str>,
     /// Path below `__cluster` and content of each file of the head's `snapshot`. See [`snapshot_of`].
     pub snapshot: &'o [(String, String)],

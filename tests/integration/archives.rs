@@ -3,7 +3,8 @@
 use std::io::Write as _;
 
 use flate2::{Compression, write::GzEncoder};
-use orrery::input::archive::{ArchiveError, Entry, Limits, Problem, read};
+use orrery::input::archive::{Entry, Limits, Problem};
+use orrery::input::{InputError, Opened, open_file, open_stream};
 use orrery::volume::FileKind;
 use proptest::{prelude::*, test_runner::RngSeed};
 use rawzip::{CompressionMethod, ZipArchiveWriter};
@@ -29,6 +30,11 @@ fn all_formats_yield_the_same_volume() {
             })
             .collect();
         assert!(read_all(&gzip(&tar)).unwrap() == entries, "{name}.tar.gz");
+        let without_time = |entry: &Entry| Entry {
+            modified_ms: None,
+            ..entry.clone()
+        };
+        let entries: Vec<_> = entries.iter().map(without_time).collect();
         assert!(read_all(&zip(&files)).unwrap() == entries, "{name}.zip");
         // No directory entries, and extra data before and after the archive.
         let alone: Vec<_> = files
@@ -180,8 +186,7 @@ fn limits_are_enforced_and_reported() {
     tar.file("__cluster/__consumer_offsets/a.json", &" ".repeat(600))
         .file("__cluster/__consumer_offsets/b.json", "{}")
         .file("__cluster/txn_state/slot-0.json", "{}");
-    let limited = |bytes: &[u8], limits: Limits| match read(&bytes.to_vec(), length(bytes), &limits)
-    {
+    let limited = |bytes: &[u8], limits: Limits| match read(bytes, &limits) {
         Ok(entries) => entries.iter().map(line).collect(),
         Err(refusal) => vec![format!("{refusal:?}")],
     };
@@ -272,8 +277,11 @@ fn truncated_archive_is_read_up_to_the_cut() {
         .file("__cluster/txn_state/slot-0.json", "{\"a\":{}}");
     let [first, second] = ["assignment.json = {}", "txn_state/slot-0.json = {\"a\":{}}"];
     assert_eq!(listing(&tar.0), [first, "txn_state/", second]);
-    // The end-of-archive marker is optional.
-    assert_eq!(listing(&tar.0[..2048]), [first, "txn_state/", second]);
+    // The end-of-archive marker is missing.
+    assert_eq!(
+        listing(&tar.0[..2048]),
+        ["./: Broken { at: 2048 }", first, "txn_state/", second]
+    );
     let cut = [
         "./: Broken { at: 1024 }",
         first,
@@ -282,7 +290,7 @@ fn truncated_archive_is_read_up_to_the_cut() {
     ];
     assert_eq!(listing(&tar.0[..1540]), cut);
     assert_eq!(listing(&tar.0[..1100]), ["./: Broken { at: 1024 }", first]);
-    assert_eq!(listing(&tar.0[..1024]), [first]);
+    assert_eq!(listing(&tar.0[..1024]), ["./: Broken { at: 1024 }", first]);
     // An impossible declared size is treated as truncation.
     let endless = [("size", "18446744073709551104")];
     tar.pax(&endless, "__cluster/txn_state/slot-1.json", "");
@@ -318,7 +326,8 @@ fn reads_concatenated_gzip_members() {
     let (first, second) = tar.0.split_at(513);
     let members = [gzip(first), gzip(second)].concat();
     assert_eq!(listing(&members), ["assignment.json = {}"]);
-    assert_eq!(read_all(&members[..5]), Err(ArchiveError::NoArchive));
+    let problem = Problem::Broken { at: 0 };
+    assert_eq!(read_all(&members[..5]), Err(InputError::Unread { problem }));
 }
 
 #[test]
@@ -333,12 +342,12 @@ fn requires_exactly_one_volume() {
     let folders = ["a/__cluster", "b/__cluster"].map(str::to_owned).to_vec();
     assert_eq!(
         tar(&["a/__cluster/assignment.json", "b/__cluster/assignment.json"]),
-        Err(ArchiveError::Several { folders })
+        Err(InputError::Several { folders })
     );
     let folders = ["", "old"].map(str::to_owned).to_vec();
     assert_eq!(
         tar(&["assignment.json", "old/assignment.json"]),
-        Err(ArchiveError::Several { folders })
+        Err(InputError::Several { folders })
     );
     // A directory named __cluster wins over other candidates, in any order.
     assert_eq!(
@@ -349,16 +358,16 @@ fn requires_exactly_one_volume() {
         ]),
         Ok(1)
     );
-    assert_eq!(tar(&["read.me"]), Err(ArchiveError::NoVolume));
-    assert_eq!(tar(&[]), Err(ArchiveError::NoVolume));
+    assert_eq!(tar(&["read.me"]), Err(InputError::NoVolume));
+    assert_eq!(tar(&[]), Err(InputError::NoVolume));
     for other in [b"".as_slice(), b"{}", &gzip(b"{}"), &[7; 2000]] {
-        assert_eq!(read_all(other), Err(ArchiveError::NoArchive));
+        assert_eq!(read_all(other), Err(InputError::NoArchive));
     }
     // Truncated in the first entry, or before the central directory.
     let mut long = Tar::new();
     long.file("log", &"x".repeat(9000));
     let cut = |at| {
-        Err(ArchiveError::Unread {
+        Err(InputError::Unread {
             problem: Problem::Broken { at },
         })
     };
@@ -535,8 +544,20 @@ fn line(entry: &Entry) -> String {
     }
 }
 
-fn read_all(bytes: &[u8]) -> Result<Vec<Entry>, ArchiveError> {
-    read(&bytes.to_vec(), length(bytes), &LIMITS)
+fn read_all(bytes: &[u8]) -> Result<Vec<Entry>, InputError> {
+    read(bytes, &LIMITS)
+}
+
+/// Reads the bytes as a file and, unless they hold a zip archive, checks that a pipe gives the same.
+fn read(bytes: &[u8], limits: &Limits) -> Result<Vec<Entry>, InputError> {
+    let opened = open_file(&bytes, length(bytes), "", limits);
+    if !bytes.is_empty() && !bytes.windows(4).any(|magic| magic == b"PK\x05\x06") {
+        assert_eq!(open_stream(&mut &*bytes, "", limits), opened);
+    }
+    match opened? {
+        Opened::Volume(entries) => Ok(entries),
+        _ => Err(InputError::NoArchive),
+    }
 }
 
 fn length(bytes: &[u8]) -> u64 {

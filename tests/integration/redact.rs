@@ -137,6 +137,7 @@ fn file(path: &str, text: &str) -> File {
         kind: FileKind::File,
         text: Some(text.to_owned()),
         problem: None,
+        ..File::default()
     }
 }
 
@@ -222,6 +223,7 @@ fn volume(name: &str) -> Volume {
             },
             text: (!is_dir).then(|| std::io::read_to_string(&mut entry).unwrap()),
             problem: None,
+            ..File::default()
         }
     });
     Volume::read(files.collect())

@@ -237,6 +237,7 @@ fn credentials_and_acls_are_dropped_unread() {
             kind: FileKind::File,
             text,
             problem: None,
+            ..File::default()
         });
     }
     let volume = Volume::read(files);
@@ -317,6 +318,7 @@ fn unreadable_assignment_is_an_error() {
         kind,
         text: None,
         problem: Some("cut off".to_owned()),
+        ..File::default()
     };
     for unread in [
         unread("assignment.json", FileKind::File),
@@ -345,6 +347,7 @@ fn unreadable_directory_is_an_error() {
         kind: FileKind::File,
         text: text.map(str::to_owned),
         problem: problem.map(str::to_owned),
+        ..File::default()
     };
     let volume = Volume::read(vec![
         assignment_file("main dead, main alive | a=main"),
@@ -493,6 +496,7 @@ fn diff_reports_moves_with_reasons() {
                 kind: FileKind::File,
                 text: Some("{}".to_owned()),
                 problem: None,
+                ..File::default()
             };
             Volume::read(vec![assignment_file(text), file])
         };
@@ -580,6 +584,7 @@ fn analyzes_a_large_malformed_volume() {
         kind: FileKind::File,
         text: Some(text.to_owned()),
         problem: None,
+        ..File::default()
     };
     let mut files = vec![file("assignment.json".to_owned(), &assignment.to_string())];
     let entry = r#"{"pid":1099511627787,"epoch":0,"state":"Ongoing","groups":["d0/g-0","x"]}"#;
@@ -820,6 +825,7 @@ fn any_file() -> impl Strategy<Value = File> {
         kind,
         text,
         problem: None,
+        ..File::default()
     })
 }
 
@@ -851,6 +857,7 @@ fn assignment_file(text: &str) -> File {
         kind: FileKind::File,
         text: Some(text),
         problem: None,
+        ..File::default()
     }
 }
 
@@ -903,6 +910,7 @@ fn files_of(name: &str) -> Vec<File> {
             },
             text: (!is_dir).then_some(text),
             problem: None,
+            ..File::default()
         });
     }
     files

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import * as orrery from "kaas-orrery";
 import * as inline from "kaas-orrery/inline";
 import { tests } from "./support/project.mjs";
-import { kebab, vocabulary } from "./types/vocabulary.mjs";
+import { vocabulary } from "./types/vocabulary.mjs";
 
 const read = (path) => readFileSync(join(tests, "..", path), "utf8");
 
@@ -28,9 +28,8 @@ test("package.ftl has exactly the messages that the package uses", () => {
   for (const name of readdirSync(join(tests, "../npm/cli"), { recursive: true })) if (/\.[jt]s$/.test(name)) files.push(`npm/cli/${name}`);
   const used = new Set([
     ...files.map(read).join("\n").match(/(?<=")((argument|place|problem|snapshot|volume)-[a-z0-9-]+|usage-file)(?=")/g),
-    ...vocabulary.variants.readProblem.map((name) => `problem-${kebab(name)}`),
-    ...vocabulary.variants.archiveError.map((name) => `volume-${kebab(name)}`),
   ]);
+  for (const key of read("src/base/messages/en/core.ftl").match(/^[a-z0-9-]+(?= =)/gm)) used.delete(key);
   assert.deepEqual([...used].sort(), defined.sort());
 });
 

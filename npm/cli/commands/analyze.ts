@@ -2,9 +2,8 @@ import { Command, Option } from "commander";
 
 import { sentence } from "../../lib/messages.js";
 import { sections } from "../findings.js";
-import { warnIncomplete } from "../input.ts";
 import { volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH } from "../output.ts";
+import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
 import { reportDocument, SEVERITIES } from "../render.js";
 import { allOption, formatOption, oneOf, parseLanguage, redactOption, suggestion, UsageError } from "../usage.ts";
 import { safe } from "../words.js";
@@ -41,12 +40,13 @@ async function analyze(path: string | undefined, options: Options): Promise<void
   const threshold = oneOf(options.failOn ?? "error", "--fail-on", [...SEVERITIES, "none"]);
   const { redact } = options;
 
-  const { root, directories, report } = await volumes.analyzeTree(path, { redact });
-  warnIncomplete(root, directories);
+  const { volume, report } = await volumes.analyzeTree(path, { redact });
+  for (const note of volume.notes("en", redact ?? false)) warn(note);
   printResult(options, report, (all) => reportDocument(report, redact ? REDACTED_PATH : path, all));
 
   const failing = SEVERITIES.slice(0, SEVERITIES.indexOf(threshold) + 1);
   if (report.findings.some(({ severity }) => failing.includes(severity))) process.exitCode = ExitCode.checkFailed;
+  if (volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 
 function explainFinding(code: string, lang?: string): void {

@@ -1,10 +1,10 @@
 import { Command } from "commander";
-import { assignRounds } from "../../lib/internal.js";
+import { assignRounds, groupWarnings } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
 import type { Assignor } from "../../types.d.ts";
 import { readText } from "../input.ts";
 import { orrery } from "../library.ts";
-import { type OutputOptions, printResult } from "../output.ts";
+import { type OutputOptions, printResult, warn } from "../output.ts";
 import { assignmentDocument, comparisonDocument } from "../render.js";
 import { allOption, collect, formatOption, parseNames, UsageError } from "../usage.ts";
 
@@ -35,6 +35,7 @@ async function assign(file: string, options: Options): Promise<void> {
   if (excess.length > 0) throw new UsageError("usage-assignors");
   const group = await readText(file);
   try {
+    for (const warning of groupWarnings(group)) warn(`${file}: ${warning}`);
     if (second === undefined) {
       const result = assignRounds(first, group);
       printResult(options, result, (all) => assignmentDocument(result, file, all));

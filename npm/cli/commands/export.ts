@@ -1,11 +1,8 @@
 import { readFile } from "node:fs/promises";
-import { basename } from "node:path";
 import { Command } from "commander";
 
-import { isScenario, isSecret } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import { isRereadable, loadPageFiles } from "../input.ts";
-import { scenarios } from "../library.ts";
+import { loadPageDocument } from "../input.ts";
 import { print } from "../output.ts";
 
 export function exportCommand(): Command {
@@ -20,21 +17,7 @@ export function exportCommand(): Command {
 async function exportPage(path: string | undefined): Promise<void> {
   // Relative to the bundle, dist/cli.js.
   const page = await readFile(new URL("./orrery.html", import.meta.url), "utf8");
-  if (path === undefined) return print(page);
-  const scenario = await readIfScenario(path);
-  if (scenario !== undefined) scenarios.refuseWrong(scenario);
-  print(embed(page, scenario ?? JSON.stringify(await loadPageFiles(path))));
-}
-
-async function readIfScenario(path: string): Promise<string | undefined> {
-  try {
-    if (isSecret(basename(path)) || !(await isRereadable(path))) return undefined;
-    const text = await readFile(path, "utf8");
-    return isScenario(text) ? text : undefined;
-  } catch {
-    // The path is read as a volume next, which reports any error.
-    return undefined;
-  }
+  print(path === undefined ? page : embed(page, await loadPageDocument(path)));
 }
 
 function embed(page: string, json: string): string {

@@ -1,18 +1,20 @@
-import { readdir, realpath, rename, stat, writeFile } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { Command, Option } from "commander";
+import { STDIN } from "../../lib/input.js";
 import { isSecret } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import { loadScenario, unreadable } from "../input.ts";
+import { isRereadable, loadScenario, unreadable } from "../input.ts";
 import { orrery, scenarios } from "../library.ts";
 import { ExitCode, escapeLines, print, printProblems, warn } from "../output.ts";
-import { oneOf, parseInteger, reasonOf, UsageError } from "../usage.ts";
+import { replaceFile } from "../replace-file.ts";
+import { parseInteger, reasonOf, UsageError } from "../usage.ts";
 import { safe } from "../words.js";
 
 interface Options {
   trace?: boolean;
   seed?: string;
-  format?: string;
+  format?: RunSettings["format"];
   record?: boolean;
   all?: boolean;
 }
@@ -41,8 +43,7 @@ export function runCommand(): Command {
 }
 
 async function run(paths: string[], options: Options): Promise<void> {
-  const { trace, record, all = false } = options;
-  const format = oneOf(options.format ?? "text", "--format", ["text", "json"]);
+  const { trace, record, all = false, format = "text" } = options;
   const seed =
     options.seed === undefined ? undefined : parseInteger(options.seed, "--seed", 0, Number.MAX_SAFE_INTEGER);
   if (all && !record) throw new UsageError("usage-requires", { name: "--all", other: "--record" });
@@ -69,6 +70,7 @@ async function run(paths: string[], options: Options): Promise<void> {
 }
 
 async function scenarioFiles(path: string): Promise<string[]> {
+  if (path === STDIN) return [path];
   const status = await stat(path).catch(unreadable(path));
   const files = status.isDirectory() ? await jsonFilesBelow(path) : [path];
   if (files.length === 0) throw new UsageError("usage-no-scenarios", { path: safe(path) });
@@ -80,9 +82,14 @@ async function jsonFilesBelow(directory: string): Promise<string[]> {
   for (const entry of await readdir(directory, { withFileTypes: true }).catch(unreadable(directory))) {
     const path = join(directory, entry.name);
     if (entry.isDirectory() && entry.name !== "__cluster") files.push(...(await jsonFilesBelow(path)));
-    else if (entry.isFile() && entry.name.endsWith(".json") && !isSecret(entry.name)) files.push(path);
+    else if (entry.isFile() && isScenarioName(entry.name)) files.push(path);
   }
   return files;
+}
+
+/** macOS stores a file's extended attributes beside it, as `._NAME`. */
+function isScenarioName(name: string): boolean {
+  return /\.json$/i.test(name) && !name.startsWith("._") && !isSecret(name);
 }
 
 async function runFile(file: string, { format, seed, trace, headings }: RunSettings): Promise<Outcome> {
@@ -100,15 +107,15 @@ async function runFile(file: string, { format, seed, trace, headings }: RunSetti
   return "passed";
 }
 
-/** Replaces the file atomically. A symbolic link stays a link. */
 async function recordFile(file: string, all: boolean): Promise<Outcome> {
   const { text, ...context } = await loadScenario(file);
   const recorded = scenarios.record(text, all, context);
+  if (!(await isRereadable(file))) {
+    print(recorded);
+    return "recorded";
+  }
   try {
-    const target = await realpath(file);
-    const temporary = `${target}.${process.pid}.tmp`;
-    await writeFile(temporary, recorded, { flag: "wx" });
-    await rename(temporary, target);
+    await replaceFile(file, recorded);
   } catch (error) {
     throw new UsageError("usage-write", { path: safe(file), reason: reasonOf(error) });
   }

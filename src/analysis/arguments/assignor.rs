@@ -12,8 +12,8 @@ use super::syntax::{TopicId, read};
 use crate::assignor::{Assignor, Group, Member, Partition, Topic};
 use crate::base::json::de::Entries;
 use crate::base::json::{self, Json, Path};
-use crate::base::limits;
 use crate::base::messages::{Message, keys};
+use crate::base::{limits, names};
 
 /// Parses a group: `{topics: {name: partitions}, members: [{memberId, topics, groupInstanceId?, rackId?,
 /// ownedPartitions?, generation?, subscriptionGeneration?}], partitionRacks?, topicIds?}`.
@@ -43,12 +43,43 @@ pub fn parse_group(text: &str) -> Result<Group, ArgumentError> {
     Ok(group)
 }
 
-/// Parses the name of an assignor.
+/// Warns of the first subscribed topics that the group's `topics` lacks. Assignors skip them.
+#[must_use]
+pub fn unknown_topics(group: &Group) -> Vec<Message> {
+    let mut subscribers = BTreeMap::new();
+    for member in &group.members {
+        for topic in member
+            .topics
+            .iter()
+            .filter(|topic| !group.topics.contains_key(*topic))
+        {
+            subscribers.entry(&**topic).or_insert(&*member.id);
+        }
+    }
+    let warning = |(topic, member)| {
+        Message::new(keys::ASSIGN_UNKNOWN_TOPIC)
+            .with("member", member)
+            .with("topic", topic)
+            .with(
+                "hint",
+                names::hint(topic, group.topics.keys().map(|name| &**name)),
+            )
+    };
+    subscribers
+        .into_iter()
+        .take(UNKNOWN_TOPICS_SHOWN)
+        .map(warning)
+        .collect()
+}
+
+const UNKNOWN_TOPICS_SHOWN: usize = 20;
+
+/// Parses the name of an assignor; see [`Assignor::from_setting`].
 ///
 /// # Errors
 /// The name is unknown; the message lists the known ones.
 pub fn parse_assignor(name: &str) -> Result<Assignor, ArgumentError> {
-    Assignor::from_name(name).ok_or_else(|| {
+    Assignor::from_setting(name).ok_or_else(|| {
         Message::new(keys::REQUEST_NOT_ONE_OF)
             .with("found", json::quoted(name))
             .with("known", Assignor::ALL.map(Assignor::as_str).join(", "))

@@ -2,12 +2,14 @@
 //! changes and assignor groups. Unknown fields are errors.
 
 mod assignor;
+mod brokers;
 mod error;
 mod plan;
 mod recompute;
 mod syntax;
 
-pub use assignor::{parse_assignor, parse_group};
+pub use assignor::{parse_assignor, parse_group, unknown_topics};
+pub use brokers::{new_broker, parse_brokers, resolve_broker};
 pub use error::{ArgumentError, Problem};
 pub use plan::{
     StepError, assignment_of, changes_from_json, check_steps, parse_active_groups, parse_changes,

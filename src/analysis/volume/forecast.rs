@@ -100,6 +100,7 @@ mod tests {
             kind: FileKind::File,
             text: Some(text.to_owned()),
             problem: None,
+            ..File::default()
         };
         let volume = Volume::read(vec![
             file("assignment.json", text),

@@ -14,8 +14,9 @@ pub mod report;
 pub use findings::{Finding, Kind as FindingKind, Severity, kinds as finding_kinds, lint};
 pub use forecast::next_recompute;
 
+pub use crate::input::Repair;
 pub use crate::input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
 pub use crate::input::volume::{
-    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, Reader,
-    SlotFile, Stray, StrayKind, Volume,
+    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, Gap, GroupFile, NOT_UTF8,
+    Reader, SlotFile, Stray, StrayKind, Volume,
 };

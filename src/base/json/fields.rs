@@ -84,12 +84,18 @@ impl<'a> Fields<'a> {
 
     /// A required string.
     pub fn string(&self, name: &str) -> Result<String, JsonError> {
-        string(self.required(name)?, &self.path_of(name))
+        let value = self.required(name)?;
+        // Only an error needs the path, which is costly to build.
+        let text = value.as_str().map(str::to_owned);
+        text.map_or_else(|| string(value, &self.path_of(name)), Ok)
     }
 
     /// A required integer.
     pub fn integer<T: Integer>(&self, name: &str) -> Result<T, JsonError> {
-        integer(self.required(name)?, &self.path_of(name))
+        let value = self.required(name)?;
+        value
+            .as_integer()
+            .map_or_else(|| integer(value, &self.path_of(name)), Ok)
     }
 
     /// A required array whose elements `read` parses.

@@ -13,6 +13,8 @@
 //! any `\u` escape and any depth. Such values become [`Kind::Raw`], which readers of known fields
 //! reject.
 //!
+//! Both stop at a [limit](super::limits) on the number of values, which bounds memory.
+//!
 //! Lines and columns count from 1, and lines end at LF. A column counts characters and points at the
 //! start of the value or at the first invalid character. serde_json's columns differ: it counts bytes
 //! and reports the last one read.
@@ -25,7 +27,7 @@ mod value;
 mod writer;
 
 pub(crate) use fields::{Fields, integer, list, not_an_object, string, variant};
-pub(crate) use parser::Members;
+pub(crate) use parser::rows::{RowReader, RowSink, Scalar};
 pub use parser::{parse, parse_skipping};
 pub use path::{Path, Step};
 pub use value::{Json, JsonError, Kind, Member, Pos};

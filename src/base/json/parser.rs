@@ -1,7 +1,10 @@
 //! A parser with serde_json's grammar and limits that tracks positions.
 
+pub(super) mod rows;
+
 use super::{Json, JsonError, Kind, Member, Path, Pos, Step, shortened};
 use crate::base::cast::u32_of;
+use crate::base::limits::{JSON_VALUES_MAX, VOLUME_FILE_VALUES_MAX};
 use crate::base::messages::{Key, Message, keys};
 
 /// Parses text like `serde_json::from_str::<Value>`, but keeps positions, duplicate keys and the text
@@ -25,90 +28,8 @@ pub fn parse_skipping(text: &str) -> Result<Json, JsonError> {
         .map_err(|failure| failure.into_error())
 }
 
-/// Parses a large object incrementally, so that the caller can yield between batches of array
-/// elements.
-#[derive(Default)]
-pub(crate) struct Members {
-    /// The byte offset at which to resume.
-    next: usize,
-    position: Pos,
-    at: Pos,
-    members: Vec<Member>,
-    /// Whether the value of the last member is a list with more to come.
-    in_list: bool,
-}
-
-impl Members {
-    /// Parses the next batch; every call must pass the same text. Returns whether more remains, or
-    /// `None` if the text is not a valid object, for which [`parse_skipping`] gives the error.
-    pub(crate) fn step(&mut self, text: &str) -> Option<bool> {
-        let mut parser = Parser::new(text, true);
-        if self.next == 0 {
-            parser.white_space();
-            self.at = parser.position;
-            (parser.peek() == Some(b'{')).then(|| parser.bump())?;
-        } else {
-            (parser.next, parser.position) = (self.next, self.position);
-        }
-        for _ in 0..ELEMENTS {
-            parser.depth = 1 + u32::from(self.in_list);
-            if self.one(&mut parser).ok()?? {
-                parser.white_space();
-                return parser.peek().is_none().then_some(false);
-            }
-        }
-        (self.next, self.position) = (parser.next, parser.position);
-        Some(true)
-    }
-
-    /// The object, after the last step.
-    pub(crate) fn finish(self) -> Json {
-        Json {
-            kind: Kind::Object(self.members),
-            at: self.at,
-        }
-    }
-
-    /// One element or member; true if the object ends behind it.
-    fn one(&mut self, parser: &mut Parser<'_>) -> Result<Option<bool>, SyntaxError> {
-        parser.white_space();
-        if self.in_list {
-            let element = parser.value()?;
-            if let Some(Kind::Array(list)) =
-                self.members.last_mut().map(|last| &mut last.value.kind)
-            {
-                list.push(element);
-            }
-            self.in_list = !parser.comma_or(b']', keys::JSON_EXPECTED_COMMA_OR_BRACKET)?;
-        } else {
-            let at = parser.position;
-            let Some(key) = parser.name()? else {
-                return Ok(None);
-            };
-            parser.white_space();
-            let start = parser.position;
-            self.in_list = parser.list_ahead();
-            let value = if self.in_list {
-                parser.bump();
-                Json {
-                    kind: Kind::Array(Vec::new()),
-                    at: start,
-                }
-            } else {
-                parser.value()?
-            };
-            self.members.push(Member { key, at, value });
-        }
-        if self.in_list {
-            return Ok(Some(false));
-        }
-        parser
-            .comma_or(b'}', keys::JSON_EXPECTED_COMMA_OR_BRACE)
-            .map(Some)
-    }
-}
-
 /// Recursive descent; the depth is limited, so the stack is too.
+#[derive(Clone, Copy)]
 struct Parser<'a> {
     text: &'a str,
     /// Byte index of the next character.
@@ -116,6 +37,8 @@ struct Parser<'a> {
     position: Pos,
     /// Arrays and objects that are open.
     depth: u32,
+    /// Values held in memory so far.
+    values: u32,
     skipping: bool,
 }
 
@@ -126,6 +49,7 @@ impl<'a> Parser<'a> {
             next: 0,
             position: Pos { line: 1, column: 1 },
             depth: 0,
+            values: 0,
             skipping,
         }
     }
@@ -136,14 +60,32 @@ impl<'a> Parser<'a> {
             return Err(self.failure(Message::new(keys::JSON_EMPTY)));
         }
         let value = self.value()?;
+        self.end().map(|()| value)
+    }
+
+    fn end(&mut self) -> Result<(), SyntaxError> {
         self.white_space();
         match self.peek() {
-            None => Ok(value),
+            None => Ok(()),
             Some(_) => Err(self.error_here(keys::JSON_TRAILING_CHARACTERS)),
         }
     }
 
+    fn count_value(&mut self) -> Result<(), SyntaxError> {
+        let limit = if self.skipping {
+            VOLUME_FILE_VALUES_MAX
+        } else {
+            JSON_VALUES_MAX
+        };
+        self.values += 1;
+        if self.values > limit {
+            return Err(self.failure(Message::new(keys::JSON_TOO_MANY_VALUES).with("limit", limit)));
+        }
+        Ok(())
+    }
+
     fn value(&mut self) -> Result<Json, SyntaxError> {
+        self.count_value()?;
         let at = self.position;
         let start = self.next;
         let kind = match self.peek() {
@@ -327,11 +269,8 @@ impl<'a> Parser<'a> {
         self.bump();
         let mut out = Some(String::new());
         loop {
-            let start = self.next;
-            while !matches!(self.peek(), None | Some(b'"' | b'\\' | 0..=0x1f)) {
-                self.bump();
-            }
-            if let (Some(out), Some(run)) = (&mut out, self.text.get(start..self.next)) {
+            let run = self.unescaped_run();
+            if let Some(out) = &mut out {
                 out.push_str(run);
             }
             match self.peek() {
@@ -352,6 +291,22 @@ impl<'a> Parser<'a> {
                 None => return Err(self.failure(Message::new(keys::JSON_UNEXPECTED_END))),
             }
         }
+    }
+
+    /// Consumes the characters of a string up to a quote, a backslash or a control character.
+    fn unescaped_run(&mut self) -> &'a str {
+        let rest = self.rest();
+        let (mut bytes, mut characters) = (0, 0);
+        for byte in rest
+            .bytes()
+            .take_while(|byte| !matches!(byte, b'"' | b'\\' | 0..=0x1f))
+        {
+            bytes += 1;
+            characters += usize::from(!is_continuation(byte));
+        }
+        self.next += bytes;
+        self.position.column = self.position.column.saturating_add(u32_of(characters));
+        rest.get(..bytes).unwrap_or_default()
     }
 
     /// An escape at its backslash; `None` for a lone surrogate in a skipped text.
@@ -490,12 +445,6 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Whether a list with something in it begins here.
-    fn list_ahead(&self) -> bool {
-        let inside = self.rest().strip_prefix('[');
-        inside.is_some_and(|inside| !inside.trim_start().starts_with(']'))
-    }
-
     fn white_space(&mut self) {
         while matches!(self.peek(), Some(b' ' | b'\n' | b'\t' | b'\r')) {
             self.bump();
@@ -617,8 +566,6 @@ fn visible(sign: char) -> String {
 
 /// serde_json counts 128 down and stops at zero.
 const DEPTH_MAX: u32 = 127;
-/// Elements that [`Members`] reads at a time.
-const ELEMENTS: usize = 500;
 const SURROGATE_HIGH: u32 = 0xd800;
 const SURROGATE_LOW: u32 = 0xdc00;
 const SURROGATE_LAST: u32 = 0xdfff;

@@ -252,6 +252,23 @@ impl PartialEq for Member {
     }
 }
 
+impl JsonError {
+    /// An error about a whole document, without a position.
+    pub(crate) fn of_document(message: Message) -> Self {
+        Self {
+            message,
+            path: Path::root().to_string(),
+            line: 0,
+            column: 0,
+        }
+    }
+
+    /// Whether the document exceeds a limit of this reader, although it may be valid.
+    pub(crate) fn is_over_limit(&self) -> bool {
+        [keys::JSON_TOO_MANY_VALUES, keys::JSON_TOO_MANY_ENTRIES].contains(&self.message.key)
+    }
+}
+
 impl fmt::Display for JsonError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self {

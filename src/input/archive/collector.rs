@@ -7,16 +7,27 @@ use std::collections::BTreeMap;
 use std::io::Read;
 
 use super::location::EntryLocation;
-use super::{ArchiveError, Entry, Limits, Problem};
+use super::{Entry, Limits, Problem};
 use crate::base::cast::u64_of;
 use crate::input::policy::{Budget, may_open};
 use crate::input::volume::FileKind;
+use crate::input::{InputError, Repair};
+
+/// What an archive declares about an entry.
+#[derive(Clone, Copy)]
+pub struct Metadata {
+    /// Size in bytes.
+    pub size: u64,
+    /// Modification time in Unix seconds.
+    pub modified: Option<i64>,
+}
 
 /// The entries read so far, grouped by the root directory of their volume.
 pub struct Collector {
     budget: Budget,
     volumes: BTreeMap<String, BTreeMap<String, Entry>>,
     has_cluster: bool,
+    unsafe_entries: Vec<EntryLocation>,
 }
 
 impl Collector {
@@ -25,12 +36,14 @@ impl Collector {
             budget: Budget::new(limits),
             volumes: BTreeMap::new(),
             has_cluster: false,
+            unsafe_entries: Vec::new(),
         }
     }
 
     /// Locates an entry by name. Returns `None` if the entry should be skipped.
     pub fn locate(&self, name: &[u8]) -> Option<EntryLocation> {
-        EntryLocation::of(name).filter(|location| location.is_cluster || !self.has_cluster)
+        EntryLocation::of(name)
+            .filter(|location| location.is_cluster || location.is_unsafe || !self.has_cluster)
     }
 
     /// Adds an entry. An error means that a limit was reached and reading must stop.
@@ -38,14 +51,19 @@ impl Collector {
         &mut self,
         location: EntryLocation,
         kind: Result<FileKind, Problem>,
-        size: u64,
+        metadata: Metadata,
         content: &mut dyn Read,
     ) -> Result<(), Problem> {
-        if location.is_cluster && !self.has_cluster {
-            *self = Self {
-                has_cluster: true,
-                ..Self::new(self.budget.limits())
-            };
+        if location.is_unsafe {
+            self.budget
+                .admit_name(u64_of(location.root.len() + location.path.len()))?;
+            self.unsafe_entries.push(location);
+            return Ok(());
+        }
+        if location.is_cluster && !location.path.is_empty() && !self.has_cluster {
+            self.has_cluster = true;
+            self.volumes.clear();
+            self.budget = Budget::new(self.budget.limits());
         }
         let has_bad_name = location.problem.is_some();
         let kind = location.problem.map_or(kind, Err);
@@ -58,52 +76,92 @@ impl Collector {
         }
         if let Some(known) = self.entry(&location.root, &location.path) {
             let is_dir = kind == Ok(FileKind::Dir) && known.kind == FileKind::Dir;
-            if is_dir || has_bad_name {
-                return Ok(());
+            if !is_dir && !has_bad_name {
+                *known = Entry::new(location.path, known.kind, Err(Problem::Twice));
             }
-            // An entry with an unsafe path must not shadow the regular entry of the same name.
-            if !matches!(known.problem, Some(Problem::Absolute | Problem::LeadsOut)) {
-                known.text = None;
-                known.problem = Some(Problem::Twice);
-                return Ok(());
-            }
+            return Ok(());
         }
         let (kind, text) = match kind {
-            Ok(FileKind::File) if may_open(&location.path) => {
-                (FileKind::File, self.read_text(size, content).map(Some))
-            }
+            Ok(FileKind::File) if may_open(&location.path) => (
+                FileKind::File,
+                self.read_text(metadata.size, content).map(Some),
+            ),
             Ok(kind) => (kind, Ok(None)),
             Err(problem) => (FileKind::File, Err(problem)),
         };
         if !has_bad_name {
             self.add_parents(&location.root, &location.path)?;
         }
-        self.insert(&location.root, location.path, kind, text)
+        let mut entry = Entry::new(location.path, kind, text);
+        // Reproducible archives set every time to 0.
+        let modified = metadata
+            .modified
+            .filter(|seconds| entry.text.is_some() && (1..SECONDS_MAX).contains(seconds));
+        entry.modified_ms = modified.map(|seconds| seconds * 1000);
+        self.insert(&location.root, entry)
     }
 
     /// Returns the entries of the single volume. `truncation` is the reason reading stopped early,
     /// if it did.
-    pub fn finish(self, truncation: Option<Problem>) -> Result<Vec<Entry>, ArchiveError> {
+    pub fn finish(mut self, truncation: Option<Problem>) -> Result<Vec<Entry>, InputError> {
+        // An empty `__cluster` on the data volume must not hide the state in /cluster.
+        if self.volumes.values().any(|entries| !entries.is_empty()) {
+            self.volumes.retain(|_, entries| !entries.is_empty());
+        }
+        let has_skipped = self.merge_unsafe_entries();
         if self.volumes.len() > 1 {
             let folders = self.volumes.into_keys();
-            return Err(ArchiveError::Several {
+            return Err(InputError::Several {
                 folders: folders.take(ROOTS_REPORTED_MAX).collect(),
             });
         }
         let Some((_, entries)) = self.volumes.into_iter().next() else {
-            return Err(truncation.map_or(ArchiveError::NoVolume, |problem| {
-                ArchiveError::Unread { problem }
-            }));
+            return Err(
+                truncation.map_or(InputError::NoVolume, |problem| InputError::Unread {
+                    problem,
+                }),
+            );
         };
         let root_entry =
-            truncation.map(|problem| entry(".".to_owned(), FileKind::Dir, Err(problem)));
-        let entries = entries.into_values();
-        Ok(root_entry.into_iter().chain(entries).collect())
+            truncation.map(|problem| Entry::new(".".to_owned(), FileKind::Dir, Err(problem)));
+        let mut entries: Vec<_> = root_entry
+            .into_iter()
+            .chain(entries.into_values())
+            .collect();
+        if has_skipped {
+            Entry::note_on_first(&mut entries, Repair::UnsafePaths);
+        }
+        Ok(entries)
+    }
+
+    /// Lists entries with an unsafe path as unread files of their volume. They never shadow a
+    /// regular entry or form a second volume. Returns whether any was left out.
+    fn merge_unsafe_entries(&mut self) -> bool {
+        let mut has_skipped = false;
+        for location in self
+            .unsafe_entries
+            .drain(..)
+            .filter(|location| !location.path.is_empty())
+        {
+            if self.volumes.is_empty() {
+                self.volumes.insert(location.root.clone(), BTreeMap::new());
+            }
+            match (self.volumes.get_mut(&location.root), location.problem) {
+                (Some(entries), Some(problem)) if !entries.contains_key(&location.path) => {
+                    let entry = Entry::new(location.path.clone(), FileKind::File, Err(problem));
+                    entries.insert(location.path, entry);
+                }
+                _ => has_skipped = true,
+            }
+        }
+        has_skipped
     }
 
     fn read_text(&mut self, size: u64, content: &mut dyn Read) -> Result<String, Problem> {
         self.budget.check_file(size)?;
-        let mut bytes = Vec::new();
+        let mut bytes = Vec::with_capacity(
+            usize::try_from(size.min(Limits::DEFAULT.file_bytes)).unwrap_or_default(),
+        );
         // The declared size is untrusted.
         let read = content.take(size.saturating_add(1)).read_to_end(&mut bytes);
         // Damaged entries are charged too: many zip entries can point at the same bytes.
@@ -111,7 +169,7 @@ impl Collector {
         if read.is_err() || u64_of(bytes.len()) != size {
             return Err(Problem::Damaged);
         }
-        String::from_utf8(bytes).map_err(|_| Problem::Utf8)
+        String::from_utf8(bytes).map_err(|error| Problem::of_encoding(error.as_bytes()))
     }
 
     /// Adds the parent directories of `path`, which archives may omit.
@@ -121,22 +179,16 @@ impl Collector {
             if self.entry(root, folder).is_some() {
                 break;
             }
-            self.insert(root, folder.to_owned(), FileKind::Dir, Ok(None))?;
+            self.insert(root, Entry::new(folder.to_owned(), FileKind::Dir, Ok(None)))?;
             rest = folder;
         }
         Ok(())
     }
 
-    fn insert(
-        &mut self,
-        root: &str,
-        path: String,
-        kind: FileKind,
-        text: Result<Option<String>, Problem>,
-    ) -> Result<(), Problem> {
-        self.budget.admit_name(u64_of(path.len()))?;
+    fn insert(&mut self, root: &str, entry: Entry) -> Result<(), Problem> {
+        self.budget.admit_name(u64_of(entry.path.len()))?;
         let entries = self.volumes.entry(root.to_owned()).or_default();
-        entries.insert(path.clone(), entry(path, kind, text));
+        entries.insert(entry.path.clone(), entry);
         Ok(())
     }
 
@@ -145,17 +197,6 @@ impl Collector {
     }
 }
 
-fn entry(path: String, kind: FileKind, text: Result<Option<String>, Problem>) -> Entry {
-    let (text, problem) = match text {
-        Ok(text) => (text, None),
-        Err(problem) => (None, Some(problem)),
-    };
-    Entry {
-        path,
-        kind,
-        text,
-        problem,
-    }
-}
-
+/// The start of the year 10000.
+const SECONDS_MAX: i64 = 253_402_300_800;
 const ROOTS_REPORTED_MAX: usize = 10;

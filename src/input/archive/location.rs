@@ -15,6 +15,8 @@ pub struct EntryLocation {
     pub is_cluster: bool,
     /// Path relative to the root; empty for the root itself.
     pub path: String,
+    /// Whether the name is absolute or has a `..` component.
+    pub is_unsafe: bool,
     /// Why the name is unsafe or invalid.
     pub problem: Option<Problem>,
 }
@@ -23,7 +25,8 @@ impl EntryLocation {
     /// Returns `None` for entries outside any volume and for files unrelated to coordination, such
     /// as credentials.
     pub fn of(name: &[u8]) -> Option<Self> {
-        let mut problem = name.starts_with(b"/").then_some(Problem::Absolute);
+        let is_absolute = matches!(name, [b'/', ..] | [_, b':', b'/', ..]);
+        let mut problem = is_absolute.then_some(Problem::Absolute);
         let short = name.get(..PATH_BYTES_MAX).unwrap_or(name);
         let mut parts = Vec::new();
         for part in short.split(|byte| *byte == b'/') {
@@ -66,6 +69,7 @@ impl EntryLocation {
             root: root.join("/"),
             is_cluster,
             path: inside.join("/"),
+            is_unsafe: is_absolute || parts.iter().any(|part| part == ".."),
             problem,
         })
     }

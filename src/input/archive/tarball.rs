@@ -9,7 +9,7 @@ use rawzip::{RangeReader, ReaderAt};
 use tar::{EntryType, Header};
 
 use super::Problem;
-use super::collector::Collector;
+use super::collector::{Collector, Metadata};
 use crate::base::cast::u64_of;
 use crate::input::volume::FileKind;
 
@@ -18,8 +18,13 @@ pub trait Stream: Read {
     /// Skips `bytes` bytes, failing if the stream ends first.
     fn skip(&mut self, bytes: u64) -> io::Result<()>;
 
-    /// Verifies the gzip checksum, if any, which follows the end of the tar data.
+    /// Verifies the compression's checksum, if any, which follows the end of the tar data.
     fn verify_checksum(&mut self) -> io::Result<()>;
+
+    /// Whether the stream ended because it decompressed to more than the limit.
+    fn is_over_limit(&self) -> bool {
+        false
+    }
 }
 
 /// Whether the stream starts with a tar header or an end-of-archive block.
@@ -61,7 +66,9 @@ fn read_entry(stream: &mut impl Stream, collector: &mut Collector) -> Result<Opt
     let mut bytes = 0;
     loop {
         let mut block = BLOCK;
-        if !read_block(stream, &mut block)? || block == BLOCK {
+        // Every tar program writes an end marker, so an archive without one was cut.
+        stream.read_exact(&mut block)?;
+        if block == BLOCK {
             return Ok(None);
         }
         if !is_header(&block) {
@@ -103,8 +110,9 @@ fn read_entry(stream: &mut impl Stream, collector: &mut Collector) -> Result<Opt
             if let Some(location) = collector.locate(name) {
                 let problem = extension.problem.take();
                 let kind = problem.map_or_else(|| kind_of(kind, name), Err);
+                let modified = header.mtime().ok().and_then(|time| time.try_into().ok());
                 collector
-                    .add(location, kind, size, &mut content)
+                    .add(location, kind, Metadata { size, modified }, &mut content)
                     .map_err(Stop::LimitReached)?;
             }
         }
@@ -226,18 +234,6 @@ fn is_header(block: &[u8; 512]) -> bool {
         .is_ok_and(|stored| stored == expected)
 }
 
-/// Reads one block. Returns `false` if the stream is already at its end.
-fn read_block(stream: &mut impl Read, block: &mut [u8; 512]) -> Result<bool, Stop> {
-    let mut first = [0];
-    if stream.read(&mut first)? == 0 {
-        return Ok(false);
-    }
-    let [start, rest @ ..] = block;
-    [*start] = first;
-    stream.read_exact(rest)?;
-    Ok(true)
-}
-
 impl<S: ReaderAt> Stream for BufReader<RangeReader<&S>> {
     fn skip(&mut self, bytes: u64) -> io::Result<()> {
         let buffered = self.buffer().len();
@@ -273,6 +269,10 @@ impl<R: Read> Stream for BufReader<io::Take<R>> {
 
     fn verify_checksum(&mut self) -> io::Result<()> {
         io::copy(self, &mut io::sink()).map(drop)
+    }
+
+    fn is_over_limit(&self) -> bool {
+        self.get_ref().limit() == 0
     }
 }
 

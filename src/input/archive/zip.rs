@@ -5,13 +5,14 @@ use std::borrow::Cow;
 use std::io::{self, Read};
 
 use flate2::read::DeflateDecoder;
+use rawzip::time::ZipDateTimeKind;
 use rawzip::{
     CompressionMethod, MAX_CENTRAL_DIRECTORY_RECORD_SIZE, ReaderAt, ZipArchive,
     ZipFileHeaderRecord, ZipLocator,
 };
 
 use super::Problem;
-use super::collector::Collector;
+use super::collector::{Collector, Metadata};
 use crate::input::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
@@ -34,10 +35,14 @@ pub fn read<S: ReaderAt>(
         at = entry.central_directory_offset();
         let name = normalize_separators(entry.file_path().as_bytes());
         if let Some(location) = collector.locate(&name) {
-            let size = entry.uncompressed_size_hint();
+            let metadata = metadata_of(&entry);
             match open_entry(archive, &entry) {
-                Ok(mut content) => collector.add(location, kind_of(&entry), size, &mut *content)?,
-                Err(problem) => collector.add(location, Err(problem), size, &mut io::empty())?,
+                Ok(mut content) => {
+                    collector.add(location, kind_of(&entry), metadata, &mut *content)?
+                }
+                Err(problem) => {
+                    collector.add(location, Err(problem), metadata, &mut io::empty())?
+                }
             }
         }
     }
@@ -52,6 +57,18 @@ fn normalize_separators(name: &[u8]) -> Cow<'_, [u8]> {
     }
     let slash = |byte: &u8| if *byte == b'\\' { b'/' } else { *byte };
     name.iter().map(slash).collect::<Vec<_>>().into()
+}
+
+fn metadata_of(entry: &ZipFileHeaderRecord) -> Metadata {
+    let modified = match entry.last_modified() {
+        ZipDateTimeKind::Utc(time) => Some(time.to_unix()),
+        // An MS-DOS time has no time zone and may be off by many hours.
+        ZipDateTimeKind::Local(_) => None,
+    };
+    Metadata {
+        size: entry.uncompressed_size_hint(),
+        modified,
+    }
 }
 
 fn kind_of(entry: &ZipFileHeaderRecord) -> Result<FileKind, Problem> {

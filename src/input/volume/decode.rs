@@ -2,24 +2,22 @@
 
 use super::paths::components;
 use super::{
-    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, SlotFile,
-    Stray, StrayKind, Volume,
+    BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, SlotFile, Stray, StrayKind,
+    Volume,
 };
 use crate::base::json::JsonError;
 use crate::base::messages::{Message, keys};
 use crate::input::policy::LAYOUT;
-use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 
 impl Volume {
-    /// Decodes a file other than a top-level offsets file. `path` is relative to the root.
+    /// Decodes a file other than the assignment or a top-level offsets file. `path` is relative.
     pub(super) fn add_file(&mut self, path: String, file: File) {
         let whole = path.clone();
         let names = components(&whole);
         let strays = &mut self.strays;
         match names.as_slice() {
-            [ASSIGNMENT] => self.assignment = Some(content(file.view(), AssignmentFile::parse)),
             ["assignment.json.tmp"] => strays.push(stray(path, file)),
             [folder] if LAYOUT.folders.contains(folder) => {
                 let is_unread = file.kind == FileKind::File || file.problem.is_some();
@@ -67,6 +65,7 @@ impl Volume {
                 self.slots.push(SlotFile {
                     slot,
                     path,
+                    modified_ms: file.view().rounded_time(),
                     content,
                 });
             }
@@ -87,6 +86,7 @@ pub(super) fn group_file(group_id: &str, file: FileView<'_>) -> GroupFile {
     GroupFile {
         group_id: group_id.to_owned(),
         path: format!("__consumer_offsets/{group_id}.json"),
+        modified_ms: file.rounded_time(),
         content: content(file, OffsetsFile::parse),
     }
 }
@@ -102,6 +102,7 @@ fn add_broker_file<T>(
     match broker {
         Some(broker) => list.push(BrokerFile {
             broker: broker.to_owned(),
+            modified_ms: file.view().rounded_time(),
             content: content(file.view(), parse),
             path,
         }),
@@ -110,20 +111,21 @@ fn add_broker_file<T>(
     }
 }
 
-fn content<T>(file: FileView<'_>, parse: impl Fn(&str) -> Result<T, JsonError>) -> Content<T> {
+pub(super) fn content<T>(
+    file: FileView<'_>,
+    parse: impl FnOnce(&str) -> Result<T, JsonError>,
+) -> Content<T> {
     match (file.kind, file.text) {
         (FileKind::Dir, _) => Content::Directory,
         (FileKind::File, Some("")) => Content::Empty,
         (FileKind::File, Some(text)) => match parse(text) {
             Ok(value) => Content::Loaded(value),
+            Err(error) if error.is_over_limit() => Content::Unreadable(error.message.text()),
             Err(error) => Content::Refused(error),
         },
-        (FileKind::File, None) if file.problem == Some(NOT_UTF8) => Content::Refused(JsonError {
-            message: Message::new(keys::FILE_NOT_UTF8),
-            path: "$".to_owned(),
-            line: 0,
-            column: 0,
-        }),
+        (FileKind::File, None) if file.problem == Some(NOT_UTF8) => {
+            Content::Refused(JsonError::of_document(Message::new(keys::FILE_NOT_UTF8)))
+        }
         (FileKind::File, None) => {
             let without = || Message::new(keys::FILE_WITHOUT_TEXT).text();
             Content::Unreadable(file.problem.map_or_else(without, str::to_owned))

@@ -6,17 +6,20 @@
 
 mod decode;
 mod file;
-mod incremental;
+mod gaps;
 mod paths;
 mod reader;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
+pub use self::gaps::Gap;
 pub use self::reader::Reader;
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::json::{self, Json, JsonError};
-use crate::kaas::assignment::Assignment;
+use crate::base::json::JsonError;
+use crate::input::Repair;
+use crate::kaas::assignment::{Assignment, Decoder, JsonIndex};
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 
@@ -46,6 +49,14 @@ pub struct Volume {
     pub unread: Vec<(String, Option<String>)>,
     /// Input paths outside the volume's root.
     pub outside: Vec<String>,
+    /// Whether the copy consists of `assignment.json` alone.
+    pub is_assignment_only: bool,
+    /// Effects of copying that were undone.
+    pub repairs: BTreeSet<Repair>,
+    /// Modification time of `assignment.json` in Unix milliseconds, rounded down to a second.
+    pub assignment_modified_ms: Option<i64>,
+    /// The latest such time of any file that was read.
+    pub newest_modified_ms: Option<i64>,
 }
 
 /// The result of loading a file as kaas would.
@@ -68,8 +79,8 @@ pub enum Content<T> {
 pub struct AssignmentFile {
     /// The assignment.
     pub assignment: Arc<Assignment>,
-    /// The parsed JSON, which gives findings their line and column.
-    pub json: Arc<Json>,
+    /// Gives findings their line and column.
+    pub json: Arc<JsonIndex>,
 }
 
 /// The offsets file of a consumer group.
@@ -79,6 +90,8 @@ pub struct GroupFile {
     pub group_id: String,
     /// Relative path.
     pub path: String,
+    /// Modification time in Unix milliseconds, rounded down to a second.
+    pub modified_ms: Option<i64>,
     /// The load result.
     pub content: Content<OffsetsFile>,
 }
@@ -90,6 +103,8 @@ pub struct SlotFile {
     pub slot: u32,
     /// Relative path.
     pub path: String,
+    /// Modification time in Unix milliseconds, rounded down to a second.
+    pub modified_ms: Option<i64>,
     /// The load result.
     pub content: Content<Slot>,
 }
@@ -101,6 +116,8 @@ pub struct BrokerFile<T> {
     pub broker: String,
     /// Relative path.
     pub path: String,
+    /// Modification time in Unix milliseconds, rounded down to a second.
+    pub modified_ms: Option<i64>,
     /// The load result.
     pub content: Content<T>,
 }
@@ -136,8 +153,8 @@ impl Volume {
     #[must_use]
     pub fn read(files: Vec<File>) -> Self {
         let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
-        for file in &files {
-            reader.take(file.view());
+        for file in files {
+            reader.add(file);
         }
         reader.finish()
     }
@@ -161,9 +178,12 @@ impl Volume {
     }
 
     /// Whether `__consumer_offsets` was listed completely.
-    pub(crate) fn has_all_groups(&self) -> bool {
+    #[must_use]
+    pub fn has_all_groups(&self) -> bool {
         let mut unread = self.unread.iter();
-        !unread.any(|(folder, _)| ["__cluster", "__consumer_offsets"].contains(&folder.as_str()))
+        !self.is_assignment_only
+            && !unread
+                .any(|(folder, _)| ["__cluster", "__consumer_offsets"].contains(&folder.as_str()))
     }
 
     /// The offsets file that a coordinator opens for this group. The id may contain slashes.
@@ -193,10 +213,13 @@ impl Volume {
 
 impl AssignmentFile {
     pub(crate) fn parse(text: &str) -> Result<Self, JsonError> {
-        let json = json::parse_skipping(text)?;
-        let assignment = Arc::new(Assignment::of(&json)?);
+        Self::decode(Decoder::default(), text)
+    }
+
+    fn decode(decoder: Decoder, text: &str) -> Result<Self, JsonError> {
+        let (assignment, json) = decoder.finish(text)?;
         Ok(Self {
-            assignment,
+            assignment: Arc::new(assignment),
             json: Arc::new(json),
         })
     }
@@ -223,6 +246,7 @@ mod tests {
             kind: FileKind::File,
             text: Some("{}".to_owned()),
             problem: None,
+            ..File::default()
         }
     }
 

@@ -6,7 +6,7 @@ use crate::input::policy::{ROOT_DIR, is_at_top};
 /// `__cluster`, then the shallowest, then the first by name.
 pub(super) fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut best: Option<(bool, usize, Vec<&str>)> = None;
-    for path in paths {
+    for path in paths.filter(|path| !path.starts_with("__MACOSX/")) {
         let parts = components(path);
         for (depth, part) in parts.iter().enumerate() {
             let is_mark = is_at_top(part, depth + 1 == parts.len());

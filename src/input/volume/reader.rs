@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::decode::group_file;
-use super::incremental::IncrementalDecoder;
+use super::decode::{content, group_file};
 use super::paths::{components, find_root};
-use super::{Content, File, FileKind, FileView, Volume};
-use crate::input::policy::ROOT_DIR;
+use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
+use crate::input::Repair;
+use crate::input::policy::{LAYOUT, ROOT_DIR};
+use crate::input::text::without_notices;
+use crate::kaas::assignment::Decoder;
 use crate::kaas::files::ASSIGNMENT;
 
 /// Builds a [`Volume`] one file at a time, so that a caller need not hold every text in memory and
@@ -17,7 +19,7 @@ pub struct Reader {
     volume: Volume,
     /// Every file except group offsets files, by relative path.
     others: BTreeMap<String, File>,
-    entries: IncrementalDecoder,
+    entries: Decoder,
     /// Why the input ended early, if it did.
     truncation: Option<String>,
 }
@@ -35,32 +37,63 @@ impl Reader {
 
     /// Adds a file, in any order. If a path is added twice, the last file wins.
     pub fn take(&mut self, file: FileView<'_>) {
-        let parts = components(file.path);
-        let inside = parts.split_at_checked(self.root.len());
-        let Some((_, relative)) = inside.filter(|(above, _)| *above == self.root) else {
-            let is_above = self
-                .root
-                .get(..parts.len())
-                .is_some_and(|above| above == parts);
-            if !is_above {
-                self.volume.outside.push(file.path.to_owned());
-            }
-            return;
-        };
-        let group_id = match relative {
-            [] => {
-                self.truncation = file.problem.map(str::to_owned).or(self.truncation.take());
-                return;
-            }
-            ["__consumer_offsets", name] => name.strip_suffix(".json"),
-            _ => None,
-        };
-        match group_id {
-            Some(group_id) => self.volume.groups.push(group_file(group_id, file)),
-            None => {
-                self.others.insert(relative.join("/"), file.to_file());
-            }
+        if let Some(path) = self.accept(file) {
+            self.others.insert(path, file.to_file());
         }
+    }
+
+    /// Like [`Self::take`], without copying the text.
+    pub fn add(&mut self, file: File) {
+        if let Some(path) = self.accept(file.view()) {
+            self.others.insert(path, file);
+        }
+    }
+
+    /// Records a file. Returns its relative path if it must be kept for [`Self::finish`].
+    fn accept(&mut self, file: FileView<'_>) -> Option<String> {
+        self.volume.repairs.extend(file.repairs);
+        if file.is_desktop_metadata() {
+            return None;
+        }
+        let parts = components(file.path);
+        let relative = self.relative(&parts, file.path)?;
+        if relative.is_empty() {
+            self.truncation = file.problem.map(str::to_owned).or(self.truncation.take());
+            return None;
+        }
+        let time = file.rounded_time();
+        self.volume.newest_modified_ms = self.volume.newest_modified_ms.max(time);
+        let repaired = file.text.and_then(without_notices);
+        self.volume
+            .repairs
+            .extend(repaired.is_some().then_some(Repair::Notice));
+        let file = FileView {
+            text: repaired.as_deref().or(file.text),
+            ..file
+        };
+        if let ["__consumer_offsets", name] = relative
+            && let Some(group_id) = name.strip_suffix(".json")
+        {
+            self.volume.groups.push(group_file(group_id, file));
+        } else if repaired.is_some() {
+            self.others.insert(relative.join("/"), file.to_file());
+        } else {
+            return Some(relative.join("/"));
+        }
+        None
+    }
+
+    /// The components below the root. Records a path that is neither below nor above it.
+    fn relative<'a>(&mut self, parts: &'a [&'a str], path: &str) -> Option<&'a [&'a str]> {
+        if parts
+            .iter()
+            .zip(&self.root)
+            .any(|(part, root)| part != root)
+        {
+            self.volume.outside.push(path.to_owned());
+            return None;
+        }
+        parts.get(self.root.len()..)
     }
 
     /// Decodes the next batch of `assignment.json` entries and returns whether more remain. Call it
@@ -79,9 +112,14 @@ impl Reader {
     pub fn finish(mut self) -> Volume {
         let mut volume = self.volume;
         volume.root = self.root.join("/");
-        if let Some(file) = self.entries.finish() {
-            volume.assignment = Some(Content::Loaded(file));
-            self.others.remove(ASSIGNMENT);
+        if let Some(file) = self.others.remove(ASSIGNMENT) {
+            let decode = |text: &str| AssignmentFile::decode(self.entries, text);
+            volume.assignment = Some(content(file.view(), decode));
+            volume.assignment_modified_ms = file.view().rounded_time();
+            let mut tops = self.others.keys().filter_map(|path| path.split('/').next());
+            volume.is_assignment_only = self.truncation.is_none()
+                && volume.groups.is_empty()
+                && !tops.any(|top| LAYOUT.folders.contains(&top));
         }
         for (path, file) in self.others {
             volume.add_file(path, file);

@@ -10,6 +10,7 @@ use crate::base::json::Json;
 use crate::base::limits::{self, OFFSETS_PARTITIONS_MAX};
 use crate::base::messages::{Message, keys};
 use crate::base::time::WallTime;
+use crate::input::detect::is_file_name_of;
 use crate::kafka::config::Config;
 use crate::protocol::api::node_id;
 use crate::scenario::error::{Path, Problem};
@@ -24,7 +25,7 @@ pub(crate) fn head(file: &Json, head: &Head, options: ParseOptions<'_>, out: &mu
     let mut report =
         |key: &str, value: &Json, message: Message| out.push(root.key(key).problem(value, message));
     if let (Some(stem), Some(name)) = (options.file_stem, member(file, "name"))
-        && text(name) != Some(stem)
+        && !text(name).is_some_and(|name| is_file_name_of(stem, name))
     {
         let message = Message::new(keys::SCENARIO_FILE_NAME).with("value", brief(name));
         report("name", name, message.with("file", format!("{stem}.json")));

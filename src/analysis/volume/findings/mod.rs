@@ -16,8 +16,9 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
 pub(crate) use self::scanner::Scanner;
-use crate::base::json::{Json, JsonError, Path, Pos};
+use crate::base::json::{JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message};
+use crate::kaas::assignment::JsonIndex;
 use crate::kaas::offsets::OffsetsFile;
 
 /// One finding at one location.
@@ -84,9 +85,9 @@ impl Finding {
     }
 
     /// Sets the JSON path and looks up its line and column in `json`.
-    pub(crate) fn located_in(self, json: &Json, path: &Path) -> Self {
-        match json.at_path(path) {
-            Some(value) if value.at.line > 0 => self.at(path, value.at),
+    pub(crate) fn located_in(self, json: &JsonIndex, path: &Path) -> Self {
+        match json.position(path) {
+            Some(at) => self.at(path, at),
             _ => Self {
                 path: Some(path.to_string()),
                 ..self
@@ -211,6 +212,7 @@ mod tests {
                 kind: FileKind::File,
                 text: Some(text.to_owned()),
                 problem: None,
+                ..File::default()
             }]));
             let repairs = report.findings.iter();
             repairs

@@ -27,9 +27,68 @@ json-too-many-elements = Expected at most { $limit } elements (the fields by pos
 json-not-a-boolean = Expected true or false, found { $found }.
 json-transaction-state-unknown = { $found } is no transaction state ("", Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort).
 json-health-unknown = The health must be "alive", "draining" or "dead", found { $found }.
+json-too-many-values = The file has more than { $limit } JSON values, which is the limit of this tool.
+json-too-many-entries = The file has more than { $limit } group and partition entries, which is the limit of this tool.
+
+## Input files, lists and names
+
+volume-nothing = { $path }: the input is empty. Check that the command that produced it succeeded.
+volume-secret = { $path }: credentials and ACLs are never read.
+volume-no-archive = { $path }: not a readable archive. { $reason }
+volume-no-volume = { $path }: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.
+volume-unread = { $path }: cannot be read: { $reason }.
+volume-several = { $path }: the archive has several volumes ({ $folders }). Pack only one.
+volume-pipe = { $path }: a piped zip archive may have at most { $limit } bytes. Save it as a file, or use tar.
+volume-foreign = { $path }: not a kaas volume. { $reason } Expected the __cluster directory, an archive of it, or assignment.json.
+input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
+input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
+input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Copy it again in cmd.exe or PowerShell 7.4 or newer.
+input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.
+input-not-text = { $path }: expected a text file, found an archive or spreadsheet.
+input-is-scenario = It is a scenario, which "kaas-orrery run" plays.
+input-is-offsets = It is the offsets file of one group.
+input-is-log = It looks like a log.
+input-is-text = It is text that starts with { $line }.
+input-is-other-json = It is not a JSON object with controllerEpoch and assignmentVersion.
+repair-encoding = The file is { $encoding }, as PowerShell saves text, and was converted. On the volume, kaas accepts only UTF-8.
+repair-byte-order-mark = A byte order mark was ignored. If the file on the volume has it too, kaas rejects that file.
+repair-notice = Messages from kubectl, tar or the shell around the data were ignored.
+repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
+gap-assignment-only = Only assignment.json was given, so offsets, transactions and groups without an entry are unknown. Use the whole volume to check them.
+gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
+gap-incomplete = The copy of { $path } is incomplete: { $reason }.
+gap-unread-files = { $count ->
+        [one] { $path } was not read: { $reason }
+       *[other] { $count } files were not read. The first is { $path }: { $reason }
+    }
+problem-link = links are not followed, because they may lead out of the volume
+problem-special = not a regular file or directory
+problem-size = the file has { $bytes } bytes; the limit is { $limit }
+problem-total = the input exceeds the limit of { $limit } bytes
+problem-count = only the first { $limit } files and directories are listed
+problem-sparse = sparse files are not unpacked
+problem-encrypted = the file is encrypted
+problem-method = zip compression method { $method } is not supported; use deflate
+problem-absolute = its path in the archive is absolute; pack it with a relative path
+problem-leads-out = its path in the archive contains ".."
+problem-long-name = its path in the archive is longer than { $limit } bytes
+problem-twice = several entries of the archive have this path
+problem-damaged = the archive entry is cut off or damaged
+problem-unpacked = the archive unpacks to more than the limit of { $limit } bytes
+problem-broken = the archive is cut off or damaged after byte { $at }; copy it again, without kubectl's -t option
+problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with tar
+problem-name = the name is not UTF-8; it is shown with replacement characters
+list-header = The list has a header; group ids were read from the column { $column }.
+list-first-column = The list is a table; group ids were read from its first column.
+list-separated = Lines were split into several group ids. For ids that contain separators, use a JSON array.
+list-json = Expected a JSON array of strings. Line { $line }: { $reason }
+list-too-long = The list has more than the limit of { $limit } items.
+name-hint = {" "}Did you mean "{ $name }"?
+broker-is-a-number = "{ $number }" is a number, not a broker id. Name the new broker, or set the number of brokers with --scale.
+assign-unknown-topic = Member "{ $member }" subscribes to the unknown topic "{ $topic }" and gets no partition of it.{ $hint }
 
 # Commands that the model refuses.
-error-unknown-broker = Broker "{ $broker }" is not in the cluster ({ $known }).
+error-unknown-broker = Broker "{ $broker }" is not in the cluster ({ $known }).{ $hint }
 error-broker-exists = Broker "{ $broker }" is in the cluster already.
 error-broker-down = Broker "{ $broker }" is down.
 error-no-controller = No running broker holds the controller lease, so nobody can recompute.

@@ -1,0 +1,116 @@
+//! Decodes files and pipes whose bytes stay outside the module until they are needed.
+
+use std::io::{self, Read};
+
+use orrery::base::messages::Locale;
+use orrery::input::archive::{Limits, ReaderAt};
+use orrery::input::detect::Format;
+use orrery::input::{self, InputError, Opened, Repair, Text};
+use orrery::volume::File;
+use serde_wasm_bindgen::from_value;
+use wasm_bindgen::prelude::*;
+
+use crate::convert::to_js;
+use crate::error::ThrownError;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A file or a pipe.
+    pub type Bytes;
+    /// The size of a file; undefined for a pipe.
+    #[wasm_bindgen(method, getter)]
+    fn length(this: &Bytes) -> Option<f64>;
+    /// Reads into the buffer, in a file from `position`, and returns the number of bytes read.
+    #[wasm_bindgen(method, catch)]
+    fn read(this: &Bytes, into: &mut [u8], position: f64) -> Result<u32, JsValue>;
+}
+
+/// The decoded content of a file or pipe. The methods that return the content consume it.
+#[wasm_bindgen]
+pub struct Input {
+    opened: Opened,
+    name: String,
+}
+
+#[wasm_bindgen]
+impl Input {
+    /// Reads and decodes the bytes.
+    #[wasm_bindgen(constructor)]
+    pub fn new(bytes: &Bytes, name: String, limits: JsValue) -> Result<Self, JsValue> {
+        let limits: Limits = from_value(limits)?;
+        let opened = match bytes.length() {
+            Some(length) => input::open_file(&Source(bytes), length as u64, &name, &limits),
+            None => input::open_stream(&mut Source(bytes), &name, &limits),
+        };
+        let opened = opened.map_err(thrown(&name))?;
+        Ok(Self { opened, name })
+    }
+
+    /// Whether the input is an archive.
+    #[wasm_bindgen(js_name = isArchive)]
+    #[must_use]
+    pub fn is_archive(&self) -> bool {
+        matches!(self.opened, Opened::Volume(_))
+    }
+
+    /// Whether the input is a scenario, valid or not.
+    #[wasm_bindgen(js_name = isScenario)]
+    #[must_use]
+    pub fn is_scenario(&self) -> bool {
+        matches!(&self.opened, Opened::Text(text) if text.format() == Format::Scenario)
+    }
+
+    /// The files of the volume.
+    pub fn files(self) -> Result<JsValue, JsValue> {
+        to_js(&self.into_files()?)
+    }
+
+    /// The text.
+    pub fn text(self) -> Result<String, JsValue> {
+        Ok(self.opened.into_text().map_err(thrown(&self.name))?.text)
+    }
+}
+
+impl Input {
+    /// The files of the volume.
+    pub fn into_files(self) -> Result<Vec<File>, JsValue> {
+        self.opened
+            .into_files(&self.name, Locale::English)
+            .map_err(thrown(&self.name))
+    }
+}
+
+/// Removes a byte order mark and notices. Returns `[text, repairs]`.
+#[wasm_bindgen(js_name = repairText)]
+pub fn repair_text(text: String) -> Result<JsValue, JsValue> {
+    let Text { text, repairs } = Text::repaired(text);
+    to_js(&(text, repairs))
+}
+
+/// Describes one of a file's `repairs`.
+#[wasm_bindgen(js_name = describeRepair)]
+pub fn describe_repair(repair: JsValue) -> Result<String, JsValue> {
+    Ok(from_value::<Repair>(repair)?.message().text())
+}
+
+/// The messages name the input themselves, so the error has no subject.
+fn thrown(name: &str) -> impl Fn(InputError) -> JsValue {
+    move |error| ThrownError::new("", error.message(name)).into()
+}
+
+struct Source<'a>(&'a Bytes);
+
+impl ReaderAt for Source<'_> {
+    fn read_at(&self, buffer: &mut [u8], offset: u64) -> io::Result<usize> {
+        let read = self.0.read(buffer, offset as f64);
+        // The cause is dropped: the input is reported as damaged from this offset.
+        read.map(|bytes| bytes as usize)
+            .map_err(|_| io::ErrorKind::Other.into())
+    }
+}
+
+impl Read for Source<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.read_at(buffer, 0)
+    }
+}

@@ -1,0 +1,147 @@
+//! Why an input, or one file of it, was not read.
+
+use super::detect::{Format, is_archive_name};
+use super::policy::{Problem, STREAM_BYTES_MAX};
+use super::volume::NOT_UTF8;
+use crate::base::json::quoted;
+use crate::base::messages::{Locale, Message, keys};
+
+/// Why an input cannot be used at all. This says nothing about the cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum InputError {
+    /// The input is empty.
+    Nothing,
+    /// The name is that of a credentials or ACL file.
+    Secret,
+    /// The bytes are neither text nor a known archive.
+    NoArchive,
+    /// The archive or compression format is recognized but not supported.
+    Unsupported {
+        /// The format's name.
+        format: &'static str,
+    },
+    /// A shell converted an archive as if it were text, which loses data.
+    Reencoded,
+    /// The text is not valid Unicode.
+    Encoding {
+        /// The line of the first invalid byte, from 1.
+        line: u64,
+    },
+    /// The archive or folder contains no volume.
+    NoVolume,
+    /// Reading stopped before anything usable was found.
+    Unread {
+        /// Why reading stopped.
+        problem: Problem,
+    },
+    /// The archive contains more than one volume.
+    Several {
+        /// The root directories of the first ten.
+        folders: Vec<String>,
+    },
+    /// A piped zip archive exceeds [`STREAM_BYTES_MAX`].
+    Pipe,
+    /// Text was expected, but the input is an archive.
+    NotText,
+    /// A volume was expected, but the text is no `assignment.json`.
+    Foreign {
+        /// What the text is.
+        format: Format,
+        /// Its beginning, which is often the error of the command that should have written it.
+        first_line: Option<String>,
+    },
+}
+
+impl InputError {
+    /// The message about the input called `name`. Its key is the stable error code.
+    #[must_use]
+    pub fn message(&self, name: &str) -> Message {
+        let message = match self {
+            Self::Nothing => Message::new(keys::VOLUME_NOTHING),
+            Self::Secret => Message::new(keys::VOLUME_SECRET),
+            Self::NoArchive => no_archive(Message::new(keys::INPUT_UNKNOWN)),
+            Self::Unsupported { format } => {
+                no_archive(Message::new(keys::INPUT_UNSUPPORTED).with("format", *format))
+            }
+            Self::Reencoded => no_archive(Message::new(keys::INPUT_REENCODED)),
+            Self::Encoding { line } => Message::new(keys::INPUT_ENCODING).with("line", *line),
+            Self::NoVolume => Message::new(keys::VOLUME_NO_VOLUME),
+            Self::Unread { problem } => {
+                Message::new(keys::VOLUME_UNREAD).with("reason", vec![problem.message()])
+            }
+            Self::Several { folders } => {
+                let folders: Vec<_> = folders.iter().map(|folder| quoted(folder)).collect();
+                Message::new(keys::VOLUME_SEVERAL).with("folders", folders.join(", "))
+            }
+            Self::Pipe => Message::new(keys::VOLUME_PIPE).with("limit", STREAM_BYTES_MAX),
+            Self::NotText => Message::new(keys::INPUT_NOT_TEXT),
+            Self::Foreign { format, first_line } => {
+                let key = if is_archive_name(name) {
+                    keys::VOLUME_NO_ARCHIVE
+                } else {
+                    keys::VOLUME_FOREIGN
+                };
+                Message::new(key).with("reason", vec![describe(*format, first_line.as_deref())])
+            }
+        };
+        message.with("path", name)
+    }
+
+    pub(super) const fn cut_at(at: u64) -> Self {
+        let problem = Problem::Broken { at };
+        Self::Unread { problem }
+    }
+}
+
+fn no_archive(reason: Message) -> Message {
+    Message::new(keys::VOLUME_NO_ARCHIVE).with("reason", vec![reason])
+}
+
+fn describe(format: Format, first_line: Option<&str>) -> Message {
+    match (format, first_line) {
+        (Format::Scenario, _) => Message::new(keys::INPUT_IS_SCENARIO),
+        (Format::Offsets, _) => Message::new(keys::INPUT_IS_OFFSETS),
+        (Format::Log, _) => Message::new(keys::INPUT_IS_LOG),
+        (_, Some(line)) => Message::new(keys::INPUT_IS_TEXT).with("line", quoted(line)),
+        (_, None) => Message::new(keys::INPUT_IS_OTHER_JSON),
+    }
+}
+
+impl Problem {
+    /// The value for [`File::problem`](super::volume::File::problem).
+    #[must_use]
+    pub fn text_in(&self, locale: Locale) -> String {
+        match self {
+            Self::Utf8 => NOT_UTF8.to_owned(),
+            _ => self.message().text_in(locale),
+        }
+    }
+
+    /// Describes the problem.
+    #[must_use]
+    pub fn message(&self) -> Message {
+        let new = Message::new;
+        match *self {
+            Self::Link => new(keys::PROBLEM_LINK),
+            Self::Special => new(keys::PROBLEM_SPECIAL),
+            Self::Sparse => new(keys::PROBLEM_SPARSE),
+            Self::Encrypted => new(keys::PROBLEM_ENCRYPTED),
+            Self::Method { method } => new(keys::PROBLEM_METHOD).with("method", u32::from(method)),
+            Self::Absolute => new(keys::PROBLEM_ABSOLUTE),
+            Self::LeadsOut => new(keys::PROBLEM_LEADS_OUT),
+            Self::Name => new(keys::PROBLEM_NAME),
+            Self::LongName { limit } => new(keys::PROBLEM_LONG_NAME).with("limit", limit),
+            Self::Twice => new(keys::PROBLEM_TWICE),
+            Self::Size { bytes, limit } => new(keys::PROBLEM_SIZE)
+                .with("bytes", bytes)
+                .with("limit", limit),
+            Self::Total { limit } => new(keys::PROBLEM_TOTAL).with("limit", limit),
+            Self::Utf8 => new(keys::FILE_NOT_UTF8),
+            Self::Utf16 => new(keys::PROBLEM_UTF16),
+            Self::Damaged => new(keys::PROBLEM_DAMAGED),
+            Self::Count { limit } => new(keys::PROBLEM_COUNT).with("limit", limit),
+            Self::Unpacked { limit } => new(keys::PROBLEM_UNPACKED).with("limit", limit),
+            Self::Broken { at } => new(keys::PROBLEM_BROKEN).with("at", at),
+        }
+    }
+}

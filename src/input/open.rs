@@ -1,0 +1,324 @@
+//! Identifies bytes by their content and decodes them.
+
+use std::io::{self, BufReader, Read};
+
+use rawzip::RangeReader;
+
+use super::archive::{self, Entry, ReaderAt};
+use super::compression::{Gzip, Zstd};
+use super::detect::{Format, is_archive_name};
+use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
+use super::text::{WideEncoding, is_reencoded_binary, notices_length};
+use super::volume::{File, FileKind};
+use super::{InputError, Repair, Text};
+use crate::base::cast::u64_of;
+use crate::base::json::shortened;
+use crate::base::messages::Locale;
+use crate::kaas::files::ASSIGNMENT;
+
+/// The decoded content of a file, a pipe or pasted text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Opened {
+    /// The volume in an archive.
+    Volume(Vec<Entry>),
+    /// Text of any [`Format`].
+    Text(Text),
+    /// Text that exceeds a size limit and was not read.
+    Oversized(Problem),
+}
+
+/// Decodes bytes in memory under the default limits. `name` is the file's name or path, if any.
+///
+/// # Errors
+/// The bytes are neither text nor an archive with exactly one volume, or the name is that of a
+/// credentials file.
+pub fn open(bytes: &[u8], name: &str) -> Result<Opened, InputError> {
+    open_file(&bytes, u64_of(bytes.len()), name, &Limits::DEFAULT)
+}
+
+/// Like [`open`], but reads only the parts of the source that it needs.
+///
+/// # Errors
+/// As for [`open`].
+pub fn open_file(
+    source: &impl ReaderAt,
+    length: u64,
+    name: &str,
+    limits: &Limits,
+) -> Result<Opened, InputError> {
+    let opener = Opener::new(name, limits)?;
+    let from = |start| RangeReader::new(source, start..length);
+    let head = Head::read(&mut from(0));
+    let container = head.container(name);
+    if container == Container::Tar {
+        let tar = &mut buffered(from(u64_of(head.notices)));
+        return archive::read_tar(tar, limits).map(|entries| head.noted(Opened::Volume(entries)));
+    }
+    // A zip archive is located from its end, so any data may precede it.
+    if matches!(container, Container::Zip | Container::None)
+        && let Some(entries) = archive::read_zip(source, length, limits)
+    {
+        return entries.map(|entries| head.noted(Opened::Volume(entries)));
+    }
+    match container {
+        Container::Zip => Err(InputError::cut_at(length)),
+        Container::None => opener.text(&head, &mut from(0), length),
+        _ => opener.stream(&mut from(0), 0),
+    }
+}
+
+/// Like [`open`], for a source that can be read only once. Only a zip archive is buffered whole.
+///
+/// # Errors
+/// As for [`open`]; or the stream is empty.
+pub fn open_stream(
+    source: &mut dyn Read,
+    name: &str,
+    limits: &Limits,
+) -> Result<Opened, InputError> {
+    Opener::new(name, limits)?.stream(source, 0)
+}
+
+impl Opened {
+    /// The files of the volume: those of an archive, or a lone `assignment.json`.
+    ///
+    /// # Errors
+    /// The text is something else, such as a log.
+    pub fn into_files(self, name: &str, locale: Locale) -> Result<Vec<File>, InputError> {
+        let entries = match self {
+            Self::Volume(entries) => entries,
+            Self::Oversized(problem) => vec![Entry::new(
+                ASSIGNMENT.to_owned(),
+                FileKind::File,
+                Err(problem),
+            )],
+            Self::Text(text) => {
+                require_assignment(&text, name)?;
+                return Ok(vec![File {
+                    repairs: text.repairs,
+                    ..File::new(ASSIGNMENT, text.text)
+                }]);
+            }
+        };
+        Ok(entries
+            .into_iter()
+            .map(|entry| entry.into_file(locale))
+            .collect())
+    }
+
+    /// The text.
+    ///
+    /// # Errors
+    /// The input is an archive or too large.
+    pub fn into_text(self) -> Result<Text, InputError> {
+        match self {
+            Self::Text(text) => Ok(text),
+            Self::Volume(_) => Err(InputError::NotText),
+            Self::Oversized(problem) => Err(InputError::Unread { problem }),
+        }
+    }
+}
+
+/// Accepts an assignment, valid or not. Too little content to tell is accepted by its file name.
+fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
+    let content = text
+        .text
+        .trim_matches(|ch: char| ch == '\0' || ch.is_whitespace());
+    let is_stub = content.is_empty() || (content.starts_with('{') && !content.contains(':'));
+    match text.format() {
+        Format::Assignment => Ok(()),
+        _ if is_stub && name.ends_with(ASSIGNMENT) => Ok(()),
+        _ if is_archive_name(name) && content.is_empty() => Err(InputError::NoArchive),
+        _ if content.is_empty() => Err(InputError::Nothing),
+        format => Err(InputError::Foreign {
+            format,
+            // JSON is not quoted, because it may be a renamed credentials file.
+            first_line: content
+                .lines()
+                .next()
+                .filter(|line| !line.contains('{'))
+                .map(shortened),
+        }),
+    }
+}
+
+struct Opener<'a> {
+    name: &'a str,
+    limits: &'a Limits,
+}
+
+impl<'a> Opener<'a> {
+    fn new(name: &'a str, limits: &'a Limits) -> Result<Self, InputError> {
+        if is_secret(name) {
+            return Err(InputError::Secret);
+        }
+        Ok(Self { name, limits })
+    }
+
+    /// Reads a stream that is the result of removing `layers` layers of compression.
+    fn stream(&self, source: &mut dyn Read, layers: u32) -> Result<Opened, InputError> {
+        let head = Head::read(source);
+        let mut rest = Rest {
+            source,
+            has_failed: head.has_failed,
+        };
+        let mut data = head.data().chain(&mut rest);
+        let opened = match head.container(self.name) {
+            Container::None if head.has_failed => Err(InputError::cut_at(u64_of(head.bytes.len()))),
+            Container::None if head.bytes.is_empty() => Err(InputError::Nothing),
+            Container::None => return self.text(&head, &mut head.bytes.as_slice().chain(rest), 0),
+            Container::Gzip | Container::Zstd if layers == LAYERS_MAX => Err(InputError::NoArchive),
+            Container::Gzip => self.stream(&mut Gzip::new(buffered(data)), layers + 1),
+            Container::Zstd => self.stream(&mut Zstd::new(buffered(data)), layers + 1),
+            Container::Tar => {
+                let limit = if layers == 0 {
+                    u64::MAX
+                } else {
+                    self.limits.unpacked_bytes
+                };
+                let tar = &mut buffered(data.take(limit.saturating_add(1)));
+                archive::read_tar(tar, self.limits).map(Opened::Volume)
+            }
+            Container::Zip => self.buffered_zip(&mut data),
+            Container::Unsupported(format) => Err(InputError::Unsupported { format }),
+        };
+        opened.map(|opened| head.noted(opened))
+    }
+
+    fn buffered_zip(&self, source: &mut dyn Read) -> Result<Opened, InputError> {
+        let bytes = read_within(source, STREAM_BYTES_MAX, 0)?.ok_or(InputError::Pipe)?;
+        let length = u64_of(bytes.len());
+        let entries = archive::read_zip(&bytes, length, self.limits);
+        entries
+            .ok_or(InputError::cut_at(length))?
+            .map(Opened::Volume)
+    }
+
+    /// Reads a whole source as text. `length` is 0 if unknown.
+    fn text(&self, head: &Head, source: &mut dyn Read, length: u64) -> Result<Opened, InputError> {
+        head.require_text()?;
+        let limit = self.limits.file_bytes.min(self.limits.total_bytes);
+        if length > limit {
+            return Ok(Opened::Oversized(Problem::Size {
+                bytes: length,
+                limit,
+            }));
+        }
+        match read_within(source, limit, length)? {
+            Some(bytes) => Text::decode(bytes).map(Opened::Text),
+            None => Ok(Opened::Oversized(Problem::Total { limit })),
+        }
+    }
+}
+
+/// Reads to the end, or returns `None` if there are more than `limit` bytes.
+fn read_within(
+    source: &mut dyn Read,
+    limit: u64,
+    expected: u64,
+) -> Result<Option<Vec<u8>>, InputError> {
+    let mut bytes = Vec::with_capacity(usize::try_from(expected).unwrap_or_default());
+    let read = Read::take(&mut *source, limit).read_to_end(&mut bytes);
+    match read.and_then(|_| source.read(&mut [0])) {
+        Ok(excess) => Ok((excess == 0).then_some(bytes)),
+        Err(_) => Err(InputError::cut_at(u64_of(bytes.len()))),
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Container {
+    Tar,
+    Zip,
+    Gzip,
+    Zstd,
+    Unsupported(&'static str),
+    None,
+}
+
+/// The first bytes of a source.
+struct Head {
+    bytes: Vec<u8>,
+    /// Length of the notices above the data.
+    notices: usize,
+    has_failed: bool,
+}
+
+impl Head {
+    fn read(source: &mut dyn Read) -> Self {
+        let mut bytes = Vec::new();
+        let has_failed = source.take(HEAD_BYTES).read_to_end(&mut bytes).is_err();
+        Self {
+            notices: notices_length(&bytes),
+            bytes,
+            has_failed,
+        }
+    }
+
+    fn data(&self) -> &[u8] {
+        self.bytes.get(self.notices..).unwrap_or_default()
+    }
+
+    fn container(&self, name: &str) -> Container {
+        match self.data() {
+            // After a crash an assignment.json may be all zeros, and so is an empty tar archive.
+            [0, ..] if name.ends_with(".json") => Container::None,
+            data if archive::is_tar(data) => Container::Tar,
+            [0x1f, 0x8b, ..] => Container::Gzip,
+            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Container::Zstd,
+            [b'P', b'K', 3 | 5 | 7, ..] => Container::Zip,
+            [0xfd, b'7', b'z', b'X', b'Z', ..] => Container::Unsupported("xz"),
+            [b'B', b'Z', b'h', _, b'1', b'A', b'Y', ..] => Container::Unsupported("bzip2"),
+            [0x04, 0x22, 0x4d, 0x18, ..] => Container::Unsupported("lz4"),
+            [b'7', b'z', 0xbc, 0xaf, ..] => Container::Unsupported("7z"),
+            [b'R', b'a', b'r', b'!', 0x1a, ..] => Container::Unsupported("rar"),
+            _ => Container::None,
+        }
+    }
+
+    fn require_text(&self) -> Result<(), InputError> {
+        let data = self.data();
+        if is_reencoded_binary(data) {
+            return Err(InputError::Reencoded);
+        }
+        // Zeros at the end are what a crash leaves of a text file.
+        let mut after_zero = data.iter().skip_while(|byte| **byte != 0);
+        if WideEncoding::of(data).is_none() && after_zero.any(|byte| *byte != 0) {
+            return Err(InputError::NoArchive);
+        }
+        Ok(())
+    }
+
+    /// Records that notices above a container were skipped.
+    fn noted(&self, mut opened: Opened) -> Opened {
+        match &mut opened {
+            _ if self.notices == 0 => {}
+            Opened::Volume(entries) => Entry::note_on_first(entries, Repair::Notice),
+            Opened::Text(text) => text.repairs.push(Repair::Notice),
+            Opened::Oversized(_) => {}
+        }
+        opened
+    }
+}
+
+/// The source after its [`Head`]. It repeats a failure in the head, which a decoder reports once.
+struct Rest<'a> {
+    source: &'a mut dyn Read,
+    has_failed: bool,
+}
+
+impl Read for Rest<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.has_failed {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        self.source.read(buffer)
+    }
+}
+
+fn buffered<R: Read>(source: R) -> BufReader<R> {
+    BufReader::with_capacity(1 << 16, source)
+}
+
+const HEAD_BYTES: u64 = 8192;
+/// A download can compress an archive a second time.
+const LAYERS_MAX: u32 = 2;

@@ -1,0 +1,250 @@
+//! Decodes text and undoes what shells, editors and kubectl do to it in copying.
+
+use serde::{Deserialize, Serialize};
+
+use super::InputError;
+use super::detect::Format;
+use crate::base::cast::u64_of;
+use crate::base::messages::{Message, keys};
+
+/// Decoded text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Text {
+    /// The content. Removed lines are left empty, so line numbers match the user's file.
+    pub text: String,
+    /// What was changed to obtain it.
+    pub repairs: Vec<Repair>,
+}
+
+/// An effect of copying that was undone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Repair {
+    /// The text was converted from UTF-16.
+    Utf16,
+    /// The text was converted from UTF-32.
+    Utf32,
+    /// A UTF-8 byte order mark was removed.
+    ByteOrderMark,
+    /// Lines that kubectl, tar or a shell printed around the data were removed.
+    Notice,
+    /// Archive entries with an absolute or escaping path outside the volume were skipped.
+    UnsafePaths,
+}
+
+impl Repair {
+    /// Describes the repair of a file that was copied from a volume.
+    #[must_use]
+    pub fn message(self) -> Message {
+        match self {
+            Self::Utf16 => Message::new(keys::REPAIR_ENCODING).with("encoding", "UTF-16"),
+            Self::Utf32 => Message::new(keys::REPAIR_ENCODING).with("encoding", "UTF-32"),
+            Self::ByteOrderMark => Message::new(keys::REPAIR_BYTE_ORDER_MARK),
+            Self::Notice => Message::new(keys::REPAIR_NOTICE),
+            Self::UnsafePaths => Message::new(keys::REPAIR_UNSAFE_PATHS),
+        }
+    }
+}
+
+impl Text {
+    /// Decodes UTF-8, UTF-16 or UTF-32.
+    ///
+    /// # Errors
+    /// [`InputError::Encoding`]. Legacy code pages cannot be told apart, so none is guessed.
+    pub fn decode(bytes: Vec<u8>) -> Result<Self, InputError> {
+        let Some(encoding) = WideEncoding::of(&bytes) else {
+            return String::from_utf8(bytes)
+                .map(Self::repaired)
+                .map_err(|error| {
+                    let valid = error.as_bytes().get(..error.utf8_error().valid_up_to());
+                    invalid_after(valid.unwrap_or_default())
+                });
+        };
+        let mut text = String::with_capacity(bytes.len() / encoding.width);
+        for character in encoding.chars(&bytes) {
+            let character = character.ok_or_else(|| invalid_after(text.as_bytes()))?;
+            text.push(character);
+        }
+        if !bytes.len().is_multiple_of(encoding.width) {
+            return Err(invalid_after(text.as_bytes()));
+        }
+        let mut text = Self::repaired(text);
+        text.repairs
+            .retain(|repair| *repair != Repair::ByteOrderMark);
+        text.repairs.insert(
+            0,
+            if encoding.width == 2 {
+                Repair::Utf16
+            } else {
+                Repair::Utf32
+            },
+        );
+        Ok(text)
+    }
+
+    /// Removes a byte order mark and notices.
+    #[must_use]
+    pub fn repaired(mut text: String) -> Self {
+        let mut repairs = Vec::new();
+        if text.starts_with(BYTE_ORDER_MARK) {
+            text = text.trim_start_matches(BYTE_ORDER_MARK).to_owned();
+            repairs.push(Repair::ByteOrderMark);
+        }
+        if let Some(data) = without_notices(&text) {
+            text = data;
+            repairs.push(Repair::Notice);
+        }
+        Self { text, repairs }
+    }
+
+    /// What the text contains.
+    #[must_use]
+    pub fn format(&self) -> Format {
+        Format::of(&self.text)
+    }
+}
+
+/// The text without the notices above and below it, or `None` if it has none or nothing else.
+pub(super) fn without_notices(text: &str) -> Option<String> {
+    let (above, rest) = text.split_at_checked(notices_length(text.as_bytes()))?;
+    // kaas' files have no final line feed, so a notice can follow on the same line.
+    let last = rest.trim_end().rfind(['\n', '}']).map_or(0, |at| at + 1);
+    let data = match rest.split_at_checked(last)? {
+        (data, below) if is_notice(below.as_bytes()) => data,
+        _ => rest,
+    };
+    (data.len() < text.len() && !data.trim().is_empty())
+        .then(|| "\n".repeat(above.lines().count()) + data)
+}
+
+/// The length in bytes of the notices at the start.
+pub(super) fn notices_length(bytes: &[u8]) -> usize {
+    let mut rest = bytes;
+    while is_notice(rest) {
+        let line = rest.trim_ascii_start();
+        match line.splitn(2, |byte| *byte == b'\n').nth(1) {
+            Some(next) => rest = next,
+            None => break,
+        }
+    }
+    bytes.len() - rest.len()
+}
+
+fn is_notice(line: &[u8]) -> bool {
+    let line = line.trim_ascii_start();
+    NOTICES
+        .iter()
+        .any(|start| line.starts_with(start.as_bytes()))
+        || is_klog(line)
+}
+
+/// Whether the line starts like kubectl's own log: `E1225 05:30:45.123456`.
+fn is_klog(line: &[u8]) -> bool {
+    matches!(
+        line,
+        [
+            b'I' | b'W' | b'E',
+            b'0' | b'1',
+            _,
+            _,
+            _,
+            b' ',
+            _,
+            _,
+            b':',
+            _,
+            _,
+            b':',
+            ..
+        ]
+    )
+}
+
+/// Whether the bytes are binary data that a shell has converted as if they were text.
+pub(super) fn is_reencoded_binary(head: &[u8]) -> bool {
+    // Tar headers are padded with NUL; the others are in the magic numbers of zip and gzip.
+    let is_binary = |character| matches!(character, '\0' | '\u{3}' | '\u{1f}');
+    match WideEncoding::of(head) {
+        Some(encoding) => encoding.chars(head).flatten().any(is_binary),
+        None => {
+            head.starts_with(BYTE_ORDER_MARK.as_bytes())
+                && head.iter().copied().map(char::from).any(is_binary)
+        }
+    }
+}
+
+/// UTF-16 or UTF-32.
+#[derive(Clone, Copy)]
+pub(super) struct WideEncoding {
+    /// Bytes per code unit.
+    width: usize,
+    is_big_endian: bool,
+}
+
+impl WideEncoding {
+    /// Detects the encoding by its byte order mark, or by two ASCII characters at the start.
+    pub fn of(bytes: &[u8]) -> Option<Self> {
+        let (width, is_big_endian) = match bytes {
+            [0xff, 0xfe, 0, 0, ..] => (4, false),
+            [0, 0, 0xfe, 0xff, ..] => (4, true),
+            [0xff, 0xfe, ..] | [9..0x7f, 0, 9..0x7f, 0, ..] => (2, false),
+            [0xfe, 0xff, ..] | [0, 9..0x7f, 0, 9..0x7f, ..] => (2, true),
+            _ => return None,
+        };
+        Some(Self {
+            width,
+            is_big_endian,
+        })
+    }
+
+    /// The characters, with `None` for an invalid code unit.
+    fn chars(self, bytes: &[u8]) -> Box<dyn Iterator<Item = Option<char>> + '_> {
+        if self.width == 2 {
+            let unit = if self.is_big_endian {
+                u16::from_be_bytes
+            } else {
+                u16::from_le_bytes
+            };
+            let units = bytes.as_chunks::<2>().0.iter().copied().map(unit);
+            return Box::new(char::decode_utf16(units).map(Result::ok));
+        }
+        let unit = if self.is_big_endian {
+            u32::from_be_bytes
+        } else {
+            u32::from_le_bytes
+        };
+        Box::new(
+            bytes
+                .as_chunks::<4>()
+                .0
+                .iter()
+                .copied()
+                .map(unit)
+                .map(char::from_u32),
+        )
+    }
+}
+
+fn invalid_after(valid: &[u8]) -> InputError {
+    let line = u64_of(valid.split(|byte| *byte == b'\n').count());
+    InputError::Encoding { line }
+}
+
+const BYTE_ORDER_MARK: &str = "\u{feff}";
+
+/// How the lines start that `2>&1`, a terminal or a pasted prompt adds to a command's output.
+const NOTICES: &[&str] = &[
+    "Defaulted container ",
+    "Defaulting container name ",
+    "Defaulting debug container name ",
+    "Targeting container ",
+    "Use 'kubectl describe ",
+    "Unable to use a TTY",
+    "If you don't see a command prompt",
+    "command terminated with exit code ",
+    "kubectl ",
+    "pod \"",
+    "Warning: ",
+    "tar: ",
+    "$ ",
+];

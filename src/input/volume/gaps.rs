@@ -1,0 +1,135 @@
+//! What a copy of a volume lacks. A gap is a fact about the copy, not about the cluster.
+
+use super::{BrokerFile, Content, Volume};
+use crate::base::cast::u64_of;
+use crate::base::messages::{Message, keys};
+use crate::kaas::files::ASSIGNMENT;
+
+/// A part of the volume that is missing from the copy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Gap {
+    /// Only `assignment.json` was given.
+    AssignmentOnly,
+    /// A lone `assignment.json` is empty or ends early.
+    AssignmentCut,
+    /// An archive or directory was not read to its end.
+    Incomplete {
+        /// The directory; `__cluster` for the whole volume.
+        path: String,
+        /// Why reading stopped.
+        reason: String,
+    },
+    /// Files that kaas loads could not be read.
+    UnreadFiles {
+        /// How many.
+        count: u64,
+        /// The first of them.
+        path: String,
+        /// Why it could not be read.
+        reason: String,
+    },
+}
+
+impl Gap {
+    /// Whether the copy failed, as opposed to being partial by choice.
+    #[must_use]
+    pub fn is_damage(&self) -> bool {
+        *self != Self::AssignmentOnly
+    }
+
+    /// Removes the file name, which may contain a group or broker id.
+    #[must_use]
+    pub fn redacted(mut self) -> Self {
+        if let Self::UnreadFiles { path, .. } = &mut self
+            && let Some((folder, _)) = path.split_once('/')
+        {
+            *path = format!("{folder}/…");
+        }
+        self
+    }
+
+    /// Says what is missing.
+    #[must_use]
+    pub fn message(&self) -> Message {
+        match self {
+            Self::AssignmentOnly => Message::new(keys::GAP_ASSIGNMENT_ONLY),
+            Self::AssignmentCut => Message::new(keys::GAP_ASSIGNMENT_CUT),
+            Self::Incomplete { path, reason } => Message::new(keys::GAP_INCOMPLETE)
+                .with("path", path.as_str())
+                .with("reason", reason.as_str()),
+            Self::UnreadFiles {
+                count,
+                path,
+                reason,
+            } => Message::new(keys::GAP_UNREAD_FILES)
+                .with("count", *count)
+                .with("path", path.as_str())
+                .with("reason", reason.as_str()),
+        }
+    }
+}
+
+impl Volume {
+    /// What is known to be missing from this copy. Empty for a whole volume.
+    #[must_use]
+    pub fn gaps(&self) -> Vec<Gap> {
+        let incomplete = self.unread.iter().filter_map(|(path, reason)| {
+            Some(Gap::Incomplete {
+                path: path.clone(),
+                reason: reason.clone()?,
+            })
+        });
+        incomplete
+            .chain(self.unread_files())
+            .chain(self.lone_file_gap())
+            .collect()
+    }
+
+    fn lone_file_gap(&self) -> Option<Gap> {
+        let cut = [keys::JSON_UNEXPECTED_END, keys::JSON_EMPTY];
+        match self
+            .assignment
+            .as_ref()
+            .filter(|_| self.is_assignment_only)?
+        {
+            Content::Empty => Some(Gap::AssignmentCut),
+            Content::Refused(error) if cut.contains(&error.message.key) => Some(Gap::AssignmentCut),
+            Content::Unreadable(_) => None,
+            _ => Some(Gap::AssignmentOnly),
+        }
+    }
+
+    fn unread_files(&self) -> Option<Gap> {
+        let groups = self.groups.iter().chain(&self.nested_groups);
+        let mut files = (self.assignment.iter())
+            .filter_map(|content| unread(ASSIGNMENT, content))
+            .chain(groups.filter_map(|file| unread(&file.path, &file.content)))
+            .chain(
+                self.slots
+                    .iter()
+                    .filter_map(|file| unread(&file.path, &file.content)),
+            )
+            .chain(unread_of_brokers(&self.producer_ids))
+            .chain(unread_of_brokers(&self.fences))
+            .chain(unread_of_brokers(&self.markers));
+        let (path, reason) = files.next()?;
+        Some(Gap::UnreadFiles {
+            count: 1 + u64_of(files.count()),
+            path: path.to_owned(),
+            reason: reason.to_owned(),
+        })
+    }
+}
+
+fn unread_of_brokers<T>(files: &[BrokerFile<T>]) -> impl Iterator<Item = (&str, &str)> {
+    files
+        .iter()
+        .filter_map(|file| unread(&file.path, &file.content))
+}
+
+fn unread<'a, T>(path: &'a str, content: &'a Content<T>) -> Option<(&'a str, &'a str)> {
+    match content {
+        Content::Unreadable(reason) => Some((path, reason)),
+        _ => None,
+    }
+}
