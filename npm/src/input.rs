@@ -2,7 +2,6 @@
 
 use std::io::{self, Read};
 
-use orrery::base::messages::Locale;
 use orrery::input::archive::{Limits, ReaderAt};
 use orrery::input::detect::Format;
 use orrery::input::{self, InputError, Opened, Repair, Text};
@@ -12,6 +11,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::ThrownError;
+use crate::messages::locale;
 
 #[wasm_bindgen]
 extern "C" {
@@ -75,7 +75,7 @@ impl Input {
     /// The files of the volume.
     pub fn into_files(self) -> Result<Vec<File>, JsValue> {
         self.opened
-            .into_files(&self.name, Locale::English)
+            .into_files(&self.name, locale())
             .map_err(thrown(&self.name))
     }
 }
@@ -90,7 +90,7 @@ pub fn repair_text(text: String) -> Result<JsValue, JsValue> {
 /// Describes one of a file's `repairs`.
 #[wasm_bindgen(js_name = describeRepair)]
 pub fn describe_repair(repair: JsValue) -> Result<String, JsValue> {
-    Ok(from_value::<Repair>(repair)?.message().text())
+    Ok(from_value::<Repair>(repair)?.message().text_in(locale()))
 }
 
 /// The messages name the input themselves, so the error has no subject.

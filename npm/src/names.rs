@@ -1,7 +1,6 @@
 //! Lists and broker names on the command line.
 
 use orrery::analysis::arguments;
-use orrery::base::messages::Message;
 use orrery::input::list;
 use orrery::volume::report::group_ids;
 use wasm_bindgen::prelude::*;
@@ -9,6 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::files::{JsFile, read_volume};
+use crate::messages::locale;
 
 /// Splits names at commas, semicolons and white space.
 #[wasm_bindgen(js_name = splitNames)]
@@ -40,6 +40,10 @@ pub fn parse_group_ids(text: &str, files: Vec<JsFile>) -> Result<JsValue, JsValu
     let known = group_ids(&volume);
     let list = list::parse_ids(text, &|id| known.binary_search(&id).is_ok())
         .map_err(in_argument("groups"))?;
-    let notes: Vec<String> = list.notes.iter().map(Message::text).collect();
+    let notes: Vec<String> = list
+        .notes
+        .iter()
+        .map(|note| note.text_in(locale()))
+        .collect();
     to_js(&(list.ids, notes))
 }

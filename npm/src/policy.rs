@@ -1,12 +1,12 @@
 //! The core's read policy, for the readers in JavaScript.
 
-use orrery::base::messages::Locale;
 use orrery::input::policy::{self, Budget, Layout, Limits, Problem};
 use serde::Serialize;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
+use crate::messages::locale;
 
 /// Returns the constants of the policy.
 #[wasm_bindgen(js_name = readPolicy)]
@@ -36,7 +36,7 @@ pub fn is_secret(path: &str) -> bool {
 #[wasm_bindgen(js_name = encodingProblem)]
 #[must_use]
 pub fn encoding_problem(start: &[u8]) -> String {
-    Problem::of_encoding(start).text_in(Locale::English)
+    Problem::of_encoding(start).text_in(locale())
 }
 
 /// Tracks how much of the limits one volume has used.
@@ -61,7 +61,7 @@ impl ReadBudget {
     #[wasm_bindgen(js_name = admitFile)]
     pub fn admit_file(&mut self, bytes: f64) -> Option<String> {
         let problem = self.0.admit_file(bytes as u64).err()?;
-        Some(problem.text_in(Locale::English))
+        Some(problem.text_in(locale()))
     }
 }
 

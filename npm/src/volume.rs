@@ -9,6 +9,7 @@ use wasm_bindgen::prelude::*;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::input::Input;
 use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
+use crate::messages::locale;
 
 /// Accumulates the files of a volume. Paths are relative to `__cluster`.
 #[wasm_bindgen]
@@ -44,7 +45,7 @@ impl VolumeReader {
         };
         self.add(File {
             modified_ms,
-            ..File::from_bytes(path, content, Locale::English)
+            ..File::from_bytes(path, content, locale())
         });
     }
 
