@@ -273,6 +273,17 @@ impl Clients {
         acts.into_iter().chain(late).min()
     }
 
+    /// Counts the deadlines that the current members have at least until `end`, if they stay.
+    pub(crate) fn steady_deadlines(&self, now: Millis, end: Millis) -> u64 {
+        let intervals = self
+            .all
+            .iter()
+            .filter_map(|client| client.consumer.steady_interval(now));
+        intervals
+            .map(|interval| end.saturating_sub(now) / interval)
+            .sum()
+    }
+
     /// Delivers one delayed response or runs one client that is due. Returns whether anything was
     /// due.
     pub fn step(&mut self, cluster: &ClusterMetadata<'_>) -> bool {

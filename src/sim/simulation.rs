@@ -210,11 +210,23 @@ impl Simulation {
         within("ms of virtual time", time, TIME_MAX)?;
         // Without clients nothing reacts to a response, so the cluster can run its timers alone.
         if !self.clients.is_empty() {
-            while self.step_observed(time, observer.as_deref_mut())? {}
+            while self.step_observed(time, observer.as_deref_mut())? {
+                self.check_reachable(time)?;
+            }
         }
         self.system.cluster_mut().advance_to(time)?;
         self.settle(observer);
         Ok(())
+    }
+
+    /// Fails early if the members' heartbeats alone would exceed [`INSTANTS_MAX`] before `time`.
+    /// Call it after each deadline; most calls do nothing.
+    pub(crate) fn check_reachable(&self, time: Millis) -> Result<(), ModelError> {
+        if !(self.deadlines_run + 1).is_multiple_of(DEADLINES_PER_PROJECTION) {
+            return Ok(());
+        }
+        let remaining = self.clients.steady_deadlines(self.now(), time);
+        within(DEADLINES, self.deadlines_run + remaining, INSTANTS_MAX)
     }
 
     fn step_observed(
@@ -226,11 +238,7 @@ impl Simulation {
             return Ok(false);
         };
         self.deadlines_run += 1;
-        within(
-            "instants at which something is due",
-            self.deadlines_run,
-            INSTANTS_MAX,
-        )?;
+        within(DEADLINES, self.deadlines_run, INSTANTS_MAX)?;
         if next.source == DeadlineSource::Client {
             self.system.cluster_mut().skip_to(next.at);
             self.clients.step(&metadata(&self.system));
@@ -316,6 +324,9 @@ impl Simulation {
         }
     }
 }
+
+const DEADLINES: &str = "timer expirations";
+const DEADLINES_PER_PROJECTION: u64 = 1 << 14;
 
 fn metadata(system: &System) -> ClusterMetadata<'_> {
     let cluster = system.cluster();

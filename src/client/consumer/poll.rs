@@ -106,6 +106,17 @@ impl Consumer {
         due.into_iter().min()
     }
 
+    /// Returns the interval of a member's heartbeats or auto-commits, whichever is shorter. `None`
+    /// if it sends none or is about to leave.
+    pub(in crate::client) fn steady_interval(&self, now: Millis) -> Option<Millis> {
+        let settings = &self.settings;
+        let commits = settings
+            .auto_commit_interval_ms
+            .map_or(u32::MAX, |ms| ms.max(settings.poll_ms));
+        (!self.is_inactive() && self.sends_heartbeats() && self.poll_deadline(now).is_none())
+            .then(|| interval(settings.heartbeat_interval_ms.min(commits)))
+    }
+
     pub(super) fn is_inactive(&self) -> bool {
         self.end.is_some() || self.pause == Some(Pause::Process)
     }
