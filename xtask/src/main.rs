@@ -139,17 +139,39 @@ fn bless() -> Result<()> {
     Ok(())
 }
 
+/// Runs every benchmark, then reports those that failed or missed a target.
 fn bench(json: bool) -> Result<()> {
     let format = json.then_some("--json");
-    cargo("bench")
-        .args(["--package", "kaas-orrery", "--benches", "--"])
-        .args(format)
-        .run()?;
     eprint!("{}", build::run(Profile::Release, None)?);
-    command("node").arg("benches/node.mjs").args(format).run()?;
-    command("node")
-        .arg("benches/page.mjs")
-        .args(format)
-        .env("CHROME", setup::browser()?)
-        .run()
+    let node = |script| {
+        let mut node = command("node");
+        node.arg(script).args(format);
+        node
+    };
+    let results = [
+        cargo("bench")
+            .args([
+                "--package",
+                "kaas-orrery",
+                "--benches",
+                "--no-fail-fast",
+                "--",
+            ])
+            .args(format)
+            .run(),
+        node("benches/node.mjs").run(),
+        node("benches/scale.mjs").run(),
+        setup::browser().and_then(|browser| node("benches/page.mjs").env("CHROME", browser).run()),
+    ];
+    let failures: Vec<_> = results
+        .into_iter()
+        .filter_map(Result::err)
+        .map(|error| format!("{error:#}"))
+        .collect();
+    anyhow::ensure!(
+        failures.is_empty(),
+        "benchmarks failed or missed a target:\n{}",
+        failures.join("\n")
+    );
+    Ok(())
 }
