@@ -9,6 +9,7 @@ import { sentence } from "../lib/messages.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
 import { warn } from "./output.ts";
+import { progress } from "./terminal.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 import { safe } from "./words.js";
 
@@ -49,12 +50,16 @@ export async function isRereadable(path: string): Promise<boolean> {
 
 /** Reads a volume's files, and warns of repairs and of parts that were not read to the end. */
 export async function loadVolume(path: string): Promise<LoadedVolume> {
-  return withWarnings(await volumes.readTree(path));
+  return withWarnings(await volumes.readTree(path, undefined, readingProgress(path)));
 }
 
 /** Reads a volume into the Wasm module. The caller reports what the copy lacks. */
 export function openVolume(path: string): Promise<OpenedVolume> {
-  return volumes.openTree(path);
+  return volumes.openTree(path, undefined, readingProgress(path));
+}
+
+function readingProgress(path: string): (bytes: number) => void {
+  return (bytes) => progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
 }
 
 /** Files for the page. A single file must be a valid assignment, so that an unrelated file is never embedded. */
@@ -66,7 +71,7 @@ export async function loadPageFiles(path: string): Promise<VolumeFile[]> {
 export async function loadPageDocument(path: string): Promise<string> {
   const status = await stat(path).catch(() => undefined);
   if (path !== STDIN && !status?.isFile() && !status?.isFIFO()) return JSON.stringify(await loadPageFiles(path));
-  const input = await openInput(path);
+  const input = await openInput(path, undefined, readingProgress(path));
   if (input.isScenario()) {
     const text = input.text();
     scenarios.refuseWrong(text);

@@ -39,7 +39,7 @@ interface Volumes {
 interface Scenarios {
   play(
     text: string,
-    options: ScenarioContext & { file: string; seed?: number; trace?: boolean },
+    options: ScenarioContext & { file: string; seed?: number; trace?: boolean; lines?: boolean },
   ): { json: string; text: string; trace: string; passed: boolean; failed: boolean; stopped: boolean };
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;

@@ -11,11 +11,11 @@ export function record(scenario, all, { snapshot, stem }) {
 }
 
 /** Plays a scenario: the report as JSON, with the trace if asked, and as text, the trace in lines, and what the exit code depends on. */
-export function play(scenario, { seed, snapshot, stem, file, trace = false }) {
+export function play(scenario, { seed, snapshot, stem, file, trace = false, lines = true }) {
   const { text, written } = check.json(scenario, "scenario");
   const number = seed === undefined ? undefined : BigInt(check.integer(seed, "seed", 0, Number.MAX_SAFE_INTEGER));
   const files = filesOf(text, snapshot);
-  return ask(() => core().playScenario(text, number, files, stem, file, trace), { scenario: written });
+  return ask(() => core().playScenario(text, number, files, stem, file, trace, lines), { scenario: written });
 }
 
 /** The files that the scenario starts from; without them it would be another story. */

@@ -13,7 +13,7 @@ use crate::files::JsFile;
 ///
 /// `stem` is the file name without `.json`, which must contain the scenario's name. `file` labels the
 /// reports. A trace can have hundreds of thousands of lines, so the JSON includes it only if
-/// `with_trace` is set.
+/// `with_trace` is set, and the text form is built only if `with_lines` is.
 #[wasm_bindgen(js_name = playScenario)]
 pub fn play_scenario(
     text: &str,
@@ -22,6 +22,7 @@ pub fn play_scenario(
     stem: Option<String>,
     file: Option<String>,
     with_trace: bool,
+    with_lines: bool,
 ) -> Result<JsValue, JsValue> {
     let snapshot = contents(snapshot);
     let options = ParseOptions {
@@ -40,7 +41,7 @@ pub fn play_scenario(
         passed: report.outcome() == Outcome::Passed,
         failed: report.outcome() == Outcome::Failed,
         stopped: report.stopped.is_some(),
-        trace: report.trace(),
+        trace: with_lines.then(|| report.trace()),
     })
 }
 
@@ -97,7 +98,7 @@ struct RunResult {
     passed: bool,
     failed: bool,
     stopped: bool,
-    trace: String,
+    trace: Option<String>,
 }
 
 fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {

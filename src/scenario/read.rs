@@ -62,7 +62,7 @@ pub fn setup(head: &str) -> Result<Setup, ScenarioError> {
 /// Returns the `snapshot` directory of a scenario without validating the file.
 #[must_use]
 pub fn snapshot_of(text: &str) -> Option<String> {
-    let file = json::parse(text).ok()?;
+    let file = as_written(text).ok()?;
     text_of(&file, "snapshot").map(str::to_owned)
 }
 

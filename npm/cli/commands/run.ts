@@ -8,6 +8,7 @@ import { isRereadable, loadScenario, unreadable } from "../input.ts";
 import { orrery, scenarios } from "../library.ts";
 import { ExitCode, escapeLines, print, printProblems, warn } from "../output.ts";
 import { replaceFile } from "../replace-file.ts";
+import { progress } from "../terminal.ts";
 import { parseInteger, reasonOf, UsageError } from "../usage.ts";
 import { safe } from "../words.js";
 
@@ -52,6 +53,7 @@ async function run(paths: string[], options: Options): Promise<void> {
 
   const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, recorded: 0, invalid: 0 };
   for (const file of files) {
+    progress("progress-simulating");
     try {
       const outcome = record ? await recordFile(file, all) : await runFile(file, settings);
       counts[outcome]++;
@@ -92,9 +94,10 @@ function isScenarioName(name: string): boolean {
   return /\.json$/i.test(name) && !name.startsWith("._") && !isSecret(name);
 }
 
-async function runFile(file: string, { format, seed, trace, headings }: RunSettings): Promise<Outcome> {
+async function runFile(file: string, { format, seed, trace = false, headings }: RunSettings): Promise<Outcome> {
   const { text, ...context } = await loadScenario(file);
-  const report = scenarios.play(text, { ...context, file, seed, trace });
+  const traces = { trace: trace && format === "json", lines: trace && format === "text" };
+  const report = scenarios.play(text, { ...context, file, seed, ...traces });
   if (format === "json") {
     print(`${report.json}\n`);
   } else {

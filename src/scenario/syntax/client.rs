@@ -88,7 +88,7 @@ impl Start {
             topics: self.topics.map(|topics| topics.0),
             assignors: assignors
                 .iter()
-                .filter_map(|name| Assignor::from_name(name))
+                .filter_map(|name| Assignor::from_setting(name))
                 .collect(),
             instance: self.group_instance_id.and_then(|id| id.0),
             session_timeout_ms: self.session_timeout_ms.map_or(45_000, |ms| ms.0),

@@ -53,7 +53,9 @@ impl RequestStep {
             Some(response) => Some(ExpectedResponse::Received { response, at: None }),
             None => self.pending.map(|_| ExpectedResponse::Pending(None)),
         };
-        let assignor = self.assignor.and_then(|name| Assignor::from_name(&name.0));
+        let assignor = self
+            .assignor
+            .and_then(|name| Assignor::from_setting(&name.0));
         Request {
             rpc: api.name.clone(),
             expected: name

@@ -10,6 +10,7 @@ use super::constraint::{
     map, null, of_type, record, report_not_one_of, set, string, word,
 };
 use super::pattern;
+use crate::assignor::Assignor;
 use crate::base::json::de::{Dialect, Entries, Mismatch, Node, constrained};
 use crate::base::json::quoted;
 use crate::base::limits::{BROKERS_MAX, CLIENTS_MAX, TIME_MAX};
@@ -53,8 +54,13 @@ constrained! {
     TopicName(String) = |node| string(node, 1..=249);
     FilePath(String) = |node| string(node, 1..=4096);
     ApiName(String) = |node| word(node, fields::api_names());
-    AssignorName(String) =
-        |node| word(node, &["range", "roundrobin", "sticky", "cooperative-sticky"]);
+    AssignorName(String) = |node| {
+        let names = ["range", "roundrobin", "sticky", "cooperative-sticky"];
+        let assignor = node.json.as_str().and_then(Assignor::from_setting);
+        if !assignor.is_some_and(|assignor| names.contains(&assignor.as_str())) {
+            word(node, &names);
+        }
+    };
     ScenarioName(String) = |node| formatted(node, &KEBAB_CASE, 100);
     Title(String) = |node| string(node, 1..=300);
     Paragraph(String) = |node| string(node, 0..=4000);
