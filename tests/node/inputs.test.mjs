@@ -1,0 +1,121 @@
+// Files and arguments as people save, copy and type them, at each entrance of the command and the library.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+
+import { analyze, assign, readVolume, runScenario } from "kaas-orrery";
+import { cli, folder, home, json, tests } from "./support/project.mjs";
+
+const cases = join(tests, "cases/inputs");
+const read = (path) => readFileSync(join(cases, path));
+
+// A checkout gives files new times. The archives of the same volume have none.
+const cwd = folder();
+cpSync(cases, cwd, { recursive: true });
+for (const path of readdirSync(cwd, { recursive: true })) utimesSync(join(cwd, path), 0, 0);
+const run = (args, input) => cli(args, { cwd, input });
+const result = ({ status, stdout }) => ({ status, stdout });
+
+for (const { name, args, sameAs, mustSay, status } of json("cases/inputs/cases.json")) {
+  test(`case ${name}`, () => {
+    const actual = run(args);
+    assert.equal(actual.status, status, actual.stderr);
+    if (sameAs) assert.equal(actual.stdout, run(sameAs).stdout);
+    if (mustSay) assert.match(actual.stdout + actual.stderr, new RegExp(mustSay, "i"));
+  });
+}
+
+test("every command that takes a volume refuses a log", () => {
+  const log = "[2026-01-01 10:00:00,000] INFO [Consumer clientId=a, groupId=g] Joining group\n";
+  for (const line of ["analyze -", "diff - clean", "explain g --volume -", "plan - --restart all", "export --html -"]) {
+    const { status, stdout, stderr } = run(line.split(" "), log);
+    assert.deepEqual([status, stdout], [2, ""], line);
+    assert.match(stderr, /not a kaas volume\. It looks like a log/, line);
+  }
+  assert.match(run(["analyze", "-", "--lang", "zh"], log).stderr, /日志/);
+});
+
+test("text is read from stdin, compressed, in UTF-16 and below a notice", () => {
+  for (const [line, file] of [
+    ["run", "clean/leader-assigns.json"],
+    ["assign --format json", "clean/group.json"],
+    ["plan clean --down kaas-1 --format json --active", "clean/active.txt"],
+  ]) {
+    const input = gzipSync(Buffer.from(`\ufeffDefaulted container "kaas"\r\n${read(file)}`, "utf16le"));
+    const { stdout } = run([...line.split(" "), file]);
+    assert.deepEqual(result(run([...line.split(" "), "-"], input)), { status: 0, stdout }, line);
+  }
+});
+
+test("the library repairs JSON text", () => {
+  const calls = {
+    "clean/assignment.json": (text) => analyze(text).groups,
+    "clean/group.json": (text) => assign("range", text),
+    "clean/leader-assigns.json": runScenario,
+  };
+  for (const [file, call] of Object.entries(calls)) {
+    assert.deepEqual(call(`\ufeffDefaulted container "kaas"\n${read(file)}`), call(`${read(file)}`), file);
+  }
+});
+
+test("a scenario takes an assignor's class name", () => {
+  const text = `${read("clean/leader-assigns.json")}`;
+  const renamed = text.replace(/"assignor": ?"range"/, '"assignor":"org.apache.kafka.clients.consumer.RangeAssignor"');
+  assert.notEqual(renamed, text);
+  assert.deepEqual(runScenario(renamed), runScenario(text));
+});
+
+test("a data volume without state points to /cluster, which is read", async () => {
+  const pod = folder();
+  mkdirSync(join(pod, "data/orders"), { recursive: true });
+  cpSync(join(cwd, "clean/__cluster"), join(pod, "cluster"), { recursive: true, preserveTimestamps: true });
+  for (const path of [join(pod, "data"), join(tests, "cases/kaas-runs/cluster-volume-8-slots/volume.tar.gz")]) {
+    await assert.rejects(readVolume(path), /in \/cluster/);
+  }
+  for (const path of [pod, join(pod, "cluster")])
+    assert.deepEqual(await readVolume(path), await readVolume(join(cwd, "clean")));
+  utimesSync(join(pod, "cluster/assignment.json"), 1, 1_800_000_000.5);
+  assert.equal((await readVolume(pod)).at(-1).modifiedMs, 1_800_000_000_000);
+});
+
+test("a piped tar is read past the part that is prefetched", () => {
+  const data = folder();
+  writeFileSync(join(data, "0.log"), Buffer.alloc(20 << 20));
+  const tar = execFileSync("tar", ["-c", "-C", data, "0.log", "-C", join(cwd, "clean"), "__cluster"], {
+    maxBuffer: 1 << 25,
+  });
+  assert.deepEqual(run(["analyze", "-", "--format", "json"], tar), run(["analyze", "clean", "--format", "json"]));
+});
+
+test("a run that cannot reach its end stops at once", () => {
+  for (const name of ["day", "tenyears"]) {
+    const { stopped, trace } = runScenario(`${read(`long-run/${name}.json`)}`);
+    assert.match(stopped, /5,000,000/);
+    assert.ok(trace.length < 50_000, `${trace.length} events`);
+  }
+});
+
+test("recording keeps the file's mode and leaves no temporary file, even if writing fails", () => {
+  const directory = folder();
+  const file = join(directory, "leader-assigns.json");
+  writeFileSync(file, read("bom-scenario/leader-assigns.json"));
+  chmodSync(file, 0o660);
+  const args = ["run", file, "--record", "--all"];
+  const withoutSpace = spawnSync("sh", [
+    "-c",
+    'ulimit -f 0; exec "$@"',
+    "sh",
+    process.execPath,
+    join(home, "dist/cli.js"),
+    ...args,
+  ]);
+  assert.equal(withoutSpace.status, 2);
+  assert.deepEqual(readFileSync(file), read("bom-scenario/leader-assigns.json"));
+  assert.equal(cli(args).status, 0);
+  assert.deepEqual([statSync(file).mode & 0o777, readdirSync(directory)], [0o660, ["leader-assigns.json"]]);
+  writeFileSync(join(directory, "._leader-assigns.json"), "\0\x05\x16\x07");
+  assert.equal(cli(["run", directory]).status, 0);
+});
