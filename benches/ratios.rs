@@ -16,17 +16,15 @@
 
 mod support;
 
-use std::collections::BTreeSet;
 use std::collections::HashMap;
 use std::num::NonZeroU32;
 use std::process::ExitCode;
 use std::sync::Arc;
 
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery::command::Setup;
 use orrery::hash::{FNV_BASIS, FNV_PRIME, fnv1a_32};
 use orrery::kaas::placement::{Entries, Placement, coordinators_of, coordinators_of_lines};
-use orrery::plan::{Active, BrokerSelection, Change, Plan, ShutdownMode, plan};
+use orrery::plan::{BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan};
 use orrery::routing::Brokers;
 use support::{Contestants, Rounds, millis};
 
@@ -246,9 +244,14 @@ fn restart(assignment: &str) -> Plan {
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
-    let (groups, active) = (BTreeSet::new(), Active::Entries);
     let assignment = Assignment::parse(assignment).unwrap();
-    plan(&assignment, &groups, &[restart], &active, &Setup::default()).unwrap()
+    plan(
+        &PlanStart::new(assignment, []),
+        &[restart],
+        &PlanOptions::default(),
+    )
+    .unwrap()
+    .plan
 }
 
 /// Ids as they occur: short ones, connector names, dotted ones with a suffix.

@@ -305,25 +305,59 @@ export interface Move {
 }
 
 /**
- * Which groups a change of brokers moves, step by step and back, under kaas' own rules: after every step the controller
- * recomputes and all brokers read. With it come what the consumers pay, and what the same changes would cost in another
- * order and under wrong rules.
+ * Predicts which groups move at each step of a broker change, and estimates the impact on consumers.
  *
- * @param changes One change or several, in order.
- * @param options `active`: which groups have members, which no volume shows. Default "entries": those with an entry.
- * @throws OrreryError where assignment.json is refused, or a broker is not there or is there already.
+ * @param changes One change or several, in order. Brokers can be named by id or by pod.
+ * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
 export function plan(
   files: Volume,
   changes: BrokerChange | readonly BrokerChange[],
-  options?: { active?: "entries" | "all" | readonly string[]; rules?: RuleVariants; redact?: boolean },
+  options?: {
+    /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
+    active?: "entries" | "all" | readonly string[];
+    consumers?: PlanConsumers;
+    /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}. */
+    failOn?: readonly string[];
+    rules?: RuleVariants;
+    redact?: boolean;
+  },
 ): Plan;
+
+/** The consumers that each active group is assumed to have. */
+export interface PlanConsumers {
+  /** Default 2, at most 1,000. */
+  count?: number;
+  /** Default 3000. */
+  heartbeatIntervalMs?: number;
+  /** Default 45000, at least 6000. */
+  sessionTimeoutMs?: number;
+  /** Default 300000. */
+  maxPollIntervalMs?: number;
+  /** The partitions of a group without committed offsets. Default: unknown. */
+  partitions?: number;
+}
+
+/** The result of checking one limit of `failOn`. */
+export interface PlanGate {
+  metric: "moved" | "touched" | "unserved" | "unowned" | "recovery";
+  limit: number;
+  /** The value for the data that is known. */
+  value: number;
+  /** "unknown": missing data could exceed the limit. */
+  status: "passed" | "exceeded" | "unknown";
+  /** The result as an English sentence, which names any missing data. */
+  text: string;
+}
 
 /** A change of brokers, or of the rules that they follow. */
 export type BrokerChange =
-  /** Every broker that runs, or these, go down and come back, `batch` at a time (default 1). "crash" is the default. */
-  | { restart: "all" | readonly string[]; how?: "crash" | "drain"; batch?: number }
-  /** Crashes and stays down. */
+  /**
+   * Restarts these brokers, or all running ones from the highest ordinal down, `batch` at a time (default 1).
+   * "crash" (default) is SIGTERM; with "replace" the pod also leaves the broker list; "kill" is SIGKILL.
+   */
+  | { restart: "all" | readonly string[]; how?: "crash" | "replace" | "kill" | "drain"; batch?: number }
+  /** Is killed and stays down. */
   | { down: string }
   /** Announces its shutdown and stays up. */
   | { drain: string }
@@ -338,6 +372,10 @@ export type BrokerChange =
 
 /** See {@link plan}. */
 export interface Plan {
+  /** The plan in English sentences. `warnings` names outages and missing data. */
+  verdict: { headline: string; effects: string[]; warnings: string[]; assumptions: string[] };
+  /** One result for each limit of `failOn`. */
+  gates: PlanGate[];
   /** What was assumed about who has members, in English. */
   assumption: string;
   /** Groups looked at. */
@@ -361,14 +399,18 @@ export interface Plan {
   order: PlanOrder | null;
 }
 
-/** What new coordinators cost the consumers of groups with members: two simulated consumers a group, multiplied. */
+/** The impact on consumers: one simulated group for each kind of failover, multiplied. */
 export interface PlanBill {
   /** Groups with members that join a new coordinator. */
   rebalances: number;
   /** Requests answered with an error, by Kafka's names; "DISCONNECTED" for a connection that broke. */
   refusals: { error: string; count: number }[];
-  /** Seconds without a reader, of all partitions together. */
+  /** Partition-seconds unconsumed. A lower bound unless `unmeasuredRebalances` is 0. */
   unownedSeconds: number;
+  /** Rebalances of groups whose partitions are unknown. */
+  unmeasuredRebalances: number;
+  /** The longest time from a broker change until a group is Stable again. */
+  recoverySeconds: number;
 }
 
 /** The same changes under a wrong variant of one rule. */

@@ -3,6 +3,7 @@ import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
+import { translatablePlan } from "./plan.js";
 import { play, record } from "./scenarios.js";
 
 export { OrreryError };
@@ -58,23 +59,7 @@ export function diff(before, after, settings) {
 }
 
 export function plan(files, changes, settings) {
-  const { active, rules, redact = false } = check.options(settings, "options", ["active", "rules", "redact"]);
-  check.flag(redact, "redact");
-  const texts = {
-    files: check.volume(files, "files"),
-    changes: check.json(changes, "changes", "a change or a list of changes"),
-    active: { text: active === undefined ? active : JSON.stringify(check.active(active)) },
-    rules: check.optionalJson(rules, "rules"),
-  };
-  const call = () => core().plan(texts.files.files, texts.changes.text, texts.active.text, texts.rules.text, redact);
-  const { rollout, groups, handovers, moves } = JSON.parse(ask(call, writtenOf(texts)));
-  for (const [at, planned] of [rollout, ...rollout.steps].entries()) {
-    for (let next = 0; next < moves[at].length; next += 2) {
-      const handover = handovers[moves[at][next + 1]];
-      planned.moved.push({ groupId: groups[moves[at][next]], ...handover, args: { ...handover.args } });
-    }
-  }
-  return rollout;
+  return translatablePlan(files, changes, settings).plan;
 }
 
 export function runScenario(scenario, settings) {

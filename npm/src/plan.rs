@@ -5,12 +5,11 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
-use orrery::analysis::arguments::{self, StepError};
+use orrery::analysis::arguments::{self, ArgumentError, StepError};
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
-use orrery::kaas::command::Setup;
 use orrery::kaas::movement::{Handover, Move};
-use orrery::plan::Rollout;
+use orrery::plan::{Consumers, Limit, PlanOptions, Rollout};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -18,6 +17,7 @@ use crate::analysis::parse_rules;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::messages::locale;
 
 /// Computes which groups move in each step of the broker changes.
 #[wasm_bindgen]
@@ -26,15 +26,24 @@ pub fn plan(
     changes: &str,
     active: Option<String>,
     rules: Option<String>,
+    consumers: Option<String>,
+    limits: Vec<String>,
     redact: bool,
 ) -> Result<String, JsValue> {
     let (volume, rules) = (read_volume(files), parse_rules(rules)?);
     let assignment = accepted_assignment(&volume, "files")?;
     let active =
         arguments::parse_active_groups(active.as_deref()).map_err(in_argument("active"))?;
+    let limits: Result<Vec<Limit>, _> = limits.iter().map(|limit| limit.parse()).collect();
+    let options = PlanOptions {
+        active,
+        rules,
+        consumers: parse_consumers(consumers).map_err(in_argument("consumers"))?,
+        limits: limits.map_err(in_argument("failOn"))?,
+    };
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
     let plan = arguments::parse_changes(changes, &assignment)
-        .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &active, rules));
+        .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &options));
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),
         None => error,
@@ -46,6 +55,26 @@ pub fn plan(
     encode(plan)
 }
 
+fn parse_consumers(text: Option<String>) -> Result<Consumers, ArgumentError> {
+    arguments::consumers_from_json(&json::parse(text.as_deref().unwrap_or("{}"))?)
+}
+
+/// Each sentence of the plan, in English and in the command line's language.
+fn translations(rollout: &Rollout, handovers: &[&Arc<Handover>]) -> Vec<(String, String)> {
+    let verdict = &rollout.verdict;
+    std::iter::once(&verdict.headline)
+        .chain(&verdict.effects)
+        .chain(&verdict.warnings)
+        .chain(&verdict.assumptions)
+        .chain(rollout.gates.iter().map(|gate| &gate.text))
+        .chain(rollout.plan.steps.iter().map(|step| &step.action))
+        .chain(rollout.wrong.iter().map(|variant| &variant.text))
+        .chain(rollout.order.iter().map(|order| &order.text))
+        .chain(handovers.iter().map(|handover| &handover.reason))
+        .map(|message| (message.text(), message.text_in(locale())))
+        .collect()
+}
+
 /// Returns the number and error messages of the first invalid change in a list, or null.
 #[wasm_bindgen(js_name = invalidStep)]
 pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<JsValue, JsValue> {
@@ -53,9 +82,7 @@ pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<J
     let assignment = accepted_assignment(&volume, "files")?;
     let changes = json::parse(changes).map_err(in_argument("changes"))?;
     let steps = changes.as_array().unwrap_or_default();
-    let Err(StepError { step, mut error }) =
-        arguments::check_steps(steps, &assignment, &Setup::default())
-    else {
+    let Err(StepError { step, mut error }) = arguments::check_steps(steps, &assignment) else {
         return Ok(JsValue::NULL);
     };
     if redact {
@@ -72,7 +99,7 @@ struct InvalidStep {
     messages: Vec<String>,
 }
 
-/// Serializes the plan with its moves in separate tables, which api.js expands.
+/// Serializes the plan with its moves in separate tables, which plan.js expands.
 fn encode(mut rollout: Rollout) -> Result<String, JsValue> {
     let plan = &mut rollout.plan;
     let steps = plan.steps.iter_mut().map(|step| &mut step.moved);
@@ -91,6 +118,7 @@ fn encode(mut rollout: Rollout) -> Result<String, JsValue> {
     }
     let encoded = EncodedPlan {
         rollout: &rollout,
+        translations: translations(&rollout, &handovers.values),
         groups: groups.values,
         handovers: handovers.values,
         moves: indexes,
@@ -105,6 +133,7 @@ struct EncodedPlan<'a> {
     handovers: Vec<&'a Arc<Handover>>,
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.
     moves: Vec<Vec<usize>>,
+    translations: Vec<(String, String)>,
 }
 
 /// Assigns an index to each distinct shared value.

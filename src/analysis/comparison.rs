@@ -400,9 +400,9 @@ mod tests {
         assert_eq!(
             causes,
             [
-                format!("{left} left kaas-1, which drains."),
+                format!("{left} groups left kaas-1, which is draining."),
                 format!(
-                    "{slot_3} groups of slot 3 moved, because 3 brokers are alive, before 4: that changes 3 mod alive."
+                    "{slot_3} groups moved because slot 3 has a new fallback broker (3 alive, previously 4)."
                 ),
             ]
         );
@@ -452,7 +452,7 @@ mod tests {
         let causes: Vec<String> = compared.causes().iter().map(Message::text).collect();
         assert_eq!(
             causes,
-            ["2 have no coordinator: there is no assignment that can be read."]
+            ["2 groups have no coordinator: there is no valid assignment.json."]
         );
         assert!(
             Comparison::new(&Side::default(), &Side::default())

@@ -2,9 +2,8 @@
 //!
 //! `cargo xtask bless` regenerates the table in `docs/MODEL.md`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use orrery::plan::impact::{self, FailoverEstimate};
 use orrery::scenario::{self, Outcome, RunReport};
 use serde_json::{Value, json};
 use support::table_of_model;
@@ -23,60 +22,6 @@ fn documented_failover_impact_matches_the_model() {
     }
     table_of_model(START, &table);
 }
-
-/// A plan does not simulate its groups. It scales the impact on the two consumers simulated here.
-#[test]
-fn plan_estimates_match_the_simulation() {
-    let kill = |at| json!({"at": at, "cluster": "kill", "broker": "kaas-1"});
-    let drain = |at| json!({"at": at, "cluster": "drain", "broker": "kaas-1"});
-    let back = |at| json!({"at": at, "cluster": "restart", "broker": "kaas-1"});
-    // The preferred broker of "search" is kaas-1.
-    let cases: [FailoverCase; 3] = [
-        ("dies", vec![], kill, impact::CRASH_FAILOVER),
-        ("drains", vec![], drain, impact::GRACEFUL_FAILOVER),
-        ("comes back", vec![kill(0)], back, impact::GRACEFUL_FAILOVER),
-    ];
-    for (name, start, event, estimate) in cases {
-        let bill = |event: &[Value]| {
-            let mut steps = start.clone();
-            for id in ["a", "b"] {
-                let consumer = json!({"at": 0, "client": "start", "id": id, "group": "search", "heartbeatIntervalMs": 3000, "sessionTimeoutMs": 45000});
-                steps.push(consumer);
-            }
-            steps.extend_from_slice(event);
-            run_steps("kaas", steps, "search")
-                .bills
-                .remove("search")
-                .unwrap()
-        };
-        let baseline = bill(&[]);
-        let mut refusals: BTreeMap<&str, u64> = BTreeMap::new();
-        let mut unread = BTreeSet::new();
-        // Status reports, liveness checks and heartbeats have a common period of 6 s.
-        for play in 0..impact::SIMULATION_RUNS {
-            let impact = bill(&[event(60_000 + play * 6_000 / impact::SIMULATION_RUNS)]);
-            for (refusal, times) in &impact.refusals {
-                let usual = baseline.refusals.get(refusal).copied().unwrap_or_default();
-                *refusals.entry(refusal.error).or_default() += times - usual;
-            }
-            for (partition, reading) in impact.partitions.iter() {
-                unread.insert(
-                    reading.unread_ms - baseline.partitions.get(partition).unwrap().unread_ms,
-                );
-            }
-        }
-        refusals.retain(|_, times| *times > 0);
-        let estimated_errors: BTreeMap<&str, u64> = estimate.refusals.iter().copied().collect();
-        assert_eq!(
-            (refusals, unread),
-            (estimated_errors, BTreeSet::from([estimate.unread_ms])),
-            "{name}"
-        );
-    }
-}
-
-/// A kind of failover: its name, setup steps, triggering step and the estimate that plans use.
-type FailoverCase = (&'static str, Vec<Value>, fn(u64) -> Value, FailoverEstimate);
 
 /// A flavor, an event's description and the steps that cause the event on a broker.
 type Event = (&'static str, &'static str, fn(&str) -> Vec<Value>);

@@ -7,8 +7,9 @@ use std::sync::Arc;
 
 use orrery::assignment::{Assignment, BrokerRow, Health};
 use orrery::cluster::offsets_group;
-use orrery::command::Setup;
-use orrery::plan::{Active, AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, plan};
+use orrery::plan::{
+    AllKeyword, BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
+};
 use orrery::protocol::rules::Rules;
 
 #[test]
@@ -56,20 +57,15 @@ fn last_duplicate_broker_record_decides_health() {
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     };
-    let groups = std::collections::BTreeSet::default();
     let plan = plan(
-        &assignment,
-        &groups,
+        &PlanStart::new(assignment, []),
         &[all],
-        &Active::All,
-        &Setup::default(),
+        &PlanOptions::default(),
     )
-    .unwrap();
+    .unwrap()
+    .plan;
     let steps: Vec<String> = plan.steps.iter().map(|step| step.action.text()).collect();
-    assert_eq!(
-        steps,
-        ["a goes down", "a comes back", "b goes down", "b comes back"]
-    );
+    assert_eq!(steps, ["b stops", "b starts", "a stops", "a starts"]);
 }
 
 #[test]
@@ -121,8 +117,9 @@ fn draining_kaas_0_next_sends_12_groups_to_kaas_1_and_8_home_to_kaas_2() {
 #[test]
 fn brokers_of_a_round_restart_together() {
     let names = |ids: &[&str]| ids.iter().map(|id| (*id).to_owned()).collect::<Vec<_>>();
-    let rounds = Change::Rounds {
-        rounds: vec![names(&["kaas-0", "kaas-1"]), names(&["kaas-2"])],
+    let rounds = Change::Restart {
+        restart: BrokerSelection::These(names(&["kaas-0", "kaas-1", "kaas-2"])),
+        batch: NonZeroU32::new(2).unwrap(),
         how: ShutdownMode::Drain,
     };
     let plan = planned(&[rounds], Rules::default());
@@ -131,9 +128,9 @@ fn brokers_of_a_round_restart_together() {
         steps,
         [
             "kaas-0, kaas-1 drain",
-            "kaas-0, kaas-1 come back",
+            "kaas-0, kaas-1 start",
             "kaas-2 drains",
-            "kaas-2 comes back"
+            "kaas-2 starts"
         ]
     );
     // With only kaas-2 alive, it coordinates all.
@@ -154,29 +151,6 @@ fn brokers_of_a_round_restart_together() {
 }
 
 #[test]
-fn batched_restart_equals_explicit_rounds() {
-    let rounds = |ids: &[&[&str]]| Change::Rounds {
-        rounds: ids
-            .iter()
-            .map(|ids| ids.iter().map(ToString::to_string).collect())
-            .collect(),
-        how: ShutdownMode::Crash,
-    };
-    let restart = Change::Restart {
-        restart: BrokerSelection::All(AllKeyword::All),
-        how: ShutdownMode::Crash,
-        batch: NonZeroU32::new(2).unwrap(),
-    };
-    assert_eq!(
-        planned(&[restart], Rules::default()),
-        planned(
-            &[rounds(&[&["kaas-0", "kaas-1"], &["kaas-2"]])],
-            Rules::default()
-        )
-    );
-}
-
-#[test]
 fn rule_change_moves_affected_groups() {
     let rule = Change::Rule {
         rule: "ownershipCheck",
@@ -188,7 +162,7 @@ fn rule_change_moves_affected_groups() {
     };
     assert_eq!(
         step.action.text(),
-        "Every broker follows another rule: ownershipCheck is explicit-everywhere"
+        "Rule ownershipCheck becomes explicit-everywhere"
     );
     assert_eq!(ids(&step.moved), ["gdpr-erase", "load-test-7"]);
     assert_eq!(step.unserved, 2);
@@ -217,7 +191,7 @@ fn a_crash_moves_a_group_away_and_back_and_a_drain_only_away() {
 #[test]
 fn alive_count_divisor_causes_more_moves() {
     let restart = [Change::Restart {
-        restart: BrokerSelection::All(AllKeyword::All),
+        restart: BrokerSelection::These(["kaas-0", "kaas-1", "kaas-2"].map(String::from).into()),
         how: ShutdownMode::Crash,
         batch: NonZeroU32::MIN,
     }];
@@ -235,11 +209,9 @@ fn unknown_broker_is_an_error() {
         down: "kaas-9".into(),
     }];
     let refused = plan(
-        &assignment,
-        &groups,
+        &PlanStart::new(assignment, groups),
         &down,
-        &Active::Entries,
-        &Setup::default(),
+        &PlanOptions::default(),
     );
     assert_eq!(
         refused.unwrap_err().to_string(),
@@ -249,11 +221,13 @@ fn unknown_broker_is_an_error() {
 
 fn planned(changes: &[Change], rules: Rules) -> Plan {
     let (assignment, groups) = volume();
-    let setup = Setup {
+    let options = PlanOptions {
         rules,
-        ..Setup::default()
+        ..PlanOptions::default()
     };
-    plan(&assignment, &groups, changes, &Active::Entries, &setup).unwrap()
+    plan(&PlanStart::new(assignment, groups), changes, &options)
+        .unwrap()
+        .plan
 }
 
 fn loads(load: &[orrery::plan::Load]) -> Vec<(&str, u32)> {

@@ -7,9 +7,10 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery::command::Setup;
 use orrery::kaas::movement::Move;
-use orrery::plan::{Active, AllKeyword, BrokerSelection, Change, Plan, ShutdownMode, plan};
+use orrery::plan::{
+    Active, AllKeyword, BrokerSelection, Change, Plan, PlanOptions, PlanStart, ShutdownMode, plan,
+};
 use orrery::protocol::rules::RULES;
 use random::{Random, every_seed};
 
@@ -26,24 +27,27 @@ fn class_plan_equals_per_group_plans() {
         let active = match random.below(3) {
             0 => Active::Entries,
             1 => Active::All,
-            _ => Active::These(groups.iter().step_by(2).map(ToString::to_string).collect()),
+            _ => Active::These(groups.iter().step_by(2).cloned().collect()),
         };
-        let mut setup = Setup::default();
+        let mut options = PlanOptions {
+            active,
+            ..PlanOptions::default()
+        };
         if random.below(2) == 0 {
             let rule = random.one_of(RULES);
-            setup.rules.set(rule.id, random.one_of(rule.variants));
+            options.rules.set(rule.id, random.one_of(rule.variants));
         }
         if print {
-            println!("{:?}\n{active:?}\n{changes:?}", setup.rules);
+            println!("{options:?}\n{changes:?}");
             println!("{}", assignment.to_text());
         }
-        let whole = plan(&assignment, &groups, &changes, &active, &setup);
+        let run = |start| plan(&start, &changes, &options).map(|forecast| forecast.plan);
+        let whole = run(PlanStart::new(assignment.clone(), groups.clone()));
         let alone = groups.iter().map(|group| {
             let mut assignment = assignment.clone();
             let is_own = |entry: &GroupEntry| entry.group_id == *group;
             assignment.consumer_groups.retain(is_own);
-            let groups = BTreeSet::from_iter([group.clone()]);
-            plan(&assignment, &groups, &changes, &active, &setup)
+            run(PlanStart::new(assignment, [group.clone()]))
         });
         match whole {
             Ok(whole) => assert_eq!(
@@ -137,7 +141,11 @@ fn volume(random: &mut Random) -> (Assignment, BTreeSet<Arc<str>>) {
 
 fn change(random: &mut Random, assignment: &Assignment) -> Change {
     let broker = format!("kaas-{}", random.below(assignment.brokers.len() as u64));
-    let how = random.one_of(&[ShutdownMode::Crash, ShutdownMode::Drain]);
+    let how = random.one_of(&[
+        ShutdownMode::Crash,
+        ShutdownMode::Drain,
+        ShutdownMode::Replace,
+    ]);
     match random.below(7) {
         0 => Change::Down { down: broker },
         1 => Change::Drain { drain: broker },

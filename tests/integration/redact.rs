@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery::analysis::arguments::{ArgumentError, parse_changes, plan_of_volume};
 use orrery::analysis::redact::Redaction;
-use orrery::plan::Active;
-use orrery::protocol::rules::Rules;
+use orrery::plan::PlanOptions;
 use orrery::volume::{File, FileKind, Volume, diff::diff, report::analyze};
 use serde_json::Value;
 
@@ -33,8 +32,7 @@ fn removes_all_names_and_preserves_structure() {
         let mut plan = plan_of_volume(
             &volume,
             &parse_changes(changes, volume.accepted().unwrap()).unwrap(),
-            &Active::All,
-            Rules::default(),
+            &PlanOptions::default(),
         )
         .unwrap();
         let before = serde_json::to_value(&plan).unwrap();
@@ -48,7 +46,7 @@ fn removes_all_names_and_preserves_structure() {
 fn redacts_errors() {
     let volume = volume("healthy");
     let changes = parse_changes(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
-    let error = plan_of_volume(&volume, &changes, &Active::All, Rules::default()).unwrap_err();
+    let error = plan_of_volume(&volume, &changes, &PlanOptions::default()).unwrap_err();
     let text = |error: &ArgumentError| error.problems[0].message.text();
     assert!(text(&error).starts_with("Broker \"secret\" is not in the cluster (kaas-0, "));
     let redacted = Redaction::of(&[&volume]).refusal(error);

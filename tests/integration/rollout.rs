@@ -1,15 +1,14 @@
 //! Rule variants, restart orders and impact of a plan, checked against figures from kaas' own
 //! functions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use orrery::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use orrery::command::Setup;
 use orrery::plan::impact::ErrorCount;
 use orrery::plan::{
-    Active, AllKeyword, BrokerSelection, Change, PlanInput, Rollout, ShutdownMode, rollout,
+    BrokerSelection, Change, PlanOptions, PlanStart, Rollout, ShutdownMode, rollout,
 };
 
 #[test]
@@ -27,16 +26,16 @@ fn compares_rule_variants_for_one_broker_failure() {
     assert_eq!(
         summaries,
         [
-            "With the modulus over alive brokers it would have been 7,986 instead of 2,023 moves.",
-            "If only alive brokers had rows it would have been 7,986 instead of 2,023 moves.",
-            "If first entries were picked by another hash it would have been as many moves.",
-            "If quiet groups lost their entries it would have been as many moves.",
-            "With ownershipCheck: explicit-only it would have been as many moves.",
-            "If only entries counted it would have been 0 instead of 2,023 moves; groups that nobody serves: 10,000.",
-            "With sweep: owned it would have been as many moves.",
-            "With sweep: none it would have been as many moves.",
-            "With readFilter: off it would have been as many moves.",
-            "With bootstrap: none it would have been as many moves.",
+            "With divisor=alive-count: 7,986 instead of 2,023 moves.",
+            "With listedBrokers=alive-only: 7,986 instead of 2,023 moves.",
+            "With firstEntry=rendezvous: the same number of moves.",
+            "With retireEntry=group-quiet: the same number of moves.",
+            "With ownershipCheck=explicit-only: the same number of moves.",
+            "With ownershipCheck=explicit-everywhere: 0 instead of 2,023 moves; groups without a coordinator: 10,000.",
+            "With sweep=owned: the same number of moves.",
+            "With sweep=none: the same number of moves.",
+            "With readFilter=off: the same number of moves.",
+            "With bootstrap=none: the same number of moves.",
         ]
     );
     assert_eq!(rollout.order, None);
@@ -49,11 +48,12 @@ fn finds_the_cheapest_restart_order() {
         how: ShutdownMode::Drain,
         batch: NonZeroU32::MIN,
     };
-    let all = rollout_for(4, 60, 60, &[restart(BrokerSelection::All(AllKeyword::All))]);
+    let ascending = (0..4).map(|ordinal| format!("kaas-{ordinal}")).collect();
+    let all = rollout_for(4, 60, 60, &[restart(BrokerSelection::These(ascending))]);
     let order = all.order.unwrap();
     assert_eq!(
         order.text.text(),
-        "In the order kaas-0, kaas-3, kaas-2, kaas-1 it costs 74 instead of 106 moves: the best of all 24 orders."
+        "The order kaas-0, kaas-3, kaas-2, kaas-1 needs 74 instead of 106 moves, the fewest of all 24 orders."
     );
     let again = rollout_for(
         4,
@@ -64,7 +64,7 @@ fn finds_the_cheapest_restart_order() {
     assert_eq!(again.plan.moves, order.moves);
     assert_eq!(
         again.order.unwrap().text.text(),
-        "No other order costs less: all 24 were tried."
+        "No restart order needs fewer moves (all 24 tried)."
     );
 }
 
@@ -82,7 +82,7 @@ fn only_active_groups_count_toward_impact() {
     let refused = |error, count| ErrorCount { error, count };
     assert_eq!(
         bill.refusals,
-        [refused("DISCONNECTED", 21), refused("UNKNOWN_MEMBER_ID", 8)]
+        [refused("DISCONNECTED", 8), refused("UNKNOWN_MEMBER_ID", 8)]
     );
 }
 
@@ -115,12 +115,9 @@ fn rollout_for(brokers: u32, groups: u32, entries: usize, changes: &[Change]) ->
         brokers: rows.collect(),
         ..Assignment::default()
     };
-    let partitions: BTreeMap<&str, u32> = groups.iter().map(|group| (&**group, 2)).collect();
-    let known = PlanInput {
-        assignment: &assignment,
-        groups: &groups,
-        partitions: &partitions,
-        active: &Active::Entries,
-    };
-    rollout(&known, changes, &Setup::default()).unwrap()
+    let mut start = PlanStart::new(assignment, groups);
+    for facts in start.groups.values_mut() {
+        facts.partitions = 2;
+    }
+    rollout(&start, changes, &PlanOptions::default()).unwrap()
 }

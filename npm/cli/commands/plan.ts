@@ -3,11 +3,12 @@ import { Command } from "commander";
 import { refuse } from "../../lib/error.js";
 import { invalidStep, unknownGroups } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import type { BrokerChange, Plan } from "../../types.d.ts";
-import { loadVolume, readText, withVolume } from "../input.ts";
+import { translatablePlan } from "../../lib/plan.js";
+import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
+import { loadVolume, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warn } from "../output.ts";
-import { mostUnserved, planDocument } from "../render.js";
+import { progress } from "../terminal.ts";
 import {
   allOption,
   collect,
@@ -18,12 +19,18 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
-import { count, safe } from "../words.js";
+import { planDocument } from "../views/plan.ts";
+import { safe } from "../words.js";
 
 interface Options extends OutputOptions {
   how?: string;
   batch?: string;
   active?: string;
+  consumers?: string;
+  heartbeatIntervalMs?: string;
+  sessionTimeoutMs?: string;
+  maxPollIntervalMs?: string;
+  partitions?: string;
   failOn?: string[];
   redact?: boolean;
 }
@@ -33,19 +40,7 @@ interface Step {
   value: string;
 }
 
-/** A quantity that --fail-on can limit, and the key of the message that names it. */
-interface Metric {
-  key: string;
-  measure(plan: Plan): number;
-}
-
 const STEP_KINDS = ["restart", "down", "drain", "add", "remove", "scale", "rule"] as const;
-const METRICS = new Map<string, Metric>([
-  ["moved", { key: "gate-moved", measure: ({ moves }) => moves }],
-  ["touched", { key: "gate-touched", measure: ({ touched }) => touched }],
-  ["unserved", { key: "gate-unserved", measure: mostUnserved }],
-  ["unowned", { key: "gate-unowned", measure: ({ bill }) => bill.unownedSeconds }],
-]);
 const COUNT_MAX = 999_999_999;
 const UNKNOWN_GROUPS_SHOWN = 8;
 
@@ -66,6 +61,11 @@ export function planCommand(): Command {
     .option("--how <mode>", sentence("help-plan-how"))
     .option("--batch <n>", sentence("help-plan-batch"))
     .option("--active <groups>", sentence("help-plan-active"))
+    .option("--consumers <n>", sentence("help-plan-consumers"))
+    .option("--heartbeat-interval-ms <n>", sentence("help-plan-heartbeat"))
+    .option("--session-timeout-ms <n>", sentence("help-plan-session"))
+    .option("--max-poll-interval-ms <n>", sentence("help-plan-poll"))
+    .option("--partitions <n>", sentence("help-plan-partitions"))
     .option("--fail-on <limit>", sentence("help-plan-fail-on"), collect)
     .addOption(formatOption())
     .addOption(allOption())
@@ -73,19 +73,20 @@ export function planCommand(): Command {
   // The order of steps matters across options, and only the events preserve it.
   const steps: Step[] = [];
   for (const kind of STEP_KINDS) command.on(`option:${kind}`, (value: string) => steps.push({ kind, value }));
-  return command.action((path: string, options: Options) => plan(path, steps, options));
+  return command.action((path: string, options: Options) => runPlan(path, steps, options));
 }
 
-async function plan(path: string, steps: Step[], options: Options): Promise<void> {
+async function runPlan(path: string, steps: Step[], options: Options): Promise<void> {
   const changes = parseChanges(steps, options);
-  const limits = (options.failOn ?? []).map(parseLimit);
-  const active = await loadActive(options.active);
-  const { redact } = options;
+  const consumers = parseConsumers(options);
+  const { redact, failOn } = options;
   const volume = await loadVolume(path);
+  const active = await loadActive(options.active, volume.files);
 
-  const result = withVolume(volume, (files) => {
+  progress("plan-progress");
+  const { plan, translate } = withVolume(volume, (files) => {
     try {
-      return orrery.plan(files, changes, { active, redact });
+      return translatablePlan(files, changes, { active, consumers, failOn, redact });
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined || changes.length === 1) throw error;
       const invalid = invalidStep(files, changes, redact);
@@ -95,25 +96,23 @@ async function plan(path: string, steps: Step[], options: Options): Promise<void
   });
   // A lone assignment.json has no offsets files, so most groups would look unknown.
   if (Array.isArray(active) && volume.single === undefined) warnUnknown(unknownGroups(volume.files, active), redact);
-  printResult(options, result, (all) => planDocument(result, redact ? REDACTED_PATH : path, all));
+  await printResult(options, plan, (all) => planDocument(plan, translate, redact ? REDACTED_PATH : path, all));
 
-  for (const { key, measure, limit } of limits) {
-    const value = measure(result);
-    if (value <= Number(limit)) continue;
-    warn(sentence("gate", { what: sentence(key, { value: count(value) }), limit: count(limit) }));
-    process.exitCode = ExitCode.checkFailed;
-  }
+  const failed = plan.gates.filter(({ status }) => status !== "passed");
+  for (const { text } of failed) warn(`--fail-on: ${translate(text)}`);
+  if (failed.some(({ status }) => status === "exceeded")) process.exitCode = ExitCode.checkFailed;
+  else if (failed.length > 0) process.exitCode = ExitCode.badInput;
 }
 
 function parseChanges(steps: Step[], options: Options): BrokerChange[] {
   if (steps.length === 0)
     throw new UsageError("usage-steps", { known: STEP_KINDS.map((kind) => `--${kind}`).join(", ") });
-  const how = oneOf(options.how ?? "crash", "--how", ["crash", "drain"]);
+  const how = oneOf(options.how ?? "crash", "--how", ["crash", "replace", "kill", "drain"]);
   const batch = parseInteger(options.batch ?? "1", "--batch", 1, COUNT_MAX);
   return steps.flatMap(({ kind, value }): BrokerChange | BrokerChange[] => {
     switch (kind) {
       case "restart":
-        return { restart: value === "all" ? "all" : parseNames([value], "--restart"), how, batch };
+        return { restart: value.trim().toLowerCase() === "all" ? "all" : parseNames([value], "--restart"), how, batch };
       case "scale":
         return { scale: parseInteger(value, "--scale", 1, COUNT_MAX) };
       case "rule": {
@@ -127,25 +126,22 @@ function parseChanges(steps: Step[], options: Options): BrokerChange[] {
   });
 }
 
-function parseLimit(text: string): Metric & { limit: string } {
-  const [, name = "", limit = ""] = /^(\w+)>(\d+)$/.exec(text) ?? [];
-  const metric = METRICS.get(name);
-  if (metric !== undefined) return { ...metric, limit };
-  const known = Array.from(METRICS.keys(), (name) => `"${name}>N"`).join(", ");
-  throw new UsageError("usage-gate", { value: safe(text), known });
+/** The core checks the ranges. */
+function parseConsumers(options: Options): PlanConsumers {
+  const integer = (value: string | undefined, name: string) =>
+    value === undefined ? undefined : parseInteger(value, name, 1, 2 ** 31 - 1);
+  return {
+    count: integer(options.consumers, "--consumers"),
+    heartbeatIntervalMs: integer(options.heartbeatIntervalMs, "--heartbeat-interval-ms"),
+    sessionTimeoutMs: integer(options.sessionTimeoutMs, "--session-timeout-ms"),
+    maxPollIntervalMs: integer(options.maxPollIntervalMs, "--max-poll-interval-ms"),
+    partitions: integer(options.partitions, "--partitions"),
+  };
 }
 
-async function loadActive(source?: string): Promise<"all" | "entries" | string[] | undefined> {
-  if (source === undefined || source === "all" || source === "entries") return source;
-  const text = (await readText(source)).replace(/^\ufeff/, "");
-  try {
-    const groups: unknown = JSON.parse(text);
-    if (Array.isArray(groups) && groups.every((group) => typeof group === "string")) return groups;
-  } catch {
-    // Not JSON: one group per line.
-  }
-  if (source.endsWith(".json")) throw new UsageError("usage-active", { path: safe(source) });
-  return text.split(/\r?\n/).filter((line) => line !== "");
+async function loadActive(source: string | undefined, files: VolumeFile[]) {
+  if (source === undefined) return undefined;
+  return (["all", "entries"] as const).find((word) => word === source.toLowerCase()) ?? readGroupIds(source, files);
 }
 
 /** Warns of --active groups that the volume does not have, which are probably typing errors. */
@@ -153,5 +149,5 @@ function warnUnknown(groups: string[], redact = false): void {
   if (groups.length === 0) return;
   const shown = redact ? [] : groups.slice(0, UNKNOWN_GROUPS_SHOWN).map((group) => JSON.stringify(group));
   if (shown.length < groups.length) shown.push("…");
-  warn(sentence("plan-strangers", { count: groups.length, groups: safe(shown.join(", ")) }));
+  warn(sentence("plan-unknown-groups", { count: groups.length, groups: safe(shown.join(", ")) }));
 }

@@ -12,8 +12,8 @@ pub use assignor::{parse_assignor, parse_group, unknown_topics};
 pub use brokers::{new_broker, parse_brokers, resolve_broker};
 pub use error::{ArgumentError, Problem};
 pub use plan::{
-    StepError, assignment_of, changes_from_json, check_steps, parse_active_groups, parse_changes,
-    plan_of_volume,
+    StepError, assignment_of, changes_from_json, check_steps, consumers_from_json,
+    parse_active_groups, parse_changes, plan_of_volume,
 };
 pub use recompute::{for_javascript, recompute_text};
 

@@ -7,19 +7,18 @@ use std::sync::Arc;
 use serde::Deserialize;
 
 use super::syntax::{BrokerList, Count, GroupSelection, Selection, read};
-use super::{ArgumentError, rule_ids};
+use super::{ArgumentError, new_broker, resolve_broker, rule_ids};
 use crate::analysis::plan::{
-    Active, AllKeyword, BrokerSelection, Change, DryRun, PlanInput, Rollout, ShutdownMode, rollout,
+    Active, AllKeyword, BrokerSelection, Change, Consumers, DryRun, PlanOptions, PlanStart,
+    Rollout, ShutdownMode, rollout,
 };
-use crate::analysis::volume::report::group_ids;
 use crate::analysis::volume::{AssignmentFile, Content, Volume};
 use crate::base::json::de::{Envelope, Mismatch, Node};
 use crate::base::json::{self, Json, Kind};
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::Assignment;
-use crate::kaas::command::Setup;
-use crate::protocol::rules::{RULES, Rules};
+use crate::protocol::rules::RULES;
 
 /// Parses one change or a list of changes: `{"restart":"all","how":"drain","batch":2}`,
 /// `{"restart":["b"]}`, `{"down":"b"}`, `{"drain":"b"}`, `{"add":"b"}`, `{"remove":"b"}`,
@@ -56,13 +55,9 @@ pub struct StepError {
 ///
 /// # Errors
 /// The first invalid step. An assignment that no plan can start from fails step 1.
-pub fn check_steps(
-    steps: &[Json],
-    assignment: &Assignment,
-    setup: &Setup,
-) -> Result<(), StepError> {
+pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<(), StepError> {
     let mut brokers = broker_ids(assignment);
-    let mut run = DryRun::new(assignment, setup);
+    let mut run = DryRun::new(assignment);
     let mut check = |json: &Json| -> Result<(), ArgumentError> {
         let changes = read_changes(json, &mut brokers)?;
         let run = run.as_mut().map_err(|error| error.message())?;
@@ -91,7 +86,7 @@ fn read_changes(json: &Json, brokers: &mut BTreeSet<String>) -> Result<Vec<Chang
     let mut changes = Vec::new();
     for operation in operations {
         let these = match operation {
-            Operation::Change(change) => vec![change],
+            Operation::Change(change) => vec![resolve_brokers(change, brokers)?],
             Operation::Scale(count) => scaled(brokers, count.get())?,
         };
         for change in &these {
@@ -118,7 +113,7 @@ pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> 
     Ok(match groups {
         Selection::Keyword(keyword) if keyword == "all" => Active::All,
         Selection::Keyword(_) => Active::Entries,
-        Selection::Ids(ids) => Active::These(ids.into_iter().collect()),
+        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect()),
     })
 }
 
@@ -143,6 +138,57 @@ pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> 
     }
 }
 
+/// Parses the consumers of each active group. Omitted fields have their defaults.
+///
+/// # Errors
+/// A field is unknown or out of range, or heartbeats are too rare for the session timeout.
+pub fn consumers_from_json(json: &Json) -> Result<Consumers, ArgumentError> {
+    let mut consumers = Consumers::default();
+    let fields = [
+        ("count", 1..=1_000, &mut consumers.count),
+        (
+            "heartbeatIntervalMs",
+            100..=1_800_000,
+            &mut consumers.heartbeat_interval_ms,
+        ),
+        (
+            "sessionTimeoutMs",
+            6_000..=1_800_000,
+            &mut consumers.session_timeout_ms,
+        ),
+        (
+            "maxPollIntervalMs",
+            1_000..=i32::MAX.unsigned_abs(),
+            &mut consumers.max_poll_interval_ms,
+        ),
+        ("partitions", 1..=100_000, &mut consumers.partitions),
+    ];
+    read(json, |node| {
+        node.deny_unknown_fields(&fields.each_ref().map(|(name, ..)| *name));
+        for (name, range, value) in fields {
+            let Some(field) = node.get(name) else {
+                continue;
+            };
+            let number = field.json.as_integer::<u32>();
+            match number.filter(|number| range.contains(number)) {
+                Some(number) => *value = number,
+                None => field.report(
+                    Message::new(keys::PLAN_CONSUMERS_RANGE)
+                        .with("field", name)
+                        .with("low", *range.start())
+                        .with("high", *range.end())
+                        .with("found", field.json.excerpt()),
+                ),
+            }
+        }
+        Some(())
+    })?;
+    if consumers.heartbeat_interval_ms >= consumers.session_timeout_ms {
+        return Err(Message::new(keys::PLAN_CONSUMERS_HEARTBEAT).into());
+    }
+    Ok(consumers)
+}
+
 /// Plans changes for the groups that have an entry or an offsets file, or are listed as active.
 ///
 /// # Errors
@@ -150,31 +196,34 @@ pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> 
 pub fn plan_of_volume(
     volume: &Volume,
     changes: &[Change],
-    active: &Active,
-    rules: Rules,
+    options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
-    let file = assignment_of(volume)?;
-    let mut groups: BTreeSet<Arc<str>> = group_ids(volume).into_iter().map(Arc::from).collect();
-    if let Active::These(these) = active {
-        // A group that has neither entry nor file yet may have members all the same.
-        groups.extend(these.iter().map(|group| Arc::from(group.as_str())));
+    assignment_of(volume)?;
+    let start =
+        PlanStart::of_volume(volume).ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
+    Ok(rollout(&start, changes, options)?)
+}
+
+/// Replaces pod names by broker ids. The simulation reports the names that stay unknown.
+fn resolve_brokers(mut change: Change, brokers: &BTreeSet<String>) -> Result<Change, Message> {
+    let known: Vec<&str> = brokers.iter().map(String::as_str).collect();
+    let resolve = |name: &mut String| {
+        if let Ok(id) = resolve_broker(name, &known) {
+            *name = id;
+        }
+    };
+    match &mut change {
+        Change::Restart {
+            restart: BrokerSelection::These(names),
+            ..
+        } => names.iter_mut().for_each(resolve),
+        Change::Down { down: name }
+        | Change::Drain { drain: name }
+        | Change::Remove { remove: name } => resolve(name),
+        Change::Add { add } => *add = new_broker(add, &known)?,
+        Change::Restart { .. } | Change::Rule { .. } => {}
     }
-    let files = volume.groups.iter().chain(&volume.nested_groups);
-    let partitions = files.filter_map(|file| {
-        let offsets = file.content.loaded()?;
-        Some((file.group_id.as_str(), offsets.reachable_offsets()))
-    });
-    let known = PlanInput {
-        assignment: &file.assignment,
-        groups: &groups,
-        partitions: &partitions.collect(),
-        active,
-    };
-    let setup = Setup {
-        rules,
-        ..Setup::default()
-    };
-    Ok(rollout(&known, changes, &setup)?)
+    Ok(change)
 }
 
 enum Operation {
@@ -213,6 +262,8 @@ enum ChangeArgument {
 enum Shutdown {
     Crash,
     Drain,
+    Kill,
+    Replace,
 }
 
 fn operation(node: Node<'_>) -> Option<Operation> {
@@ -250,6 +301,8 @@ fn operation(node: Node<'_>) -> Option<Operation> {
                 Selection::Ids(ids) => BrokerSelection::These(ids),
             },
             how: match how {
+                Some(Shutdown::Kill) => ShutdownMode::Kill,
+                Some(Shutdown::Replace) => ShutdownMode::Replace,
                 Some(Shutdown::Drain) => ShutdownMode::Drain,
                 Some(Shutdown::Crash) | None => ShutdownMode::Crash,
             },
@@ -340,7 +393,7 @@ mod tests {
                 "Unknown field \"how\"; known here: down. ($.how, 1:19)",
                 "\"some\" is not possible; possible values: all, […]. ($.restart, 1:12)",
                 "Expected an integer from 1 to 4294967295, found 0. ($.batch, 1:26)",
-                "\"gently\" is not possible; possible values: crash, drain. ($.how, 1:24)",
+                "\"gently\" is not possible; possible values: crash, drain, kill, replace. ($.how, 1:24)",
                 "\"any\" is not possible; possible values: full-broker-set, alive-count. ($.variant, 1:29)",
                 "65 brokers, at most 64 are possible.",
                 "A change needs exactly one of: restart, down, drain, add, remove, scale, rule. ($, 1:1)",
@@ -398,7 +451,7 @@ mod tests {
 
     #[test]
     fn check_steps_names_the_first_invalid_step() {
-        let setup = Setup::default();
+        let setup = crate::kaas::command::Setup::default();
         let cluster = crate::kaas::cluster::Cluster::new(&setup).unwrap();
         let assignment = cluster.reference().unwrap().assignment();
         let cases = [
@@ -413,7 +466,7 @@ mod tests {
         ];
         for (text, expected) in cases {
             let steps = json::parse(text).unwrap();
-            let outcome = check_steps(steps.as_array().unwrap(), assignment, &setup);
+            let outcome = check_steps(steps.as_array().unwrap(), assignment);
             assert_eq!(outcome.err().map(|error| error.step), expected, "{text}");
         }
     }

@@ -19,6 +19,6 @@ pub use group_state::{ResidentState, StaleCopy, StateTransition, stale_copies, s
 pub use offsets::{OffsetRow, offset_rows};
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners, subscribed_topics};
 pub use pending::{Pending, pending_for_broker, pending_for_group};
-pub use rollout::{RolloutStart, next_broker_id};
+pub use rollout::next_broker_id;
 pub use rule_cost::{CostError, CostMetric, REPLAY_MAX, rule_cost};
 pub use what_if::{Hypothesis, Outcomes, outcomes};

@@ -257,21 +257,3 @@ fn a_replay_counts_the_groups_that_left_the_draining_broker() {
     assert_eq!(moves("full-broker-set"), Ok(2));
     assert_eq!(moves("unknown"), Err(CostError::ReplayFailed));
 }
-
-#[test]
-fn a_rollout_starts_with_every_broker_alive() {
-    let start = RolloutStart::new(rolling_restart().cluster(), Rules::default()).unwrap();
-    assert!(
-        start
-            .assignment
-            .brokers
-            .iter()
-            .all(|broker| broker.health == Health::Alive)
-    );
-    assert_eq!(
-        (start.brokers.len(), start.groups.len(), start.active.len()),
-        (5, 2, 1)
-    );
-    assert_eq!(start.next_broker, "kaas-5");
-    assert_eq!(start.active.get("risk.limits"), Some(&1));
-}

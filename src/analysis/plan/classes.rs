@@ -5,10 +5,11 @@
 //! their hash modulo every divisor that can occur.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use super::impact::GroupCount;
-use super::{Active, Change, PlanInput};
+use super::{Active, Change, GroupFacts, LastUse, PlanOptions, PlanStart, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::hash::fnv1a_32;
 use crate::base::limits::BROKERS_MAX;
@@ -19,70 +20,114 @@ use crate::kaas::movement::Move;
 use crate::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
 
 /// The groups of a plan, with the attributes that determine their moves and impact.
+#[derive(Clone)]
 pub(super) struct Groups<'g> {
-    pub(super) given: &'g Assignment,
+    pub(super) start: &'g PlanStart,
     /// Sorted by id.
     all: Vec<Group<'g>>,
     /// States which groups are assumed to be active.
     assumption: Message,
 }
 
+#[derive(Clone)]
 struct Group<'g> {
     id: &'g Arc<str>,
     has_members: bool,
+    /// Whether the group is assumed to have no members, although it may have some.
+    is_doubtful: bool,
+    /// Whether it is in its coordinator's memory, so that the next recompute pins it.
+    is_resident: bool,
     hash: u64,
     /// Identifies the sequence of brokers in the group's entries.
     pinned_to: usize,
-    partitions: u64,
+    partitions: u32,
 }
 
+impl<'g> Group<'g> {
+    fn new(id: &'g Arc<str>, facts: GroupFacts, pinned_to: usize, options: &PlanOptions) -> Self {
+        let is_pinned = pinned_to != UNPINNED;
+        let is_recent = matches!(facts.last_use, LastUse::Current | LastUse::Previous);
+        let (has_members, is_certain) = match &options.active {
+            Active::Inferred => (is_pinned || is_recent, false),
+            Active::Entries => (is_pinned, false),
+            Active::All => (true, true),
+            // An empty list is what a failed export leaves behind.
+            Active::These(these) => (these.contains(id), !these.is_empty()),
+        };
+        let may_have_members = is_pinned || facts.last_use != LastUse::Earlier;
+        Self {
+            id,
+            has_members,
+            is_doubtful: may_have_members && !has_members && !is_certain,
+            is_resident: has_members || facts.last_use == LastUse::Current,
+            hash: u64::from(fnv1a_32(id.as_bytes())),
+            pinned_to,
+            partitions: match facts.partitions {
+                0 => options.consumers.partitions,
+                known => known,
+            },
+        }
+    }
+}
+
+const UNPINNED: usize = 0;
+
 impl<'g> Groups<'g> {
-    pub(super) fn of(known: &PlanInput<'g>) -> Self {
-        let given = known.assignment;
-        let entries = given.consumer_groups.iter();
-        let entries = entries.map(|entry| (&entry.group_id, Some(&*entry.broker)));
-        let mut ids: Vec<_> = known.groups.iter().map(|id| (id, None)).collect();
-        ids.extend(entries);
+    /// Collects the groups that are known, pinned or listed as active.
+    pub(super) fn of(start: &'g PlanStart, options: &'g PlanOptions) -> Self {
+        let entries = start.assignment.consumer_groups.iter();
+        let mut ids: Vec<_> = start.groups.keys().map(|id| (id, None)).collect();
+        ids.extend(entries.map(|entry| (&entry.group_id, Some(&*entry.broker))));
+        if let Active::These(these) = &options.active {
+            ids.extend(these.iter().map(|id| (id, None)));
+        }
         ids.sort_by(|left, right| left.0.cmp(right.0));
 
-        let mut all = Vec::new();
-        let mut numbers: BTreeMap<Vec<&str>, usize> = BTreeMap::new();
-        for occurrences in ids.chunk_by(|left, right| left.0 == right.0) {
-            let Some((id, _)) = occurrences.first() else {
-                continue;
-            };
-            let pinned_to: Vec<&str> = occurrences
-                .iter()
-                .filter_map(|(_, broker)| *broker)
-                .collect();
-            let has_members = match known.active {
-                Active::Entries => !pinned_to.is_empty(),
-                Active::All => true,
-                Active::These(these) => these.contains(&***id),
-            };
-            let next = numbers.len();
-            all.push(Group {
-                id,
-                has_members,
-                hash: u64::from(fnv1a_32(id.as_bytes())),
-                pinned_to: *numbers.entry(pinned_to).or_insert(next),
-                partitions: known
-                    .partitions
-                    .get(&***id)
-                    .map_or(0, |count| u64::from(*count)),
+        let mut numbers = BTreeMap::from([(Vec::<&str>::new(), UNPINNED)]);
+        let mut known = start.groups.iter().peekable();
+        let all = ids
+            .chunk_by(|left, right| left.0 == right.0)
+            .filter_map(|occurrences| {
+                let (id, _) = *occurrences.first()?;
+                let facts = known
+                    .next_if(|(other, _)| *other == id)
+                    .map(|(_, facts)| *facts);
+                let brokers = occurrences.iter().filter_map(|(_, broker)| *broker);
+                let next = numbers.len();
+                let pinned_to = *numbers.entry(brokers.collect()).or_insert(next);
+                Some(Group::new(
+                    id,
+                    facts.unwrap_or_default(),
+                    pinned_to,
+                    options,
+                ))
             });
-        }
+        let all: Vec<_> = all.collect();
         let active = all.iter().filter(|group| group.has_members);
-        let assumption = Message::new(match known.active {
+        let assumption = Message::new(match options.active {
+            Active::Inferred => keys::PLAN_ACTIVE_INFERRED,
             Active::Entries => keys::PLAN_ACTIVE_ENTRIES,
             Active::All => keys::PLAN_ACTIVE_ALL,
             Active::These(_) => keys::PLAN_ACTIVE_THESE,
         });
         Self {
-            given,
+            start,
             assumption: assumption.with("count", u32_of(active.count())),
             all,
         }
+    }
+
+    /// The number of groups that are assumed to have no members, although they may have some.
+    pub(super) fn doubtful(&self) -> u32 {
+        u32_of(self.all.iter().filter(|group| group.is_doubtful).count())
+    }
+
+    pub(super) fn with_doubtful_active(&self) -> Self {
+        let mut groups = self.clone();
+        for group in &mut groups.all {
+            group.has_members |= group.is_doubtful;
+        }
+        groups
     }
 
     pub(super) fn len(&self) -> usize {
@@ -93,12 +138,12 @@ impl<'g> Groups<'g> {
 /// The equivalence classes of a plan's groups.
 pub(super) struct GroupClasses<'g> {
     pub(super) groups: &'g Groups<'g>,
-    /// See [`hash_period`].
-    pub(super) period: Option<u64>,
     /// The first group of each class, with the size of the class.
     pub(super) representatives: BTreeMap<Arc<str>, GroupCount>,
     /// The representatives that have members.
     pub(super) active: Vec<Arc<str>>,
+    /// The representatives that are in memory at the start and have no members.
+    pub(super) empty: Vec<Arc<str>>,
     /// The initial assignment, reduced to the entries of representatives.
     pub(super) start: Assignment,
     /// The class index of each group.
@@ -119,13 +164,25 @@ pub(super) fn reduced_assignment(given: &Assignment, entries: Vec<GroupEntry>) -
 }
 
 impl<'g> GroupClasses<'g> {
+    pub(super) fn for_changes(groups: &'g Groups<'g>, changes: &[Change], rules: Rules) -> Self {
+        Self::of(
+            groups,
+            hash_period(&groups.start.assignment, changes, &rules),
+        )
+    }
+
     pub(super) fn of(groups: &'g Groups<'g>, period: Option<u64>) -> Self {
         let mut members: Vec<(&Group<'_>, GroupCount)> = Vec::new();
-        let mut class_indexes: BTreeMap<(bool, u64, usize), usize> = BTreeMap::new();
+        let mut class_indexes: BTreeMap<(bool, bool, u64, usize), usize> = BTreeMap::new();
         let class = |(at, group): (u64, &'g Group<'_>)| {
             let residue = period.map_or(at, |period| group.hash % period);
             let next = members.len();
-            let key = (group.has_members, residue, group.pinned_to);
+            let key = (
+                group.has_members,
+                group.is_resident,
+                residue,
+                group.pinned_to,
+            );
             let class = *class_indexes.entry(key).or_insert(next);
             if class == next {
                 members.push((group, GroupCount::default()));
@@ -133,17 +190,21 @@ impl<'g> GroupClasses<'g> {
             if let Some((_, size)) = members.get_mut(class) {
                 size.add(GroupCount {
                     groups: 1,
-                    partitions: group.partitions,
+                    partitions: group.partitions.into(),
+                    unmeasured: (group.partitions == 0).into(),
                 });
             }
             class
         };
         let class_of: Vec<usize> = (0..).zip(&groups.all).map(class).collect();
-        let given = groups.given;
+        let given = &groups.start.assignment;
         let representatives = members
             .iter()
             .map(|(group, size)| (group.id.clone(), *size));
         let active = members.iter().filter(|(group, _)| group.has_members);
+        let empty = members
+            .iter()
+            .filter(|(group, _)| group.is_resident && !group.has_members);
         let representatives: BTreeMap<Arc<str>, GroupCount> = representatives.collect();
         let entries = given.consumer_groups.iter();
         let entries = entries.filter(|entry| representatives.contains_key(&entry.group_id));
@@ -151,9 +212,9 @@ impl<'g> GroupClasses<'g> {
         Self {
             representatives,
             active: active.map(|(group, _)| group.id.clone()).collect(),
+            empty: empty.map(|(group, _)| group.id.clone()).collect(),
             start: reduced_assignment(given, entries),
             groups,
-            period,
             class_of,
         }
     }
@@ -196,14 +257,17 @@ impl<'g> GroupClasses<'g> {
 ///
 /// Returns `None` if the rules use more of the group id than its hash.
 pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules) -> Option<u64> {
+    let batch_size = |batch: NonZeroU32| usize_of(batch.get().min(BROKERS_MAX));
     let mut rule_sets = vec![*rules];
     let (mut added, mut gone, mut down, mut away) = (0, 0, 0, 0);
     for change in changes {
         match change {
-            Change::Restart { batch, .. } => away = away.max(usize_of(batch.get())),
-            Change::Rounds { rounds, .. } => {
-                away = rounds.iter().map(Vec::len).fold(away, usize::max);
-            }
+            Change::Restart {
+                batch,
+                how: ShutdownMode::Replace,
+                ..
+            } => gone += batch_size(*batch),
+            Change::Restart { batch, .. } => away = away.max(batch_size(*batch)),
             Change::Down { .. } | Change::Drain { .. } => down += 1,
             Change::Remove { .. } => gone += 1,
             Change::Add { .. } => added += 1,

@@ -1,35 +1,15 @@
 //! Estimates the impact of coordinator changes on consumers.
 //!
-//! Simulating the clients of every group would be too slow. The constants here come from simulating
-//! a two-consumer group for each type of failover; an integration test repeats those runs and
-//! compares.
+//! Simulating the clients of every group would be too slow, so one group is simulated for each kind
+//! of failover and the result is multiplied.
 
-use indexmap::IndexMap;
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
-/// The simulated impact of one coordinator failover on a group of two consumers.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FailoverEstimate {
-    /// Error responses by Kafka error name, summed over all [`SIMULATION_RUNS`] runs.
-    pub refusals: &'static [(&'static str, u64)],
-    /// How long each partition is unconsumed, in ms. The same in every run.
-    pub unread_ms: u64,
-}
-
-/// The old coordinator crashed, or restarted and lost the group.
-pub const CRASH_FAILOVER: FailoverEstimate = FailoverEstimate {
-    refusals: &[("DISCONNECTED", 128), ("UNKNOWN_MEMBER_ID", 48)],
-    unread_ms: 3_000,
-};
-
-/// The old coordinator is still running and answers NOT_COORDINATOR.
-pub const GRACEFUL_FAILOVER: FailoverEstimate = FailoverEstimate {
-    refusals: &[("NOT_COORDINATOR", 48), ("UNKNOWN_MEMBER_ID", 48)],
-    unread_ms: 3_000,
-};
-
-/// Simulation runs per failover type, each with a different start time.
-pub const SIMULATION_RUNS: u64 = 24;
+use super::Plan;
+use super::failover::{Consumers, Failover, FailoverEstimate};
+use crate::base::error::ModelError;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -37,10 +17,17 @@ pub const SIMULATION_RUNS: u64 = 24;
 pub struct Impact {
     /// Active groups that rejoin at a new coordinator.
     pub rebalances: u32,
+    /// The rebalances that `unowned_seconds` omits, because the group's partitions are unknown.
+    pub unmeasured_rebalances: u32,
     /// Error responses, by error.
     pub refusals: Vec<ErrorCount>,
-    /// Partition-seconds unconsumed.
+    /// Partition-seconds unconsumed, rounded up.
     pub unowned_seconds: u64,
+    /// The longest time from a broker change until a group is Stable again, rounded up.
+    pub recovery_seconds: u64,
+    /// The groups that rejoin, by kind of failover.
+    #[serde(skip)]
+    pub(super) failovers: BTreeMap<Failover, GroupCount>,
 }
 
 /// The number of responses with one error.
@@ -53,47 +40,64 @@ pub struct ErrorCount {
 }
 
 /// A number of groups and the total number of partitions they consume.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct GroupCount {
     pub(super) groups: u32,
     pub(super) partitions: u64,
-}
-
-/// Active groups that rejoin at a new coordinator, by failover type.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Rejoins {
-    pub(super) died: GroupCount,
-    pub(super) left: GroupCount,
+    /// The groups whose partitions are unknown.
+    pub(super) unmeasured: u32,
 }
 
 impl GroupCount {
     pub(super) const fn add(&mut self, other: Self) {
         self.groups += other.groups;
         self.partitions += other.partitions;
+        self.unmeasured += other.unmeasured;
     }
 }
 
-impl Rejoins {
-    pub(super) fn bill(&self) -> Impact {
-        let failovers = [
-            (&CRASH_FAILOVER, self.died),
-            (&GRACEFUL_FAILOVER, self.left),
-        ];
-        let mut errors: IndexMap<&str, u64> = IndexMap::new();
-        for (estimate, size) in failovers {
-            for (error, times) in estimate.refusals {
-                *errors.entry(error).or_default() += times * u64::from(size.groups);
-            }
-        }
-        let refusals = errors.into_iter().map(|(error, times)| ErrorCount {
-            error,
-            count: (times + SIMULATION_RUNS / 2) / SIMULATION_RUNS,
-        });
-        let unread_ms = failovers.map(|(estimate, size)| estimate.unread_ms * size.partitions);
-        Impact {
-            rebalances: self.died.groups + self.left.groups,
-            refusals: refusals.filter(|refused| refused.count > 0).collect(),
-            unowned_seconds: unread_ms.iter().sum::<u64>() / 1000,
-        }
+impl Impact {
+    pub(super) fn record(&mut self, failover: Failover, size: GroupCount) {
+        self.rebalances += size.groups;
+        self.unmeasured_rebalances += size.unmeasured;
+        self.failovers.entry(failover).or_default().add(size);
     }
+
+    fn multiply(&mut self, estimates: &[(Failover, FailoverEstimate)]) {
+        let mut errors: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut unconsumed_ms = 0_u64;
+        for (failover, estimate) in estimates {
+            let Some(size) = self.failovers.get(failover) else {
+                continue;
+            };
+            for (error, count) in &estimate.errors {
+                *errors.entry(error).or_default() += count * u64::from(size.groups);
+            }
+            unconsumed_ms += estimate.unconsumed_ms * size.partitions;
+            self.recovery_seconds = self
+                .recovery_seconds
+                .max(estimate.recovery_ms.div_ceil(1000));
+        }
+        self.unowned_seconds = unconsumed_ms.div_ceil(1000);
+        self.refusals = errors
+            .into_iter()
+            .map(|(error, count)| ErrorCount { error, count })
+            .collect();
+        // The released order has this error last.
+        self.refusals
+            .sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
+    }
+}
+
+/// Simulates each kind of failover in the plan once, and completes the impact of all steps.
+pub(super) fn estimate(plan: &mut Plan, consumers: &Consumers) -> Result<(), ModelError> {
+    let mut estimates = Vec::new();
+    for failover in plan.bill.failovers.keys() {
+        estimates.push((*failover, failover.simulate(consumers)?));
+    }
+    plan.bill.multiply(&estimates);
+    for step in &mut plan.steps {
+        step.bill.multiply(&estimates);
+    }
+    Ok(())
 }

@@ -1,10 +1,16 @@
 //! Predicts which groups move at each step of a rolling restart, scaling operation or rule change.
+//!
+//! The library, the command line and the page all call [`plan`].
 
 mod classes;
+mod failover;
+mod gate;
 pub mod impact;
 mod order;
 mod play;
 mod rollout;
+mod start;
+mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -12,17 +18,20 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use self::classes::{GroupClasses, Groups, hash_period};
+use self::classes::{GroupClasses, Groups};
+pub use self::failover::Consumers;
+pub use self::gate::{Gate, GateStatus, Limit, Metric};
 use self::impact::Impact;
-pub use self::order::{Order, cheapest_order};
+pub use self::order::Order;
 pub(crate) use self::play::DryRun;
 use self::play::simulate;
-pub use self::rollout::{PlanInput, Rollout, VariantOutcome, rollout, rollout_as_given};
+pub use self::rollout::{Rollout, VariantOutcome, rollout};
+pub use self::start::{GroupFacts, LastUse, PlanStart};
+pub use self::verdict::Verdict;
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
-use crate::kaas::assignment::Assignment;
-use crate::kaas::command::Setup;
 use crate::kaas::movement::Move;
+use crate::protocol::rules::Rules;
 
 /// A change of brokers or of their rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -37,14 +46,7 @@ pub enum Change {
         /// Number of brokers restarted together.
         batch: NonZeroU32,
     },
-    /// A rolling restart with explicit batches.
-    Rounds {
-        /// The brokers of each round.
-        rounds: Vec<Vec<String>>,
-        /// How the brokers stop.
-        how: ShutdownMode,
-    },
-    /// A broker crashes and stays down.
+    /// A broker is killed and stays down.
     Down {
         /// The broker.
         down: String,
@@ -87,7 +89,7 @@ pub enum BrokerSelection {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum AllKeyword {
-    /// Every running broker, in slot order.
+    /// Every running broker, highest ordinal first, as in a StatefulSet.
     All,
 }
 
@@ -95,10 +97,14 @@ pub enum AllKeyword {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ShutdownMode {
-    /// The broker stops reporting its groups, so their entries are dropped and they are placed by
-    /// hash.
+    /// SIGTERM, which acts as a crash: the broker's entries are dropped and its groups are placed
+    /// by hash. A controller releases its Lease.
     #[default]
     Crash,
+    /// SIGTERM, and the pod is missing from the broker list when the controller recomputes.
+    Replace,
+    /// SIGKILL. A controller's Lease must expire before any group moves.
+    Kill,
     /// The broker keeps reporting its groups while it drains, so their entries are reassigned.
     Drain,
 }
@@ -106,13 +112,40 @@ pub enum ShutdownMode {
 /// Which groups are assumed to have members. A volume does not record membership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Active {
-    /// Groups pinned in `assignment.json`.
+    /// Groups that are pinned, or were in use under the current or the previous assignment.
     #[default]
+    Inferred,
+    /// Groups pinned in `assignment.json`.
     Entries,
     /// All groups.
     All,
     /// The listed groups.
-    These(BTreeSet<String>),
+    These(BTreeSet<Arc<str>>),
+}
+
+/// The assumptions and limits of a plan.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PlanOptions {
+    /// Which groups have members.
+    pub active: Active,
+    /// The consumers of each active group.
+    pub consumers: Consumers,
+    /// The rule variants at the start.
+    pub rules: Rules,
+    /// The limits to check.
+    pub limits: Vec<Limit>,
+}
+
+/// A plan and its assessment.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Forecast {
+    /// The summary.
+    pub verdict: Verdict,
+    /// One result for each limit.
+    pub gates: Vec<Gate>,
+    /// The steps and totals.
+    #[serde(flatten)]
+    pub plan: Plan,
 }
 
 /// The predicted effect of a list of changes.
@@ -233,42 +266,61 @@ impl Plan {
     }
 }
 
-/// Simulates the changes on a cluster that starts from `assignment`.
-///
-/// The plan covers `groups` and every group with an entry. Active groups rejoin at their new
-/// coordinator after each step, as clients do.
+/// Simulates the changes. Active groups rejoin at their new coordinator after each step.
 ///
 /// # Errors
 /// A change names an unknown broker or adds an existing one, or there are too many brokers or
 /// steps.
 pub fn plan(
-    assignment: &Assignment,
-    groups: &BTreeSet<Arc<str>>,
+    start: &PlanStart,
     changes: &[Change],
-    active: &Active,
-    setup: &Setup,
-) -> Result<Plan, ModelError> {
-    let partitions = &BTreeMap::new();
-    let groups = &Groups::of(&PlanInput {
-        assignment,
-        groups,
-        partitions,
-        active,
-    });
-    let period = hash_period(assignment, changes, &setup.rules);
-    full_plan(&GroupClasses::of(groups, period), changes, setup)
+    options: &PlanOptions,
+) -> Result<Forecast, ModelError> {
+    forecast(&Groups::of(start, options), changes, options)
 }
 
-/// Simulates the representatives and expands their moves to all groups.
-fn full_plan(
-    classes: &GroupClasses<'_>,
+fn forecast(
+    groups: &Groups<'_>,
     changes: &[Change],
-    setup: &Setup,
-) -> Result<Plan, ModelError> {
-    let mut plan = simulate(classes, changes, setup)?;
+    options: &PlanOptions,
+) -> Result<Forecast, ModelError> {
+    let classes = GroupClasses::for_changes(groups, changes, options.rules);
+    let mut plan = simulate(&classes, changes, options.rules)?;
     plan.moved = classes.expand_moves(&plan.moved);
     for step in &mut plan.steps {
         step.moved = classes.expand_moves(&step.moved);
     }
-    Ok(plan)
+    impact::estimate(&mut plan, &options.consumers)?;
+    let replaced =
+        with_replaced_pods(changes).map(|changes| totals(groups, &changes, options.rules));
+    let replaced = replaced.transpose()?.map(|plan| plan.moves);
+    Ok(Forecast {
+        verdict: Verdict::of(&plan, groups, changes, options, replaced),
+        gates: gate::check(&plan, groups, changes, options)?,
+        plan,
+    })
+}
+
+/// A plan whose counts are complete and whose lists of moves are not.
+fn totals(groups: &Groups<'_>, changes: &[Change], rules: Rules) -> Result<Plan, ModelError> {
+    simulate(
+        &GroupClasses::for_changes(groups, changes, rules),
+        changes,
+        rules,
+    )
+}
+
+/// The same changes if pods leave the broker list after SIGTERM. `None` if there is no such restart.
+fn with_replaced_pods(changes: &[Change]) -> Option<Vec<Change>> {
+    let mut replaced = changes.to_vec();
+    for change in &mut replaced {
+        if let Change::Restart {
+            how: how @ ShutdownMode::Crash,
+            ..
+        } = change
+        {
+            *how = ShutdownMode::Replace;
+        }
+    }
+    (replaced != changes).then_some(replaced)
 }

@@ -4,15 +4,16 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::classes::{GroupClasses, Groups, hash_period};
+use super::classes::{GroupClasses, Groups};
 use super::play::simulate;
-use super::rollout::{JOINS_MAX, PlanInput, estimated_joins};
+use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::{Assignment, Health};
-use crate::kaas::command::Setup;
+use crate::protocol::api::node_id;
+use crate::protocol::rules::Rules;
 
 /// The restart order with the fewest moves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -28,22 +29,18 @@ pub struct Order {
     pub text: Message,
 }
 
-/// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
-///
-/// # Errors
-/// See [`plan`](super::plan).
-pub fn cheapest_order(
-    known: &PlanInput<'_>,
-    changes: &[Change],
-    setup: &Setup,
-) -> Result<Option<Order>, ModelError> {
-    search_orders(&Groups::of(known), changes, setup)
+/// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
+pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let mut ids: Vec<&str> = ids.collect();
+    ids.sort_by_key(|id| (node_id(id).parse::<u64>().ok(), *id));
+    ids.into_iter().rev().map(str::to_owned).collect()
 }
 
+/// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
 pub(super) fn search_orders(
     groups: &Groups<'_>,
     changes: &[Change],
-    setup: &Setup,
+    rules: Rules,
 ) -> Result<Option<Order>, ModelError> {
     let Some((
         Change::Restart {
@@ -57,14 +54,14 @@ pub(super) fn search_orders(
         return Ok(None);
     };
     let given = match restart {
-        BrokerSelection::All(_) => running_brokers(groups.given),
+        BrokerSelection::All(_) => running_brokers(&groups.start.assignment),
         BrokerSelection::These(ids) => ids.clone(),
     };
     if given.len() <= usize_of(batch.get()) {
         return Ok(None);
     }
-    let classes = GroupClasses::of(groups, hash_period(groups.given, changes, &setup.rules));
-    let plan = simulate(&classes, changes, setup)?;
+    let classes = GroupClasses::for_changes(groups, changes, rules);
+    let plan = simulate(&classes, changes, rules)?;
     let exhaustive = given.len() <= PERMUTED_MAX;
     let orders = if exhaustive {
         permutations(&given)
@@ -82,7 +79,7 @@ pub(super) fn search_orders(
             batch: *batch,
         };
         let changes = [&[restart], later].concat();
-        let simulated = simulate(&classes, &changes, setup)?;
+        let simulated = simulate(&classes, &changes, rules)?;
         if simulated.moves < moves {
             (best, moves) = (order, simulated.moves);
         }
@@ -105,7 +102,7 @@ pub(super) fn search_orders(
     }))
 }
 
-/// Alive and draining brokers in slot order. If a broker is listed more than once, the last record
+/// Alive and draining brokers in rollout order. If a broker is listed more than once, the last record
 /// wins.
 fn running_brokers(assignment: &Assignment) -> Vec<String> {
     let mut running: BTreeMap<&String, bool> = BTreeMap::new();
@@ -113,7 +110,7 @@ fn running_brokers(assignment: &Assignment) -> Vec<String> {
         running.insert(&row.id, row.health != Health::Dead);
     }
     let running = running.iter().filter(|(_, runs)| **runs);
-    running.map(|(id, _)| (*id).clone()).collect()
+    rollout_order(running.map(|(id, _)| id.as_str()))
 }
 
 fn permutations(ids: &[String]) -> Vec<Vec<String>> {

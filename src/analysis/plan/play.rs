@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::classes::{GroupClasses, reduced_assignment};
-use super::impact::{GroupCount, Rejoins};
+use super::failover::Failover;
+use super::impact::{GroupCount, Impact};
+use super::order::rollout_order;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -23,17 +25,20 @@ use crate::scenario::editing::refresh;
 pub(super) fn simulate(
     classes: &GroupClasses<'_>,
     changes: &[Change],
-    setup: &Setup,
+    rules: Rules,
 ) -> Result<Plan, ModelError> {
-    let cluster = start_cluster(&classes.start, setup)?;
+    let cluster = start_cluster(&classes.start, rules)?;
     let mut run = PlanRun {
         cluster,
         classes,
         coordinators: vec![None; classes.active.len()],
-        joined: Rejoins::default(),
+        joined: Impact::default(),
     };
-    run.join(&[]);
-    run.joined = Rejoins::default();
+    for group in &classes.empty {
+        touch(&mut run.cluster, group);
+    }
+    run.join(&[], Failover::Stopped);
+    run.joined = Impact::default();
     let start = run.cluster.reference().cloned();
     let (load, _) = run.loads();
     let mut steps = Vec::new();
@@ -54,14 +59,15 @@ pub(super) fn simulate(
         touched: classes.group_count(touched.iter().copied()),
         steps,
         load,
-        bill: run.joined.bill(),
+        bill: run.joined,
     })
 }
 
-fn start_cluster(assignment: &Assignment, setup: &Setup) -> Result<Cluster, ModelError> {
+fn start_cluster(assignment: &Assignment, rules: Rules) -> Result<Cluster, ModelError> {
     Cluster::new(&Setup {
         volume: [(ASSIGNMENT.to_owned(), assignment.to_text())].into(),
-        ..setup.clone()
+        rules,
+        ..Setup::default()
     })
 }
 
@@ -76,8 +82,11 @@ pub(crate) struct DryRun {
 }
 
 impl DryRun {
-    pub(crate) fn new(assignment: &Assignment, setup: &Setup) -> Result<Self, ModelError> {
-        let cluster = start_cluster(&reduced_assignment(assignment, Vec::new()), setup)?;
+    pub(crate) fn new(assignment: &Assignment) -> Result<Self, ModelError> {
+        let cluster = start_cluster(
+            &reduced_assignment(assignment, Vec::new()),
+            Rules::default(),
+        )?;
         Ok(Self { cluster, steps: 0 })
     }
 
@@ -98,14 +107,15 @@ struct PlanRun<'k> {
     /// The running coordinator of each active representative.
     coordinators: Vec<Option<Arc<str>>>,
     /// Accumulated over all steps.
-    joined: Rejoins,
+    joined: Impact,
 }
 
 impl PlanRun<'_> {
     fn step(&mut self, step: StepAction) -> Result<PlanStep, ModelError> {
         let before = self.cluster.reference().cloned();
+        let stopped = step.failover(self.cluster.lease().0.as_deref());
         step.apply(&mut self.cluster)?;
-        let joined = self.join(&step.commands);
+        let joined = self.join(&step.commands, stopped);
         let after = self.cluster.reference();
         let (load, unserved) = self.loads();
         Ok(PlanStep {
@@ -116,7 +126,7 @@ impl PlanRun<'_> {
             moved: self.moved_since(before.as_deref()),
             unserved,
             load,
-            bill: joined.bill(),
+            bill: joined,
         })
     }
 
@@ -163,14 +173,14 @@ impl PlanRun<'_> {
     }
 
     /// Joins each active group at its coordinator, unless the group is already loaded there or the
-    /// coordinator is down.
-    fn join(&mut self, done: &[Command]) -> Rejoins {
+    /// coordinator is down. `stopped` is the failover of groups whose coordinator has stopped.
+    fn join(&mut self, done: &[Command], stopped: Failover) -> Impact {
         let live = self.cluster.live();
         let kept_running = |id: &Arc<str>| {
             let is_fresh = |command: &Command| matches!(command, Command::Restart { broker } if **broker == **id);
             live.contains(id) && !done.iter().any(is_fresh)
         };
-        let mut joined = Rejoins::default();
+        let mut joined = Impact::default();
         for (group, coordinator) in self.classes.active.iter().zip(&mut self.coordinators) {
             let view = self.cluster.reference();
             let owner = view.and_then(|view| view.owner(group).broker);
@@ -179,27 +189,31 @@ impl PlanRun<'_> {
             if owner.is_none_or(|id| self.cluster.group(group, Some(id)).is_some()) {
                 continue;
             }
-            // This fails only if the group has no running coordinator.
-            let _ = self.cluster.apply(&Command::Touch {
-                group: group.to_string(),
-                broker: None,
-            });
+            touch(&mut self.cluster, group);
             let size = self
                 .classes
                 .representatives
                 .get(group)
                 .copied()
                 .unwrap_or_default();
-            for joined in [&mut joined, &mut self.joined] {
-                match &previous {
-                    Some(id) if kept_running(id) => joined.left.add(size),
-                    _ => joined.died.add(size),
-                }
-            }
+            let failover = match &previous {
+                Some(id) if kept_running(id) => Failover::Reassigned,
+                _ => stopped,
+            };
+            joined.record(failover, size);
+            self.joined.record(failover, size);
         }
         self.cluster.take_events();
         joined
     }
+}
+
+fn touch(cluster: &mut Cluster, group: &str) {
+    // This fails only if the group has no running coordinator.
+    let _ = cluster.apply(&Command::Touch {
+        group: group.to_owned(),
+        broker: None,
+    });
 }
 
 /// Binary search by broker id.
@@ -218,6 +232,18 @@ struct StepAction {
 }
 
 impl StepAction {
+    /// The kind of failover for the groups of the brokers that this step stops.
+    fn failover(&self, controller: Option<&str>) -> Failover {
+        let mut commands = self.brokers.iter().zip(&self.commands);
+        match commands.find(|(broker, _)| Some(broker.as_str()) == controller) {
+            Some((_, Command::Kill { .. })) => Failover::ControllerKilled,
+            Some((_, Command::Shutdown { .. } | Command::Remove { .. })) => {
+                Failover::ControllerShutDown
+            }
+            _ => Failover::Stopped,
+        }
+    }
+
     fn apply(&self, cluster: &mut Cluster) -> Result<(), ModelError> {
         for command in &self.commands {
             cluster.apply(command)?;
@@ -247,22 +273,24 @@ impl StepAction {
     }
 }
 
+/// The steps that stop and start one batch of brokers.
+fn restart_steps(ids: &[String], how: ShutdownMode) -> [StepAction; 2] {
+    let step = |key, command: fn(String) -> Command| StepAction::of_all(key, ids, command);
+    let stop = match how {
+        ShutdownMode::Crash => step(keys::PLAN_DOWN, |broker| Command::Shutdown { broker }),
+        ShutdownMode::Replace => step(keys::PLAN_DOWN, |broker| Command::Remove { broker }),
+        ShutdownMode::Kill => step(keys::PLAN_DOWN, |broker| Command::Kill { broker }),
+        ShutdownMode::Drain => step(keys::PLAN_DRAIN, |broker| Command::Drain { broker }),
+    };
+    let start = match how {
+        ShutdownMode::Replace => step(keys::PLAN_BACK, |broker| Command::Add { broker }),
+        _ => step(keys::PLAN_BACK, |broker| Command::Restart { broker }),
+    };
+    [stop, start]
+}
+
 /// Expands a change into steps.
 fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
-    let down = |ids: &[String]| {
-        StepAction::of_all(keys::PLAN_DOWN, ids, |broker| Command::Kill { broker })
-    };
-    let drain = |ids: &[String]| {
-        StepAction::of_all(keys::PLAN_DRAIN, ids, |broker| Command::Drain { broker })
-    };
-    let restarts = |ids: &[String], how: ShutdownMode| {
-        let stop = match how {
-            ShutdownMode::Crash => down(ids),
-            ShutdownMode::Drain => drain(ids),
-        };
-        let back = StepAction::of_all(keys::PLAN_BACK, ids, |broker| Command::Restart { broker });
-        [stop, back]
-    };
     match change {
         Change::Restart {
             restart,
@@ -271,18 +299,18 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
         } => {
             let ids: Vec<String> = match restart {
                 // Brokers that are already down are not restarted.
-                BrokerSelection::All(_) => cluster.live().iter().map(ToString::to_string).collect(),
+                BrokerSelection::All(_) => rollout_order(cluster.live().iter().map(|id| &**id)),
                 BrokerSelection::These(ids) => ids.clone(),
             };
             let batches = ids.chunks(usize_of(batch.get()));
-            batches.flat_map(|ids| restarts(ids, *how)).collect()
+            batches.flat_map(|ids| restart_steps(ids, *how)).collect()
         }
-        Change::Rounds { rounds, how } => {
-            let rounds = rounds.iter();
-            rounds.flat_map(|ids| restarts(ids, *how)).collect()
-        }
-        Change::Down { down: id } => vec![down(std::slice::from_ref(id))],
-        Change::Drain { drain: id } => vec![drain(std::slice::from_ref(id))],
+        Change::Down { down: id } => vec![StepAction::new(keys::PLAN_DOWN, id, |broker| {
+            Command::Kill { broker }
+        })],
+        Change::Drain { drain: id } => vec![StepAction::new(keys::PLAN_DRAIN, id, |broker| {
+            Command::Drain { broker }
+        })],
         Change::Add { add: id } => {
             vec![StepAction::new(keys::PLAN_ADD, id, |broker| Command::Add {
                 broker,

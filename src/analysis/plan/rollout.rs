@@ -1,38 +1,26 @@
 //! Compares a plan with the same changes under incorrect rule variants.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-
 use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups, hash_period};
 use super::order::{Order, search_orders};
 use super::play::simulate;
-use super::{Active, Change, Plan, full_plan};
+use super::verdict::consumers_assumption;
+use super::{Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, forecast};
 use crate::base::cast::u64_of;
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
-use crate::kaas::assignment::Assignment;
-use crate::kaas::command::Setup;
-use crate::protocol::rules::faulty_variants;
-
-/// The cluster state that a plan starts from.
-pub struct PlanInput<'a> {
-    /// The initial assignment.
-    pub assignment: &'a Assignment,
-    /// Groups to consider in addition to those with an entry.
-    pub groups: &'a BTreeSet<Arc<str>>,
-    /// Number of partitions consumed, by group id.
-    pub partitions: &'a BTreeMap<&'a str, u32>,
-    /// Which groups have members.
-    pub active: &'a Active,
-}
+use crate::protocol::rules::{Rules, faulty_variants};
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Rollout {
+    /// The summary.
+    pub verdict: Verdict,
+    /// One result for each limit.
+    pub gates: Vec<Gate>,
     /// The plan.
     #[serde(flatten)]
     pub plan: Plan,
@@ -42,7 +30,7 @@ pub struct Rollout {
     /// The outcome under each incorrect rule variant.
     pub wrong: Vec<VariantOutcome>,
     /// The restart order with the fewest moves. `None` if the first change is not a restart of
-    /// several batches, if the search would be too expensive, and from [`rollout_as_given`].
+    /// several batches, or if the search would be too expensive.
     pub order: Option<Order>,
 }
 
@@ -67,72 +55,52 @@ pub struct VariantOutcome {
 /// # Errors
 /// See [`plan`](super::plan).
 pub fn rollout(
-    known: &PlanInput<'_>,
+    start: &PlanStart,
     changes: &[Change],
-    setup: &Setup,
+    options: &PlanOptions,
 ) -> Result<Rollout, ModelError> {
-    let groups = &Groups::of(known);
+    let groups = &Groups::of(start, options);
+    let Forecast {
+        verdict,
+        gates,
+        plan,
+    } = forecast(groups, changes, options)?;
     Ok(Rollout {
-        order: search_orders(groups, changes, setup)?,
-        ..as_given(groups, changes, setup)?
-    })
-}
-
-/// Like [`rollout`], without the search for a better order, which simulates up to 120 more plans.
-///
-/// # Errors
-/// See [`plan`](super::plan).
-pub fn rollout_as_given(
-    known: &PlanInput<'_>,
-    changes: &[Change],
-    setup: &Setup,
-) -> Result<Rollout, ModelError> {
-    as_given(&Groups::of(known), changes, setup)
-}
-
-fn as_given(groups: &Groups<'_>, changes: &[Change], setup: &Setup) -> Result<Rollout, ModelError> {
-    let classes = GroupClasses::of(groups, hash_period(groups.given, changes, &setup.rules));
-    let plan = full_plan(&classes, changes, setup)?;
-    Ok(Rollout {
-        wrong: compare_variants(&classes, changes, setup, &plan)?,
-        order: None,
-        consumers: Message::new(keys::PLAN_CONSUMERS),
+        wrong: compare_variants(groups, changes, options.rules, &plan)?,
+        order: search_orders(groups, changes, options.rules)?,
+        consumers: consumers_assumption(&options.consumers),
+        verdict,
+        gates,
         plan,
     })
 }
 
 fn compare_variants(
-    own: &GroupClasses<'_>,
+    groups: &Groups<'_>,
     changes: &[Change],
-    setup: &Setup,
+    rules: Rules,
     plan: &Plan,
 ) -> Result<Vec<VariantOutcome>, ModelError> {
-    let groups = own.groups;
     let variants = (0..)
         .zip(faulty_variants())
         .map(|(index, (rule, variant))| {
-            let mut setup = setup.clone();
+            let mut rules = rules;
             // Cannot fail: the variant comes from the rule table.
-            let _ = setup.rules.set(rule, variant);
-            let period = hash_period(groups.given, changes, &setup.rules);
-            (period, (index, rule, variant, setup))
+            let _ = rules.set(rule, variant);
+            let period = hash_period(&groups.start.assignment, changes, &rules);
+            (period, (index, rule, variant, rules))
         });
     let mut all = Vec::new();
     for (period, variants) in grouped(variants) {
         // Without a period each group is its own class, so check the limit before classifying.
         let is_affordable = |classes| estimated_joins(classes, plan, 1) <= JOINS_MAX;
-        let others;
-        let classes = if period == own.period {
-            Some(own)
-        } else if period.is_some() || is_affordable(groups.len()) {
-            others = GroupClasses::of(groups, period);
-            Some(&others)
-        } else {
-            None
-        };
+        let classes = (period.is_some() || is_affordable(groups.len()))
+            .then(|| GroupClasses::of(groups, period));
         let classes = classes.filter(|classes| is_affordable(classes.representatives.len()));
-        for (index, rule, variant, setup) in variants {
-            let simulated = classes.map(|classes| simulate(classes, changes, &setup));
+        for (index, rule, variant, rules) in variants {
+            let simulated = classes
+                .as_ref()
+                .map(|classes| simulate(classes, changes, rules));
             let simulated = simulated.transpose()?;
             let text = match &simulated {
                 Some(simulated) => {

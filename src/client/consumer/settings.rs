@@ -43,6 +43,29 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// Returns the defaults of a scenario's `start` step. The timeouts are the Java consumer's.
+    #[must_use]
+    pub fn new(group: Arc<str>) -> Self {
+        Self {
+            group,
+            topics: None,
+            assignors: vec![Assignor::Range],
+            instance: None,
+            session_timeout_ms: 45_000,
+            heartbeat_interval_ms: 3_000,
+            max_poll_interval_ms: 300_000,
+            client_id: None,
+            bootstrap: None,
+            poll_ms: 0,
+            records_per_second: 0,
+            auto_commit_interval_ms: None,
+            metadata_max_age_ms: 300_000,
+            transactional_id: None,
+            transaction_ms: 1_000,
+            transaction_timeout_ms: 60_000,
+        }
+    }
+
     /// Returns the settings for one consumer of a batch, with a unique instance id and
     /// transactional id.
     pub(in crate::client) fn numbered(&self, number: u64) -> Self {

@@ -83,26 +83,41 @@ impl Start {
             Some(names) => names.0.into_vec(),
             None => vec!["range".to_owned()],
         };
+        let defaults = Settings::new(self.group.0.into());
         let settings = Settings {
-            group: self.group.0.into(),
+            group: defaults.group,
             topics: self.topics.map(|topics| topics.0),
             assignors: assignors
                 .iter()
                 .filter_map(|name| Assignor::from_setting(name))
                 .collect(),
             instance: self.group_instance_id.and_then(|id| id.0),
-            session_timeout_ms: self.session_timeout_ms.map_or(45_000, |ms| ms.0),
-            heartbeat_interval_ms: self.heartbeat_interval_ms.map_or(3_000, |ms| ms.0),
-            max_poll_interval_ms: self.max_poll_interval_ms.map_or(300_000, |ms| ms.0),
+            session_timeout_ms: self
+                .session_timeout_ms
+                .map_or(defaults.session_timeout_ms, |ms| ms.0),
+            heartbeat_interval_ms: self
+                .heartbeat_interval_ms
+                .map_or(defaults.heartbeat_interval_ms, |ms| ms.0),
+            max_poll_interval_ms: self
+                .max_poll_interval_ms
+                .map_or(defaults.max_poll_interval_ms, |ms| ms.0),
             client_id: self.client_id,
             bootstrap: self.bootstrap.map(|id| id.0.into()),
-            poll_ms: self.poll_ms.map_or(0, |ms| ms.0),
-            records_per_second: self.records_per_second.map_or(0, |rate| rate.0),
+            poll_ms: self.poll_ms.map_or(defaults.poll_ms, |ms| ms.0),
+            records_per_second: self
+                .records_per_second
+                .map_or(defaults.records_per_second, |rate| rate.0),
             auto_commit_interval_ms: self.auto_commit_interval_ms.and_then(|ms| ms.0),
-            metadata_max_age_ms: self.metadata_max_age_ms.map_or(300_000, |ms| ms.0),
+            metadata_max_age_ms: self
+                .metadata_max_age_ms
+                .map_or(defaults.metadata_max_age_ms, |ms| ms.0),
             transactional_id: self.transactional_id.map(|id| id.0),
-            transaction_ms: self.transaction_ms.map_or(1_000, |ms| ms.0),
-            transaction_timeout_ms: self.transaction_timeout_ms.map_or(60_000, |ms| ms.0),
+            transaction_ms: self
+                .transaction_ms
+                .map_or(defaults.transaction_ms, |ms| ms.0),
+            transaction_timeout_ms: self
+                .transaction_timeout_ms
+                .map_or(defaults.transaction_timeout_ms, |ms| ms.0),
         };
         match self.count {
             Some(count) => (self.id, Command::StartAll(settings, count.0)),

@@ -122,33 +122,48 @@ help-claims-scenario = print one of the claim's scenarios, for kaas-orrery run
 
 help-plan = predict the impact of broker changes
 help-plan-details =
-    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and incorrect rule variants.
+    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and faulty rule variants.
 
-    Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input.
-help-plan-steps = Steps (repeatable, applied in the order given; ids are comma-separated):
-help-plan-restart = rolling restart of these brokers, or of "all" running brokers
-help-plan-down = crash brokers and leave them down
+    Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input or too little data to check a limit.
+help-plan-steps = Steps (repeatable, applied in the order given; ids or pod names are comma-separated):
+help-plan-restart = rolling restart of these brokers, or of "all" running brokers, highest ordinal first
+help-plan-down = kill brokers and leave them down
 help-plan-drain = mark brokers as draining and leave them up
 help-plan-add = add brokers
 help-plan-remove = remove brokers permanently
 help-plan-scale = scale to n brokers by ordinal, as a StatefulSet does
 help-plan-rule = switch to a rule variant, such as divisor=alive-count
-help-plan-how = how restarted brokers stop: crash (default; their groups fall back to the hash) or drain (their groups are pinned to other brokers first)
+help-plan-how = how restarted brokers stop: crash (default; SIGTERM, as in Kubernetes), replace (the pod also leaves the broker list), kill (SIGKILL) or drain (hypothetical)
 help-plan-batch = brokers to restart at a time (default: 1)
-help-plan-active = groups assumed to have members: entries (default; those pinned in assignment.json), all, or a file with one id per line or a JSON array of ids
+help-plan-active = groups with consumers: all, entries (pinned in assignment.json) or a file that lists them (default: pinned or recently committed)
+help-plan-consumers = consumers per active group (default: 2)
+help-plan-heartbeat = their heartbeat.interval.ms (default: 3000)
+help-plan-session = their session.timeout.ms (default: 45000)
+help-plan-poll = their max.poll.interval.ms (default: 300000)
+help-plan-partitions = partitions to assume for a group without offsets
 help-plan-fail-on =
-    exit with 1 above a limit; repeatable, needs quotes:
+    exit with 1 above a limit; repeatable:
     "moved>N"     moves over all steps
     "touched>N"   groups that move at least once
-    "unserved>N"  unserved groups after any step
+    "unserved>N"  groups without a coordinator
     "unowned>N"   partition-seconds unconsumed
+    "recovery>N"  seconds until a group is stable
 plan-step = step { $step }: { $message }
-plan-strangers = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
-gate = { $what }; --fail-on allows { $limit }
-gate-moved = moves: { $value }
-gate-touched = groups that move: { $value }
-gate-unserved = groups that nobody serves after a step: { $value }
-gate-unowned = seconds without a reader, of all partitions together: { $value }
+plan-unknown-groups = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
+plan-progress = Simulating the plan
+plan-assumptions = Assumptions
+plan-steps = Steps
+plan-start = start
+plan-unknown = unknown
+plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
+plan-errors = Expected error responses: { $errors }.
+plan-net-moves = Groups that end up on a different broker
+plan-variants = For comparison: faulty rule variants
+column-step = step
+column-moves = moves
+column-rebalances = rebalances
+column-unserved = no coordinator
+column-unconsumed = unconsumed
 
 ## Usage errors
 
@@ -176,10 +191,8 @@ usage-claim = unknown claim "{ $id }". Did you mean { $closest }? kaas-orrery cl
 usage-explain = --explain cannot be used with a path ({ $path })
 usage-stdin = only one of the two volumes can be read from stdin
 usage-steps = a plan needs at least one step: { $known }
-usage-gate = invalid value "{ $value }" for --fail-on; expected { $known } (quote it for the shell)
 usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
-usage-active = { $path }: expected a JSON array of strings
 usage-write = { $path }: cannot be written ({ $reason })
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
 

@@ -393,65 +393,74 @@ move-alternates-changed = Slot { $slot } is { $state }: the hash falls to alive[
 move-alternates-others = Slot { $slot } is { $state }: the hash falls to alive[{ $slot } mod { $alive }], and other brokers are alive than before.
 
 # What many moves have in common. "state" is one of: draining, dead, gone.
-moved-left = { $count } left { $broker }, { $state ->
-    [draining] which drains.
-    [dead] which is dead.
-   *[gone] which has no row any more.
+moved-left = { $count ->
+    [one] 1 group left
+   *[other] { $count } groups left
+} { $broker }, which is { $state ->
+    [draining] draining.
+    [dead] down.
+   *[gone] no longer listed.
 }
-moved-back = { $count } went to { $broker }, which is alive again.
+moved-back = { $count ->
+    [one] 1 group returned
+   *[other] { $count } groups returned
+} to { $broker }, which is alive again.
 moved-alternates = { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} of slot { $slot } moved, because { $alive ->
-    [one] 1 broker is
-   *[other] { $alive } brokers are
-} alive, before { $before }: that changes { $slot } mod alive.
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because slot { $slot } has a new fallback broker ({ $alive } alive, previously { $before }).
 moved-alternates-others = { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} of slot { $slot } moved, because other brokers are alive than before.
-moved-rows = { $count } moved because the hash is taken over { $after } broker rows, before over { $before }.
-moved-divisor = { $count } moved because the hash is taken modulo { $after }, before modulo { $before }.
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because slot { $slot } has a new fallback broker.
+moved-rows = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because the number of listed brokers changed from { $before } to { $after }.
+moved-divisor = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because the hash divisor changed from { $before } to { $after }.
 moved-entry-changed = { $count ->
-    [one] 1 has an entry that was changed although its broker is alive.
-   *[other] { $count } have entries that were changed although their brokers are alive.
-}
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned to another broker.
 moved-entry-lost = { $count ->
-    [one] 1 lost its entry although its broker is alive.
-   *[other] { $count } lost their entries although their brokers are alive.
-}
+    [one] 1 group was
+   *[other] { $count } groups were
+} unpinned from a running broker.
 moved-entry-differs = { $count ->
-    [one] 1 got a first entry that differs from the hash.
-   *[other] { $count } got first entries that differ from the hash.
-}
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned to a broker that the hash does not select.
 moved-entry-new = { $count ->
-    [one] 1 got its first entry.
-   *[other] { $count } got their first entries.
-}
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned for the first time.
 moved-hash-not-asked = { $count ->
-    [one] 1 has no entry, and the hash is not asked.
-   *[other] { $count } have no entry, and the hash is not asked.
-}
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: hash placement is off.
 moved-hash-asked = { $count ->
-    [one] 1 has no entry, and the hash is asked again.
-   *[other] { $count } have no entry, and the hash is asked again.
-}
+    [one] 1 group is
+   *[other] { $count } groups are
+} placed by hash again.
 moved-nobody-alive = { $count ->
-    [one] 1 has no coordinator any more: nobody is alive.
-   *[other] { $count } have no coordinator any more: nobody is alive.
-}
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: no broker is alive.
 moved-first-alive = { $count ->
-    [one] 1 has a coordinator again: nobody was alive.
-   *[other] { $count } have a coordinator again: nobody was alive.
-}
+    [one] 1 group has
+   *[other] { $count } groups have
+} a coordinator again, now that a broker is alive.
 moved-readable = { $count ->
-    [one] 1 has a coordinator since there is an assignment that can be read.
-   *[other] { $count } have a coordinator since there is an assignment that can be read.
-}
+    [one] 1 group has
+   *[other] { $count } groups have
+} a coordinator, now that assignment.json is valid.
 moved-unreadable = { $count ->
-    [one] 1 has no coordinator: there is no assignment that can be read.
-   *[other] { $count } have no coordinator: there is no assignment that can be read.
-}
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: there is no valid assignment.json.
 
 # Why a group is coordinated where it is.
 explain-entry-none = Version { $version } has no entry for it.
@@ -504,48 +513,120 @@ scenario-run-total = { $count ->
 
 # Steps of a plan and what it assumes.
 plan-down = { $broker } { $count ->
-    [one] goes
-   *[other] go
-} down
+    [one] stops
+   *[other] stop
+}
 plan-drain = { $broker } { $count ->
     [one] drains
    *[other] drain
 }
 plan-back = { $broker } { $count ->
-    [one] comes
-   *[other] come
-} back
-plan-add = { $broker } joins
-plan-remove = { $broker } leaves for good
-plan-rule = Every broker follows another rule: { $rule } is { $variant }
-plan-active-entries = Assumed, as a volume does not show members: groups with an entry ({ $count }) have some, groups on the hash tier have none.
-plan-active-all = Assumed, as a volume does not show members: all groups ({ $count }) have some.
-plan-active-these = Assumed, as a volume does not show members: the listed groups ({ $count }) have some, the others have none.
-# What a plan is made of and compared with.
-plan-consumers = Refusals and seconds without a reader are estimated: each group with members has two consumers as they were simulated (heartbeat.interval.ms 3000, session.timeout.ms 45000) and reads the partitions whose offsets its file holds. What it is refused while nobody serves it is not counted.
-plan-wrong = { $variant ->
-    [alive-count] With the modulus over alive brokers
-    [alive-only] If only alive brokers had rows
-    [rendezvous] If first entries were picked by another hash
-    [group-quiet] If quiet groups lost their entries
-    [explicit-everywhere] If only entries counted
-   *[other] With { $rule }: { $variant }
-} it would have been { $than ->
-    [same] as many moves
+    [one] starts
+   *[other] start
+}
+plan-add = { $broker } is added
+plan-remove = { $broker } is removed
+plan-rule = Rule { $rule } becomes { $variant }
+plan-verdict = { $touched } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} { $touched ->
+    [one] changes
+   *[other] change
+} coordinator, in { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+}
+plan-verdict-none = No group changes coordinator
+plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
+plan-rebalances = { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+}. The slowest group is stable again after about { $seconds } s.
+plan-unconsumed = About { $seconds } partition-seconds unconsumed.
+plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
+plan-controller-killed = The controller is killed. Its Lease must expire, so its groups cannot commit or move for about 17 s.
+plan-ends-elsewhere = { $count ->
+    [one] 1 group ends
+   *[other] { $count } groups end
+} up on a different broker.
+plan-idle-offsets = After a group without consumers moves, OffsetFetch answers -1 until a consumer joins. Its offsets are not lost.
+plan-if-replaced = If each pod briefly leaves the broker list, expect { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+} (--how replace).
+plan-unserved = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} no running coordinator after the worst step.
+plan-missing-volume = The input is only assignment.json, without offsets files, so unpinned groups and all partitions are unknown. Use the whole volume.
+plan-missing-files = The copy of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and copy it again.
+plan-missing-activity = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} counted as inactive because the offsets file does not date the last commit. Use --active all or --active FILE.
+plan-excluded-activity = --active leaves out { $count ->
+    [one] 1 group that may have consumers
+   *[other] { $count } groups that may have consumers
+}. Omit it, or list the active groups in a file.
+plan-missing-partitions = The unconsumed time of { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+} is unknown, because the group has no offsets to count its partitions from. Assume a number with --partitions N.
+plan-missing-outage = A step leaves groups without a coordinator for an unknown time. Keep at least one broker running.
+plan-active-inferred = Active groups ({ $count }) are those pinned in assignment.json or in use under its last two versions.
+plan-active-entries = Active groups ({ $count }) are those pinned in assignment.json.
+plan-active-all = All groups ({ $count }) are active.
+plan-active-these = Only the listed groups ({ $count }) are active.
+plan-consumers = Each active group has { $count ->
+    [one] 1 consumer
+   *[other] { $count } consumers
+} (heartbeat.interval.ms={ $heartbeat }, session.timeout.ms={ $session }, max.poll.interval.ms={ $poll }) and reads the partitions that it has offsets for.
+plan-assume-partitions = A group without offsets reads { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}.
+plan-assume-sigterm = Restarted brokers get SIGTERM, which kaas handles like a crash. They stay in the broker list.
+plan-assume-replaced = Restarted pods get SIGTERM and leave the broker list, which also moves unpinned groups of other brokers.
+plan-assume-sigkill = Killed brokers get SIGKILL and stay down until their groups have moved.
+plan-assume-drain = Draining is hypothetical: kaas 44f5471 exits before it announces a drain.
+plan-assume-removed = A removed broker leaves the broker list at once. If kaas first lists it as dead, unpinned groups move again at the next assignment.
+plan-assume-settled = Consumers rejoin before the next step and can reach a broker as soon as it starts. The lowest running broker replaces a stopped controller.
+plan-consumers-range = { $field ->
+    [count] The number of consumers
+    [heartbeatIntervalMs] heartbeat.interval.ms
+    [sessionTimeoutMs] session.timeout.ms
+    [maxPollIntervalMs] max.poll.interval.ms
+   *[partitions] The number of partitions
+} must be an integer from { $low } to { $high }, found { $found }.
+plan-consumers-heartbeat = heartbeat.interval.ms must be lower than session.timeout.ms.
+plan-metric = { $metric ->
+    [moved] moves
+    [touched] groups that move
+    [unserved] groups without a coordinator
+    [unowned] partition-seconds unconsumed
+   *[recovery] seconds to recover
+}
+plan-limit-invalid = Invalid --fail-on limit "{ $value }"; expected { $known }. Quote it in a shell.
+plan-limit-passed = Within the limit on { $metric }: { $value }, at most { $limit } allowed.
+plan-limit-exceeded = Over the limit on { $metric }: { $value }, at most { $limit } allowed.
+plan-limit-unknown = Cannot check the limit on { $metric }. { $reason }
+plan-wrong = With { $rule }={ $variant }: { $than ->
+    [same] the same number of moves
    *[other] { $moves } instead of { $instead } moves
 }{ $served ->
     [all] .
-   *[other] ; groups that nobody serves: { $unserved }.
+   *[other] ; groups without a coordinator: { $unserved }.
 }
-plan-wrong-unknown = With { $rule }: { $variant } so many groups fare differently that they were not counted.
-plan-order-better = In the order { $order } it costs { $moves } instead of { $instead } moves: the best of { $which ->
+plan-wrong-unknown = With { $rule }={ $variant }: too many groups to simulate.
+plan-order-better = The order { $order } needs { $moves } instead of { $instead } moves, the fewest of { $which ->
     [all] all { $orders } orders
-   *[other] { $orders } simple orders
+   *[other] { $orders } orders tried
 }.
-plan-order-best = No other order costs less: { $which ->
+plan-order-best = No restart order needs fewer moves ({ $which ->
     [all] all { $orders }
-   *[other] { $orders } simple ones
-} were tried.
+   *[other] { $orders }
+} tried).
 scenario-record-hole = No single value fills the hole of this step.
 
 # What callers hand over as JSON and the core refuses.

@@ -126,6 +126,50 @@ help-claims-scenario = 输出该论断的一个场景，供 kaas-orrery run 使�
 
 ## plan
 
+help-plan = 预测 broker 变更的影响
+help-plan-details =
+    显示每一步迁移的消费者组，估算对消费者的影响，并比较其他重启顺序和错误的规则变体。
+
+    退出码：0 成功，1 超过 --fail-on 上限，2 输入有误或数据不足以检查上限。
+help-plan-steps = 步骤（可重复，按给定顺序执行；id 或 Pod 名以逗号分隔）：
+help-plan-restart = 滚动重启这些 broker；"all" 表示按序号从大到小重启所有运行中的 broker
+help-plan-down = 强制终止 broker 并保持停止
+help-plan-drain = 将 broker 标记为排空并保持运行
+help-plan-add = 添加 broker
+help-plan-remove = 永久移除 broker
+help-plan-scale = 像 StatefulSet 一样按序号扩缩至 n 个 broker
+help-plan-rule = 切换到规则变体，例如 divisor=alive-count
+help-plan-how = 重启时 broker 的停止方式：crash（默认；SIGTERM，与 Kubernetes 相同）、replace（Pod 同时离开 broker 列表）、kill（SIGKILL）或 drain（假设）
+help-plan-batch = 每批重启的 broker 数（默认：1）
+help-plan-active = 有消费者的组：all、entries（在 assignment.json 中固定）或列出这些组的文件（默认：已固定或最近提交过）
+help-plan-consumers = 每个活跃组的消费者数（默认：2）
+help-plan-heartbeat = 消费者的 heartbeat.interval.ms（默认：3000）
+help-plan-session = 消费者的 session.timeout.ms（默认：45000）
+help-plan-poll = 消费者的 max.poll.interval.ms（默认：300000）
+help-plan-partitions = 没有位移的组的假定分区数
+help-plan-fail-on =
+    超过上限时以 1 退出；可重复：
+    "moved>N"     所有步骤的迁移次数
+    "touched>N"   至少迁移一次的组数
+    "unserved>N"  没有协调器的组数
+    "unowned>N"   未消费的分区·秒
+    "recovery>N"  恢复稳定所需的秒数
+plan-step = 第 { $step } 步：{ $message }
+plan-unknown-groups = --active 中有 { $count } 个组在卷中既没有条目也没有位移：{ $groups }
+plan-progress = 正在模拟计划
+plan-assumptions = 假设
+plan-steps = 步骤
+plan-start = 开始
+plan-unknown = 未知
+plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
+plan-errors = 预计的错误响应：{ $errors }。
+plan-net-moves = 最终位于另一个 broker 的消费者组
+plan-variants = 对比：错误的规则变体
+column-step = 步骤
+column-moves = 迁移
+column-rebalances = 重平衡
+column-unserved = 无协调器
+column-unconsumed = 未消费
 
 ## Usage errors
 
@@ -153,10 +197,8 @@ usage-claim = 未知的论断 "{ $id }"。是否想输入 { $closest }？kaas-or
 usage-explain = --explain 不能与路径（{ $path }）同时使用
 usage-stdin = 两个卷中只能有一个从 stdin 读取
 usage-steps = 计划至少需要一个步骤：{ $known }
-usage-gate = --fail-on 的值 "{ $value }" 无效；应为 { $known }（在 shell 中需加引号）
 usage-assignors = --assignor 接受一个分配器，或两个用于比较
 usage-no-scenarios = { $path }：未找到 .json 文件
-usage-active = { $path }：应为 JSON 字符串数组
 usage-write = { $path }：无法写入（{ $reason }）
 usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口
 

@@ -404,26 +404,26 @@ move-alternates-others = 槽位 { $slot } { $state ->
  }：哈希落到 alive[{ $slot } mod { $alive }]，而存活的 broker 与之前不同。
 
 # The same for several groups.
-moved-left = { $count } 个离开 { $broker }，它{ $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }。
-moved-back = { $count } 个回到恢复存活的 { $broker }。
-moved-alternates = 槽位 { $slot } 的 { $count } 个组迁移，因为存活的 broker 从 { $before } 个变为 { $alive } 个：{ $slot } mod 存活数随之改变。
-moved-alternates-others = 槽位 { $slot } 的 { $count } 个组迁移，因为存活的 broker 与之前不同。
-moved-rows = { $count } 个迁移，因为哈希对 { $after } 个 broker 行取模，之前是 { $before } 个。
-moved-divisor = { $count } 个迁移，因为哈希对 { $after } 取模，之前对 { $before }。
-moved-entry-changed = { $count } 个的条目被改动，尽管它们的 broker 存活。
-moved-entry-lost = { $count } 个丢失条目，尽管它们的 broker 存活。
-moved-entry-differs = { $count } 个的第一个条目与哈希不同。
-moved-entry-new = { $count } 个得到第一个条目。
-moved-hash-not-asked = { $count } 个没有条目，而哈希不被询问。
-moved-hash-asked = { $count } 个没有条目，哈希又被询问。
-moved-nobody-alive = { $count } 个不再有协调者：没有存活的 broker。
-moved-first-alive = { $count } 个又有协调者：之前没有存活的 broker。
-moved-readable = 自从有能读取的分配，{ $count } 个有了协调者。
-moved-unreadable = { $count } 个没有协调者：没有能读取的分配。
+moved-left = { $count } 个消费者组离开 { $broker }，该 broker { $state ->
+    [draining] 正在排空。
+    [dead] 已宕机。
+   *[gone] 已不在列表中。
+}
+moved-back = { $count } 个消费者组回到已恢复的 { $broker }。
+moved-alternates = { $count } 个消费者组迁移，因为槽位 { $slot } 的后备 broker 改变（存活数从 { $before } 变为 { $alive }）。
+moved-alternates-others = { $count } 个消费者组迁移，因为槽位 { $slot } 的后备 broker 改变。
+moved-rows = { $count } 个消费者组迁移，因为列出的 broker 数从 { $before } 变为 { $after }。
+moved-divisor = { $count } 个消费者组迁移，因为哈希除数从 { $before } 变为 { $after }。
+moved-entry-changed = { $count } 个消费者组被固定到另一个 broker。
+moved-entry-lost = { $count } 个消费者组从运行中的 broker 上取消固定。
+moved-entry-differs = { $count } 个消费者组被固定到与哈希结果不同的 broker。
+moved-entry-new = { $count } 个消费者组首次被固定。
+moved-hash-not-asked = { $count } 个消费者组没有协调器：哈希放置已关闭。
+moved-hash-asked = { $count } 个消费者组恢复按哈希放置。
+moved-nobody-alive = { $count } 个消费者组没有协调器：没有存活的 broker。
+moved-first-alive = 有 broker 恢复，{ $count } 个消费者组重新有了协调器。
+moved-readable = assignment.json 已有效，{ $count } 个消费者组有了协调器。
+moved-unreadable = { $count } 个消费者组没有协调器：没有有效的 assignment.json。
 
 # Why a group is coordinated where it is.
 explain-entry-none = 版本 { $version } 中没有它的条目。
@@ -462,39 +462,76 @@ counterfactual-dead = { $changes }：无人提供服务，因为 { $coordinator 
 counterfactual-nobody = { $changes }：无人协调
 
 # Steps of a plan and what it assumes.
-plan-down = { $broker } 宕机
+plan-down = { $broker } 停止
 plan-drain = { $broker } 排空
-plan-back = { $broker } 返回
-plan-add = { $broker } 加入
-plan-remove = { $broker } 永久离开
-plan-rule = 所有 broker 改用另一规则：{ $rule } 为 { $variant }
-plan-active-entries = 假设（卷中看不到成员）：有条目的组（{ $count } 个）有成员，哈希层的组没有。
-plan-active-all = 假设（卷中看不到成员）：所有组（{ $count } 个）都有成员。
-plan-active-these = 假设（卷中看不到成员）：列出的组（{ $count } 个）有成员，其余没有。
-plan-consumers = 拒绝次数与无读者秒数为估计值：每个有成员的组按模拟过的两个消费者计（heartbeat.interval.ms 3000，session.timeout.ms 45000），并读取其文件中有偏移量的分区。无 broker 服务期间的拒绝未计入。
-plan-wrong = { $variant ->
-    [alive-count] 若按存活 broker 数取模
-    [alive-only] 若只列出存活的 broker
-    [rendezvous] 若首个条目由另一哈希选定
-    [group-quiet] 若安静的组失去条目
-    [explicit-everywhere] 若只看条目
-   *[other] 若 { $rule } 为 { $variant }
-}，迁移将是 { $than ->
-    [same] 同样多
-   *[other] { $moves } 次，而不是 { $instead } 次
+plan-back = { $broker } 启动
+plan-add = 添加 { $broker }
+plan-remove = 移除 { $broker }
+plan-rule = 规则 { $rule } 改为 { $variant }
+plan-verdict = { $groups } 个消费者组中有 { $touched } 个更换协调器，共迁移 { $moves } 次
+plan-verdict-none = 没有消费者组更换协调器
+plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整
+plan-rebalances = { $count } 次重平衡。最慢的消费者组约 { $seconds } 秒后恢复稳定。
+plan-unconsumed = 约 { $seconds } 分区·秒未被消费。
+plan-unconsumed-at-least = 至少 { $seconds } 分区·秒未被消费。
+plan-controller-killed = 控制器被强制终止。须等待其 Lease 过期，它的消费者组约 17 秒内无法提交位移或迁移。
+plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
+plan-idle-offsets = 没有消费者的组迁移后，OffsetFetch 返回 -1，直到有消费者加入。位移不会丢失。
+plan-if-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次（--how replace）。
+plan-unserved = 在最差的一步之后，{ $count } 个消费者组没有运行中的协调器。
+plan-missing-volume = 输入只有 assignment.json，没有位移文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
+plan-missing-files = 卷的副本不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新复制。
+plan-missing-activity = { $count } 个消费者组的位移文件无法确定最后一次提交的时间，按不活跃计。请使用 --active all 或 --active FILE。
+plan-excluded-activity = --active 排除了 { $count } 个可能有消费者的组。请去掉该选项，或在文件中列出活跃的组。
+plan-missing-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的位移。可用 --partitions N 指定分区数。
+plan-missing-outage = 某一步之后有消费者组没有协调器，持续时间未知。请至少保持一个 broker 运行。
+plan-active-inferred = 活跃的消费者组（{ $count } 个）是在 assignment.json 中固定的组，或在其最近两个版本期间使用过的组。
+plan-active-entries = 活跃的消费者组（{ $count } 个）是在 assignment.json 中固定的组。
+plan-active-all = 所有消费者组（{ $count } 个）都是活跃的。
+plan-active-these = 只有列出的消费者组（{ $count } 个）是活跃的。
+plan-consumers = 每个活跃的组有 { $count } 个消费者（heartbeat.interval.ms={ $heartbeat }，session.timeout.ms={ $session }，max.poll.interval.ms={ $poll }），消费其已有位移的分区。
+plan-assume-partitions = 没有位移的消费者组消费 { $count } 个分区。
+plan-assume-sigterm = 重启的 broker 收到 SIGTERM，kaas 的处理与崩溃相同。它们仍留在 broker 列表中。
+plan-assume-replaced = 重启的 Pod 收到 SIGTERM 并离开 broker 列表，其他 broker 上未固定的消费者组也会因此迁移。
+plan-assume-sigkill = 被终止的 broker 收到 SIGKILL，在其消费者组迁移完成前保持停止。
+plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就已退出。
+plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
+plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。
+plan-consumers-range = { $field ->
+    [count] 消费者数
+    [heartbeatIntervalMs] heartbeat.interval.ms
+    [sessionTimeoutMs] session.timeout.ms
+    [maxPollIntervalMs] max.poll.interval.ms
+   *[partitions] 分区数
+} 必须是 { $low } 到 { $high } 之间的整数，实际为 { $found }。
+plan-consumers-heartbeat = heartbeat.interval.ms 必须小于 session.timeout.ms。
+plan-metric = { $metric ->
+    [moved] 迁移次数
+    [touched] 迁移的消费者组数
+    [unserved] 没有协调器的消费者组数
+    [unowned] 未消费的分区·秒
+   *[recovery] 恢复秒数
+}
+plan-limit-invalid = --fail-on 的上限 "{ $value }" 无效，应为 { $known }。在 shell 中请加引号。
+plan-limit-passed = { $metric }未超过上限：{ $value }，上限为 { $limit }。
+plan-limit-exceeded = { $metric }超过上限：{ $value }，上限为 { $limit }。
+plan-limit-unknown = 无法检查{ $metric }的上限。{ $reason }
+plan-wrong = { $rule }={ $variant } 时：{ $than ->
+    [same] 迁移次数相同
+   *[other] 迁移 { $moves } 次，而不是 { $instead } 次
 }{ $served ->
     [all] 。
-   *[other] ，且有 { $unserved } 个组无 broker 服务。
+   *[other] ；{ $unserved } 个消费者组没有协调器。
 }
-plan-wrong-unknown = 若 { $rule } 为 { $variant }，情况不同的组太多，未计算。
-plan-order-better = 按 { $order } 的顺序只需 { $moves } 次迁移，而不是 { $instead } 次：{ $which ->
-    [all] 全部 { $orders } 种顺序中最少
-   *[other] { $orders } 种简单顺序中最少
-}。
-plan-order-best = 没有迁移更少的顺序：已试{ $which ->
-    [all] 全部 { $orders } 种
-   *[other]  { $orders } 种简单顺序
-}。
+plan-wrong-unknown = { $rule }={ $variant } 时：消费者组过多，未模拟。
+plan-order-better = 按 { $order } 的顺序只需迁移 { $moves } 次，而不是 { $instead } 次，在{ $which ->
+    [all] 全部
+   *[other] 已尝试的
+} { $orders } 种顺序中最少。
+plan-order-best = 没有迁移更少的重启顺序（已尝试{ $which ->
+    [all] 全部
+   *[other] 其中
+} { $orders } 种）。
 
 # What must hold in every cluster.
 invariant-one-answer = 使用同一版本的 broker 不会同时接受同一个组。

@@ -1,0 +1,66 @@
+import { sentence } from "../../lib/messages.js";
+import type { Load, Move, Plan, PlanBill } from "../../types.d.ts";
+import { type Block, columns, items, line, section, table, title } from "../document.ts";
+import { count, named } from "../words.js";
+import { moveTable } from "./diff.ts";
+
+type Translate = (sentence: string) => string;
+
+const STEP_MOVES_MAX = 10;
+const GATE_TONES = { passed: "ok", exceeded: "error", unknown: "warning" } as const;
+
+export function planDocument(plan: Plan, translate: Translate, path: string, all: boolean): Block[] {
+  const { headline, effects, warnings, assumptions } = plan.verdict;
+  const list = (texts: string[]) => (texts.length === 0 ? [] : items(texts, all, translate));
+  const moves = (moved: Move[]) => {
+    const rows = moved.map(({ groupId, from, to, reason }) => ({ groupId, from, to, reason: translate(reason) }));
+    return moveTable(rows, all, STEP_MOVES_MAX);
+  };
+  const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${translate(action)}`);
+  const errors = plan.bill.refusals.map((errors) => `${count(errors.count)} ${errors.error}`).join(", ");
+  return [
+    title(translate(headline)),
+    line(path, "dim"),
+    ...plan.gates.map(({ text, status }) => line(translate(text), GATE_TONES[status])),
+    ...warnings.map((text) => line(translate(text), "warning")),
+    ...list(effects),
+    ...section(sentence("plan-assumptions"), list(assumptions)),
+    ...section(sentence("plan-steps"), stepTable(plan, labels, all)),
+    ...(errors === "" ? [] : [line(sentence("plan-errors", { errors }))]),
+    ...(plan.order === null ? [] : [line(translate(plan.order.text))]),
+    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved))),
+    ...section(sentence("plan-net-moves"), plan.steps.length > 1 ? moves(plan.moved) : []),
+    ...section(sentence("plan-variants"), list(differingVariants(plan))),
+  ];
+}
+
+function stepTable(plan: Plan, labels: string[], all: boolean): Block[] {
+  const brokers = [...new Set([plan, ...plan.steps].flatMap(({ load }) => load.map(({ broker }) => broker)))];
+  const groups = (loads: Load[]) =>
+    brokers.map((id) => {
+      const load = loads.find(({ broker }) => broker === id);
+      return load === undefined ? "-" : count(load.entries + load.hash);
+    });
+  const rows = plan.steps.map(({ moved, bill, unserved, load }, index) => [
+    labels[index],
+    ...[moved.length, bill.rebalances, unserved].map(count),
+    unconsumed(bill),
+    ...groups(load),
+  ]);
+  const names = columns("step", ">moves", ">rebalances", ">unserved", ">unconsumed");
+  const start = [sentence("plan-start"), "", "", "", "", ...groups(plan.load)];
+  return [
+    ...table([...names, ...brokers.map((id) => `>${named(id, all)}`)], [start, ...rows], (row) => row, all),
+    line(sentence("plan-legend"), "dim"),
+  ];
+}
+
+function unconsumed({ unownedSeconds, unmeasuredRebalances }: PlanBill): string {
+  if (unmeasuredRebalances === 0) return count(unownedSeconds);
+  return unownedSeconds === 0 ? sentence("plan-unknown") : `${count(unownedSeconds)}+`;
+}
+
+function differingVariants({ wrong, moves, steps }: Plan): string[] {
+  const unserved = Math.max(0, ...steps.map((step) => step.unserved));
+  return wrong.filter((variant) => variant.moves !== moves || variant.unserved !== unserved).map(({ text }) => text);
+}

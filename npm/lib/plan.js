@@ -1,0 +1,47 @@
+// @ts-check
+import * as check from "./arguments.js";
+import { core } from "./core.js";
+import { ask } from "./error.js";
+
+/** @import { Plan } from "./types.js" */
+
+/**
+ * Computes a plan, whose sentences are English. `translate` gives each in the command line's language.
+ * @param {Parameters<typeof import("./types.js").plan>} args
+ * @returns {{ plan: Plan, translate: (sentence: string) => string }}
+ */
+export function translatablePlan(...[files, changes, settings]) {
+  const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn"]);
+  const { active, failOn = [], redact = false } = options;
+  check.flag(redact, "redact");
+  const volume = check.volume(files, "files");
+  const steps = check.json(changes, "changes", "a change or a list of changes");
+  const groups = active === undefined ? undefined : JSON.stringify(check.active(active));
+  const rules = check.optionalJson(options.rules, "rules");
+  const consumers = check.optionalJson(options.consumers, "consumers");
+  const limits = check.strings(failOn, "failOn");
+  const encoded = JSON.parse(
+    ask(() => core().plan(volume.files, steps.text, groups, rules.text, consumers.text, limits, redact), {
+      files: volume.written,
+      changes: steps.written,
+      rules: rules.written,
+    }),
+  );
+  const translations = new Map(encoded.translations);
+  return { plan: withMoves(encoded), translate: (sentence) => translations.get(sentence) ?? sentence };
+}
+
+/**
+ * Expands the tables of src/plan.rs.
+ * @param {{ rollout: Plan, groups: string[], handovers: Omit<Plan["moved"][0], "groupId">[], moves: number[][] }} encoded
+ */
+function withMoves({ rollout, groups, handovers, moves }) {
+  for (const [index, { moved }] of [rollout, ...rollout.steps].entries()) {
+    const pairs = moves[index];
+    for (let next = 0; next < pairs.length; next += 2) {
+      const handover = handovers[pairs[next + 1]];
+      moved.push({ groupId: groups[pairs[next]], ...handover, args: { ...handover.args } });
+    }
+  }
+  return rollout;
+}

@@ -1,0 +1,135 @@
+//! Simulates one group through each kind of coordinator change.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::base::error::ModelError;
+use crate::base::limits::within;
+use crate::base::time::Millis;
+use crate::client::{self, Settings};
+use crate::kaas::command::{Clock, Command, Setup};
+use crate::kaas::group::State;
+use crate::protocol::Elections;
+use crate::sim::{self, Simulation};
+
+/// The consumers that each active group is assumed to have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Consumers {
+    /// Consumers per group.
+    pub count: u32,
+    /// `heartbeat.interval.ms`.
+    pub heartbeat_interval_ms: u32,
+    /// `session.timeout.ms`.
+    pub session_timeout_ms: u32,
+    /// `max.poll.interval.ms`.
+    pub max_poll_interval_ms: u32,
+    /// The partitions of a group that has no committed offsets, or 0 if that is unknown.
+    pub partitions: u32,
+}
+
+impl Default for Consumers {
+    /// Two Java consumers with default settings.
+    fn default() -> Self {
+        let java = Settings::new(GROUP.into());
+        Self {
+            count: 2,
+            heartbeat_interval_ms: java.heartbeat_interval_ms,
+            session_timeout_ms: java.session_timeout_ms,
+            max_poll_interval_ms: java.max_poll_interval_ms,
+            partitions: 0,
+        }
+    }
+}
+
+/// How a group loses its coordinator.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Failover {
+    /// The coordinator stops.
+    Stopped,
+    /// It stops together with the controller, which releases its Lease.
+    ControllerShutDown,
+    /// It stops together with the controller, whose Lease must expire.
+    ControllerKilled,
+    /// It keeps running and answers NOT_COORDINATOR.
+    Reassigned,
+}
+
+/// What one failover costs one group.
+#[derive(Clone, Debug)]
+pub(super) struct FailoverEstimate {
+    /// Error responses to all consumers, by Kafka's error name.
+    pub(super) errors: BTreeMap<&'static str, u64>,
+    /// The longest time that a partition is unconsumed.
+    pub(super) unconsumed_ms: Millis,
+    /// The time from the broker change until the group is Stable again.
+    pub(super) recovery_ms: Millis,
+}
+
+/// A group that the hash places on `COORDINATOR`, and on `FALLBACK` while that is down.
+const GROUP: &str = "search";
+const COORDINATOR: &str = "kaas-1";
+const FALLBACK: &str = "kaas-2";
+/// After the first rebalance, and halfway between two liveness checks of the controller.
+const FAILURE_AT: Millis = 5_000;
+
+impl Failover {
+    pub(super) fn simulate(self, consumers: &Consumers) -> Result<FailoverEstimate, ModelError> {
+        let broker = COORDINATOR.to_owned();
+        let (is_controller, command) = match self {
+            Self::Stopped => (false, Command::Kill { broker }),
+            Self::ControllerShutDown => (true, Command::Shutdown { broker }),
+            Self::ControllerKilled => (true, Command::Kill { broker }),
+            Self::Reassigned => (false, Command::Drain { broker }),
+        };
+        let mut simulation = stable_group(consumers, is_controller)?;
+        simulation.apply(&sim::Command::Kaas(command))?;
+        let limit = 60_000 + 2 * u64::from(consumers.session_timeout_ms);
+        while !has_recovered(&simulation) && simulation.step(Millis::MAX)? {
+            simulation.drain_events();
+            within("ms for consumers to rejoin", simulation.now(), limit)?;
+        }
+        let impact = simulation.impact().remove(GROUP).unwrap_or_default();
+        let mut errors = BTreeMap::new();
+        for (response, count) in impact.refusals {
+            *errors.entry(response.error).or_default() += count;
+        }
+        let unconsumed = impact.partitions.values().map(|stats| stats.unread_ms);
+        Ok(FailoverEstimate {
+            errors,
+            unconsumed_ms: unconsumed.max().unwrap_or_default(),
+            recovery_ms: simulation.now() - FAILURE_AT,
+        })
+    }
+}
+
+fn stable_group(consumers: &Consumers, on_controller: bool) -> Result<Simulation, ModelError> {
+    let mut simulation = Simulation::new(&sim::Setup::Kaas(Setup {
+        clock: Clock::Auto,
+        elections: Elections::Auto,
+        controller: on_controller.then(|| COORDINATOR.to_owned()),
+        topics: Some([("t".to_owned(), consumers.count)].into()),
+        ..Setup::default()
+    }))?;
+    let settings = Settings {
+        heartbeat_interval_ms: consumers.heartbeat_interval_ms,
+        session_timeout_ms: consumers.session_timeout_ms,
+        max_poll_interval_ms: consumers.max_poll_interval_ms,
+        ..Settings::new(Arc::from(GROUP))
+    };
+    // Padded ids make the consumers rejoin in the order in which they first joined. In another
+    // order, one could be given the old member id of another.
+    for number in 0..consumers.count {
+        simulation.apply(&sim::Command::Client {
+            id: format!("consumer-{number:04}"),
+            command: Box::new(client::Command::Start(settings.clone())),
+        })?;
+    }
+    simulation.advance_to(FAILURE_AT)?;
+    Ok(simulation)
+}
+
+fn has_recovered(simulation: &Simulation) -> bool {
+    let cluster = simulation.system().kaas().ok();
+    let group = cluster.and_then(|cluster| cluster.group(GROUP, Some(FALLBACK)));
+    group.is_some_and(|group| group.state() == State::Stable)
+}

@@ -1,0 +1,176 @@
+//! Checks a plan against limits. A limit never passes for lack of data.
+
+use std::str::FromStr;
+
+use serde::Serialize;
+
+use super::classes::Groups;
+use super::verdict::{missing_activity, missing_files, missing_partitions};
+use super::{Change, Plan, PlanOptions, impact, totals};
+use crate::base::error::ModelError;
+use crate::base::messages::{Message, keys};
+
+/// A quantity of a plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Metric {
+    /// Moves over all steps.
+    Moved,
+    /// Groups that move at least once.
+    Touched,
+    /// The most groups without a running coordinator after a step.
+    Unserved,
+    /// Partition-seconds unconsumed.
+    Unowned,
+    /// The longest time in seconds until a group is Stable again.
+    Recovery,
+}
+
+impl Metric {
+    const ALL: [Self; 5] = [
+        Self::Moved,
+        Self::Touched,
+        Self::Unserved,
+        Self::Unowned,
+        Self::Recovery,
+    ];
+
+    const fn as_str(self) -> &'static str {
+        match self {
+            Self::Moved => "moved",
+            Self::Touched => "touched",
+            Self::Unserved => "unserved",
+            Self::Unowned => "unowned",
+            Self::Recovery => "recovery",
+        }
+    }
+
+    fn of(self, plan: &Plan) -> u64 {
+        match self {
+            Self::Moved => plan.moves.into(),
+            Self::Touched => plan.touched.into(),
+            Self::Unserved => plan.unserved().into(),
+            Self::Unowned => plan.bill.unowned_seconds,
+            Self::Recovery => plan.bill.recovery_seconds,
+        }
+    }
+
+    /// Why the plan's value is only a lower bound.
+    fn missing(self, plan: &Plan) -> Option<Message> {
+        match self {
+            Self::Unowned | Self::Recovery if plan.unserved() > 0 => {
+                Some(Message::new(keys::PLAN_MISSING_OUTAGE))
+            }
+            Self::Unowned => missing_partitions(plan),
+            _ => None,
+        }
+    }
+}
+
+/// The largest acceptable value of a metric, written as `moved>100`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Limit {
+    /// The metric.
+    pub metric: Metric,
+    /// Its largest acceptable value.
+    pub limit: u64,
+}
+
+impl FromStr for Limit {
+    type Err = Message;
+
+    fn from_str(text: &str) -> Result<Self, Message> {
+        let parsed = text.split_once('>').and_then(|(name, limit)| {
+            let is_named = |metric: &Metric| metric.as_str().eq_ignore_ascii_case(name.trim());
+            Some(Self {
+                metric: Metric::ALL.into_iter().find(is_named)?,
+                limit: limit.trim().parse().ok()?,
+            })
+        });
+        parsed.ok_or_else(|| {
+            let known = Metric::ALL.map(|metric| format!("\"{}>N\"", metric.as_str()));
+            Message::new(keys::PLAN_LIMIT_INVALID)
+                .with("value", text)
+                .with("known", known.join(", "))
+        })
+    }
+}
+
+/// The result of checking one limit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Gate {
+    /// The limit.
+    #[serde(flatten)]
+    pub limit: Limit,
+    /// The value for the data that is known.
+    pub value: u64,
+    /// The result.
+    pub status: GateStatus,
+    /// The result as a sentence, which names any missing data.
+    #[serde(serialize_with = "Message::as_text")]
+    pub text: Message,
+}
+
+/// Whether a plan stays within a limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum GateStatus {
+    /// It does.
+    Passed,
+    /// The known data alone exceeds the limit.
+    Exceeded,
+    /// Missing data could exceed the limit.
+    Unknown,
+}
+
+pub(super) fn check(
+    plan: &Plan,
+    groups: &Groups<'_>,
+    changes: &[Change],
+    options: &PlanOptions,
+) -> Result<Vec<Gate>, ModelError> {
+    // A limit must also hold if the groups of doubtful activity do have members.
+    let mut cautious = None;
+    if !options.limits.is_empty() && groups.doubtful() > 0 {
+        let plan = totals(&groups.with_doubtful_active(), changes, options.rules)?;
+        impact::estimate(cautious.insert(plan), &options.consumers)?;
+    }
+    let gates = options.limits.iter().map(|limit| {
+        let metric = limit.metric;
+        let may_fail =
+            |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan).is_some();
+        let activity = missing_activity(groups, &options.active);
+        let missing = missing_files(groups.start)
+            .or_else(|| metric.missing(plan))
+            .or(activity.filter(|_| cautious.as_ref().is_some_and(may_fail)));
+        Gate::new(*limit, metric.of(plan), missing)
+    });
+    Ok(gates.collect())
+}
+
+impl Gate {
+    fn new(limit: Limit, value: u64, missing: Option<Message>) -> Self {
+        let (status, text) = match missing {
+            _ if value > limit.limit => (
+                GateStatus::Exceeded,
+                Message::new(keys::PLAN_LIMIT_EXCEEDED),
+            ),
+            Some(reason) => (
+                GateStatus::Unknown,
+                Message::new(keys::PLAN_LIMIT_UNKNOWN).with("reason", vec![reason]),
+            ),
+            None => (GateStatus::Passed, Message::new(keys::PLAN_LIMIT_PASSED)),
+        };
+        let metric = Message::new(keys::PLAN_METRIC).with("metric", limit.metric.as_str());
+        let text = text
+            .with("metric", vec![metric])
+            .with("value", value)
+            .with("limit", limit.limit);
+        Self {
+            limit,
+            value,
+            status,
+            text,
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! The state that a plan starts from, taken from a volume or a simulation.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::analysis::inspect::offset_rows;
+use crate::base::cast::u32_of;
+use crate::input::volume::{Gap, Volume};
+use crate::kaas::assignment::Assignment;
+use crate::kaas::offsets::Fence;
+use crate::sim::Simulation;
+
+/// An assignment and what is known about its groups.
+#[derive(Clone, Debug)]
+pub struct PlanStart {
+    /// The initial assignment.
+    pub assignment: Arc<Assignment>,
+    /// The groups. A pinned group need not be listed.
+    pub groups: BTreeMap<Arc<str>, GroupFacts>,
+    /// What the copy of the volume lacks.
+    pub gaps: Vec<Gap>,
+}
+
+/// What is known about a group, apart from its entry.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct GroupFacts {
+    /// The number of partitions that it consumes, or 0 if that is unknown.
+    pub partitions: u32,
+    /// When it was last in use.
+    pub last_use: LastUse,
+}
+
+/// The assignment version under which a group was last in use. kaas stamps each commit with it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LastUse {
+    /// The current one, so the group is in its coordinator's memory.
+    Current,
+    /// The one before. A group that has just failed over has no entry and no newer commit.
+    Previous,
+    /// An earlier one, or none.
+    #[default]
+    Earlier,
+    /// The offsets file has no stamp or cannot be read.
+    Unknown,
+}
+
+impl LastUse {
+    fn of(stamp: Fence, assignment: &Assignment) -> Self {
+        match assignment
+            .assignment_version
+            .saturating_sub(stamp.assignment_version)
+        {
+            _ if !stamp.is_set() => Self::Unknown,
+            ..=0 => Self::Current,
+            1 => Self::Previous,
+            _ => Self::Earlier,
+        }
+    }
+}
+
+impl PlanStart {
+    /// Starts from an assignment and further groups, of which only the ids are known.
+    #[must_use]
+    pub fn new(assignment: Assignment, groups: impl IntoIterator<Item = Arc<str>>) -> Self {
+        Self {
+            assignment: Arc::new(assignment),
+            groups: groups
+                .into_iter()
+                .map(|id| (id, GroupFacts::default()))
+                .collect(),
+            gaps: Vec::new(),
+        }
+    }
+
+    /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
+    #[must_use]
+    pub fn of_volume(volume: &Volume) -> Option<Self> {
+        let assignment = volume.accepted()?;
+        // A file in a subdirectory belongs to a group only if an entry names it.
+        let pinned = assignment
+            .consumer_groups
+            .iter()
+            .map(|entry| &entry.group_id);
+        let nested = pinned
+            .filter(|id| id.contains('/'))
+            .filter_map(|id| volume.file_of(id));
+        let groups = volume.groups.iter().chain(nested).map(|file| {
+            let offsets = file.content.loaded();
+            let facts = GroupFacts {
+                partitions: offsets.map_or(0, |offsets| offsets.reachable_offsets()),
+                last_use: offsets.map_or(LastUse::Unknown, |offsets| {
+                    LastUse::of(offsets.fence, assignment)
+                }),
+            };
+            (Arc::from(file.group_id.as_str()), facts)
+        });
+        Some(Self {
+            assignment: assignment.clone(),
+            groups: groups.collect(),
+            gaps: volume.gaps(),
+        })
+    }
+
+    /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.
+    ///
+    /// The consumers of the `volume` that it was started from are not simulated, so their groups
+    /// keep the volume's facts.
+    #[must_use]
+    pub fn of_simulation(simulation: &Simulation, volume: Option<&Volume>) -> Option<Self> {
+        let cluster = simulation.system().kaas().ok()?;
+        let original = volume.and_then(Self::of_volume);
+        let impact = simulation.impact();
+        let live = cluster.live();
+        let resident: BTreeSet<_> = live.iter().flat_map(|id| cluster.resident(id)).collect();
+        let groups = cluster.group_ids().iter().map(|id| {
+            let known = original.as_ref().and_then(|start| start.groups.get(id));
+            let mut facts = known.copied().unwrap_or_else(|| GroupFacts {
+                partitions: u32_of(offset_rows(&cluster.group_offsets(id, None)).len()),
+                ..GroupFacts::default()
+            });
+            let consumed = impact.get(id).map_or(0, |impact| impact.partitions.len());
+            facts.partitions = facts.partitions.max(u32_of(consumed));
+            if resident.contains(id) {
+                facts.last_use = LastUse::Current;
+            }
+            (id.clone(), facts)
+        });
+        Some(Self {
+            assignment: cluster.reference()?.assignment().clone(),
+            groups: groups.collect(),
+            gaps: original.map(|start| start.gaps).unwrap_or_default(),
+        })
+    }
+}

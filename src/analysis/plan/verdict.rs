@@ -1,0 +1,151 @@
+//! A plan in words: its result, what is unknown and what was assumed.
+
+use serde::{Serialize, Serializer};
+
+use super::classes::Groups;
+use super::failover::{Consumers, Failover};
+use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode};
+use crate::base::cast::u32_of;
+use crate::base::messages::{Key, Message, keys};
+use crate::input::volume::Gap;
+
+/// The sentences that summarize a plan. They contain no names and need no redaction.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Verdict {
+    /// How many groups move, and how often.
+    #[serde(serialize_with = "Message::as_text")]
+    pub headline: Message,
+    /// What consumers and operators will notice.
+    #[serde(serialize_with = "as_texts")]
+    pub effects: Vec<Message>,
+    /// Outages, and the data that the plan lacks.
+    #[serde(serialize_with = "as_texts")]
+    pub warnings: Vec<Message>,
+    /// What the numbers depend on.
+    #[serde(serialize_with = "as_texts")]
+    pub assumptions: Vec<Message>,
+}
+
+fn as_texts<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(messages.iter().map(Message::text))
+}
+
+impl Verdict {
+    /// `replaced` is the number of moves if restarted pods leave the broker list.
+    pub(super) fn of(
+        plan: &Plan,
+        groups: &Groups<'_>,
+        changes: &[Change],
+        options: &PlanOptions,
+        replaced: Option<u32>,
+    ) -> Self {
+        let headline = match plan.moves {
+            0 if groups.start.gaps.is_empty() => keys::PLAN_VERDICT_NONE,
+            0 => keys::PLAN_VERDICT_UNKNOWN,
+            _ => keys::PLAN_VERDICT,
+        };
+        let replaced = replaced.filter(|moves| *moves != plan.moves);
+        let replaced =
+            replaced.map(|moves| Message::new(keys::PLAN_IF_REPLACED).with("moves", moves));
+        let warnings = [
+            counted(keys::PLAN_UNSERVED, plan.unserved()),
+            missing_files(groups.start),
+            missing_activity(groups, &options.active),
+            missing_partitions(plan),
+        ];
+        Self {
+            headline: Message::new(headline)
+                .with("touched", plan.touched)
+                .with("groups", plan.groups)
+                .with("moves", plan.moves),
+            effects: effects(plan).chain(replaced).collect(),
+            warnings: warnings.into_iter().flatten().collect(),
+            assumptions: assumptions(plan, changes, &options.consumers),
+        }
+    }
+}
+
+fn counted(key: Key, count: u32) -> Option<Message> {
+    (count > 0).then(|| Message::new(key).with("count", count))
+}
+
+fn effects(plan: &Plan) -> impl Iterator<Item = Message> {
+    let impact = &plan.bill;
+    let unconsumed = match impact.unmeasured_rebalances {
+        unmeasured if unmeasured == impact.rebalances => None,
+        0 if plan.unserved() == 0 => Some(keys::PLAN_UNCONSUMED),
+        _ => Some(keys::PLAN_UNCONSUMED_AT_LEAST),
+    };
+    let kills_controller = impact.failovers.contains_key(&Failover::ControllerKilled);
+    [
+        counted(keys::PLAN_REBALANCES, impact.rebalances)
+            .map(|message| message.with("seconds", impact.recovery_seconds)),
+        unconsumed.map(|key| Message::new(key).with("seconds", impact.unowned_seconds)),
+        kills_controller.then(|| Message::new(keys::PLAN_CONTROLLER_KILLED)),
+        counted(keys::PLAN_ENDS_ELSEWHERE, u32_of(plan.moved.len())),
+        (plan.moves > 0).then(|| Message::new(keys::PLAN_IDLE_OFFSETS)),
+    ]
+    .into_iter()
+    .flatten()
+}
+
+pub(super) fn missing_files(start: &PlanStart) -> Option<Message> {
+    Some(Message::new(match start.gaps.first()? {
+        Gap::AssignmentOnly => keys::PLAN_MISSING_VOLUME,
+        _ => keys::PLAN_MISSING_FILES,
+    }))
+}
+
+pub(super) fn missing_activity(groups: &Groups<'_>, active: &Active) -> Option<Message> {
+    let key = match active {
+        Active::Inferred => keys::PLAN_MISSING_ACTIVITY,
+        _ => keys::PLAN_EXCLUDED_ACTIVITY,
+    };
+    counted(key, groups.doubtful())
+}
+
+pub(super) fn missing_partitions(plan: &Plan) -> Option<Message> {
+    counted(
+        keys::PLAN_MISSING_PARTITIONS,
+        plan.bill.unmeasured_rebalances,
+    )
+}
+
+pub(super) fn consumers_assumption(consumers: &Consumers) -> Message {
+    Message::new(keys::PLAN_CONSUMERS)
+        .with("count", consumers.count)
+        .with("heartbeat", consumers.heartbeat_interval_ms.to_string())
+        .with("session", consumers.session_timeout_ms.to_string())
+        .with("poll", consumers.max_poll_interval_ms.to_string())
+}
+
+fn assumptions(plan: &Plan, changes: &[Change], consumers: &Consumers) -> Vec<Message> {
+    let mut all = vec![plan.assumption.clone(), consumers_assumption(consumers)];
+    all.extend(counted(keys::PLAN_ASSUME_PARTITIONS, consumers.partitions));
+    for assumption in changes
+        .iter()
+        .filter_map(change_assumption)
+        .map(Message::new)
+    {
+        if !all.contains(&assumption) {
+            all.push(assumption);
+        }
+    }
+    all.push(Message::new(keys::PLAN_ASSUME_SETTLED));
+    all
+}
+
+fn change_assumption(change: &Change) -> Option<Key> {
+    Some(match change {
+        Change::Restart { how, .. } => match how {
+            ShutdownMode::Crash => keys::PLAN_ASSUME_SIGTERM,
+            ShutdownMode::Replace => keys::PLAN_ASSUME_REPLACED,
+            ShutdownMode::Kill => keys::PLAN_ASSUME_SIGKILL,
+            ShutdownMode::Drain => keys::PLAN_ASSUME_DRAIN,
+        },
+        Change::Down { .. } => keys::PLAN_ASSUME_SIGKILL,
+        Change::Drain { .. } => keys::PLAN_ASSUME_DRAIN,
+        Change::Remove { .. } => keys::PLAN_ASSUME_REMOVED,
+        Change::Add { .. } | Change::Rule { .. } => return None,
+    })
+}
