@@ -89,11 +89,11 @@ assign-unknown-topic = Member "{ $member }" subscribes to the unknown topic "{ $
 
 # Commands that the model refuses.
 error-unknown-broker = Broker "{ $broker }" is not in the cluster ({ $known }).{ $hint }
-error-broker-exists = Broker "{ $broker }" is in the cluster already.
+error-broker-exists = Broker "{ $broker }" is already in the cluster.
 error-broker-down = Broker "{ $broker }" is down.
-error-no-controller = No running broker holds the controller lease, so nobody can recompute.
+error-no-controller = The assignment cannot be recomputed: no running broker holds the controller lease.
 error-unserved = Group "{ $group }" cannot join: no running broker coordinates it.
-error-topic-exists = Topic "{ $topic }" exists already.
+error-topic-exists = Topic "{ $topic }" already exists.
 error-topic-unknown = Topic "{ $topic }" does not exist.
 error-topic-shrinks = Topic "{ $topic }" has { $had ->
     [one] 1 partition
@@ -104,7 +104,7 @@ error-time-goes-back = Time { $asked } ms lies before the present time { $now } 
 error-bad-time = "{ $text }" is not an RFC 3339 time.
 error-unsupported-command = { $system } does not have this command.
 error-unknown-client = Client "{ $client }" has not been started.
-error-no-file-name = Group "{ $group }" cannot have an offsets file of its own: its id is no possible file name.
+error-no-file-name = Group "{ $group }" cannot have an offsets file: its id is not a valid file name.
 
 # Scenario files that are refused. Values are quoted as JSON; sides are "least" and "most".
 scenario-file-size = The file has { $value } bytes; a scenario has at most { $limit }.
@@ -158,7 +158,7 @@ scenario-partition = There is no partition { $value } of __consumer_offsets; it 
 scenario-topic-exists = Topic { $value } exists already at this step.
 scenario-topic-unknown = Topic { $value } does not exist at this step.
 scenario-topic-shrinks = The new total of partitions of topic { $value } must be larger than the present one, { $limit }.
-scenario-twin-empty = The other system has no word for any step of this scenario.
+scenario-twin-empty = No step of this scenario has an equivalent in the other system.
 scenario-path = The path { $value } leaves __cluster.
 scenario-session-limits = The smallest session timeout { $least } ms is above the largest { $most } ms.
 scenario-readers = { $value }: a timeline of readers needs topic/partition in "of", and "group".
@@ -646,25 +646,25 @@ request-sent-now = A request that is sent now has no "{ $field }": its time is t
 request-command-at = A command happens at the present time of the cluster; remove "at": { $value }.
 
 # What must hold in every cluster.
-invariant-one-answer = Brokers that work with the same version never both accept a group.
-invariant-narrow-moves = A group that is at home on an alive broker does not move when another broker changes.
-invariant-first-entry = The first entry of a group names the broker that the hash names.
-invariant-no-cause = No group moves while no broker changes.
-invariant-clean-sweep = After its sweep a broker has only groups in memory that it coordinates.
+invariant-one-answer = Brokers with the same assignment version never both accept a group.
+invariant-narrow-moves = A group on the alive broker that its hash selects stays there when another broker changes.
+invariant-first-entry = A group is first pinned to the broker that its hash selects.
+invariant-no-cause = No group moves unless a broker changes.
+invariant-clean-sweep = A sweep leaves no stale copies.
 invariant-spared = A sweep drops no group that the broker coordinates.
-invariant-deleted = When all brokers have read and swept, none lists a deleted group.
-invariant-one-coordinator = At no moment do two brokers accept a group.
-invariant-live-entry = An entry stays as it is while its broker is alive.
-invariant-members = A group with members leaves an alive broker only if an entry names another one.
-invariant-served = While a broker is alive, every group is coordinated by one that is.
+invariant-deleted = Once all brokers have loaded the assignment and swept, none lists a deleted group.
+invariant-one-coordinator = Two brokers never accept the same group at the same time.
+invariant-live-entry = A pin does not change while its broker is alive.
+invariant-members = A group with members leaves an alive broker only if it is pinned to another.
+invariant-served = If any broker is alive, every group has an alive coordinator.
 invariant-honest-list = A broker lists only groups that it coordinates.
 
 # What happens in an explored cluster.
 explore-health = { $broker } becomes { $health }; new version
 explore-recompute = the controller recomputes; new version
-explore-recompute-gap = the controller recomputes, and no report names { $group }; new version
-explore-read = { $broker } reads the newest version
+explore-recompute-gap = the controller recomputes while no broker reports { $group }; new version
+explore-read = { $broker } loads the latest assignment
 explore-sweep = { $broker } sweeps its memory
-explore-join = somebody joins { $group } on { $broker }
+explore-join = a consumer joins { $group } on { $broker }
 explore-leave = the last member leaves { $group } on { $broker }
-explore-delete = somebody deletes { $group } on { $broker }
+explore-delete = { $group } is deleted on { $broker }
