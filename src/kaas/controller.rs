@@ -218,7 +218,7 @@ impl<'a> ControllerView<'a> {
             if self.reports_are_fresh {
                 groups.extend(broker.report());
             } else {
-                groups.extend(broker.reported.iter().cloned());
+                groups.extend(broker.reported.iter().flat_map(|state| state.report()));
             }
         }
         groups

@@ -40,8 +40,9 @@ pub(crate) struct Broker {
     /// The number of member ids that this process has counted, over all groups.
     pub(crate) member_ids_issued: u64,
     pub(crate) log: Arc<Vec<LogLine>>,
-    /// The groups in the last status report that reached the controller (clock `auto` only).
-    pub(crate) reported: Arc<BTreeSet<Arc<str>>>,
+    /// The state behind the last status report that reached the controller (clock `auto` only).
+    /// Few reports are ever read, so their groups are listed only on demand.
+    pub(crate) reported: Option<Arc<Broker>>,
     /// The draining flag of that report.
     pub(crate) reported_draining: bool,
     connected: bool,
@@ -116,7 +117,7 @@ impl Broker {
             producer_ids: ProducerIdBlock::default(),
             member_ids_issued: 0,
             log: Arc::default(),
-            reported: Arc::default(),
+            reported: None,
             reported_draining: false,
             connected: true,
             isolated: None,
@@ -156,20 +157,20 @@ impl Broker {
 
     /// Closes the heartbeat stream to the controller. Returns whether it was open.
     pub(crate) fn disconnect(&mut self) -> bool {
-        self.reported = Arc::default();
+        self.reported = None;
         self.reported_draining = false;
         std::mem::take(&mut self.connected)
     }
 
     /// Resets the status report. The first report on a stream contains no groups.
     fn new_stream(&mut self) {
-        self.reported = Arc::default();
+        self.reported = None;
         self.reported_draining = self.draining;
     }
 
     /// Isolates the broker, with `volume` also from all files. Returns whether anything changed.
     pub(crate) fn isolate(&mut self, volume: bool) -> bool {
-        self.reported = Arc::default();
+        self.reported = None;
         let isolation = Some(Isolation { volume });
         std::mem::replace(&mut self.isolated, isolation) != isolation
     }
@@ -242,7 +243,13 @@ impl Broker {
 
     /// Delivers a status report to the controller.
     pub(crate) fn send_report(&mut self) {
-        self.reported = Arc::new(self.report());
+        self.reported = Some(Arc::new(Self {
+            resident: self.resident.clone(),
+            report_filter: self.report_filter.clone(),
+            source: self.source,
+            applied: self.applied.clone(),
+            ..Self::fresh(self.id.clone())
+        }));
         self.reported_draining = self.draining;
     }
 
