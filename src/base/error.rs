@@ -30,6 +30,8 @@ pub enum ModelError {
     },
     /// No live broker holds the controller lease, so the assignment cannot be recomputed.
     NoController,
+    /// Neither the volume nor a running broker has a valid assignment to change.
+    NoAssignment,
     /// The group has no live coordinator to accept its first JoinGroup.
     Unserved {
         /// The group id.
@@ -113,6 +115,7 @@ impl ModelError {
                 Message::new(keys::ERROR_BROKER_DOWN).with("broker", broker.as_str())
             }
             Self::NoController => Message::new(keys::ERROR_NO_CONTROLLER),
+            Self::NoAssignment => Message::new(keys::SESSION_NO_ASSIGNMENT),
             Self::Unserved { group } => {
                 Message::new(keys::ERROR_UNSERVED).with("group", group.as_str())
             }

@@ -190,6 +190,19 @@ pub enum Command {
     Read,
     /// Runs the takeover sweeps that [`Command::Read`] deferred.
     Sweep,
+    /// Creates Empty groups at their coordinators or, if `inactive`, only their offsets files.
+    AddGroups { groups: Vec<String>, inactive: bool },
+    /// Removes groups from all brokers' memory, with their offsets files and pins.
+    RemoveGroups { groups: Vec<String> },
+    /// Writes the next version of `assignment.json` with the groups pinned to `broker`, or unpinned.
+    /// Includes [`Command::ReloadController`].
+    Pin {
+        groups: Vec<String>,
+        broker: Option<String>,
+    },
+    /// Makes the controller continue from `assignment.json`. kaas does so only when a controller
+    /// starts; otherwise its next recompute overwrites a hand-edited file.
+    ReloadController,
 }
 
 /// Which brokers read `assignment.json` immediately after it is written.

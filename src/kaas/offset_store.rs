@@ -245,7 +245,7 @@ impl OffsetStore {
 
     /// Removes a group's cached offsets and its file.
     pub(crate) fn delete_group(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
-        Arc::make_mut(&mut self.cache).remove(group);
+        self.forget_group(group);
         let path = context.env.files.offsets_path(group);
         if let Some(path) = path.filter(|_| !context.env.volume_lost)
             && context.env.files.remove(&path, context.env.rules)
@@ -257,6 +257,11 @@ impl OffsetStore {
                 rules::DELETE_GROUP,
             );
         }
+    }
+
+    /// Drops a group's cached offsets.
+    pub(crate) fn forget_group(&mut self, group: &str) {
+        Arc::make_mut(&mut self.cache).remove(group);
     }
 
     /// Adds offsets to a producer's open transaction.

@@ -106,6 +106,16 @@ pub enum Command {
         /// How long loading the partitions takes.
         load_ms: u32,
     },
+    /// Creates Empty groups at their coordinators.
+    AddGroups {
+        /// The group ids.
+        groups: Vec<String>,
+    },
+    /// Deletes groups with their offsets, even if they have members.
+    RemoveGroups {
+        /// The group ids.
+        groups: Vec<String>,
+    },
     /// Creates a topic or adds partitions to it.
     SetTopic {
         /// The topic name.
@@ -327,6 +337,8 @@ impl Cluster {
             Command::Add { broker } => self.add(broker)?,
             Command::Remove { broker } => self.remove(&self.require_broker(broker)?),
             Command::Elections { mode } => self.set_elections(*mode),
+            Command::AddGroups { groups } => self.add_groups(groups)?,
+            Command::RemoveGroups { groups } => self.remove_groups(groups)?,
             Command::ElectPreferred => self.elect_preferred(&Cause::Command),
             Command::Restart {
                 broker,

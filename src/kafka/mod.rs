@@ -5,6 +5,7 @@
 //!
 //! Source: apache/kafka 1eb7644. Each module names the upstream classes that it follows.
 
+mod admin;
 mod api;
 pub mod cluster;
 pub mod config;

@@ -54,6 +54,14 @@ impl Cluster {
         live.map(|(id, _)| id)
     }
 
+    /// Returns whether the broker is barred from leading partitions until it restarts.
+    #[must_use]
+    pub fn is_demoted(&self, broker: &str) -> bool {
+        self.brokers
+            .get(broker)
+            .is_some_and(|broker| broker.demoted)
+    }
+
     /// Returns the number of requests awaiting a response.
     #[must_use]
     pub fn waiting(&self) -> u64 {

@@ -97,7 +97,7 @@ impl StepParser {
 }
 
 /// Parses a kaas command: a `cluster` step such as `{"cluster":"kill","broker":"kaas-1"}`, or
-/// `touch` (with `group` and optionally `broker`), `read` or `sweep`.
+/// `touch` (with `group` and optionally `broker`).
 ///
 /// The cluster checks that brokers and topics exist when it applies the command.
 ///

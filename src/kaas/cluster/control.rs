@@ -7,7 +7,7 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::{Millis, TimerId};
 use crate::kaas::assignment::Assignment;
-use crate::kaas::command::{Apply, Clock};
+use crate::kaas::command::{Apply, Clock, Command};
 use crate::kaas::controller::{self, ControllerView, Decision, Inputs};
 use crate::kaas::files::{ASSIGNMENT, Content};
 use crate::protocol::event::{Cause, EventKind};
@@ -43,6 +43,20 @@ impl Cluster {
     #[must_use]
     pub fn decisions(&self) -> &Arc<[Decision]> {
         &self.decisions
+    }
+
+    /// Returns the command that writes a new assignment now, or `None` if all brokers are down.
+    ///
+    /// A draining controller keeps the lease. If the controller is down, the lease moves to the
+    /// lowest broker that is not draining, which then recomputes.
+    pub(crate) fn refresh_command(&self) -> Option<Command> {
+        if self.lease.holder.as_ref().is_some_and(|id| self.is_up(id)) && self.controller.is_some()
+        {
+            return Some(Command::Recompute { apply: None });
+        }
+        let running = self.brokers.values().filter(|broker| broker.up);
+        let to = running.min_by_key(|broker| broker.draining)?.id.to_string();
+        Some(Command::MoveController { to, apply: None })
     }
 
     pub(super) fn recompute_now(

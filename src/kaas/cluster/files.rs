@@ -47,7 +47,7 @@ impl Cluster {
         self.put(path, Content::Text(Arc::from(text)), &Cause::Command);
     }
 
-    fn put(&mut self, path: &str, content: Content, because: &Cause) {
+    pub(super) fn put(&mut self, path: &str, content: Content, because: &Cause) {
         let path: Arc<str> = Arc::from(path);
         self.files.put(&path, content, &self.rules);
         self.emit(

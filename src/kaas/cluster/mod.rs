@@ -11,6 +11,7 @@ mod driver;
 mod events;
 mod files;
 mod forecast;
+mod groups;
 mod lease;
 mod loading;
 mod members;
@@ -171,6 +172,13 @@ impl Cluster {
             Command::DeleteTopic { topic } => self.delete_topic(topic)?,
             Command::Reap => self.reap(&self.live()),
             Command::Touch { group, broker } => self.touch(group, broker.as_deref())?,
+            Command::AddGroups { groups, inactive } => match inactive {
+                true => self.add_inactive_groups(groups)?,
+                false => self.add_groups(groups)?,
+            },
+            Command::RemoveGroups { groups } => self.remove_groups(groups)?,
+            Command::Pin { groups, broker } => self.pin(groups, broker.as_deref())?,
+            Command::ReloadController => self.reload_controller(),
             Command::Read => self.live().iter().for_each(|id| self.read(id, true)),
             Command::Sweep => self.live().iter().for_each(|id| self.sweep(id)),
         }

@@ -45,6 +45,12 @@ impl Shard {
         if group.state() != State::Empty {
             return ErrorCode::NonEmptyGroup;
         }
+        self.purge(context, id);
+        ErrorCode::None
+    }
+
+    /// Removes a group and all its offsets.
+    pub(in crate::kafka) fn purge(&mut self, context: &mut HandlerContext<'_>, id: &Arc<str>) {
         let pending: Vec<_> = self
             .store
             .pending(id)
@@ -66,6 +72,5 @@ impl Shard {
             );
         }
         self.remove(context, id, rules::DELETE);
-        ErrorCode::None
     }
 }

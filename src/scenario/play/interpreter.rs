@@ -47,7 +47,7 @@ impl Interpreter {
         })
     }
 
-    /// Applies a `cluster` or `request` step now. kaas also accepts `touch`, `read` and `sweep`.
+    /// Applies a `cluster` or `request` step now. kaas also accepts `touch`.
     ///
     /// # Errors
     /// The step is invalid or the simulation rejects it. The state is then unchanged.

@@ -115,6 +115,20 @@ enum ClusterStep {
     Clock {
         mode: Clock,
     },
+    AddGroups {
+        groups: Groups,
+        inactive: Option<bool>,
+    },
+    RemoveGroups {
+        groups: Groups,
+    },
+    Pin {
+        groups: Groups,
+        broker: Option<BrokerId>,
+    },
+    ReloadController,
+    Read,
+    Sweep,
 }
 
 #[derive(Deserialize)]
@@ -149,7 +163,7 @@ struct Delay {
     times: Option<Positive>,
 }
 
-/// The kaas commands that can be applied interactively but cannot appear in a file.
+/// The kaas command that can be applied interactively but cannot appear in a file.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum SessionStep {
@@ -157,24 +171,17 @@ enum SessionStep {
         group: String,
         broker: Option<String>,
     },
-    Read,
-    Sweep,
 }
 
-/// Parses `touch`, `read` or `sweep`. Returns `None` for any other step.
+/// Parses `touch`. Returns `None` for any other step.
 pub(crate) fn session_command(step: &Json) -> Option<Result<Command, Vec<Problem>>> {
     let envelope = Envelope {
-        variant: text_of(step, "cluster")
-            .filter(|name| ["touch", "read", "sweep"].contains(name))?,
+        variant: text_of(step, "cluster").filter(|name| *name == "touch")?,
         before: &["cluster"],
         after: &[],
     };
     let step = super::read(step, &Path::Root, |node| node.parse_in(&envelope));
-    Some(step.map(|step| match step {
-        SessionStep::Touch { group, broker } => Command::Touch { group, broker },
-        SessionStep::Read => Command::Read,
-        SessionStep::Sweep => Command::Sweep,
-    }))
+    Some(step.map(|SessionStep::Touch { group, broker }| Command::Touch { group, broker }))
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> Option<Content> {
@@ -214,6 +221,8 @@ impl ClusterStep {
             Self::Remove(OnBroker { broker }) => Command::Remove { broker: broker.0 },
             Self::Elections { mode } => Command::Elections { mode },
             Self::ElectPreferred => Command::ElectPreferred,
+            Self::AddGroups { groups, .. } => Command::AddGroups { groups: groups.0 },
+            Self::RemoveGroups { groups } => Command::RemoveGroups { groups: groups.0 },
             Self::Isolate { broker, .. } => Command::Isolate { broker: broker.0 },
             Self::Rejoin(OnBroker { broker }) => Command::Rejoin { broker: broker.0 },
             Self::Restart {
@@ -335,6 +344,18 @@ impl ClusterStep {
                 broker: broker.map(|id| id.0),
             },
             Self::Reap => Command::Reap,
+            Self::AddGroups { groups, inactive } => Command::AddGroups {
+                groups: groups.0,
+                inactive: inactive.unwrap_or_default(),
+            },
+            Self::RemoveGroups { groups } => Command::RemoveGroups { groups: groups.0 },
+            Self::Pin { groups, broker } => Command::Pin {
+                groups: groups.0,
+                broker: broker.map(|id| id.0),
+            },
+            Self::ReloadController => Command::ReloadController,
+            Self::Read => Command::Read,
+            Self::Sweep => Command::Sweep,
             Self::Shutdown(OnBroker { broker }) => Command::Shutdown { broker: broker.0 },
             Self::Elections { mode } => Command::Elections { mode },
             Self::Clock { mode } => Command::Clock { mode },

@@ -107,6 +107,14 @@ error-unknown-client = Client "{ $client }" has not been started.
 error-no-file-name = Group "{ $group }" cannot have an offsets file: its id is not a valid file name.
 
 # Scenario files that are refused. Values are quoted as JSON; sides are "least" and "most".
+session-error-at = Line { $line }, column { $column }: { $reason }
+session-problems = { $reasons }
+session-no-action = This step no longer exists.
+session-no-variant = Rule "{ $rule }" has no variant "{ $variant }".
+session-no-change = This would change nothing.
+session-no-new-group = All of these groups already exist.
+session-no-assignment = There is no valid assignment.json to change. Recompute the assignment first.
+session-last-broker = A cluster needs at least one broker.
 scenario-file-size = The file has { $value } bytes; a scenario has at most { $limit }.
 scenario-volume-size = The files of the volume have { $value } bytes together; at most { $limit } are possible.
 scenario-file-name = The name { $value } must equal the file name { $file } without ".json".

@@ -103,6 +103,14 @@ error-unknown-client = 客户端 "{ $client }" 尚未启动。
 error-no-file-name = 组 "{ $group }" 不能有自己的位移文件：它的 ID 不能作文件名。
 
 # Scenario files that are refused.
+session-error-at = 第 { $line } 行第 { $column } 列：{ $reason }
+session-problems = { $reasons }
+session-no-action = 该步骤已不存在。
+session-no-variant = 规则“{ $rule }”没有变体“{ $variant }”。
+session-no-change = 此操作不会带来任何变化。
+session-no-new-group = 这些消费者组均已存在。
+session-no-assignment = 没有可修改的有效 assignment.json。请先重新计算分配。
+session-last-broker = 集群至少需要一个 broker。
 scenario-file-size = 文件有 { $value } 字节；场景最多 { $limit } 字节。
 scenario-volume-size = 卷中文件共 { $value } 字节；最多 { $limit } 字节。
 scenario-file-name = 名称 { $value } 必须等于去掉 ".json" 的文件名 { $file }。
