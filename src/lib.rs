@@ -20,6 +20,7 @@
 //! |---|---|
 //! | run a cluster of either system, with or without consumers | [`Simulation`] |
 //! | undo, redo, seek and branch | [`History`] |
+//! | edit and play a scenario in one system or both, as the page does | [`session`] |
 //! | parse, run and record scenario files | [`scenario`] |
 //! | find a group's coordinator, and the reason | [`hash`], [`routing`], [`ownership`], [`explain`] |
 //! | read `assignment.json` or check a volume | [`assignment`], [`volume`] |
@@ -39,6 +40,7 @@ pub mod kaas;
 pub mod kafka;
 pub mod protocol;
 pub mod scenario;
+pub mod session;
 pub mod sim;
 
 pub use analysis::{explain, plan, volume};

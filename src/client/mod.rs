@@ -354,6 +354,11 @@ impl Clients {
         messages.collect()
     }
 
+    /// Returns whether [`Clients::take_requests`] has work.
+    pub(crate) const fn has_requests(&self) -> bool {
+        !self.outbox.is_empty()
+    }
+
     /// Drains the clients' events, oldest first.
     pub fn take_events(&mut self) -> Vec<Event> {
         std::mem::take(&mut self.events)

@@ -4,6 +4,7 @@
 //! fills in its expectations. [`StepParser`] parses single steps. docs/SCENARIO.md describes the
 //! format.
 
+mod builder;
 mod check;
 mod error;
 mod expand;
@@ -20,6 +21,7 @@ pub(crate) mod value;
 mod wire;
 mod write;
 
+pub(crate) use builder::ScenarioBuilder;
 pub use error::{Problem, ScenarioError};
 pub use fields::{Api, Field, Type, check_resolved, requests};
 pub use pattern::{Difference, escaped, literal};
@@ -33,11 +35,11 @@ pub use step::{
 };
 pub use step_parser::{StepParser, command, command_from_json};
 pub use touch::{TOUCH, Touch};
+pub(crate) use touch::{is_touch_step, touched_group};
 pub(crate) use value::for_javascript;
-pub(crate) use write::rules_json;
+pub(crate) use write::{head_json, rules_json, to_text, without_nulls};
 
 use self::value::{member, without_duplicates};
-use self::write::to_text;
 use crate::base::json::Json;
 use crate::kaas::command::Setup;
 use crate::kafka::cluster as kafka;
@@ -49,8 +51,8 @@ pub struct Scenario {
     pub head: Head,
     /// The steps in file order.
     pub steps: Vec<Step>,
-    /// The head as written, without the steps.
-    source: Json,
+    /// The head as written, without the steps. `None` if the scenario was built in memory.
+    source: Option<Json>,
 }
 
 /// The head of a scenario with its defaults filled in.
@@ -166,7 +168,8 @@ impl Scenario {
             let place = steps.iter().position(later).unwrap_or(steps.len());
             steps.insert(place, step);
         }
-        let head = value::members(&self.source).iter();
+        let source = self.head_source();
+        let head = value::members(&source).iter();
         let head = head.map(|field| (field.key.clone(), field.value.clone()));
         let file = value::object(head.chain([("steps".to_owned(), value::array(steps))]));
         // The files of a snapshot are not in the text.
@@ -184,7 +187,14 @@ impl Scenario {
     /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.
     #[must_use]
     pub fn to_text(&self) -> String {
-        to_text(&self.source, self.steps.iter().map(|step| &step.source))
+        to_text(
+            &self.head_source(),
+            self.steps.iter().map(|step| &step.source),
+        )
+    }
+
+    pub(crate) fn head_source(&self) -> Json {
+        self.source.clone().unwrap_or_else(|| head_json(&self.head))
     }
 }
 

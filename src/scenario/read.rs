@@ -113,7 +113,7 @@ pub(crate) fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario
     Ok(Scenario {
         head,
         steps,
-        source,
+        source: Some(source),
     })
 }
 

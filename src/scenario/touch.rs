@@ -3,6 +3,7 @@
 use super::reference::{is_reference, reference};
 use super::value::{self, member, text_of};
 use super::{Action, Flavor, Request, Scenario, pattern};
+use crate::base::json::Json;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::group::State;
 
@@ -38,6 +39,27 @@ impl Scenario {
                 group: pattern::literal(group),
             })
     }
+}
+
+/// Whether a step as written is one of the two requests of a touch.
+pub(crate) fn is_touch_step(step: &Json) -> bool {
+    let sender = match text_of(step, "request") {
+        Some("JoinGroup") => step.get("body"),
+        Some("LeaveGroup") => step
+            .get("body")
+            .and_then(|body| body.get("members")?.element(0)),
+        _ => None,
+    };
+    let id = sender.and_then(|sender| text_of(sender, "memberId"));
+    id.is_some_and(|id| id.starts_with(TOUCH))
+}
+
+/// The group of a step that is the first request of a touch.
+pub(crate) fn touched_group(step: &Json) -> Option<&str> {
+    let is_join = is_touch_step(step) && text_of(step, "request") == Some("JoinGroup");
+    text_of(step.get("body")?, "groupId")
+        .filter(|_| is_join)
+        .map(pattern::literal)
 }
 
 /// The target of a touch.

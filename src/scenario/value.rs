@@ -148,6 +148,25 @@ pub(crate) fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)
     ))
 }
 
+/// The object with a member added or replaced.
+pub(crate) fn with(mut json: Json, key: &str, value: Json) -> Json {
+    if let Some(old) = json.get_mut(key) {
+        *old = value;
+    } else if let Kind::Object(fields) = &mut json.kind {
+        let (key, at) = (key.to_owned(), value.at);
+        fields.push(Member { key, at, value });
+    }
+    json
+}
+
+/// The object without these members.
+pub(crate) fn without(json: &Json, keys: &[&str]) -> Json {
+    let kept = members(json)
+        .iter()
+        .filter(|field| !keys.contains(&field.key.as_str()));
+    Json::new(Kind::Object(kept.cloned().collect()))
+}
+
 /// A string or `null`.
 pub(crate) fn string_or_null(text: Option<&str>) -> Json {
     text.map_or_else(|| NULL, string)

@@ -92,7 +92,7 @@ fn unless_default<T: Default + PartialEq>(value: &T) -> Option<&T> {
     (*value != T::default()).then_some(value)
 }
 
-fn without_nulls(mut value: Value) -> Json {
+pub(crate) fn without_nulls(mut value: Value) -> Json {
     if let Value::Object(fields) = &mut value {
         fields.retain(|_, field| !field.is_null());
     }
@@ -257,7 +257,7 @@ fn has_no_duplicates(value: &Json) -> bool {
 }
 
 /// The step with `at` as its first field.
-fn with_at(at: Millis, step: &Json) -> Json {
+pub(super) fn with_at(at: Millis, step: &Json) -> Json {
     let others = value::members(step)
         .iter()
         .filter(|field| field.key != "at")

@@ -136,7 +136,7 @@ impl<Entry: Replay> History<Entry> {
         if position >= self.entries.len() {
             self.head.clone()
         } else {
-            self.restore(position)
+            self.restore(position, None)
         }
     }
 
@@ -146,7 +146,7 @@ impl<Entry: Replay> History<Entry> {
         let mut branch = self.clone();
         branch.seek(position);
         branch.discard_undone();
-        branch.head = self.restore(position);
+        branch.head = self.restore(position, None);
         branch
     }
 
@@ -192,7 +192,12 @@ impl<Entry: Replay> History<Entry> {
             .retain(|checkpoint| checkpoint.position <= self.cursor);
     }
 
-    fn restore(&self, position: usize) -> Simulation {
+    /// Replays up to a position, from the nearest checkpoint or from a nearer `known` state.
+    pub(crate) fn restore(
+        &self,
+        position: usize,
+        known: Option<(usize, &Simulation)>,
+    ) -> Simulation {
         let checkpoint = self
             .checkpoints
             .iter()
@@ -200,7 +205,9 @@ impl<Entry: Replay> History<Entry> {
         let (from, state) = checkpoint.map_or((0, &self.start), |checkpoint| {
             (checkpoint.position, &checkpoint.state)
         });
-        let mut simulation = Simulation::clone(state);
+        let nearer = known.filter(|(known, _)| (from..=position).contains(known));
+        let (from, state) = nearer.unwrap_or((from, state));
+        let mut simulation = state.clone();
         for entry in self.entries.iter().take(position).skip(from) {
             let replayed = entry.replay(&mut simulation);
             debug_assert_eq!(replayed, Ok(()), "an accepted entry failed on replay");

@@ -38,7 +38,9 @@ pub(crate) struct SentRequest {
     pub(crate) error: Option<ErrorCode>,
     /// The name of a scripted request.
     pub(crate) name: Option<Arc<str>>,
-    is_scripted: bool,
+    pub(crate) is_scripted: bool,
+    /// Whether the connection closed before a response.
+    pub(crate) is_disconnected: bool,
 }
 
 /// A named scripted request and its response.
@@ -106,6 +108,7 @@ impl Network {
             error: None,
             name: message.name.as_ref().filter(|_| is_scripted).cloned(),
             is_scripted,
+            is_disconnected: false,
             id: cluster.send(message)?,
         };
         let id = sent.id;
@@ -125,6 +128,7 @@ impl Network {
             return false;
         };
         sent.error = Some(envelope.response.error());
+        sent.is_disconnected = matches!(envelope.response, Response::Disconnected);
         if let Some(name) = &sent.name
             && let Some(exchange) = Arc::make_mut(&mut self.exchanges).get_mut(name)
         {

@@ -11,7 +11,7 @@ use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
 use crate::client::{self, Clients, ClusterMetadata, Impact};
 use crate::protocol::Cluster;
-use crate::protocol::event::Event;
+use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
 
 /// A cluster of either system and its simulated clients, in virtual time.
@@ -28,6 +28,8 @@ pub struct Simulation {
     responses: Vec<ResponseEnvelope>,
     /// Deadlines run by [`Simulation::step`], counted against [`INSTANTS_MAX`].
     deadlines_run: u64,
+    /// See [`Simulation::stop_at_transitions`].
+    stops_at_transitions: bool,
 }
 
 /// When a simulation next has work, and why.
@@ -78,6 +80,7 @@ impl Simulation {
             events: Vec::new(),
             responses: Vec::new(),
             deadlines_run: 0,
+            stops_at_transitions: false,
         })
     }
 
@@ -109,6 +112,10 @@ impl Simulation {
     /// The next scheduled work. `None` if nothing happens without a command.
     #[must_use]
     pub fn next_deadline(&self) -> Option<NextDeadline> {
+        if self.is_interrupted() {
+            let (at, source) = (self.now(), DeadlineSource::Client);
+            return Some(NextDeadline { at, source });
+        }
         let cluster = self.cluster();
         let deadlines = [
             (cluster.next_timer(), DeadlineSource::BrokerTimer),
@@ -175,6 +182,16 @@ impl Simulation {
         self.system.keep_intermediate_states(keep);
     }
 
+    /// Interrupts the exchange of messages whenever a group changes state, so that a state that
+    /// lasts no time can be seen. The next step continues it, and the events stay the same.
+    pub(crate) const fn stop_at_transitions(&mut self) {
+        self.stops_at_transitions = true;
+    }
+
+    const fn is_interrupted(&self) -> bool {
+        self.stops_at_transitions && self.clients.has_requests()
+    }
+
     pub(crate) fn apply_observed(
         &mut self,
         command: &Command,
@@ -239,7 +256,9 @@ impl Simulation {
         };
         self.deadlines_run += 1;
         within(DEADLINES, self.deadlines_run, INSTANTS_MAX)?;
-        if next.source == DeadlineSource::Client {
+        if self.is_interrupted() {
+            self.send_client_requests();
+        } else if next.source == DeadlineSource::Client {
             self.system.cluster_mut().skip_to(next.at);
             self.clients.step(&metadata(&self.system));
         } else {
@@ -267,7 +286,11 @@ impl Simulation {
     /// Exchanges messages until no client has another request at the current time.
     fn settle(&mut self, mut observer: Option<&mut (dyn Observer + '_)>) {
         loop {
+            let known_events = self.events.len();
             self.deliver_responses();
+            if self.stops_at_transitions && self.has_transition_since(known_events) {
+                return;
+            }
             let sent_any = self.send_client_requests();
             if let Some(observer) = &mut observer {
                 let output = Output {
@@ -281,6 +304,12 @@ impl Simulation {
                 return;
             }
         }
+    }
+
+    fn has_transition_since(&mut self, known_events: usize) -> bool {
+        self.collect_broker_events();
+        let mut events = self.events.iter().skip(known_events);
+        events.any(|event| matches!(event.what, EventKind::StateChanged { .. }))
     }
 
     fn deliver_responses(&mut self) {

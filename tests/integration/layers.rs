@@ -14,7 +14,7 @@ const LAYERS: &[&[&str]] = &[
     &["sim", "input"],
     &["scenario"],
     &["analysis"],
-    &["content"],
+    &["content", "session"],
 ];
 
 fn rank(layer: &str) -> Option<usize> {

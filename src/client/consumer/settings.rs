@@ -68,7 +68,7 @@ impl Settings {
 
     /// Returns the settings for one consumer of a batch, with a unique instance id and
     /// transactional id.
-    pub(in crate::client) fn numbered(&self, number: u64) -> Self {
+    pub(crate) fn numbered(&self, number: u64) -> Self {
         let own = |name: &Arc<str>| Arc::from(numbered(name, number));
         Self {
             instance: self.instance.as_ref().map(own),

@@ -93,7 +93,7 @@ pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
 
 impl Action {
     /// Applies the action and returns its command. An expectation has none.
-    pub(super) fn apply(
+    pub(crate) fn apply(
         &self,
         simulation: &mut Simulation,
         observer: Option<&mut (dyn Observer + '_)>,

@@ -10,6 +10,7 @@ use crate::base::limits::{EVENTS_MAX, within};
 use crate::base::messages::Message;
 use crate::base::time::Millis;
 use crate::client::Impact;
+use crate::kaas::ownership::View;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::scenario::Scenario;
@@ -18,6 +19,8 @@ use crate::sim::{Command, History, Replay, Simulation, Snapshot};
 
 /// How long to keep running after the last step, so that its consequences show.
 pub const SETTLE_MS: Millis = 60_000;
+/// This many events or pins take about as long to replay as one deadline.
+const EVENTS_PER_COST: u64 = 4;
 
 /// A scenario that has run up to a virtual time, divided into frames.
 ///
@@ -32,6 +35,20 @@ pub struct Playback {
     /// Deadlines run since the last frame.
     deadlines: u64,
     rejected: Vec<(u32, Message)>,
+    assignments: Vec<AssignmentChange>,
+}
+
+/// kaas' assignments from a position on.
+#[derive(Clone, Debug)]
+pub struct AssignmentChange {
+    /// The virtual time.
+    pub at: Millis,
+    /// The position.
+    pub frames: u32,
+    /// The content of `assignment.json`, if it is valid.
+    pub file: Option<Arc<View>>,
+    /// The assignment that routes clients.
+    pub in_force: Option<Arc<View>>,
 }
 
 /// The name of [`Playback`] in version 0.1.0.
@@ -48,7 +65,7 @@ pub struct Playback {
 /// ```
 pub type Film = Playback;
 
-/// One step or deadline, with everything that it causes without delay.
+/// One step or deadline, with what it causes without delay up to a group's next state transition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Frame {
     /// The virtual time.
@@ -122,14 +139,24 @@ impl Playback {
     /// # Errors
     /// The cluster cannot start.
     pub fn start(scenario: Scenario) -> Result<Self, ModelError> {
-        Ok(Self {
-            history: History::new(scenario.head.start(None)?),
+        let simulation = scenario.head.start(None)?;
+        Ok(Self::start_from(scenario, simulation))
+    }
+
+    /// Like [`Playback::start`], with the simulation that the scenario's head starts.
+    pub(crate) fn start_from(scenario: Scenario, mut simulation: Simulation) -> Self {
+        simulation.stop_at_transitions();
+        let mut playback = Self {
+            history: History::new(simulation),
             scenario: Arc::new(scenario),
             events: Vec::new(),
             next_step: 0,
             deadlines: 0,
             rejected: Vec::new(),
-        })
+            assignments: Vec::new(),
+        };
+        playback.record_assignments(0);
+        playback
     }
 
     /// Continues towards `end` for at most `budget` steps and deadlines, so that a caller can show
@@ -144,6 +171,7 @@ impl Playback {
             let step = self.scenario.steps.get(index).filter(|step| step.at <= end);
             let time = step.map_or(end, |step| step.at);
             if simulation.step(time)? {
+                simulation.check_reachable(time)?;
                 self.deadlines += 1;
                 self.end_frame(None, None)?;
                 continue;
@@ -174,6 +202,8 @@ impl Playback {
         if step.is_none() && events.is_empty() {
             return Ok(());
         }
+        let cost =
+            self.deadlines + u64::from(step.is_some()) + u64_of(events.len()) / EVENTS_PER_COST;
         self.events.extend(events);
         let frame = Frame {
             at: simulation.now(),
@@ -183,9 +213,35 @@ impl Playback {
             next_step: self.next_step,
             events: u32_of(self.events.len()),
         };
-        let cost = frame.deadlines + u64::from(step.is_some());
-        self.history.commit(frame, cost);
+        let entries = self.record_assignments(self.len() + 1).unwrap_or_default();
+        self.history
+            .commit(frame, cost + u64_of(entries) / EVENTS_PER_COST);
         within("events", u64_of(self.events.len()), EVENTS_MAX)
+    }
+
+    /// Notes the assignments if they have changed, and then returns the number of pins.
+    fn record_assignments(&mut self, frames: u32) -> Option<usize> {
+        let cluster = self.history.head().system().kaas().ok()?;
+        let (file, in_force) = (cluster.file_view(), cluster.in_force());
+        let is_same = |old: &Option<Arc<View>>, new: Option<&Arc<View>>| match (old, new) {
+            // A replay creates equal assignments at other addresses.
+            (Some(old), Some(new)) => Arc::ptr_eq(old, new) || old.assignment() == new.assignment(),
+            (old, new) => old.is_none() && new.is_none(),
+        };
+        let last = self.assignments.last_mut();
+        if let Some(last) =
+            last.filter(|last| is_same(&last.file, file) && is_same(&last.in_force, in_force))
+        {
+            (last.file, last.in_force) = (file.cloned(), in_force.cloned());
+            return None;
+        }
+        self.assignments.push(AssignmentChange {
+            at: cluster.now(),
+            frames,
+            file: file.cloned(),
+            in_force: in_force.cloned(),
+        });
+        Some(file?.assignment().consumer_groups.len())
     }
 
     /// Starts an edited scenario from the frames that it shares with this one.
@@ -201,24 +257,30 @@ impl Playback {
         let same = steps.take_while(|(old, new)| old == new).count();
         let differing = [&*self.scenario, &scenario].map(|version| version.steps.get(same));
         let diverges_at = differing.iter().flatten().map(|step| step.at).min();
-        let shared = self
-            .frames()
-            .partition_point(|frame| diverges_at.is_none_or(|at| frame.at < at));
-        let history = self.history.branch(shared);
-        let next_step = history.entries().last().map_or(0, |frame| frame.next_step);
-        let events = self.events.iter().take(self.events_before(u32_of(shared)));
-        let rejected = self
-            .rejected
-            .iter()
-            .filter(|(step, _)| usize_of(*step) < next_step);
-        Ok(Self {
-            scenario: Arc::new(scenario),
-            history,
-            events: events.cloned().collect(),
-            next_step,
-            deadlines: 0,
-            rejected: rejected.cloned().collect(),
-        })
+        // The first differing step may complete a touch, whose two steps are one frame.
+        let is_touch = same > 0 && scenario.touch_at(same - 1).is_some();
+        let same = same - usize::from(is_touch);
+        let mut branch = self.clone();
+        branch.scenario = Arc::new(scenario);
+        branch.truncate(diverges_at.map_or(self.len(), |at| self.frames_before(at, same)));
+        Ok(branch)
+    }
+
+    /// Discards whatever has run after a time.
+    pub(crate) fn truncate_after(&mut self, at: Millis) {
+        if self.end() > at {
+            self.truncate(self.frames_by(at));
+        }
+    }
+
+    fn truncate(&mut self, frames: u32) {
+        self.events.truncate(self.events_before(frames));
+        self.history = self.history.branch(usize_of(frames));
+        self.next_step = self.frames().last().map_or(0, |frame| frame.next_step);
+        self.deadlines = 0;
+        self.rejected
+            .retain(|(step, _)| usize_of(*step) < self.next_step);
+        self.assignments.retain(|change| change.frames <= frames);
     }
 
     /// The scenario.
@@ -297,10 +359,41 @@ impl Playback {
         &self.rejected
     }
 
+    /// The initial assignments and every change of them. Empty for Apache Kafka.
+    #[must_use]
+    pub fn assignments(&self) -> &[AssignmentChange] {
+        &self.assignments
+    }
+
+    /// The simulation at a position, at most at the end.
+    #[must_use]
+    pub fn state_at(&self, frames: u32) -> Simulation {
+        self.history.state_at(usize_of(frames))
+    }
+
+    /// The simulation at the time of the frame before a position. The `known` state of an earlier
+    /// position may shorten the replay.
+    pub(crate) fn frame_state(&self, frames: u32, known: Option<(u32, &Simulation)>) -> Simulation {
+        let known = known.map(|(frames, state)| (usize_of(frames), state));
+        self.history.restore(usize_of(frames), known)
+    }
+
+    pub(crate) const fn last_state(&self) -> &Simulation {
+        self.history.head()
+    }
+
+    /// The position just before a step with this time and index runs.
+    pub(crate) fn frames_before(&self, at: Millis, step: usize) -> u32 {
+        u32_of(
+            self.frames()
+                .partition_point(|frame| (frame.at, frame.next_step) <= (at, step)),
+        )
+    }
+
     /// The state at a position, at most at the end.
     #[must_use]
     pub fn snapshot(&self, frames: u32) -> Snapshot {
-        self.history.state_at(usize_of(frames)).snapshot()
+        self.state_at(frames).snapshot()
     }
 
     /// The name of [`Playback::snapshot`] in version 0.1.0.
@@ -312,7 +405,7 @@ impl Playback {
     /// The impact on each group's consumers up to a position.
     #[must_use]
     pub fn impact(&self, frames: u32) -> BTreeMap<Arc<str>, Impact> {
-        self.history.state_at(usize_of(frames)).impact()
+        self.state_at(frames).impact()
     }
 
     /// The position after the next matching frame, or the end.
@@ -331,7 +424,7 @@ impl Playback {
         found.map_or(0, |frame| frame + 1)
     }
 
-    fn shows(&self, frame: u32, stride: Stride) -> bool {
+    pub(crate) fn shows(&self, frame: u32, stride: Stride) -> bool {
         let mut events = self.events_of(frame).iter();
         match stride {
             Stride::Frame => true,

@@ -34,7 +34,7 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
     )?;
     let steps = record_steps(&scenario, all)
         .map_err(|aborted| ScenarioError::of(problem(&scenario, aborted.step, aborted.reason)))?;
-    Ok(to_text(&scenario.source, steps.iter()))
+    Ok(to_text(&scenario.head_source(), steps.iter()))
 }
 
 /// Reports duplicate keys, because rewriting the file would lose one of their values.

@@ -1,14 +1,24 @@
 //! Translates a scenario to the other system, with the same brokers, clients and failures.
 
+use std::borrow::Cow;
+
+use serde_json::json;
+
 use super::record::problem;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::kaas::routing::OFFSETS_PARTITIONS;
+use crate::protocol::Elections;
+use crate::scenario::error::Path;
 use crate::scenario::step::Action;
-use crate::scenario::value::{self, array, number, object, string, text_of};
-use crate::scenario::{Flavor, ParseOptions, Scenario, ScenarioError, checked};
+use crate::scenario::syntax::{self, Content};
+use crate::scenario::value::{array, number, object, string, text_of, with, without};
+use crate::scenario::write::with_at;
+use crate::scenario::{
+    Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group,
+};
 
 /// A scenario translated to the other system.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,8 +31,9 @@ pub struct Translation {
 
 /// Translates a scenario to the other system.
 ///
-/// In Kafka a killed broker loses its partitions after [`ELECTED_AFTER_MS`] unless it has restarted,
-/// and a drained broker hands them over at once. Settings, files and rule variants are dropped.
+/// Automatic elections carry over. Without them, a killed Kafka broker loses its partitions after
+/// [`ELECTED_AFTER_MS`] unless it has restarted, and a drained broker hands them over at once.
+/// Settings, files and rule variants are dropped.
 ///
 /// # Errors
 /// A step refers to a dropped step, or no step has an equivalent.
@@ -30,6 +41,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     let brokers_of_kaas = scenario.head.setup.brokers.iter().cycle();
     let mut translator = Translator {
         scenario,
+        has_elections: has_elections(scenario),
         down: Vec::new(),
         leaders: brokers_of_kaas
             .take(usize_of(OFFSETS_PARTITIONS.get()))
@@ -75,6 +87,9 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     if is_kafka {
         fields.push(("clock", string("auto")));
     }
+    if has_elections(scenario) {
+        fields.push(("elections", string("auto")));
+    }
     fields.extend(head.seed.map(|seed| ("seed", number(seed))));
     fields.push(("steps", array(steps.into_iter().map(|(_, step)| step))));
     Ok(Translation {
@@ -83,8 +98,45 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
     })
 }
 
+/// Whether the head or a step switches automatic elections on.
+fn has_elections(scenario: &Scenario) -> bool {
+    let mut steps = scenario.steps.iter().map(|step| &step.source);
+    scenario.head.setup.elections == Elections::Auto
+        || steps.any(|step| {
+            text_of(step, "cluster") == Some("elections") && text_of(step, "mode") == Some("auto")
+        })
+}
+
+/// A step in the terms of a system, or `None` if that system needs none. A step without an
+/// equivalent stays as it is. `is_other` says that the scenario was written for the other system;
+/// the translation then always has automatic elections.
+pub(crate) fn equivalent_step(
+    step: &Json,
+    flavor: Flavor,
+    is_other: bool,
+) -> Option<Cow<'_, Json>> {
+    let renamed = |command| with(step.clone(), "cluster", string(command));
+    Some(Cow::Owned(
+        match (flavor, text_of(step, "cluster").unwrap_or_default()) {
+            (Flavor::Kafka, "drain") => renamed("demote"),
+            (Flavor::Kaas, "demote") => renamed("drain"),
+            _ if !is_other => return Some(Cow::Borrowed(step)),
+            (_, "elections") => return None,
+            (_, "restart" | "isolate") => without(step, &["config", "loadMs", "volume"]),
+            (Flavor::Kaas, "leader") if step.get("from").is_some() => {
+                json!({"cluster": "drain", "broker": text_of(step, "from")}).into()
+            }
+            (Flavor::Kafka, _) if is_touch_step(step) => {
+                json!({"cluster": "addGroups", "groups": [touched_group(step)?]}).into()
+            }
+            _ => return Some(Cow::Borrowed(step)),
+        },
+    ))
+}
+
 struct Translator<'s> {
     scenario: &'s Scenario,
+    has_elections: bool,
     /// Killed or drained brokers that have not restarted.
     down: Vec<&'s str>,
     /// The leader of each offsets partition in Kafka.
@@ -104,6 +156,9 @@ impl<'s> Translator<'s> {
             Action::Expect(_) | Action::Answer(_) => return true,
             Action::Client { .. } | Action::NetworkFault(_) | Action::Heal(_) => {}
             Action::Request(request) if !ONE_SYSTEM.contains(&&*request.rpc) => {}
+            Action::Cluster(_) | Action::Kafka(_) if self.has_elections => {
+                return self.add_equivalent(at, source);
+            }
             Action::Cluster(_) | Action::Kafka(_) => match text_of(source, "cluster") {
                 Some("kill") => {
                     self.down.push(broker);
@@ -132,18 +187,29 @@ impl<'s> Translator<'s> {
                     }
                     return true;
                 }
-                Some("isolate" | "rejoin" | "createTopic" | "addPartitions" | "deleteTopic") => {}
+                Some(
+                    "isolate" | "rejoin" | "createTopic" | "addPartitions" | "deleteTopic"
+                    | "addGroups" | "removeGroups",
+                ) => {}
                 _ => return false,
             },
             _ => return false,
         }
         // Expected responses and the volume are specific to one system.
-        let step = step.moved_to(at);
-        let fields = value::members(&step.source).iter();
-        let kept = fields.filter(|field| !["response", "pending", "volume"].contains(&&*field.key));
-        let kept = kept.map(|field| (field.key.clone(), field.value.clone()));
-        self.steps.push((at, object(kept)));
+        let step = without(source, &["response", "pending", "volume"]);
+        self.steps.push((at, with_at(at, &step)));
         true
+    }
+
+    fn add_equivalent(&mut self, at: Millis, source: &Json) -> bool {
+        let flavor = self.scenario.head.flavor.other();
+        let Some(step) = equivalent_step(source, flavor, true) else {
+            return true;
+        };
+        let parsed = syntax::step(&step, flavor, &Path::Root);
+        let exists = parsed.is_ok_and(|parsed| !matches!(parsed.content, Content::OtherFlavor));
+        self.steps.extend(exists.then(|| (at, with_at(at, &step))));
+        exists
     }
 
     fn add(&mut self, at: Millis, what: &str, broker: &str) {

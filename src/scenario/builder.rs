@@ -1,0 +1,43 @@
+//! Builds a scenario in memory, one step at a time and without the size limits of a file.
+
+use super::check::Context;
+use super::error::Path;
+use super::write::with_at;
+use super::{Head, Scenario, ScenarioError, Step, syntax};
+use crate::base::json::Json;
+use crate::base::time::Millis;
+
+pub(crate) struct ScenarioBuilder {
+    context: Context,
+    scenario: Scenario,
+}
+
+impl ScenarioBuilder {
+    pub(crate) fn new(head: Head) -> Self {
+        Self {
+            context: Context::new(&head),
+            scenario: Scenario {
+                head,
+                steps: Vec::new(),
+                source: None,
+            },
+        }
+    }
+
+    /// Appends the step if it is valid after the earlier ones.
+    pub(crate) fn push(&mut self, at: Millis, step: &Json) -> Result<(), ScenarioError> {
+        let source = with_at(at, step);
+        let step = syntax::step(&source, self.context.flavor, &Path::Root)?;
+        let action = self.context.step(step, &source, at, &Path::Root)?;
+        self.scenario.steps.push(Step { at, action, source });
+        Ok(())
+    }
+
+    pub(crate) const fn len(&self) -> usize {
+        self.scenario.steps.len()
+    }
+
+    pub(crate) fn finish(self) -> Scenario {
+        self.scenario
+    }
+}

@@ -1,0 +1,101 @@
+//! Checks and writes a hand-edited `assignment.json`.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use super::{Scene, Session, SessionError};
+use crate::base::json::JsonError;
+use crate::kaas::assignment::Assignment;
+use crate::kaas::cluster::ASSIGNMENT;
+use crate::kaas::command::Command;
+use crate::kaas::ownership::View;
+use crate::protocol::event::RejectionReason;
+
+/// The largest edit distance at which an id counts as misspelt.
+const TYPO_MAX: usize = 3;
+
+/// What writing a text to `assignment.json` would do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AssignmentCheck {
+    /// The version in the text.
+    pub version: i64,
+    /// The version that it gets if it is raised.
+    pub raised_version: i64,
+    /// Why brokers would ignore the text as typed.
+    pub ignored: Option<RejectionReason>,
+    /// The pins to brokers that do not exist.
+    pub unknown_brokers: Vec<UnknownBroker>,
+    /// The number of groups that move once brokers load it.
+    pub moves: usize,
+}
+
+/// A pin to a broker that does not exist.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnknownBroker {
+    /// The pinned group.
+    pub group: Arc<str>,
+    /// The broker id as typed.
+    pub broker: Arc<str>,
+    /// The broker with the most similar id, if there is exactly one.
+    pub likely: Option<Arc<str>>,
+}
+
+impl Session {
+    /// Predicts what writing this text to `assignment.json` would do at the position.
+    ///
+    /// # Errors
+    /// Brokers could not parse it.
+    pub fn check_assignment(&self, text: &str) -> Result<AssignmentCheck, JsonError> {
+        let file = Arc::new(Assignment::parse(text)?);
+        let (scene, cluster) = (self.primary().scene(), self.kaas().ok());
+        let entries = file.consumer_groups.iter();
+        let unknown = entries.filter(|entry| scene.broker(&entry.broker).is_none());
+        let unknown = unknown.map(|entry| UnknownBroker {
+            group: entry.group_id.clone(),
+            broker: entry.broker.clone(),
+            likely: likely_broker(scene, &entry.broker),
+        });
+        let version = file.assignment_version;
+        Ok(AssignmentCheck {
+            version,
+            raised_version: cluster.map_or(version, |cluster| cluster.next_version().max(version)),
+            ignored: cluster.and_then(|cluster| cluster.rejection_of(&file)),
+            unknown_brokers: unknown.collect(),
+            moves: scene.moves_under(&View::new(file, &self.rules())),
+        })
+    }
+
+    pub(super) fn write_assignment(
+        &self,
+        text: &str,
+        raise_version: bool,
+    ) -> Result<Vec<Value>, SessionError> {
+        let cluster = self.kaas()?;
+        let file = Assignment::parse(text);
+        let (text, is_accepted) = match raise_version {
+            true => (cluster.raised(file?).to_text(), true),
+            false => (
+                text.to_owned(),
+                file.is_ok_and(|file| cluster.rejection_of(&file).is_none()),
+            ),
+        };
+        let path = ASSIGNMENT.to_owned();
+        let mut steps = vec![json!(Command::PutFile { path, text })];
+        // Otherwise the controller would reuse the version, and brokers would miss its next failover.
+        steps.extend(is_accepted.then(|| json!(Command::ReloadController)));
+        Ok(steps)
+    }
+}
+
+fn likely_broker(scene: &Scene, typed: &str) -> Option<Arc<str>> {
+    let typed = typed.to_lowercase();
+    let ids = scene.brokers.iter().map(|broker| &broker.id);
+    let mut ids: Vec<_> = ids
+        .map(|id| (strsim::osa_distance(&id.to_lowercase(), &typed), id))
+        .collect();
+    ids.sort();
+    let (distance, id) = *ids.first()?;
+    let is_unique = ids.get(1).is_none_or(|(next, _)| *next > distance);
+    (distance <= TYPO_MAX && is_unique).then(|| id.clone())
+}

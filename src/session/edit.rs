@@ -1,0 +1,370 @@
+//! The edits that a user can make, with undo and redo.
+
+use std::sync::Arc;
+
+use super::action::is_command;
+use super::job::Destination;
+use super::origin::time_of;
+use super::script::UndoStack;
+use super::{Action, ActionKind, Change, Job, Run, Session, SessionError};
+use crate::base::cast::usize_of;
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
+use crate::client;
+use crate::scenario::{self, ScenarioError, StepParser};
+use crate::sim::Simulation;
+
+/// The least time between a kill and the next edit, so that the failover is also complete in a
+/// system that is shown only later. The slowest is that of kaas' controller.
+const FAILOVER_MS: Millis = 25_000;
+/// The same for the other changes of brokers and groups, which end with a rebalance.
+const REBALANCE_MS: Millis = 10_000;
+
+/// One undoable change.
+#[derive(Clone, Debug, PartialEq)]
+#[allow(missing_docs, reason = "each variant describes its fields")]
+pub enum Edit {
+    /// Kills a broker.
+    Kill(Arc<str>),
+    /// Shuts a broker down in a controlled way.
+    Stop(Arc<str>),
+    /// Starts a broker. A running one restarts, which ends a drain.
+    Start(Arc<str>),
+    /// Moves a broker's groups away while it keeps running.
+    Drain(Arc<str>),
+    /// Adds a broker, by default with the next free id.
+    AddBroker(Option<Arc<str>>),
+    /// Stops and deregisters a broker.
+    RemoveBroker(Arc<str>),
+    /// Adds brokers, or removes the highest ones, until there are this many.
+    Scale(u32),
+    /// Gives kaas' controller lease to a broker.
+    MoveController(Arc<str>),
+    /// Adds the groups that do not exist in this form yet.
+    AddGroups {
+        groups: Vec<Arc<str>>,
+        kind: NewGroups,
+    },
+    /// Closes the groups' consumers and deletes the groups with their offsets and pins.
+    RemoveGroups(Vec<Arc<str>>),
+    /// Creates a topic.
+    CreateTopic { topic: Arc<str>, partitions: u32 },
+    /// Increases a topic's partition count to `partitions`.
+    AddPartitions { topic: Arc<str>, partitions: u32 },
+    /// Deletes a topic.
+    DeleteTopic(Arc<str>),
+    /// Starts consumers, by default with the settings of the group's first consumer.
+    AddConsumers {
+        group: Arc<str>,
+        count: u32,
+        settings: Option<Box<client::Settings>>,
+    },
+    /// Controls a consumer.
+    Consumer {
+        id: Arc<str>,
+        command: Box<client::Command>,
+    },
+    /// Closes a consumer if it is running, and starts it with the same or with new settings.
+    RestartConsumer {
+        id: Arc<str>,
+        settings: Option<Box<client::Settings>>,
+    },
+    /// Starts a network fault.
+    NetworkFault(client::Fault),
+    /// Ends network faults.
+    Heal(client::TrafficFilter),
+    /// Pins groups to a broker in `assignment.json`, or unpins them.
+    Pin {
+        groups: Vec<Arc<str>>,
+        broker: Option<Arc<str>>,
+    },
+    /// Overwrites `assignment.json`, as typed or with a version that brokers accept.
+    WriteAssignment { text: String, raise_version: bool },
+    /// Sets whether kaas recomputes, reads and sweeps only on command.
+    SetManual(bool),
+    /// Makes the controller write a new assignment. If it is down, another broker takes over.
+    Recompute,
+    /// Makes one broker, or all, read `assignment.json`. All defer their sweep in manual mode.
+    Read(Option<Arc<str>>),
+    /// Runs the deferred sweeps.
+    Sweep,
+    /// Replays the session under a rule variant.
+    SetRule { rule: String, variant: String },
+    /// Applies scenario steps. Their `at` counts from the position.
+    Steps(Vec<Json>),
+    /// Lets virtual time pass.
+    Wait(Millis),
+    /// Removes the action with this index.
+    RemoveAction(usize),
+    /// Moves an action to another time.
+    MoveAction { index: usize, at: Millis },
+    /// Replaces the steps of an action.
+    ReplaceAction { index: usize, steps: Vec<Json> },
+}
+
+/// The state in which [`Edit::AddGroups`] adds groups.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NewGroups {
+    /// With this many running consumers each.
+    Consumers(u32),
+    /// In the coordinator's memory, without members.
+    Empty,
+    /// In kaas, only with an offsets file. Kafka keeps every group in memory.
+    Inactive,
+}
+
+impl Session {
+    /// Applies an edit at the position and plays it. Later actions stay.
+    ///
+    /// If the previous edit is still playing by itself, this one follows its end, so the result
+    /// does not depend on how quickly the user acts.
+    ///
+    /// # Errors
+    /// No simulated system can apply the edit.
+    pub fn edit(&self, edit: &Edit) -> Result<Job, SessionError> {
+        let mut current = self.clone();
+        current.finish_edit();
+        // A step runs after all deadlines of its millisecond.
+        current.go_to(current.here());
+        let change = current.change_for(edit)?;
+        let last = change.actions().last();
+        let until = last.map_or(0, |action| {
+            action
+                .at
+                .saturating_add(current.duration(edit, &action.kind))
+        });
+        let mut history = UndoStack::clone(&self.history);
+        history.push(change.clone(), self.end().max(until));
+        let script = history.script();
+        let destination = match (&change, last.and_then(|action| script.index_of(action))) {
+            _ if matches!(edit, Edit::Wait(_)) => Destination::Latest {
+                actions: usize::MAX,
+                at: until,
+            },
+            (Change::Insert { .. }, Some(index)) => {
+                match last.filter(|action| !action.kind.settles()) {
+                    Some(action) => Destination::Latest {
+                        actions: index + 1,
+                        at: action.at,
+                    },
+                    None => Destination::Play(index),
+                }
+            }
+            _ => current.here(),
+        };
+        let settles = !matches!(change, Change::Rule { .. })
+            && script
+                .actions
+                .last()
+                .is_some_and(|action| action.kind.settles());
+        let job = Job::new(history, self.systems(), Some(self), destination)?;
+        current.validate(&change, job.preview())?;
+        Ok(job.settling(settles))
+    }
+
+    /// The change that [`Session::undo`] takes back.
+    #[must_use]
+    pub fn undoable(&self) -> Option<&Change> {
+        let (change, _) = self
+            .history
+            .changes
+            .get(self.history.applied.checked_sub(1)?)?;
+        Some(change)
+    }
+
+    /// The change that [`Session::redo`] applies again.
+    #[must_use]
+    pub fn redoable(&self) -> Option<&Change> {
+        let (change, _) = self.history.changes.get(self.history.applied)?;
+        Some(change)
+    }
+
+    /// Whether there is an edit to undo.
+    #[must_use]
+    pub fn can_undo(&self) -> bool {
+        self.undoable().is_some()
+    }
+
+    /// Whether there is an edit to redo.
+    #[must_use]
+    pub fn can_redo(&self) -> bool {
+        self.redoable().is_some()
+    }
+
+    /// Takes back the last edit, if any, and returns to where it was made.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn undo(&self) -> Result<Job, SessionError> {
+        let destination = match self.undoable() {
+            Some(Change::Insert { index, actions }) => Destination::Latest {
+                actions: *index,
+                at: actions.first().map_or(0, |action| action.at),
+            },
+            _ => self.here(),
+        };
+        self.with_applied(self.history.applied.saturating_sub(1), destination)
+    }
+
+    /// Applies the last undone edit again, if any, and shows its result.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn redo(&self) -> Result<Job, SessionError> {
+        let destination = match self.redoable() {
+            Some(Change::Insert { index, actions }) => {
+                Destination::after(index.saturating_add(actions.len()))
+            }
+            _ => self.here(),
+        };
+        self.with_applied(
+            self.history.applied + usize::from(self.can_redo()),
+            destination,
+        )
+    }
+
+    /// Parses a request or cluster step, which may refer to the requests before the position.
+    ///
+    /// # Errors
+    /// Every problem found, with JSON paths relative to the step.
+    pub fn parse_step(&self, step: &Json) -> Result<scenario::Action, ScenarioError> {
+        let run = self.primary();
+        let (scenario, cluster) = (run.playback.scenario(), run.simulation().cluster());
+        let mut parser = StepParser::new(&scenario.head);
+        parser.add_brokers(cluster.all_brokers());
+        parser.set_topics(
+            cluster
+                .partition_counts()
+                .iter()
+                .map(|(name, count)| (name, *count)),
+        );
+        let frames = run.playback.frames().iter().take(usize_of(run.position()));
+        for step in frames.filter_map(|frame| scenario.steps.get(usize_of(frame.step?))) {
+            if let scenario::Action::Request(request) = &step.action {
+                parser.remember(request);
+            }
+        }
+        parser.parse(step)
+    }
+
+    fn with_applied(&self, applied: usize, destination: Destination) -> Result<Job, SessionError> {
+        let history = UndoStack {
+            applied,
+            ..UndoStack::clone(&self.history)
+        };
+        Job::new(history, self.systems(), Some(self), destination)
+    }
+
+    fn change_for(&self, edit: &Edit) -> Result<Change, SessionError> {
+        let existing = |index: usize| {
+            let action = self.actions().get(index);
+            action.ok_or_else(|| Message::new(keys::SESSION_NO_ACTION))
+        };
+        let replace = |index, actions| Change::Replace { index, actions };
+        let insert = |actions| Change::Insert {
+            index: self.actions_started(),
+            actions,
+        };
+        Ok(match edit {
+            Edit::SetRule { rule, variant } => {
+                let (rule, variant) = (rule.clone(), variant.clone());
+                if self.rules().set(&rule, &variant).is_none() {
+                    let message = Message::new(keys::SESSION_NO_VARIANT);
+                    return Err(message.with("rule", rule).with("variant", variant).into());
+                }
+                Change::Rule { rule, variant }
+            }
+            Edit::RemoveAction(index) => existing(*index).map(|_| replace(*index, Vec::new()))?,
+            Edit::MoveAction { index, at } => replace(
+                *index,
+                vec![Action::new(*at, &existing(*index)?.steps, true)],
+            ),
+            Edit::ReplaceAction { index, steps } => {
+                replace(*index, self.typed_actions(existing(*index)?.at, steps)?)
+            }
+            Edit::Steps(steps) => insert(self.typed_actions(self.now(), steps)?),
+            Edit::Wait(_) => insert(vec![Action::new(self.now(), &[], true)]),
+            _ => insert(vec![Action::new(self.now(), &self.expand(edit)?, true)]),
+        })
+    }
+
+    /// Divides hand-written steps into actions by their time, which counts from `start`.
+    fn typed_actions(
+        &self,
+        start: Millis,
+        steps: &[Json],
+    ) -> Result<Vec<Arc<Action>>, SessionError> {
+        if steps.is_empty() {
+            return Err(Message::new(keys::SESSION_NO_CHANGE).into());
+        }
+        // An action drops these, so a misspelt step would go unnoticed.
+        for step in steps.iter().filter(|step| !is_command(step)) {
+            self.parse_step(step)?;
+        }
+        let simultaneous =
+            steps.chunk_by(|one, next| next.get("at").is_none() || time_of(one) == time_of(next));
+        let at = |steps: &[Json]| start.saturating_add(steps.first().map_or(0, time_of));
+        Ok(simultaneous
+            .map(|steps| Action::new(at(steps), steps, true))
+            .collect())
+    }
+
+    /// The least virtual time that an edit takes.
+    fn duration(&self, edit: &Edit, kind: &ActionKind) -> Millis {
+        match (edit, kind) {
+            (Edit::Wait(ms), _) => *ms,
+            _ if self.is_manual() => 0,
+            (_, ActionKind::Kill(_)) => FAILOVER_MS,
+            (
+                Edit::AddGroups {
+                    kind: NewGroups::Consumers(_),
+                    ..
+                },
+                _,
+            ) => REBALANCE_MS,
+            _ if kind.changes_brokers() => REBALANCE_MS,
+            _ => 0,
+        }
+    }
+
+    /// Checks that at least one system can apply the new actions of `edited`.
+    fn validate(&self, change: &Change, edited: &Self) -> Result<(), SessionError> {
+        let actions = change.actions().iter();
+        let indexes: Vec<_> = actions
+            .filter_map(|action| edited.script.index_of(action))
+            .collect();
+        let mut result = Ok(());
+        for (run, next) in self.runs().iter().zip(edited.runs()) {
+            let state = matches!(change, Change::Insert { .. }).then(|| &**run.simulation());
+            match try_actions(next, &indexes, state) {
+                Ok(()) => return Ok(()),
+                error => result = result.and(error),
+            }
+        }
+        result
+    }
+}
+
+/// Checks that the actions are valid and, given the state before them, that it accepts them.
+fn try_actions(
+    run: &Run,
+    actions: &[usize],
+    state: Option<&Simulation>,
+) -> Result<(), SessionError> {
+    let mut invalid = run.projection.invalid.iter();
+    if let Some((_, reason)) = invalid.find(|(action, _)| actions.contains(action)) {
+        return Err(reason.clone().into());
+    }
+    let Some(mut simulation) = state.cloned() else {
+        return Ok(());
+    };
+    let steps = actions
+        .iter()
+        .flat_map(|action| run.projection.steps_of(*action));
+    for step in steps.filter_map(|index| run.playback.scenario().steps.get(index)) {
+        simulation.advance_to(step.at)?;
+        step.action.apply(&mut simulation, None)?;
+    }
+    Ok(())
+}

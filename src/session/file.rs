@@ -1,0 +1,212 @@
+//! Opens and saves a session as a scenario file. Notes on its steps mark the undo steps.
+
+use std::collections::BTreeSet;
+
+use serde_json::json;
+
+use super::action::is_command;
+use super::origin::{Files, Origin, belong_together, time_of};
+use super::script::UndoStack;
+use super::{Action, Change, Job, Session, SessionError};
+use crate::base::cast::{u64_of, usize_of};
+use crate::base::json::Json;
+use crate::base::limits::within;
+use crate::base::time::Millis;
+use crate::kaas::cluster::ASSIGNMENT;
+use crate::protocol::Elections;
+use crate::scenario::value::{members, string, text_of, with, without};
+use crate::scenario::{self, FILE_MAX, Scenario, Step, head_json, to_text};
+
+/// The note on the first step of an edit.
+const EDIT: &str = "edit";
+/// The note on its other steps.
+const CONTINUED: &str = "edit, continued";
+/// The note on the step that marks the end of the session.
+const END: &str = "end";
+const TITLE_MAX: usize = 300;
+const NAME_MAX: usize = 60;
+
+impl Session {
+    /// Opens a scenario at its end. With simulated clients or automatic elections, it runs on
+    /// until the cluster has settled. With `until`, it ends at that time instead.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn open(scenario: &Scenario, until: Option<Millis>) -> Result<Job, SessionError> {
+        let steps = scenario
+            .steps
+            .iter()
+            .filter(|step| until.is_none_or(|end| step.at <= end));
+        let mut steps: Vec<_> = steps.map(|step| step.moved_to(step.at).source).collect();
+        let end = until.unwrap_or(steps.last().map_or(0, time_of));
+        let has_end = steps
+            .pop_if(|step| note(step) == END && !is_command(step))
+            .is_some();
+        let keeps_running = scenario.head.setup.elections == Elections::Auto
+            || steps.iter().any(|step| step.get("client").is_some());
+        let (steps, edits) = split_edits(&steps);
+        let origin = origin_of(scenario, scenario.head.setup.volume.clone())?.with_steps(steps);
+        let mut history = UndoStack::new(origin, end);
+        for edit in edits {
+            history.set_end(edit.actions().first().map_or(end, |action| action.at));
+            history.push(edit, end);
+        }
+        Ok(Job::opening(history)?.settling(keeps_running && !has_end && until.is_none()))
+    }
+
+    /// Opens a scenario's head with other files and with these edits in place of its steps. Each
+    /// edit has its steps and the time that passes after them. The first `applied` take effect.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn open_edits(
+        scenario: &Scenario,
+        files: Files,
+        edits: &[(Vec<Json>, Millis)],
+        applied: usize,
+    ) -> Result<Job, SessionError> {
+        let mut history = UndoStack::new(origin_of(scenario, files)?, 0);
+        let mut now = 0;
+        for (index, (steps, wait)) in edits.iter().enumerate() {
+            now = steps.iter().map(time_of).fold(now, Millis::max);
+            let actions = vec![Action::new(now, steps, true)];
+            now = now.saturating_add(*wait);
+            history.push(Change::Insert { index, actions }, now);
+        }
+        history.applied = applied.min(edits.len());
+        Job::opening(history)
+    }
+
+    /// Writes the first simulated system as a scenario that runs to the session's end. Once edited,
+    /// it loses its expectations, which may no longer hold.
+    ///
+    /// # Errors
+    /// The session exceeds a limit of the format.
+    pub fn to_scenario(&self, title: &str) -> Result<String, SessionError> {
+        let volume = self
+            .primary()
+            .playback
+            .scenario()
+            .head
+            .setup
+            .volume
+            .values();
+        within(
+            "bytes in a scenario",
+            u64_of(volume.map(String::len).sum()),
+            u64_of(FILE_MAX),
+        )?;
+        let origin = &self.history.origin;
+        let mut steps = match self.primary().flavor() == origin.head.flavor && !self.can_undo() {
+            true => origin.steps.clone(),
+            false => self.marked_steps()?,
+        };
+        steps.push(noted(&Step::wait_until(self.end())?, END));
+        let text = to_text(&self.file_head(title), steps.iter());
+        scenario::parse(&text)?;
+        Ok(text)
+    }
+
+    /// The `name` of the scenario under this title, which its file name must match.
+    #[must_use]
+    pub fn file_name(&self, title: &str) -> String {
+        let head = &self.history.origin.head;
+        if title == head.title {
+            return head.name.clone();
+        }
+        let words = title.split(|c: char| !c.is_ascii_alphanumeric());
+        let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+        let name: String = words.join("-").chars().take(NAME_MAX).collect();
+        match name.trim_end_matches('-') {
+            "" => "scenario".to_owned(),
+            name => name.to_ascii_lowercase(),
+        }
+    }
+
+    fn file_head(&self, title: &str) -> Json {
+        let origin = &self.history.origin;
+        let mut head = self.primary().playback.scenario().head.clone();
+        head.name = self.file_name(title);
+        head.title = title.chars().take(TITLE_MAX).collect();
+        let mut json = head_json(&head);
+        if head.flavor == origin.head.flavor {
+            for field in members(&without(&origin.source, &["name", "title", "rules"])) {
+                json = with(json, &field.key, field.value.clone());
+            }
+        }
+        json
+    }
+
+    /// The steps that took effect.
+    fn marked_steps(&self) -> Result<Vec<Json>, SessionError> {
+        let run = self.primary();
+        let all = &run.playback.scenario().steps;
+        let rejected = run.playback.rejected_steps().iter();
+        let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).collect();
+        let setup = run
+            .projection
+            .steps
+            .first()
+            .map_or(all.len(), |steps| steps.start);
+        let mut marked: Vec<_> = all
+            .iter()
+            .take(setup)
+            .map(|step| step.source.clone())
+            .collect();
+        for (action, steps) in self.actions().iter().zip(&run.projection.steps) {
+            if action.steps.is_empty() {
+                marked.push(noted(&Step::wait_until(action.at)?, EDIT));
+            }
+            let steps = steps.clone().filter(|index| !rejected.contains(index));
+            for (number, step) in steps.filter_map(|index| all.get(index)).enumerate() {
+                marked.push(match (action.is_edit, number) {
+                    (false, _) => step.source.clone(),
+                    (true, 0) => noted(step, EDIT),
+                    (true, _) => noted(step, CONTINUED),
+                });
+            }
+        }
+        Ok(marked)
+    }
+}
+
+fn origin_of(scenario: &Scenario, files: Files) -> Result<Origin, SessionError> {
+    let mut source = without(&scenario.head_source(), &["volume", "snapshot"]);
+    let setup = &scenario.head.setup;
+    // A scenario takes these even from an assignment that the cluster cannot parse.
+    if setup.volume.contains_key(ASSIGNMENT) {
+        source = with(source, "brokers", json!(setup.brokers).into());
+        source = with(source, "topics", json!(setup.topics).into());
+    }
+    Origin::new(source, files)
+}
+
+/// Separates a file's own steps from the marked edits.
+fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
+    let is_edit = |step: &Json| matches!(note(step), EDIT | CONTINUED);
+    let is_one_action = |one: &Json, next: &Json| match is_edit(one) {
+        true => note(next) == CONTINUED && time_of(one) == time_of(next),
+        false => !is_edit(next) && belong_together(one, next),
+    };
+    let (mut own, mut edits, mut index) = (Vec::new(), Vec::new(), 0);
+    for steps in steps.chunk_by(is_one_action) {
+        if let Some(first) = steps.first().filter(|step| is_edit(step)) {
+            let steps: Vec<_> = steps.iter().map(|step| without(step, &["note"])).collect();
+            let actions = vec![Action::new(time_of(first), &steps, true)];
+            edits.push(Change::Insert { index, actions });
+            index += 1;
+        } else {
+            own.extend_from_slice(steps);
+            index += usize::from(steps.iter().any(is_command));
+        }
+    }
+    (own, edits)
+}
+
+fn note(step: &Json) -> &str {
+    text_of(step, "note").unwrap_or_default()
+}
+
+fn noted(step: &Step, note: &str) -> Json {
+    with(step.source.clone(), "note", string(note))
+}

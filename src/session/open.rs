@@ -1,0 +1,77 @@
+//! The ways to start a session other than from a file.
+
+use serde_json::json;
+
+use super::job::Destination;
+use super::origin::{Files, Origin};
+use super::script::UndoStack;
+use super::{Job, Session, SessionError};
+use crate::analysis::inspect::groups_pinned_to_running_brokers;
+use crate::base::json::Json;
+use crate::base::time::Millis;
+use crate::client::numbered;
+
+const EXAMPLE_GROUPS: [&str; 10] = [
+    "analytics",
+    "billing",
+    "checkout",
+    "email",
+    "fraud-check",
+    "inventory",
+    "orders",
+    "payments",
+    "search",
+    "shipping",
+];
+/// By then the example's groups are stable in both systems.
+const EXAMPLE_END_MS: Millis = 10_000;
+
+impl Session {
+    /// Three healthy brokers and ten stable groups with two consumers each.
+    ///
+    /// # Errors
+    /// None in practice, because the input is constant.
+    pub fn example() -> Result<Self, SessionError> {
+        let starts = EXAMPLE_GROUPS.iter().flat_map(|group| {
+            [1, 2].map(|number| json!({"at": 0, "client": "start", "id": numbered(group, number), "group": group}))
+        });
+        let origin = three_brokers()?.with_steps(starts.map(Json::from).collect());
+        Job::opening(UndoStack::new(origin, EXAMPLE_END_MS))?.finish()
+    }
+
+    /// Three healthy brokers without groups.
+    ///
+    /// # Errors
+    /// None in practice, because the input is constant.
+    pub fn empty() -> Result<Self, SessionError> {
+        Job::opening(UndoStack::new(three_brokers()?, 0))?.finish()
+    }
+
+    /// The cluster of a volume. A volume does not record what brokers have in memory, so each
+    /// pinned group is assumed to be on its broker. Periodic tasks start with the first edit that
+    /// needs them, so that the files are shown as they are.
+    ///
+    /// # Errors
+    /// The cluster exceeds a limit.
+    pub fn of_volume(files: Files) -> Result<Job, SessionError> {
+        let origin = Origin::new(json!({"flavor": "kaas", "elections": "auto"}).into(), files)?;
+        let groups = groups_pinned_to_running_brokers(origin.start.system().kaas()?);
+        let step = (!groups.is_empty())
+            .then(|| json!({"at": 0, "cluster": "addGroups", "groups": groups}).into());
+        Job::opening(UndoStack::new(origin.with_steps(Vec::from_iter(step)), 0))
+    }
+}
+
+impl Job {
+    /// Opens a session at its end, in its own system.
+    pub(super) fn opening(history: UndoStack) -> Result<Self, SessionError> {
+        let systems = history.origin.head.flavor.into();
+        Self::new(history, systems, None, Destination::END)
+    }
+}
+
+fn three_brokers() -> Result<Origin, SessionError> {
+    let head =
+        json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}});
+    Origin::new(head.into(), Files::new())
+}

@@ -1,0 +1,253 @@
+//! What the last action has caused in total, and why if that is nothing.
+
+use std::sync::Arc;
+
+use super::action::is_mode_switch;
+use super::{ActionKind, Run, SceneBroker, Session};
+use crate::base::cast::usize_of;
+use crate::base::messages::Message;
+use crate::client::Consumer;
+use crate::kaas::assignment::Health;
+use crate::kaas::cluster::Cluster;
+use crate::kaas::command::Clock;
+use crate::protocol::event::{EventKind, RejectionReason};
+use crate::scenario::Flavor;
+use crate::sim::Simulation;
+
+/// What the last action has caused in one system, up to the position.
+///
+/// Consecutive actions that add brokers, or that remove brokers, count as one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The action.
+    pub action: ActionKind,
+    /// Whether nothing more happens before the next action or the end.
+    pub finished: bool,
+    /// Why the system could not apply the action.
+    pub skipped: Option<Message>,
+    /// The number of registered brokers before the action.
+    pub brokers_before: usize,
+    /// The number of registered brokers.
+    pub brokers: usize,
+    /// The number of groups.
+    pub groups: usize,
+    /// The number of groups that have another coordinator than before.
+    pub moved: usize,
+    /// The brokers that gained groups, and how many each.
+    pub destinations: Vec<(Arc<str>, usize)>,
+    /// The number of groups without a running coordinator.
+    pub unavailable: usize,
+    /// The number of stale copies.
+    pub stale_copies: usize,
+    /// The version of `assignment.json`, if it has changed.
+    pub version: Option<i64>,
+    /// Why no group moved, if the action could have moved one.
+    pub no_move: Option<Reason>,
+    /// The added or started brokers that coordinate no group.
+    pub empty_brokers: Vec<Arc<str>>,
+    /// Why they are empty.
+    pub empty_reason: Option<Reason>,
+    /// The effect on consumers.
+    pub consumers: ConsumerCounts,
+}
+
+/// How many consumers an action has affected.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ConsumerCounts {
+    /// Consumers that have yet to find their coordinator or to get an assignment.
+    pub rejoining: usize,
+    /// Consumers that are reading after a rebalance.
+    pub rejoined: usize,
+    /// Consumers that changed coordinator without a rebalance.
+    pub carried_on: usize,
+    /// Members that left or timed out.
+    pub removed: usize,
+}
+
+/// Why groups stay where they are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// The cluster has yet to react.
+    Pending,
+    /// There are no groups.
+    NoGroups,
+    /// No broker is alive to take them.
+    NoLiveBroker,
+    /// The broker coordinated no group.
+    BrokerHadNoGroups,
+    /// This many groups are pinned, which overrides the hash.
+    Pinned(usize),
+    /// The hash selects the same brokers.
+    SameHash,
+    /// Kafka has not moved any partition of `__consumer_offsets` to the broker.
+    NoOffsetsPartitions,
+    /// The controller recomputes only on command.
+    AwaitsRecompute,
+    /// Brokers read `assignment.json` only on command.
+    AwaitsRead,
+    /// Brokers ignore `assignment.json`.
+    Ignored(RejectionReason),
+    /// The coordinators are the same as before.
+    Unchanged,
+}
+
+impl Session {
+    /// What the last action has caused in a system. `None` before the first action that does more
+    /// than populate the cluster.
+    #[must_use]
+    pub fn outcome(&self, flavor: Flavor) -> Option<Outcome> {
+        let run = self.run(flavor)?;
+        let action = self
+            .started()
+            .next_back()
+            .filter(|action| !action.is_setup())?;
+        let (scene, started) = (run.scene(), self.actions_started());
+        let finished = self.position.stop == self.settled_after(started).stop;
+        let reason = || reason(run, &action.kind, finished);
+        let gainers = scene.brokers.iter().filter(|broker| broker.gained > 0);
+        let dead = scene
+            .brokers
+            .iter()
+            .filter(|broker| broker.health == Health::Dead);
+        let empty_brokers = empty_brokers(run);
+        Some(Outcome {
+            action: action.kind.clone(),
+            finished,
+            skipped: skipped(run, started - 1),
+            brokers_before: run.before().cluster().all_brokers().len(),
+            brokers: run.simulation().cluster().all_brokers().len(),
+            groups: scene.groups.len(),
+            moved: scene.moved,
+            destinations: gainers
+                .map(|broker| (broker.id.clone(), broker.gained))
+                .collect(),
+            unavailable: scene.unplaced.len()
+                + dead.map(|broker| broker.groups.len()).sum::<usize>(),
+            stale_copies: scene.stale_copies,
+            version: scene
+                .file_version
+                .filter(|version| Some(*version) != file_version(run.before())),
+            no_move: (scene.moved == 0 && action.kind.may_move_groups()).then(reason),
+            empty_reason: (!empty_brokers.is_empty()).then(reason),
+            empty_brokers,
+            consumers: consumer_counts(run),
+        })
+    }
+}
+
+/// Why none of an action's steps took effect.
+fn skipped(run: &Run, action: usize) -> Option<Message> {
+    let (_, reason) = run
+        .skipped()
+        .into_iter()
+        .find(|(index, _)| *index == action)?;
+    let took_effect = |index: usize| {
+        let step = run.playback.scenario().steps.get(index);
+        let mut rejected = run.playback.rejected_steps().iter();
+        step.is_some_and(|step| !is_mode_switch(&step.source))
+            && rejected.all(|(step, _)| usize_of(*step) != index)
+    };
+    (!run.projection.steps_of(action).any(took_effect)).then_some(reason)
+}
+
+fn file_version(simulation: &Simulation) -> Option<i64> {
+    let file = simulation.system().kaas().ok()?.file_view()?;
+    Some(file.assignment().assignment_version)
+}
+
+fn empty_brokers(run: &Run) -> Vec<Arc<str>> {
+    let before = run.before().cluster().live_brokers();
+    let is_new =
+        |broker: &&SceneBroker| broker.health == Health::Alive && !before.contains(&broker.id);
+    let new = run.scene().brokers.iter().filter(is_new);
+    new.filter(|broker| broker.groups.is_empty())
+        .map(|broker| broker.id.clone())
+        .collect()
+}
+
+fn reason(run: &Run, action: &ActionKind, finished: bool) -> Reason {
+    let scene = run.scene();
+    let kaas = run.simulation().system().kaas().ok();
+    if let Some(reason) = kaas.and_then(|cluster| obstacle(cluster, action, run)) {
+        return reason;
+    }
+    let is_empty = |id: &Arc<str>| {
+        scene.unplaced.is_empty()
+            && scene
+                .broker(id)
+                .is_none_or(|broker| broker.groups.is_empty())
+    };
+    let leads_nothing = |id: &Arc<str>| {
+        kaas.is_none()
+            && scene
+                .broker(id)
+                .is_some_and(|broker| broker.offsets_partitions.is_empty())
+    };
+    match action {
+        _ if scene.groups.is_empty() => Reason::NoGroups,
+        _ if scene
+            .brokers
+            .iter()
+            .all(|broker| broker.health != Health::Alive) =>
+        {
+            Reason::NoLiveBroker
+        }
+        ActionKind::Kill(id) | ActionKind::Stop(id) | ActionKind::Drain(id) if is_empty(id) => {
+            Reason::BrokerHadNoGroups
+        }
+        _ if !finished => Reason::Pending,
+        ActionKind::RemoveBrokers(ids) if ids.iter().all(is_empty) => Reason::BrokerHadNoGroups,
+        ActionKind::AddBrokers(ids) if ids.iter().all(leads_nothing) => Reason::NoOffsetsPartitions,
+        ActionKind::Start(id) if leads_nothing(id) => Reason::NoOffsetsPartitions,
+        ActionKind::AddBrokers(_) | ActionKind::Start(_) if scene.pinned_elsewhere > 0 => {
+            Reason::Pinned(scene.pinned)
+        }
+        ActionKind::AddBrokers(_) | ActionKind::Start(_) | ActionKind::Pin { broker: None, .. } => {
+            Reason::SameHash
+        }
+        _ => Reason::Unchanged,
+    }
+}
+
+/// What keeps kaas' brokers from acting on a change, however long they run.
+fn obstacle(cluster: &Cluster, action: &ActionKind, run: &Run) -> Option<Reason> {
+    let is_manual = cluster.clock() == Clock::Manual;
+    if is_manual
+        && action.changes_brokers()
+        && run.scene().file_version == file_version(run.before())
+    {
+        return Some(Reason::AwaitsRecompute);
+    }
+    let rejection = match (cluster.file_view(), cluster.in_force()) {
+        (Some(file), Some(loaded)) if Arc::ptr_eq(file, loaded) => return None,
+        (Some(file), _) => cluster.rejection_of(file.assignment()),
+        (None, _) => Some(RejectionReason::Unreadable),
+    };
+    match rejection {
+        Some(reason) => (!action.changes_brokers()).then_some(Reason::Ignored(reason)),
+        None => is_manual.then_some(Reason::AwaitsRead),
+    }
+}
+
+fn consumer_counts(run: &Run) -> ConsumerCounts {
+    let events = run.recent_events().iter();
+    let mut counts = ConsumerCounts {
+        removed: events
+            .filter(|event| matches!(event.what, EventKind::MemberRemoved { .. }))
+            .count(),
+        ..ConsumerCounts::default()
+    };
+    let membership = |consumer: &Consumer| (consumer.member_id().clone(), consumer.rebalances());
+    for status in run.all_consumers().values().flatten() {
+        let [before, now] =
+            [run.before(), run.simulation()].map(|state| state.clients().get(&status.id));
+        if !status.reading {
+            counts.rejoining += usize::from(status.is_rejoining());
+        } else if before.map(membership) != now.map(membership) {
+            counts.rejoined += 1;
+        } else if before.map(Consumer::coordinator) != now.map(Consumer::coordinator) {
+            counts.carried_on += 1;
+        }
+    }
+    counts
+}

@@ -1,0 +1,109 @@
+//! Maps playing time to positions, so that every change is visible and idle time is skipped.
+
+use super::Run;
+use super::settle::is_significant;
+use super::timeline::{Position, Stop};
+use crate::base::time::Millis;
+
+/// Playing time in µs per ms of virtual time.
+const MICROS_PER_MS: u64 = 330;
+/// The longest playing time between two changes.
+const IDLE_MAX_MICROS: u64 = 900_000;
+/// The playing time between simultaneous changes.
+const CHANGE_MICROS: u64 = 60_000;
+/// The longest playing time of one action.
+const ACTION_MAX_MICROS: u64 = 6_000_000;
+
+/// Playing time is linear between keyframes.
+#[derive(Debug, Default)]
+pub(super) struct Pacing {
+    keyframes: Vec<Keyframe>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Keyframe {
+    position: Position,
+    /// The playing time at which it is reached, and from there to the next keyframe.
+    micros: u64,
+    duration: u64,
+}
+
+impl Pacing {
+    pub(super) fn new(stops: &[Stop], runs: &[Run], end: Millis) -> Self {
+        let positions = changes(stops, runs, end);
+        let next_times = positions.iter().skip(1).map(|next| next.now).chain([end]);
+        let keyframes = positions
+            .iter()
+            .zip(next_times)
+            .map(|(&position, next)| Keyframe {
+                position,
+                micros: 0,
+                duration: CHANGE_MICROS
+                    + ((next - position.now) * MICROS_PER_MS).min(IDLE_MAX_MICROS),
+            });
+        let mut keyframes: Vec<_> = keyframes.collect();
+        let action =
+            |keyframe: &Keyframe| stops.get(keyframe.position.stop).map(|stop| stop.actions);
+        let mut micros = 0;
+        for keyframes in keyframes.chunk_by_mut(|one, next| action(one) == action(next)) {
+            let total: u64 = keyframes.iter().map(|keyframe| keyframe.duration).sum();
+            for keyframe in keyframes {
+                keyframe.duration =
+                    (keyframe.duration * total.min(ACTION_MAX_MICROS) / total).max(1);
+                keyframe.micros = micros;
+                micros += keyframe.duration;
+            }
+        }
+        Self { keyframes }
+    }
+
+    /// The playing time at a position.
+    pub(super) fn micros_at(&self, position: Position) -> u64 {
+        let Some((from, to)) = self.around(|keyframe| keyframe.position <= position) else {
+            return u64::MAX;
+        };
+        let passed = (position.now - from.position.now) * from.duration;
+        from.micros
+            + passed
+                .checked_div(to.now - from.position.now)
+                .unwrap_or_default()
+    }
+
+    /// The position at a playing time, or `None` at the end.
+    pub(super) fn position_at(&self, micros: u64, stops: &[Stop]) -> Option<Position> {
+        let (from, to) = self.around(|keyframe| keyframe.micros <= micros)?;
+        let start = from.position;
+        let now = start.now + (to.now - start.now) * (micros - from.micros) / from.duration;
+        let due = stops.partition_point(|stop| stop.at <= now);
+        let stop = due.min(to.stop).saturating_sub(1).max(start.stop);
+        Some(Position { stop, now })
+    }
+
+    /// The last keyframe that has passed, and the position of the next.
+    fn around(&self, has_passed: impl Fn(&Keyframe) -> bool) -> Option<(Keyframe, Position)> {
+        let next = self.keyframes.partition_point(has_passed);
+        let from = self.keyframes.get(next.checked_sub(1)?)?;
+        Some((*from, self.keyframes.get(next)?.position))
+    }
+}
+
+/// The start, each stop at which something visible changes, and the end.
+fn changes(stops: &[Stop], runs: &[Run], end: Millis) -> Vec<Position> {
+    let mut positions = vec![Position::default()];
+    let last = stops.len().saturating_sub(1);
+    for ((index, stop), previous) in stops.iter().enumerate().skip(1).zip(stops) {
+        let frames = stop.new_frames(*previous, runs);
+        let mut events = frames.flat_map(|(run, frame)| run.playback.events_of(frame));
+        if index == last || stop.actions > previous.actions || events.any(is_significant) {
+            positions.push(Position {
+                stop: index,
+                now: stop.at,
+            });
+        }
+    }
+    positions.push(Position {
+        stop: last,
+        now: end,
+    });
+    positions
+}

@@ -1,0 +1,61 @@
+//! Turns the actions of a session into a scenario for one system.
+
+use std::ops::Range;
+
+use serde_json::json;
+
+use super::SessionError;
+use super::action::is_mode_switch;
+use super::origin::Origin;
+use super::script::Script;
+use crate::base::messages::Message;
+use crate::scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
+
+/// Relates actions to the steps of their scenario.
+#[derive(Debug, Default)]
+pub(super) struct Projection {
+    /// The steps of each action.
+    pub(super) steps: Vec<Range<usize>>,
+    /// The index of each action that has an invalid step, with the reason.
+    pub(super) invalid: Vec<(usize, Message)>,
+}
+
+/// Leaves out steps that the system does not have, or that an edit before them has made invalid.
+pub(super) fn project(
+    origin: &Origin,
+    script: &Script,
+    flavor: Flavor,
+) -> Result<(Scenario, Projection), SessionError> {
+    let is_other = flavor != origin.head.flavor;
+    let mut builder = ScenarioBuilder::new(origin.head_for(flavor, script.rules));
+    if is_other && !origin.head.setup.volume.is_empty() {
+        let groups = origin.start.cluster().all_groups();
+        builder.push(0, &json!({"cluster": "addGroups", "groups": groups}).into())?;
+    }
+    let mut projection = Projection::default();
+    for (index, action) in script.actions.iter().enumerate() {
+        let first = builder.len();
+        let mut problem = None;
+        for step in &action.steps {
+            let Some(step) = equivalent_step(step, flavor, is_other) else {
+                continue;
+            };
+            if let Err(error) = builder.push(action.at, &step)
+                && (!is_mode_switch(&step) || action.steps.len() == 1)
+            {
+                problem.get_or_insert(SessionError::from(error).0);
+            }
+        }
+        projection
+            .invalid
+            .extend(problem.map(|reason| (index, reason)));
+        projection.steps.push(first..builder.len());
+    }
+    Ok((builder.finish(), projection))
+}
+
+impl Projection {
+    pub(super) fn steps_of(&self, action: usize) -> Range<usize> {
+        self.steps.get(action).cloned().unwrap_or_default()
+    }
+}

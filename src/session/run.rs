@@ -1,0 +1,226 @@
+//! One system's playback of a session, and its state at the position.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, OnceLock};
+
+use super::origin::Origin;
+use super::projection::{Projection, project};
+use super::script::Script;
+use super::status::{self, ConsumerStatus};
+use super::{Scene, SessionError};
+use crate::base::cast::usize_of;
+use crate::base::messages::Message;
+use crate::base::time::Millis;
+use crate::client::Impact;
+use crate::protocol::api::ErrorCode;
+use crate::protocol::event::Event;
+use crate::scenario::{AssignmentChange, Flavor, Playback};
+use crate::sim::Simulation;
+
+/// One system's playback of a session, and its state at the position.
+#[derive(Clone, Debug)]
+pub struct Run {
+    pub(super) playback: Arc<Playback>,
+    pub(super) projection: Arc<Projection>,
+    position: u32,
+    /// The state after the last frame, from which playing continues.
+    frame_state: Arc<Simulation>,
+    /// The same, but advanced to the session's time while paused.
+    simulation: Arc<Simulation>,
+    /// The position and the state before the last action.
+    baseline: u32,
+    before: Arc<Simulation>,
+    scene: Arc<OnceLock<Arc<Scene>>>,
+    consumers: Arc<OnceLock<status::ByGroup>>,
+}
+
+impl Run {
+    /// Starts at position 0, with the frames that the script shares with an earlier run.
+    pub(super) fn new(
+        origin: &Origin,
+        script: &Script,
+        flavor: Flavor,
+        earlier: Option<&Self>,
+    ) -> Result<Self, SessionError> {
+        let (scenario, projection) = project(origin, script, flavor)?;
+        let mut playback = match earlier {
+            Some(earlier) => earlier.playback.branch(scenario)?,
+            None if scenario.head == origin.head => {
+                Playback::start_from(scenario, origin.start.clone())
+            }
+            None => Playback::start(scenario)?,
+        };
+        playback.truncate_after(script.end);
+        let start = Arc::new(playback.frame_state(0, None));
+        Ok(Self {
+            playback: Arc::new(playback),
+            projection: Arc::new(projection),
+            position: 0,
+            frame_state: start.clone(),
+            simulation: start.clone(),
+            baseline: 0,
+            before: start,
+            scene: Arc::default(),
+            consumers: Arc::default(),
+        })
+    }
+
+    /// Moves to a position. Going forward replays only the frames in between, and keeps the scene
+    /// unless they change it.
+    pub(super) fn seek(&mut self, position: u32, baseline: u32) {
+        if baseline != self.baseline {
+            self.before = Arc::new(self.playback.frame_state(baseline, None));
+            self.baseline = baseline;
+            self.scene = Arc::default();
+        }
+        if position == self.position {
+            return;
+        }
+        let passed = self.events_between(self.position, position);
+        let is_current =
+            |scene: &Arc<Scene>| !passed.iter().any(|event| scene.is_changed_by(event));
+        if position < self.position || !self.scene.get().is_some_and(is_current) {
+            self.scene = Arc::default();
+        }
+        let known = Some((self.position, &*self.frame_state));
+        self.frame_state = Arc::new(self.playback.frame_state(position, known));
+        self.simulation = self.frame_state.clone();
+        self.consumers = Arc::default();
+        self.position = position;
+    }
+
+    /// Runs the heartbeats between the last frame and `now`, so that timers are exact.
+    pub(super) fn pause_at(&mut self, now: Millis) {
+        let next = self.playback.frames().get(usize_of(self.position));
+        if next.is_none() && now == self.playback.end() {
+            self.simulation = Arc::new(self.playback.state_at(self.position));
+            return;
+        }
+        // The next frame must not run, even if it is due now.
+        let time = next.map_or(now, |next| now.min(next.at.saturating_sub(1)));
+        let mut simulation = Simulation::clone(&self.frame_state);
+        if time > simulation.now() {
+            let advanced = simulation.advance_to(time);
+            debug_assert_eq!(advanced, Ok(()), "the playback has run past this time");
+            simulation.drain_events();
+        }
+        self.simulation = Arc::new(simulation);
+    }
+
+    /// The simulated system.
+    #[must_use]
+    pub fn flavor(&self) -> Flavor {
+        self.playback.scenario().head.flavor
+    }
+
+    /// The whole run. The pointer stays the same while only the position moves.
+    #[must_use]
+    pub const fn playback(&self) -> &Arc<Playback> {
+        &self.playback
+    }
+
+    /// The number of frames before the position.
+    #[must_use]
+    pub const fn position(&self) -> u32 {
+        self.position
+    }
+
+    /// The state at the position. While playing, its clock stays at the last frame.
+    #[must_use]
+    pub const fn simulation(&self) -> &Arc<Simulation> {
+        &self.simulation
+    }
+
+    /// The state before the last action.
+    #[must_use]
+    pub const fn before(&self) -> &Arc<Simulation> {
+        &self.before
+    }
+
+    /// The events up to the position.
+    #[must_use]
+    pub fn events(&self) -> &[Event] {
+        self.events_between(0, self.position)
+    }
+
+    /// The events from the start of the last action up to the position.
+    #[must_use]
+    pub fn recent_events(&self) -> &[Event] {
+        self.events_between(self.baseline, self.position)
+    }
+
+    pub(super) fn events_between(&self, from: u32, to: u32) -> &[Event] {
+        let range = self.playback.events_before(from)..self.playback.events_before(to);
+        self.playback.events().get(range).unwrap_or_default()
+    }
+
+    /// The versions of `assignment.json` up to the position.
+    #[must_use]
+    pub fn assignments(&self) -> &[AssignmentChange] {
+        let all = self.playback.assignments();
+        all.split_at(all.partition_point(|change| change.frames <= self.position))
+            .0
+    }
+
+    /// The index of the action that a step of the playback's scenario belongs to.
+    #[must_use]
+    pub fn action_of_step(&self, step: u32) -> Option<usize> {
+        let (step, actions) = (usize_of(step), &self.projection.steps);
+        let index = actions.partition_point(|steps| steps.end <= step);
+        actions.get(index)?.contains(&step).then_some(index)
+    }
+
+    /// The index of each action with a step that cannot be applied, and the reason.
+    #[must_use]
+    pub fn skipped(&self) -> Vec<(usize, Message)> {
+        let rejected = self.playback.rejected_steps().iter();
+        let mut skipped: Vec<_> = rejected
+            .filter_map(|(step, reason)| Some((self.action_of_step(*step)?, reason.clone())))
+            .chain(self.projection.invalid.iter().cloned())
+            .collect();
+        skipped.sort_by_key(|(action, _)| *action);
+        skipped.dedup_by_key(|(action, _)| *action);
+        skipped
+    }
+
+    /// The impact on each group up to the position. `MEMBER_ID_REQUIRED` is left out, because it is
+    /// part of every first join.
+    #[must_use]
+    pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
+        let mut impacts = self.simulation.impact();
+        for impact in impacts.values_mut() {
+            let handshake = ErrorCode::MemberIdRequired.as_str();
+            impact
+                .refusals
+                .retain(|response, _| response.error != handshake);
+        }
+        impacts
+    }
+
+    /// The brokers and their groups. The pointer stays the same until one of them changes.
+    #[must_use]
+    pub fn scene(&self) -> &Arc<Scene> {
+        let (now, before) = (self.simulation.system(), self.before.system());
+        self.scene
+            .get_or_init(|| Arc::new(Scene::new(now, before, self.events())))
+    }
+
+    /// A group's state, if its coordinator has it in memory.
+    #[must_use]
+    pub fn group_state(&self, group: &str) -> Option<&'static str> {
+        status::group_state(self.simulation.system(), group)
+    }
+
+    /// A group's consumers, including terminated ones, sorted by id.
+    #[must_use]
+    pub fn consumers(&self, group: &str) -> &[ConsumerStatus] {
+        self.all_consumers().get(group).map_or(&[], Vec::as_slice)
+    }
+
+    /// All consumers, by group.
+    #[must_use]
+    pub fn all_consumers(&self) -> &BTreeMap<Arc<str>, Vec<ConsumerStatus>> {
+        self.consumers
+            .get_or_init(|| status::consumers(&self.simulation))
+    }
+}

@@ -1,0 +1,330 @@
+//! The brokers of one system and the groups on each of them.
+//!
+//! A scene costs time in proportion to the number of groups. It therefore leaves out group and
+//! consumer states, which change with almost every frame.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::status::coordinator;
+use crate::kaas::assignment::Health;
+use crate::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
+use crate::kaas::ownership::{Tier, View};
+use crate::kafka::cluster as kafka;
+use crate::protocol::api::node_id;
+use crate::protocol::event::{Event, EventKind};
+use crate::sim::System;
+
+/// The brokers of one system and the groups on each of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Scene {
+    /// The brokers by node id, so that a dead one keeps its place.
+    pub brokers: Vec<SceneBroker>,
+    /// The groups, sorted by id.
+    pub groups: Vec<SceneGroup>,
+    /// Indexes of the groups that have no coordinator, or are pinned to an unknown broker.
+    pub unplaced: Vec<usize>,
+    /// The version of `assignment.json`, if it is valid.
+    pub file_version: Option<i64>,
+    /// The version that routes clients.
+    pub loaded_version: Option<i64>,
+    /// The number of pinned groups.
+    pub pinned: usize,
+    /// The number of pinned groups that the hash would place elsewhere.
+    pub pinned_elsewhere: usize,
+    /// The number of groups that the last action has moved.
+    pub moved: usize,
+    /// The number of stale copies on all brokers.
+    pub stale_copies: usize,
+    /// The number of groups that will move when brokers read `assignment.json`.
+    pub pending_moves: usize,
+}
+
+/// A broker in a [`Scene`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SceneBroker {
+    /// The broker id.
+    pub id: Arc<str>,
+    /// The state of its process.
+    pub health: Health,
+    /// kaas: its health in the loaded assignment.
+    pub listed: Option<Health>,
+    /// kaas: its hash slot.
+    pub slot: Option<u32>,
+    /// kaas: the broker that serves its slot while it is not listed as alive.
+    pub fallback: Option<Arc<str>>,
+    /// kaas: whether it holds the controller lease.
+    pub controller: bool,
+    /// kaas: the assignment version that it has loaded.
+    pub version: Option<i64>,
+    /// Indexes of the groups that it coordinates, moved ones first.
+    pub groups: Vec<usize>,
+    /// Indexes of the groups of which it holds a stale copy.
+    pub stale: Vec<usize>,
+    /// The number of groups that the last action moved to it.
+    pub gained: usize,
+    /// The number of groups that the last action moved away from it.
+    pub lost: usize,
+    /// Kafka: the partitions of `__consumer_offsets` that it leads.
+    pub offsets_partitions: Vec<u32>,
+}
+
+/// A group in a [`Scene`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SceneGroup {
+    /// The group id.
+    pub id: Arc<str>,
+    /// The broker to which its clients are routed. It may be down.
+    pub coordinator: Option<Arc<str>>,
+    /// kaas: whether it is pinned in the loaded assignment.
+    pub pinned: bool,
+    /// kaas: the broker that the hash selects.
+    pub hash_broker: Option<Arc<str>>,
+    /// Its hash slot in kaas, or its offsets partition in Kafka.
+    pub slot: Option<u32>,
+    /// Its previous coordinator, if the last action has moved it.
+    pub moved_from: Option<Arc<str>>,
+    /// The brokers that hold a stale copy.
+    pub stale_on: Vec<Arc<str>>,
+}
+
+impl Scene {
+    /// `events` are all events so far.
+    pub(super) fn new(now: &System, before: &System, events: &[Event]) -> Self {
+        let groups = known_groups(now, events);
+        let mut scene = match now {
+            System::Kaas(cluster) => Self::of_kaas(cluster, &groups),
+            System::Kafka(cluster) => Self::of_kafka(cluster, groups),
+        };
+        let brokers = &mut scene.brokers;
+        brokers.sort_by_cached_key(|broker| {
+            (node_id(&broker.id).parse::<u64>().ok(), broker.id.clone())
+        });
+        scene.mark_moves(before);
+        scene.distribute();
+        scene
+    }
+
+    /// Looks up a group.
+    #[must_use]
+    pub fn group(&self, id: &str) -> Option<&SceneGroup> {
+        let index = self.groups.binary_search_by(|group| (*group.id).cmp(id));
+        self.groups.get(index.ok()?)
+    }
+
+    /// Looks up a broker.
+    #[must_use]
+    pub fn broker(&self, id: &str) -> Option<&SceneBroker> {
+        self.brokers.iter().find(|broker| *broker.id == *id)
+    }
+
+    fn of_kaas(cluster: &kaas::Cluster, ids: &BTreeSet<Arc<str>>) -> Self {
+        let (file, loaded) = (cluster.file_view(), cluster.in_force());
+        let (brokers, groups) = cluster.views_by(loaded, ids.iter());
+        let brokers = brokers.into_iter().map(|broker| SceneBroker {
+            listed: broker.health,
+            slot: broker.slot,
+            fallback: loaded.and_then(|view| fallback(view, broker.slot?)),
+            controller: broker.controller,
+            version: broker.applied_version,
+            ..SceneBroker::new(broker.id, broker.up, broker.draining)
+        });
+        let groups = groups.into_iter().map(|group| SceneGroup {
+            pinned: group.tier == Tier::Explicit,
+            hash_broker: group.hash_coordinator,
+            slot: group.slot,
+            ..SceneGroup::new(group.id, group.coordinator, group.resident_on)
+        });
+        let version = |view: &Arc<View>| view.assignment().assignment_version;
+        let mut scene = Self {
+            brokers: brokers.collect(),
+            groups: groups.collect(),
+            file_version: file.map(version),
+            loaded_version: loaded.map(version),
+            ..Self::default()
+        };
+        if let Some(file) = file.filter(|file| cluster.rejection_of(file.assignment()).is_none()) {
+            scene.pending_moves = scene.moves_under(file);
+        }
+        scene
+    }
+
+    fn of_kafka(cluster: &kafka::Cluster, ids: BTreeSet<Arc<str>>) -> Self {
+        let brokers = cluster.broker_ids().map(|id| {
+            let leaders = (0..).zip(cluster.offsets_leaders());
+            let led = leaders.filter(|(_, leader)| leader.as_ref() == Some(id));
+            let is_up = cluster.live().any(|live| live == id);
+            SceneBroker {
+                offsets_partitions: led.map(|(partition, _)| partition).collect(),
+                ..SceneBroker::new(id.clone(), is_up, cluster.is_demoted(id))
+            }
+        });
+        let groups = ids.into_iter().map(|id| {
+            let leader = cluster.leader(&id);
+            let mut copies = cluster.claimants(&id);
+            copies.retain(|broker| {
+                Some(broker) != leader && cluster.group(&id, Some(broker)).is_some()
+            });
+            SceneGroup {
+                slot: Some(cluster.partition(&id)),
+                ..SceneGroup::new(id, leader.cloned(), copies)
+            }
+        });
+        Self {
+            brokers: brokers.collect(),
+            groups: groups.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// The number of groups that another assignment would move.
+    pub(super) fn moves_under(&self, view: &View) -> usize {
+        let moves =
+            |group: &&SceneGroup| view.coordinator(&group.id) != group.coordinator.as_deref();
+        self.groups.iter().filter(moves).count()
+    }
+
+    fn mark_moves(&mut self, before: &System) {
+        let mut names: BTreeMap<&str, Arc<str>> = BTreeMap::new();
+        for group in &mut self.groups {
+            if let (Some(from), Some(to)) = (coordinator(before, &group.id), &group.coordinator)
+                && *from != **to
+                && self.brokers.iter().any(|broker| broker.id == *to)
+            {
+                group.moved_from = Some(names.entry(from).or_insert_with(|| from.into()).clone());
+            }
+        }
+    }
+
+    /// Lists each group at its brokers, and counts.
+    fn distribute(&mut self) {
+        let brokers = self.brokers.iter_mut();
+        let mut brokers: BTreeMap<_, _> =
+            brokers.map(|broker| (broker.id.clone(), broker)).collect();
+        let (moved, stayed): (Vec<_>, Vec<_>) = self
+            .groups
+            .iter()
+            .enumerate()
+            .partition(|(_, group)| group.moved_from.is_some());
+        self.moved = moved.len();
+        for (index, group) in moved.into_iter().chain(stayed) {
+            match group
+                .coordinator
+                .as_ref()
+                .and_then(|id| brokers.get_mut(id))
+            {
+                Some(broker) => {
+                    broker.groups.push(index);
+                    broker.gained += usize::from(group.moved_from.is_some());
+                }
+                None => self.unplaced.push(index),
+            }
+            if let Some(broker) = group.moved_from.as_ref().and_then(|id| brokers.get_mut(id)) {
+                broker.lost += 1;
+            }
+            for id in &group.stale_on {
+                if let Some(broker) = brokers.get_mut(id) {
+                    broker.stale.push(index);
+                }
+            }
+            self.pinned += usize::from(group.pinned);
+            self.pinned_elsewhere +=
+                usize::from(group.pinned && group.coordinator != group.hash_broker);
+            self.stale_copies += group.stale_on.len();
+        }
+    }
+
+    /// Whether the scene may be outdated after this event.
+    pub(super) fn is_changed_by(&self, event: &Event) -> bool {
+        let group = || self.group(event.group.as_ref()?);
+        match &event.what {
+            EventKind::FileWritten { path } => {
+                **path == *ASSIGNMENT
+                    || offsets_group(path).is_some_and(|id| self.group(id).is_none())
+            }
+            EventKind::GroupCreated | EventKind::GroupLoaded { .. } => {
+                group().is_none_or(|group| group.coordinator != event.broker)
+            }
+            EventKind::ClientStarted => group().is_none(),
+            EventKind::BrokerStarted
+            | EventKind::BrokerStopped
+            | EventKind::BrokerDrains
+            | EventKind::BrokerDeregistered
+            | EventKind::ControllerElected { .. }
+            | EventKind::AssignmentApplied { .. }
+            | EventKind::OffsetsLeaderChanged { .. }
+            | EventKind::FileRemoved { .. }
+            | EventKind::GroupLost { .. }
+            | EventKind::GroupRelinquished { .. }
+            | EventKind::GroupRemoved
+            | EventKind::GroupUnloaded => true,
+            _ => false,
+        }
+    }
+}
+
+impl SceneBroker {
+    const fn new(id: Arc<str>, is_up: bool, is_draining: bool) -> Self {
+        Self {
+            id,
+            health: match (is_up, is_draining) {
+                (false, _) => Health::Dead,
+                (true, true) => Health::Draining,
+                (true, false) => Health::Alive,
+            },
+            listed: None,
+            slot: None,
+            fallback: None,
+            controller: false,
+            version: None,
+            groups: Vec::new(),
+            stale: Vec::new(),
+            gained: 0,
+            lost: 0,
+            offsets_partitions: Vec::new(),
+        }
+    }
+}
+
+impl SceneGroup {
+    fn new(id: Arc<str>, coordinator: Option<Arc<str>>, mut copies: Vec<Arc<str>>) -> Self {
+        copies.retain(|broker| Some(broker) != coordinator.as_ref());
+        copies.shrink_to_fit();
+        Self {
+            id,
+            coordinator,
+            stale_on: copies,
+            ..Self::default()
+        }
+    }
+}
+
+/// The cluster's groups, and those that it has lost track of although they were not deleted, such
+/// as a group that existed only in a killed broker's memory.
+pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<str>> {
+    let changes = events.iter().filter_map(|event| match &event.what {
+        EventKind::GroupCreated | EventKind::ClientStarted | EventKind::EntryRetired { .. } => {
+            Some((event.group.clone()?, true))
+        }
+        EventKind::GroupRemoved => Some((event.group.clone()?, false)),
+        EventKind::FileRemoved { path } => Some((offsets_group(path)?.into(), false)),
+        _ => None,
+    });
+    let exists: BTreeMap<Arc<str>, bool> = changes.collect();
+    let existing = exists
+        .into_iter()
+        .filter_map(|(id, exists)| exists.then_some(id));
+    existing.chain(system.cluster().all_groups()).collect()
+}
+
+/// The broker that serves a slot whose own broker is not alive. There is none under a rule variant
+/// that hashes over the alive brokers only.
+fn fallback(view: &View, slot: u32) -> Option<Arc<str>> {
+    let brokers = view.brokers();
+    if brokers.is_alive(slot) || brokers.slots() != brokers.len() {
+        return None;
+    }
+    brokers
+        .id(brokers.coordinator_of_slot(slot)?)
+        .map(Arc::from)
+}

@@ -1,0 +1,152 @@
+//! The undo stack, and the list of actions that results from it.
+
+use std::sync::Arc;
+
+use super::Action;
+use super::origin::Origin;
+use crate::base::time::Millis;
+use crate::protocol::rules::Rules;
+
+/// What one undo step changes.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    /// Adds actions.
+    Insert {
+        /// Their place among other actions of the same time.
+        index: usize,
+        /// The new actions.
+        actions: Vec<Arc<Action>>,
+    },
+    /// Changes or removes an action.
+    Replace {
+        /// The index of the old action.
+        index: usize,
+        /// The actions that replace it, if any.
+        actions: Vec<Arc<Action>>,
+    },
+    /// Selects a rule variant for the whole session.
+    Rule {
+        /// The rule id.
+        rule: String,
+        /// The variant.
+        variant: String,
+    },
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct UndoStack {
+    pub(super) origin: Arc<Origin>,
+    /// The end of the session before the first change.
+    pub(super) end: Millis,
+    /// Each change and the end of the session after it, including undone ones.
+    pub(super) changes: Vec<(Change, Millis)>,
+    pub(super) applied: usize,
+}
+
+/// The origin with the applied changes.
+#[derive(Clone, Debug)]
+pub(super) struct Script {
+    /// Sorted by time.
+    pub(super) actions: Vec<Arc<Action>>,
+    pub(super) rules: Rules,
+    pub(super) end: Millis,
+}
+
+impl UndoStack {
+    pub(super) fn new(origin: Origin, end: Millis) -> Self {
+        Self {
+            origin: Arc::new(origin),
+            end,
+            changes: Vec::new(),
+            applied: 0,
+        }
+    }
+
+    /// Applies a change and discards the undone ones.
+    pub(super) fn push(&mut self, change: Change, end: Millis) {
+        self.changes.truncate(self.applied);
+        self.changes.push((change, end));
+        self.applied += 1;
+    }
+
+    pub(super) fn set_end(&mut self, end: Millis) {
+        let last = self.changes.iter_mut().take(self.applied).next_back();
+        *last.map_or(&mut self.end, |(_, end)| end) = end;
+    }
+
+    pub(super) fn script(&self) -> Script {
+        let mut script = Script {
+            actions: self.origin.actions.clone(),
+            rules: self.origin.head.setup.rules,
+            end: self.end,
+        };
+        for (change, end) in self.changes.iter().take(self.applied) {
+            script.apply(change);
+            script.end = *end;
+        }
+        script.end = script.end.max(script.last_action_at());
+        script
+    }
+}
+
+impl Script {
+    fn apply(&mut self, change: &Change) {
+        match change {
+            Change::Insert { index, actions } => self.insert(*index, actions),
+            Change::Replace { index, actions } => {
+                if *index < self.actions.len() {
+                    self.actions.remove(*index);
+                }
+                self.insert(*index, actions);
+            }
+            Change::Rule { rule, variant } => {
+                self.rules.set(rule, variant);
+            }
+        }
+    }
+
+    /// Inserts each action as close to `index` as its time allows.
+    fn insert(&mut self, mut index: usize, actions: &[Arc<Action>]) {
+        for action in actions {
+            let earliest = self.actions.partition_point(|other| other.at < action.at);
+            let latest = self.actions.partition_point(|other| other.at <= action.at);
+            index = index.clamp(earliest, latest);
+            self.actions.insert(index, action.clone());
+            index += 1;
+        }
+    }
+
+    pub(super) fn index_of(&self, action: &Arc<Action>) -> Option<usize> {
+        self.actions.iter().position(|own| Arc::ptr_eq(own, action))
+    }
+
+    pub(super) fn last_action_at(&self) -> Millis {
+        self.actions.last().map_or(0, |action| action.at)
+    }
+
+    /// The action from which the effects of the last `started` one are counted. Consecutive steps
+    /// of scaling in one direction count as one.
+    pub(super) fn baseline(&self, started: usize) -> usize {
+        let kinds = self
+            .actions
+            .iter()
+            .take(started)
+            .rev()
+            .map(|action| &action.kind);
+        let last = kinds.clone().next().map(std::mem::discriminant);
+        let same =
+            kinds.take_while(|kind| kind.scales() && Some(std::mem::discriminant(*kind)) == last);
+        started.saturating_sub(same.count().max(1))
+    }
+}
+
+impl Change {
+    /// The actions that it adds.
+    #[must_use]
+    pub fn actions(&self) -> &[Arc<Action>] {
+        match self {
+            Self::Insert { actions, .. } | Self::Replace { actions, .. } => actions,
+            Self::Rule { .. } => &[],
+        }
+    }
+}

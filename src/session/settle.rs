@@ -1,0 +1,142 @@
+//! Finds the time at which the consequences of the last action have ended.
+//!
+//! Heartbeats never stop, so the playback runs ahead until nothing has changed for as long as the
+//! slowest pending timeout could take.
+
+use super::script::Script;
+use super::{ActionKind, ConsumerStatus, status};
+use crate::base::time::Millis;
+use crate::client::{Settings, State};
+use crate::kaas::command::Clock;
+use crate::protocol::event::{Event, EventKind};
+use crate::protocol::handler::Deadline;
+use crate::scenario::Playback;
+use crate::sim::{Simulation, System};
+
+/// The interval between checks. A settled session ends on a multiple of it.
+const CHECK_MS: Millis = 1_000;
+/// Covers a status report, a liveness check and a file poll, or the initial rebalance delay.
+const QUIET_MS: Millis = 5_000;
+/// A network fault may show only when a request or a session times out.
+const FAULT_QUIET_MS: Millis = 60_000;
+/// Gives up on a cluster that keeps changing. Exceeds the default `max.poll.interval.ms`.
+const SETTLE_MAX_MS: Millis = 400_000;
+
+/// Watches one run.
+#[derive(Debug)]
+pub(super) struct Settling {
+    action: ActionKind,
+    last_change: Millis,
+    limit: Millis,
+    events_seen: usize,
+    reading: Option<usize>,
+}
+
+impl Settling {
+    pub(super) fn new(script: &Script) -> Self {
+        Self {
+            action: script
+                .actions
+                .last()
+                .map_or(ActionKind::Wait, |action| action.kind.clone()),
+            last_change: script.last_action_at(),
+            limit: script.last_action_at() + SETTLE_MAX_MS,
+            events_seen: 0,
+            reading: None,
+        }
+    }
+
+    /// Examines the end of the playback. Returns the time of the next check, unless it has settled.
+    pub(super) fn next_check(&mut self, playback: &Playback) -> Option<Millis> {
+        let (simulation, now) = (playback.last_state(), playback.end());
+        let mut events = playback.events().iter().skip(self.events_seen);
+        if let Some(event) = events.rfind(|event| is_significant(event)) {
+            self.last_change = self.last_change.max(event.at);
+        }
+        self.events_seen = playback.events().len();
+        let groups = status::consumers(simulation);
+        let reading = groups
+            .values()
+            .flatten()
+            .filter(|status| status.reading)
+            .count();
+        if self
+            .reading
+            .replace(reading)
+            .is_some_and(|before| before != reading)
+        {
+            self.last_change = self.last_change.max(now - 1);
+        }
+        let timeouts = groups
+            .iter()
+            .map(|(group, consumers)| timeout(simulation, group, consumers));
+        let quiet = match self.action {
+            ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
+            _ => QUIET_MS,
+        };
+        let is_quiet = now >= self.last_change + quiet + timeouts.max().unwrap_or_default();
+        let has_settled = is_quiet && !self.awaits_election(simulation.system());
+        (!has_settled && now < self.limit).then_some((now + 1).next_multiple_of(CHECK_MS))
+    }
+
+    /// The first whole second after the last change.
+    pub(super) const fn end(&self) -> Millis {
+        (self.last_change + 1).next_multiple_of(CHECK_MS)
+    }
+
+    fn awaits_election(&self, system: &System) -> bool {
+        let is_awaited = |timer: Deadline| match timer.what {
+            "lease" | "controller-grace" | "broker-session" | "loaded" => true,
+            "preferred-leader" => matches!(self.action, ActionKind::Start(_)),
+            _ => false,
+        };
+        match system {
+            System::Kaas(cluster) => {
+                cluster.clock() == Clock::Auto && cluster.deadlines().any(is_awaited)
+            }
+            System::Kafka(cluster) => cluster.deadlines().any(is_awaited),
+        }
+    }
+}
+
+/// The longest timeout that may still change a group.
+fn timeout(simulation: &Simulation, group: &str, consumers: &[ConsumerStatus]) -> Millis {
+    let active = consumers
+        .iter()
+        .filter(|status| status.reading || status.is_rejoining());
+    let has_silent_member = status::members(simulation.system(), group).len() > active.count();
+    let timeout = |status: &ConsumerStatus, settings: &Settings| match status.state {
+        State::Rebalancing => settings.max_poll_interval_ms,
+        State::Paused if has_silent_member => settings
+            .max_poll_interval_ms
+            .max(settings.session_timeout_ms),
+        _ if has_silent_member => settings.session_timeout_ms,
+        _ => settings.heartbeat_interval_ms,
+    };
+    let timeouts = consumers.iter().filter_map(|status| {
+        Some(timeout(
+            status,
+            simulation.clients().get(&status.id)?.settings(),
+        ))
+    });
+    timeouts.max().unwrap_or_default().into()
+}
+
+/// Whether the event is a change, and not part of steady traffic or of a retry loop.
+pub(super) const fn is_significant(event: &Event) -> bool {
+    !matches!(
+        event.what,
+        EventKind::Answered { .. }
+            | EventKind::Parked { .. }
+            | EventKind::FileWritten { .. }
+            | EventKind::FileWriteFailed { .. }
+            | EventKind::FileRemoved { .. }
+            | EventKind::OffsetsStored { .. }
+            | EventKind::OffsetsUnstorable
+            | EventKind::TransactionChanged { .. }
+            | EventKind::TransactionEnded { .. }
+            | EventKind::CoordinatorFound { .. }
+            | EventKind::CoordinatorLost { .. }
+            | EventKind::ClientRefused { .. }
+    )
+}

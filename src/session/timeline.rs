@@ -1,0 +1,112 @@
+//! Merges the frames of the simulated systems into one sequence of stops.
+
+use super::Run;
+use super::pacing::Pacing;
+use super::script::Script;
+use crate::base::cast::usize_of;
+use crate::base::time::Millis;
+
+/// Every point at which the position can stop.
+#[derive(Debug, Default)]
+pub(super) struct Timeline {
+    pub(super) stops: Vec<Stop>,
+    pub(super) pacing: Pacing,
+}
+
+/// A frame of one system, or simultaneous frames of both. No field decreases from stop to stop.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Stop {
+    pub(super) at: Millis,
+    /// The position in each run.
+    pub(super) frames: [u32; 2],
+    /// The number of actions that have started.
+    pub(super) actions: usize,
+}
+
+/// The index of a stop, and a virtual time between it and the next.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Position {
+    pub(super) stop: usize,
+    pub(super) now: Millis,
+}
+
+impl Timeline {
+    pub(super) fn new(script: &Script, runs: &[Run]) -> Self {
+        let mut stop = Stop::default();
+        let mut stops = vec![stop];
+        for (index, action) in script.actions.iter().enumerate() {
+            let frames_before =
+                |run: &Run, step: usize| run.playback.frames_before(action.at, step);
+            while stop.advance(runs, |run| {
+                frames_before(run, run.projection.steps_of(index).start)
+            }) {
+                stops.push(stop);
+            }
+            // An action has a stop even if no system has a frame for it.
+            stop.advance(runs, |run| {
+                frames_before(run, run.projection.steps_of(index).end)
+            });
+            (stop.at, stop.actions) = (action.at, index + 1);
+            stops.push(stop);
+        }
+        while stop.advance(runs, |run| run.playback.len()) {
+            stops.push(stop);
+        }
+        let pacing = Pacing::new(&stops, runs, script.end);
+        Self { stops, pacing }
+    }
+
+    pub(super) fn stop(&self, index: usize) -> Stop {
+        self.stops.get(index).copied().unwrap_or_default()
+    }
+
+    /// The position at the time of a stop.
+    pub(super) fn position(&self, stop: usize) -> Position {
+        let stop = stop.min(self.stops.len().saturating_sub(1));
+        let now = self.stop(stop).at;
+        Position { stop, now }
+    }
+
+    /// The last stop by a time at which at most this many actions have started.
+    pub(super) fn last_stop(&self, actions: usize, at: Millis) -> usize {
+        let is_before = |stop: &Stop| stop.actions <= actions && stop.at <= at;
+        self.stops.partition_point(is_before).saturating_sub(1)
+    }
+
+    /// The position in each run just before an action starts, or at the end.
+    pub(super) fn frames_before(&self, action: usize) -> [u32; 2] {
+        self.stop(self.last_stop(action, Millis::MAX)).frames
+    }
+}
+
+impl Stop {
+    /// Takes the earliest next frame below each run's limit. Returns whether there was one.
+    fn advance(&mut self, runs: &[Run], limit: impl Fn(&Run) -> u32) -> bool {
+        let next_time = |run: &Run, frames: u32| {
+            let next = run.playback.frames().get(usize_of(frames))?;
+            (frames < limit(run)).then_some(next.at)
+        };
+        let times = runs.iter().zip(self.frames);
+        let Some(at) = times
+            .filter_map(|(run, frames)| next_time(run, frames))
+            .min()
+        else {
+            return false;
+        };
+        for (run, frames) in runs.iter().zip(&mut self.frames) {
+            *frames += u32::from(next_time(run, *frames) == Some(at));
+        }
+        self.at = at;
+        true
+    }
+
+    /// Each run that has advanced since the previous stop, with the index of its new frame.
+    pub(super) fn new_frames(
+        self,
+        previous: Self,
+        runs: &[Run],
+    ) -> impl Iterator<Item = (&Run, u32)> {
+        let runs = runs.iter().zip(previous.frames).zip(self.frames);
+        runs.filter_map(|((run, before), after)| (after > before).then_some((run, before)))
+    }
+}

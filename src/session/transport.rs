@@ -1,0 +1,212 @@
+//! Moves the position: play, pause, step and seek.
+
+use std::sync::Arc;
+
+use super::job::Destination;
+use super::timeline::Position;
+use super::{Session, Systems};
+use crate::base::time::Millis;
+use crate::scenario::{Flavor, Stride};
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Playing {
+    /// The playing time; see [`super::pacing`].
+    micros: u64,
+    until: Position,
+    /// Whether an edit started it.
+    is_automatic: bool,
+}
+
+impl Session {
+    /// The virtual time at the position.
+    #[must_use]
+    pub const fn now(&self) -> Millis {
+        self.position.now
+    }
+
+    /// Whether [`Session::tick`] moves the position.
+    #[must_use]
+    pub const fn is_playing(&self) -> bool {
+        self.playing.is_some()
+    }
+
+    /// Whether the position is at the end.
+    #[must_use]
+    pub fn is_at_end(&self) -> bool {
+        self.position == self.settled_after(usize::MAX)
+    }
+
+    /// Plays to the end. From the end, it replays the last edit, or else the whole scenario.
+    pub fn play(&mut self) {
+        if self.is_at_end() {
+            let is_edit = self.actions().last().is_some_and(|action| action.is_edit);
+            self.move_to(match is_edit {
+                true => self.settled_after(self.script.baseline(self.actions().len())),
+                false => Position::default(),
+            });
+        }
+        self.play_until(self.settled_after(usize::MAX), false);
+    }
+
+    /// Stops playing.
+    pub fn pause(&mut self) {
+        self.seek(self.position);
+    }
+
+    /// Plays for this many ms of the viewer's time. Idle virtual time is skipped.
+    pub fn tick(&mut self, ms: u32) {
+        let Some(playing) = &mut self.playing else {
+            return;
+        };
+        playing.micros = playing.micros.saturating_add(u64::from(ms) * 1_000);
+        let next = self
+            .timeline
+            .pacing
+            .position_at(playing.micros, &self.timeline.stops);
+        match next.filter(|next| *next < playing.until) {
+            Some(next) => self.move_to(next.max(self.position)),
+            None => self.finish_playing(),
+        }
+    }
+
+    /// Jumps to where playing would stop.
+    pub fn finish_playing(&mut self) {
+        if let Some(playing) = self.playing {
+            self.seek(playing.until);
+        }
+    }
+
+    /// Pauses after the next frame of this kind in any system, or at the end.
+    pub fn step(&mut self, stride: Stride) {
+        let mut later = self.position.stop + 1..self.timeline.stops.len();
+        self.seek(match later.find(|stop| self.shows(*stop, stride)) {
+            Some(stop) => self.timeline.position(stop),
+            None => self.settled_after(usize::MAX),
+        });
+    }
+
+    /// Pauses after the previous frame of this kind in any system, or at the start.
+    pub fn step_back(&mut self, stride: Stride) {
+        let stop = (1..self.position.stop).rfind(|stop| self.shows(*stop, stride));
+        self.seek(self.timeline.position(stop.unwrap_or_default()));
+    }
+
+    /// Pauses at the end of a millisecond.
+    pub fn seek_time(&mut self, at: Millis) {
+        self.seek(self.latest(usize::MAX, at));
+    }
+
+    /// Pauses after this many frames of one system.
+    pub fn seek_frame(&mut self, flavor: Flavor, frames: u32) {
+        let run = usize::from(self.systems() == Systems::Both && flavor == Flavor::Kafka);
+        let stops = &self.timeline.stops;
+        let stop = stops.partition_point(|stop| stop.frames.get(run) < Some(&frames));
+        self.seek(self.timeline.position(stop));
+    }
+
+    /// Pauses after this many actions, just before the next one.
+    pub fn seek_action(&mut self, actions: usize) {
+        self.seek(self.settled_after(actions));
+    }
+
+    /// Skips the rest of an edit that is still playing by itself.
+    pub(super) fn finish_edit(&mut self) {
+        if self.playing.is_some_and(|playing| playing.is_automatic) {
+            self.finish_playing();
+        }
+    }
+
+    /// The position in terms that stay valid when the frames change.
+    pub(super) fn here(&self) -> Destination {
+        match self.is_at_end() {
+            true => Destination::END,
+            false => Destination::Latest {
+                actions: self.actions_started(),
+                at: self.now(),
+            },
+        }
+    }
+
+    /// The position, or where it will be once an edit has played.
+    pub(super) fn resting_position(&self) -> Position {
+        let automatic = self.playing.filter(|playing| playing.is_automatic);
+        automatic.map_or(self.position, |playing| playing.until)
+    }
+
+    pub(super) fn go_to(&mut self, destination: Destination) {
+        match destination {
+            Destination::Latest { actions, at } => self.seek(self.latest(actions, at)),
+            Destination::Exactly(position) => {
+                // A later version of the model may have other frames.
+                let latest = self.latest(usize::MAX, position.now);
+                let earlier = self
+                    .timeline
+                    .stops
+                    .partition_point(|stop| stop.at < latest.now);
+                let stop = position
+                    .stop
+                    .max(earlier.saturating_sub(1))
+                    .min(latest.stop);
+                self.seek(Position { stop, ..latest });
+            }
+            Destination::Play(action) => {
+                let at = self.actions().get(action).map_or(0, |action| action.at);
+                self.move_to(self.latest(action + 1, at));
+                self.play_until(self.settled_after(action + 1), true);
+            }
+        }
+    }
+
+    pub(super) fn settled_after(&self, actions: usize) -> Position {
+        self.latest(actions, Millis::MAX)
+    }
+
+    fn latest(&self, actions: usize, at: Millis) -> Position {
+        let next = self
+            .actions()
+            .get(actions)
+            .map_or(self.end(), |action| action.at);
+        Position {
+            stop: self.timeline.last_stop(actions, at),
+            now: at.min(next),
+        }
+    }
+
+    fn shows(&self, stop: usize, stride: Stride) -> bool {
+        let previous = self.timeline.stop(stop - 1);
+        let mut frames = self.timeline.stop(stop).new_frames(previous, self.runs());
+        stride == Stride::Frame || frames.any(|(run, frame)| run.playback.shows(frame, stride))
+    }
+
+    fn play_until(&mut self, until: Position, is_automatic: bool) {
+        self.playing = (self.position < until).then(|| Playing {
+            micros: self.timeline.pacing.micros_at(self.position),
+            until,
+            is_automatic,
+        });
+    }
+
+    fn seek(&mut self, position: Position) {
+        self.playing = None;
+        self.move_to(position);
+        for run in self.runs.as_mut_slice() {
+            run.pause_at(position.now);
+        }
+    }
+
+    fn move_to(&mut self, position: Position) {
+        let stop = self.timeline.stop(position.stop);
+        if stop.actions != self.actions_started() {
+            self.difference = Arc::default();
+        }
+        let baselines = match stop.actions {
+            0 => [0; 2],
+            started => self.timeline.frames_before(self.script.baseline(started)),
+        };
+        let runs = self.runs.as_mut_slice().iter_mut();
+        for ((run, frames), baseline) in runs.zip(stop.frames).zip(baselines) {
+            run.seek(frames, baseline);
+        }
+        self.position = position;
+    }
+}
