@@ -1,0 +1,107 @@
+//! The JSON record of a document in links and in browser storage. See docs/LINKS.md.
+
+use orrery::base::json::Json;
+use orrery::base::time::Millis;
+use orrery::scenario::Step;
+use orrery::session::{self, Files, Session};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use serde_json::value::RawValue;
+
+use super::{Document, Title, parse};
+use crate::app::messages::{keys, t};
+
+#[derive(Serialize, Deserialize)]
+struct Record {
+    title: Title,
+    session: session::Record,
+}
+
+/// The record of version 0.1.0.
+#[derive(Deserialize)]
+struct ReleasedRecord {
+    scenario: Box<RawValue>,
+    /// Without this, the scenario is played to its end.
+    undo: Option<Vec<UndoUnit>>,
+    /// How many units are applied.
+    at: Option<usize>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum UndoUnit {
+    /// Brokers read without sweeping. Replaces one scenario step, which would do both.
+    Read,
+    Sweep,
+    /// Empty groups.
+    Join(Vec<String>),
+    /// Inactive groups.
+    Quiet(Vec<String>),
+    /// This many steps of the scenario.
+    #[serde(untagged)]
+    Steps(usize),
+    /// Negated milliseconds that pass, including `-0`.
+    #[serde(untagged)]
+    Wait(f64),
+}
+
+impl Document {
+    /// A JSON object that holds the document, except for its `files()`.
+    pub fn record(&self) -> String {
+        let record = Record {
+            title: self.0.title.clone(),
+            session: match &*self.0.pending.borrow() {
+                Some(pending) => pending.job.to_record(),
+                None => self.to_record(),
+            },
+        };
+        serde_json::to_string(&record).expect("a record holds only JSON values")
+    }
+
+    /// Opens a record of any version. Ignores fields that it does not know.
+    pub fn of_record(json: &str, files: Option<Files>) -> Result<Self, String> {
+        if let Ok(Record { title, session }) = serde_json::from_str(json) {
+            return Self::open(title, Session::restore(session, files.unwrap_or_default()));
+        }
+        let damaged = || t(keys::DOCUMENT_DAMAGED);
+        let record: ReleasedRecord = serde_json::from_str(json).map_err(|_| damaged())?;
+        let scenario = parse(record.scenario.get())?;
+        let Some(units) = record.undo else {
+            return Self::of_scenario(&scenario);
+        };
+        let mut steps = scenario.steps.as_slice();
+        let edits = units.into_iter().map(|unit| unit.into_edit(&mut steps));
+        let edits: Vec<_> = edits.collect::<Option<_>>().ok_or_else(damaged)?;
+        let files = files.unwrap_or_else(|| scenario.head.setup.volume.clone());
+        let job = Session::open_edits(&scenario, files, &edits, record.at.unwrap_or(edits.len()));
+        Self::open(Title::of(&scenario), job)
+    }
+}
+
+impl UndoUnit {
+    /// Takes the unit's steps from the scenario's. Returns them with the time that passes.
+    fn into_edit(self, steps: &mut &[Step]) -> Option<(Vec<Json>, Millis)> {
+        let add = |mut groups: Vec<String>, inactive: bool| {
+            groups.sort();
+            groups.dedup();
+            json!({"cluster": "addGroups", "groups": groups, "inactive": inactive})
+        };
+        let step = match self {
+            Self::Read => steps
+                .split_off_first()
+                .map(|_| json!({"cluster": "read"}))?,
+            Self::Sweep => json!({"cluster": "sweep"}),
+            Self::Join(groups) => add(groups, false),
+            Self::Quiet(groups) => add(groups, true),
+            Self::Steps(count) => {
+                let own = steps.split_off(..count)?.iter();
+                return Some((own.map(|step| step.source.clone()).collect(), 0));
+            }
+            Self::Wait(ms) => {
+                return (ms.is_sign_negative() && ms.fract() == 0.0)
+                    .then(|| (Vec::new(), -ms as Millis));
+            }
+        };
+        Some((vec![step.into()], 0))
+    }
+}
