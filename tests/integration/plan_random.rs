@@ -41,7 +41,13 @@ fn class_plan_equals_per_group_plans() {
             println!("{options:?}\n{changes:?}");
             println!("{}", assignment.to_text());
         }
-        let run = |start| plan(&start, &changes, &options).map(|forecast| forecast.plan);
+        let run = |start: PlanStart| {
+            let mut options = options.clone();
+            if let Active::These(listed) = &mut options.active {
+                listed.retain(|group| start.groups.contains_key(group));
+            }
+            plan(&start, &changes, &options).map(|forecast| forecast.plan)
+        };
         let whole = run(PlanStart::new(assignment.clone(), groups.clone()));
         let alone = groups.iter().map(|group| {
             let mut assignment = assignment.clone();
