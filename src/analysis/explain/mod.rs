@@ -2,12 +2,14 @@
 
 mod counterfactuals;
 mod lookup;
+mod notes;
 mod trials;
 
 use serde::Serialize;
 
 pub use self::counterfactuals::{Change, Counterfactual, counterfactual};
 pub use self::lookup::{BrokerChoice, Step, StepDetail};
+pub use self::notes::notes;
 pub use self::trials::{Trial, TrialChange, trials};
 use crate::base::limits::COUNTERFACTUAL_BROKERS_MAX;
 use crate::kaas::assignment::Health;
@@ -18,6 +20,8 @@ use crate::protocol::rules::Rules;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explanation {
+    /// The system that the answer is for: `"kaas"`.
+    pub system: &'static str,
     /// The group.
     pub group_id: String,
     /// Whether an entry or the hash selects the coordinator.
@@ -70,6 +74,7 @@ pub fn explain_lookup(view: &View, group: &str) -> Explanation {
     let owner = view.owner(group);
     let route = view.brokers().route(group);
     Explanation {
+        system: "kaas",
         group_id: group.to_owned(),
         tier: owner.tier,
         coordinator: owner.broker.map(ToOwned::to_owned),
@@ -113,22 +118,22 @@ mod tests {
         assert_eq!(
             texts,
             [
-                "Version 7 has no entry for it.",
-                "FNV-1a 32 of 6 bytes is 2,150,836,393 (0x803328a9).",
-                "2,150,836,393 mod 3 rows is slot 1: kaas-1.",
+                "Assignment v7 does not pin the group.",
+                "The FNV-1a hash of the group id (6 bytes) is 2,150,836,393 (0x803328a9).",
+                "2,150,836,393 mod 3 brokers = slot 1: the preferred broker is kaas-1.",
                 "kaas-1 is dead.",
-                "Alternate: slot 1 mod 2 alive is 1: kaas-2.",
-                "kaas-2 coordinates it, by the hash.",
+                "Slot 1 mod 2 alive brokers = 1: the fallback broker is kaas-2.",
+                "The coordinator is kaas-2, placed by hash.",
             ]
         );
         assert_eq!(
             sentences(&explanation.counterfactual),
             [
-                "kaas-1 alive: kaas-1 would coordinate it",
-                "kaas-2 draining: kaas-0 would coordinate it",
-                "kaas-2 dead: kaas-0 would coordinate it",
-                "with an entry for kaas-0: kaas-0 would coordinate it",
-                "with an entry for kaas-1: nobody would serve it, for kaas-1 is dead",
+                "kaas-1 alive: moves to kaas-1",
+                "kaas-2 draining: moves to kaas-0",
+                "kaas-2 dead: moves to kaas-0",
+                "pinned to kaas-0: moves to kaas-0",
+                "pinned to kaas-1: no coordinator, because kaas-1 is dead",
             ]
         );
     }
@@ -196,10 +201,10 @@ mod tests {
         assert_eq!(
             sentences(&explanation.counterfactual),
             [
-                "kaas-0 draining: kaas-1 would coordinate it",
-                "kaas-0 dead: kaas-1 would coordinate it",
-                "without its entry: kaas-1 would coordinate it",
-                "with its entry naming kaas-1: kaas-1 would coordinate it",
+                "kaas-0 draining: moves to kaas-1",
+                "kaas-0 dead: moves to kaas-1",
+                "not pinned: moves to kaas-1",
+                "pinned to kaas-1 instead: moves to kaas-1",
             ]
         );
     }
@@ -221,7 +226,7 @@ mod tests {
             .collect();
         assert_eq!(
             pairs,
-            ["kaas-0 alive + kaas-2 alive: kaas-2 would coordinate it"]
+            ["kaas-0 alive + kaas-2 alive: moves to kaas-2"]
         );
     }
 

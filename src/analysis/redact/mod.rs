@@ -12,8 +12,8 @@ use std::sync::Arc;
 use crate::analysis::arguments::ArgumentError;
 use crate::analysis::plan::{Load, Rollout};
 use crate::analysis::volume::diff::Diff;
-use crate::analysis::volume::report::{GroupReport, Report};
-use crate::analysis::volume::{LAYOUT, Volume};
+use crate::analysis::volume::report::{GroupReport, LazyReport, Report};
+use crate::analysis::volume::{Finding, LAYOUT, Volume};
 use crate::base::cast::u32_of;
 use crate::base::json;
 use crate::base::messages::{Arg, Message};
@@ -41,15 +41,11 @@ impl Redaction {
 
     /// Redacts a report. Brokers that appear only in findings get new pseudonyms.
     pub fn report(&mut self, report: &mut Report) {
-        let args = report
-            .findings
-            .iter()
-            .flat_map(|finding| &finding.message.args);
-        let brokers = args.filter_map(|(name, value)| match value {
-            Arg::Text(text) if *name == "broker" && text != NOBODY => Some(text.clone()),
-            _ => None,
-        });
-        self.add("broker", brokers.collect::<Vec<_>>());
+        self.add_brokers_of(&report.findings);
+        let verdict = &mut report.verdict;
+        for message in verdict.summary.iter_mut().chain(&mut verdict.unchecked) {
+            self.message(message);
+        }
         self.replace_optional(&mut report.controller);
         for broker in &mut report.brokers {
             self.replace(&mut broker.id);
@@ -66,11 +62,35 @@ impl Redaction {
                 .for_each(|group| self.replace(group));
         }
         for finding in &mut report.findings {
-            finding.file = self.file(&finding.file);
-            finding.path = finding.path.take().map(|path| self.path(&path));
-            self.message(&mut finding.message);
-            self.replace_optional(&mut finding.group);
+            self.finding(finding);
         }
+    }
+
+    /// Redacts the part of a lazy report that is built. Pass the rest to [`Self::group`] and
+    /// [`Self::finding`].
+    pub fn lazy_report(&mut self, report: &mut LazyReport) {
+        self.add_brokers_of(&report.findings.built);
+        self.report(&mut report.report);
+    }
+
+    /// Redacts one finding of a report, and with it the finding's command.
+    pub fn finding(&self, finding: &mut Finding) {
+        finding.file = self.file(&finding.file);
+        finding.path = finding.path.take().map(|path| self.path(&path));
+        self.message(&mut finding.message);
+        finding
+            .groups
+            .iter_mut()
+            .for_each(|group| self.replace(group));
+    }
+
+    fn add_brokers_of(&mut self, findings: &[Finding]) {
+        let args = findings.iter().flat_map(|finding| &finding.message.args);
+        let brokers = args.filter_map(|(name, value)| match value {
+            Arg::Text(text) if *name == "broker" && text != NOBODY => Some(text.clone()),
+            _ => None,
+        });
+        self.add("broker", brokers);
     }
 
     /// Redacts one group of a report.
@@ -159,7 +179,8 @@ impl Redaction {
         }
     }
 
-    fn moves(&self, moves: &mut [Move]) {
+    /// Redacts moves.
+    pub fn moves(&self, moves: &mut [Move]) {
         // Groups of one class share a `Handover`; preserve that. The originals are kept alive so
         // that their addresses, used as keys, are not reused.
         let mut known: BTreeMap<usize, (Arc<Handover>, Arc<Handover>)> = BTreeMap::new();
@@ -328,8 +349,9 @@ impl Redaction {
         self.pseudonym(name).as_ref().to_owned()
     }
 
-    /// The pseudonym of a name, or [`HIDDEN`] if the name is unknown.
-    fn pseudonym(&self, name: &str) -> Arc<str> {
+    /// The pseudonym of a name, or `…` if the name is unknown.
+    #[must_use]
+    pub fn pseudonym(&self, name: &str) -> Arc<str> {
         let pseudonym = self.pseudonyms.get(name).cloned();
         pseudonym.unwrap_or_else(|| Arc::from(if name.is_empty() { "" } else { HIDDEN }))
     }
@@ -366,7 +388,7 @@ const NOBODY: &str = "nobody";
 /// Message arguments that are file names or paths.
 const FILE_ARGS: [&str; 2] = ["blockfile", "target"];
 /// Message arguments that hold only numbers or keywords.
-const SAFE_ARGS: [&str; 22] = [
+const SAFE_ARGS: &[&str] = &[
     "age",
     "assignment",
     "block",
@@ -385,6 +407,7 @@ const SAFE_ARGS: [&str; 22] = [
     "rule",
     "stamp",
     "state",
+    "time",
     "timeout",
     "variant",
     "version",

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use crate::analysis::volume::findings::ItemList;
 use crate::analysis::volume::groups::Group;
 use crate::analysis::volume::report::{Totals, file_report};
-use crate::base::cast::usize_of;
+use crate::base::cast::{u32_of, usize_of};
 use crate::base::limits::BROKERS_MAX;
 use crate::kaas::assignment::Health;
-use crate::kaas::ownership::{Tier, View};
+use crate::kaas::ownership::View;
 use crate::kaas::routing::Brokers;
 
 /// Running counts over the groups added so far.
@@ -47,6 +47,23 @@ pub(crate) struct ProjectedLoad {
     brokers: Brokers,
     /// Groups that the broker would coordinate.
     pub groups: u32,
+    /// Groups that it would coordinate if no group were pinned.
+    by_hash: u32,
+}
+
+impl ProjectedLoad {
+    /// Whether entries would keep the broker below three quarters of an even share of all groups.
+    pub fn is_light(&self, all_groups: u32) -> bool {
+        let even = all_groups / u32_of(self.brokers.alive().len()).max(1);
+        self.groups < self.by_hash && self.groups < even - even / 4
+    }
+
+    fn add(&mut self, group: &str, pinned: Option<&str>) {
+        let route = self.brokers.route(group);
+        let hashed = route.coordinator.and_then(|at| self.brokers.id(at));
+        self.by_hash += u32::from(hashed == Some(&self.broker));
+        self.groups += u32::from(pinned.or(hashed) == Some(&self.broker));
+    }
 }
 
 impl GroupCounts {
@@ -63,6 +80,7 @@ impl GroupCounts {
                 health,
                 brokers: view.brokers().clone().with_alive(id, true),
                 groups: 0,
+                by_hash: 0,
             })
         });
         Self {
@@ -84,13 +102,17 @@ impl GroupCounts {
             totals.unserved += 1;
             return;
         };
-        let owner = view.owner(group.id);
-        let is_served = owner.broker.is_some_and(|broker| view.serves(broker));
-        let is_explicit = owner.tier == Tier::Explicit;
+        // The entry is known already, which saves a lookup in the view.
+        let entries = &view.assignment().consumer_groups;
+        let entry = group.entries.and_then(|at| entries.get(usize_of(at.first)));
+        let pinned = entry.map(|entry| &*entry.broker);
+        let owner = pinned.or_else(|| view.hash_answer(group.id));
+        let is_served = owner.is_some_and(|broker| view.serves(broker));
+        let is_explicit = pinned.is_some();
         totals.unserved += u32::from(!is_served);
         totals.explicit += u32::from(is_explicit);
-        totals.hash += u32::from(owner.tier == Tier::Hash);
-        if let Some(broker) = owner.broker {
+        totals.hash += u32::from(!is_explicit && owner.is_some());
+        if let Some(broker) = owner {
             let load = match self.loads.get_mut(broker) {
                 Some(load) => load,
                 None => self.loads.entry(broker.to_owned()).or_default(),
@@ -99,14 +121,7 @@ impl GroupCounts {
             load.explicit += u32::from(is_explicit);
         }
         for projection in &mut self.projections {
-            let coordinates = if is_explicit {
-                owner.broker == Some(&projection.broker)
-            } else {
-                let route = projection.brokers.route(group.id);
-                route.coordinator.and_then(|at| projection.brokers.id(at))
-                    == Some(&projection.broker)
-            };
-            projection.groups += u32::from(coordinates);
+            projection.add(group.id, pinned);
         }
         if is_explicit {
             self.unserved_entries += u32::from(!is_served);
@@ -114,7 +129,7 @@ impl GroupCounts {
         }
         self.by_hash.add_group(group.id);
         let at = |broker| view.brokers().index_of(broker);
-        let (home, broker) = (view.home(group.id), owner.broker);
+        let (home, broker) = (view.home(group.id), owner);
         if home != broker
             && let (Some(home), Some(broker)) = (home.and_then(at), broker.and_then(at))
         {

@@ -1,14 +1,15 @@
 //! Compares two volumes: which groups change coordinator, and why.
 
-use std::collections::BTreeSet;
+use std::ops::Range;
 use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::analysis::volume::report::{group_ids, view_of};
+use crate::analysis::volume::report::view_of;
 use crate::base::cast::u32_of;
 use crate::input::volume::Volume;
 use crate::kaas::movement::{Move, moves};
+use crate::kaas::ownership::View;
 
 /// The differences between two volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -44,30 +45,116 @@ pub struct DiffTotals {
 /// Compares two volumes.
 #[must_use]
 pub fn diff(before: &Volume, after: &Volume) -> Diff {
-    let (known_before, known_after) = (group_ids(before), group_ids(after));
-    let known_before: BTreeSet<&str> = known_before.into_iter().collect();
-    let known_after: BTreeSet<&str> = known_after.into_iter().collect();
-    let all: BTreeSet<&str> = known_before.iter().chain(&known_after).copied().collect();
-    let all: Vec<Arc<str>> = all.into_iter().map(Arc::from).collect();
-    let moved = moves(view_of(before).as_ref(), view_of(after).as_ref(), &all);
-    let only = |left: &BTreeSet<&str>, right: &BTreeSet<&str>| -> Vec<String> {
-        left.difference(right)
-            .map(|group| (*group).to_owned())
-            .collect()
-    };
-    let only_before = only(&known_before, &known_after);
-    let only_after = only(&known_after, &known_before);
-    let totals = DiffTotals {
-        groups: u32_of(all.len()),
-        moved: u32_of(moved.len()),
-        stayed: u32_of(all.len().saturating_sub(moved.len())),
-        only_before: u32_of(only_before.len()),
-        only_after: u32_of(only_after.len()),
-    };
+    let diff = LazyDiff::of(before, after);
+    let owned = |ids: &[Arc<str>]| ids.iter().map(ToString::to_string).collect();
     Diff {
-        moved,
-        only_before,
-        only_after,
-        totals,
+        moved: diff.moves(0..diff.moved.len()),
+        only_before: owned(&diff.only_before),
+        only_after: owned(&diff.only_after),
+        totals: diff.totals(),
+    }
+}
+
+/// A [`Diff`] that keeps only group ids, and builds each move with its reason on demand.
+pub struct LazyDiff {
+    /// See [`Diff::only_before`].
+    pub only_before: Vec<Arc<str>>,
+    /// See [`Diff::only_after`].
+    pub only_after: Vec<Arc<str>>,
+    moved: Vec<Arc<str>>,
+    groups: u32,
+    before: Option<View>,
+    after: Option<View>,
+}
+
+impl LazyDiff {
+    /// Compares two volumes.
+    #[must_use]
+    pub fn of(before: &Volume, after: &Volume) -> Self {
+        let (before, after) = (Side::of(before), Side::of(after));
+        let mut only_after: Vec<_> = after.groups().filter(|id| !before.has(id)).collect();
+        let (mut only_before, mut moved, mut groups) = (Vec::new(), Vec::new(), 0);
+        for id in before.groups().chain(only_after.iter().cloned()) {
+            groups += 1;
+            if !after.has(&id) {
+                only_before.push(id.clone());
+            }
+            if before.coordinator(&id) != after.coordinator(&id) {
+                moved.push(id);
+            }
+        }
+        for ids in [&mut only_before, &mut only_after, &mut moved] {
+            ids.sort_unstable();
+        }
+        Self {
+            only_before,
+            only_after,
+            moved,
+            groups,
+            before: before.view,
+            after: after.view,
+        }
+    }
+
+    /// Builds a range of [`Diff::moved`].
+    #[must_use]
+    pub fn moves(&self, range: Range<usize>) -> Vec<Move> {
+        let ids = self.moved.iter().skip(range.start).take(range.len());
+        moves(self.before.as_ref(), self.after.as_ref(), ids)
+    }
+
+    /// Counts.
+    #[must_use]
+    pub fn totals(&self) -> DiffTotals {
+        let moved = u32_of(self.moved.len());
+        DiffTotals {
+            groups: self.groups,
+            moved,
+            stayed: self.groups - moved,
+            only_before: u32_of(self.only_before.len()),
+            only_after: u32_of(self.only_after.len()),
+        }
+    }
+}
+
+/// One of the two volumes.
+struct Side<'a> {
+    volume: &'a Volume,
+    view: Option<View>,
+}
+
+impl<'a> Side<'a> {
+    fn of(volume: &'a Volume) -> Self {
+        let view = view_of(volume);
+        Self { volume, view }
+    }
+
+    /// Each group with an entry or a top-level offsets file, once.
+    fn groups(&self) -> impl Iterator<Item = Arc<str>> {
+        let first_entries = self.view.iter().flat_map(|view| {
+            view.assignment().consumer_groups.iter().filter(|entry| {
+                let first = view.entry_of(&entry.group_id);
+                first.is_some_and(|first| std::ptr::eq(first, *entry))
+            })
+        });
+        let files = self.volume.groups.iter().map(|file| file.group_id.as_str());
+        let unpinned = files.filter(|id| !self.is_pinned(id)).map(Arc::from);
+        first_entries
+            .map(|entry| entry.group_id.clone())
+            .chain(unpinned)
+    }
+
+    fn has(&self, id: &str) -> bool {
+        self.is_pinned(id) || (!id.contains('/') && self.volume.file_of(id).is_some())
+    }
+
+    fn is_pinned(&self, id: &str) -> bool {
+        self.view
+            .as_ref()
+            .is_some_and(|view| view.entry_of(id).is_some())
+    }
+
+    fn coordinator(&self, id: &str) -> Option<&str> {
+        self.view.as_ref()?.coordinator(id)
     }
 }

@@ -69,8 +69,8 @@ impl GroupRef {
     pub fn resolve(self, volume: &Volume) -> Group<'_> {
         let rows = rows(volume);
         let named = self.entries.map(|entries| id(rows, entries.first));
-        let files = volume.files_for(named.unwrap_or_default());
-        let file = self.file.and_then(|at| files.get(usize_of(at)));
+        let files = || volume.files_for(named.unwrap_or_default());
+        let file = self.file.and_then(|at| files().get(usize_of(at)));
         let id = named.or(file.map(|file| file.group_id.as_str()));
         Group {
             id: id.unwrap_or_default(),
@@ -82,14 +82,14 @@ impl GroupRef {
 
 /// The entries of each group, sorted by the bytes of its id.
 pub(crate) fn entries_by_group(rows: &[GroupEntry]) -> Vec<EntryIndexes> {
-    let id = |at: usize| id(rows, u32_of(at));
-    let mut order: Vec<usize> = (0..rows.len()).collect();
-    order.sort_by_key(|row| id(*row));
-    let same = order.chunk_by(|left, right| id(*left) == id(*right));
+    let ids = rows.iter().map(|row| &*row.group_id);
+    let mut order: Vec<(&str, u32)> = ids.zip(0..).collect();
+    order.sort_unstable();
+    let same = order.chunk_by(|left, right| left.0 == right.0);
     let entries = same.filter_map(|indexes| {
         Some(EntryIndexes {
-            first: u32_of(*indexes.first()?),
-            last: u32_of(*indexes.last()?),
+            first: indexes.first()?.1,
+            last: indexes.last()?.1,
             count: u32_of(indexes.len()),
         })
     });

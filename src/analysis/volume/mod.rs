@@ -4,14 +4,19 @@
 //! and [`diff::diff`] compares two snapshots. The input types are re-exported from
 //! [`crate::input`].
 
+mod clock;
 mod counts;
 pub mod diff;
 mod findings;
 mod forecast;
 mod groups;
 pub mod report;
+mod slots;
 
-pub use findings::{Finding, Kind as FindingKind, Severity, kinds as finding_kinds, lint};
+pub use findings::{
+    Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
+    lint,
+};
 pub use forecast::next_recompute;
 
 pub use crate::input::Repair;

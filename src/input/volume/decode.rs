@@ -60,7 +60,7 @@ impl Volume {
                 .filter(|slot| slot.to_string() == text)
         });
         match slot {
-            Some(slot) if slot < crate::kaas::routing::TXN_SLOTS.get() => {
+            Some(slot) => {
                 let content = content(file.view(), Slot::parse);
                 self.slots.push(SlotFile {
                     slot,

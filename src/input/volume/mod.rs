@@ -34,7 +34,7 @@ pub struct Volume {
     pub groups: Vec<GroupFile>,
     /// Files named `*.json` below sub-directories of `__consumer_offsets`, sorted by group id.
     pub nested_groups: Vec<GroupFile>,
-    /// Transaction slots that kaas reads, sorted by number.
+    /// Transaction slots, sorted by number. kaas reads those below its configured count.
     pub slots: Vec<SlotFile>,
     /// Producer id blocks, sorted by path.
     pub producer_ids: Vec<BrokerFile<ProducerIds>>,
@@ -99,7 +99,7 @@ pub struct GroupFile {
 /// A transaction state file, `txn_state/slot-N.json`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlotFile {
-    /// Slot number, 0 to 49.
+    /// Slot number.
     pub slot: u32,
     /// Relative path.
     pub path: String,
@@ -325,7 +325,7 @@ mod tests {
         assert_eq!(ids(&volume.groups), ["", "g"]);
         assert_eq!(ids(&volume.nested_groups), ["a/b"]);
         let slots: Vec<_> = volume.slots.iter().map(|slot| slot.slot).collect();
-        assert_eq!(slots, [7, 49]);
+        assert_eq!(slots, [7, 49, 50]);
         assert_eq!(brokers(&volume.producer_ids), ["kaas-0"]);
         assert_eq!(brokers(&volume.fences), ["kaas-1"]);
         assert_eq!(brokers(&volume.markers), ["kaas-2"]);
@@ -344,7 +344,6 @@ mod tests {
                 ("producer_fences/kaas-1.json", StrayKind::Other),
                 ("producer_ids/read.me", StrayKind::Other),
                 ("txn_state/slot-07.json", StrayKind::NoSlot),
-                ("txn_state/slot-50.json", StrayKind::NoSlot),
             ]
         );
         assert!(volume.outside.is_empty());

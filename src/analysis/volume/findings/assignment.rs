@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 
 use super::Finding;
 use super::catalog::*;
+use super::entries::EntryIssue;
 use crate::analysis::volume::counts::{GroupCounts, ProjectedLoad, distinct_brokers};
-use crate::analysis::volume::groups::{EntryIndexes, Group, entries_by_group};
-use crate::base::cast::{u32_of, usize_of};
+use crate::analysis::volume::groups::entries_by_group;
+use crate::base::cast::u32_of;
 use crate::base::json::{Json, JsonError, Path};
 use crate::base::messages::keys;
 use crate::input::volume::{AssignmentFile, Content, StrayKind, Volume};
-use crate::kaas::assignment::{Assignment, Health};
+use crate::kaas::assignment::Assignment;
 use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
@@ -68,9 +69,8 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
     let mut found = check_brokers_and_fields(&file, &view);
     let groups = &file.assignment.consumer_groups;
     for entries in entries_by_group(groups) {
-        if let Some(entry) = groups.get(usize_of(entries.first)) {
-            found.extend(check_entries(&file, &view, &entry.group_id, entries));
-        }
+        let issues = EntryIssue::all(&view, entries, false);
+        found.extend(issues.filter_map(|issue| issue.finding(&file, &view, entries)));
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
     found.retain(|finding| finding.kind != ENTRY_AWAY_FROM_HOME);
@@ -122,8 +122,8 @@ fn unknown_fields(assignment: &Assignment) -> Vec<String> {
         .map(|(name, _)| root.member(name).to_string())
         .collect();
     let mut add = |list: &str, index: usize, extra: &[(String, Json)]| {
-        let row = root.member(list).element(index);
-        paths.extend(extra.iter().map(|(name, _)| row.member(name).to_string()));
+        let row = || root.member(list).element(index);
+        paths.extend(extra.iter().map(|(name, _)| row().member(name).to_string()));
     };
     for (index, row) in assignment.brokers.iter().enumerate() {
         add("brokers", index, &row.extra);
@@ -135,117 +135,6 @@ fn unknown_fields(assignment: &Assignment) -> Vec<String> {
         add("consumerGroups", index, &row.extra);
     }
     paths
-}
-
-/// Checks the entries of a group.
-pub(super) fn check_group(
-    volume: &Volume,
-    file: &AssignmentFile,
-    view: &View,
-    group: &Group<'_>,
-) -> Vec<Finding> {
-    let Some(entries) = group.entries else {
-        return Vec::new();
-    };
-    let mut found = check_entries(file, view, group.id, entries);
-    if group.file.is_none() && volume.has_all_groups() {
-        let index = entries.first;
-        found.push(entry(
-            file,
-            ENTRY_WITHOUT_OFFSETS_FILE,
-            group.id,
-            index,
-            None,
-        ));
-    }
-    found
-}
-
-/// The entry checks that need no other file.
-fn check_entries(
-    file: &AssignmentFile,
-    view: &View,
-    group: &str,
-    entries: EntryIndexes,
-) -> Vec<Finding> {
-    let mut found = Vec::new();
-    found.extend(check_entry_broker(file, view, group, entries.first));
-    found.extend(check_duplicate_entries(file, group, entries));
-    if group.is_empty() {
-        let field = Some("groupId");
-        found.push(entry(
-            file,
-            ENTRY_FOR_EMPTY_GROUP_ID,
-            group,
-            entries.first,
-            field,
-        ));
-    }
-    found
-}
-
-/// Checks the broker that an entry points to.
-fn check_entry_broker(
-    file: &AssignmentFile,
-    view: &View,
-    group: &str,
-    index: u32,
-) -> Option<Finding> {
-    let named = file.assignment.consumer_groups.get(usize_of(index))?;
-    let next = view.hash_answer(group).unwrap_or("nobody");
-    let home = view.home(group).unwrap_or("nobody");
-    let kind = match view.health(&named.broker) {
-        None => ENTRY_NAMES_UNKNOWN_BROKER,
-        Some(Health::Dead) => ENTRY_NAMES_DEAD_BROKER,
-        Some(Health::Draining) => ENTRY_NAMES_DRAINING_BROKER,
-        Some(Health::Alive) if *named.broker != *next => ENTRY_DIFFERS_FROM_HASH,
-        Some(Health::Alive) if *named.broker != *home => ENTRY_AWAY_FROM_HOME,
-        Some(Health::Alive) => return None,
-    };
-    let finding = entry(file, kind, group, index, Some("broker"))
-        .with("broker", &*named.broker)
-        .with("next", next)
-        .with("home", home);
-    // The epoch that a replacement entry would get.
-    Some(finding.with("epoch", (u64::from(named.epoch) + 1).to_string()))
-}
-
-fn check_duplicate_entries(
-    file: &AssignmentFile,
-    group: &str,
-    entries: EntryIndexes,
-) -> Option<Finding> {
-    if entries.count < 2 {
-        return None;
-    }
-    let rows = &file.assignment.consumer_groups;
-    let first = rows.get(usize_of(entries.first))?;
-    let last = rows.get(usize_of(entries.last))?;
-    let kind = if first.broker == last.broker {
-        GROUP_HAS_EQUAL_ENTRIES
-    } else {
-        GROUP_HAS_TWO_ENTRIES
-    };
-    let finding = entry(file, kind, group, entries.last, None)
-        .with("entries", entries.count)
-        .with("first", format!("{}, epoch {}", first.broker, first.epoch))
-        .with("last", format!("{}, epoch {}", last.broker, last.epoch));
-    Some(finding)
-}
-
-fn entry(
-    file: &AssignmentFile,
-    kind: &'static Kind,
-    group: &str,
-    index: u32,
-    field: Option<&str>,
-) -> Finding {
-    let path = Path::root().member("consumerGroups");
-    let path = path.element(usize_of(index));
-    let path = field.map_or_else(|| path.clone(), |field| path.member(field));
-    Finding::new(kind, ASSIGNMENT)
-        .located_in(&file.json, &path)
-        .group(group)
 }
 
 /// Summarizes group counts, fallback placement, and current and projected broker load.
@@ -296,6 +185,7 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
         counts
             .projections
             .iter()
+            .filter(|projection| projection.is_light(counts.totals.groups))
             .map(|projection| projected_load(file, projection)),
     );
     found
@@ -303,16 +193,24 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
 
 /// Reports how many groups a broker would coordinate once it is alive again.
 fn projected_load(file: &AssignmentFile, projection: &ProjectedLoad) -> Finding {
-    let mut rows = file.assignment.brokers.iter();
-    let row = rows.rposition(|row| row.id == projection.broker);
-    let row = Path::root()
-        .member("brokers")
-        .element(row.unwrap_or_default());
-    Finding::new(RETURNING_BROKER_STAYS_LIGHT, ASSIGNMENT)
-        .located_in(&file.json, &row.member("health"))
-        .with("broker", projection.broker.as_str())
+    broker_finding(file, RETURNING_BROKER_STAYS_LIGHT, &projection.broker)
         .with("health", projection.health.as_str())
         .with("count", projection.groups)
+}
+
+/// Creates a finding located at the health of a listed broker.
+pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker: &str) -> Finding {
+    let index = file
+        .assignment
+        .brokers
+        .iter()
+        .rposition(|row| row.id == broker);
+    let row = Path::root()
+        .member("brokers")
+        .element(index.unwrap_or_default());
+    Finding::new(kind, ASSIGNMENT)
+        .located_at_field(file, &row, "health")
+        .with("broker", broker)
 }
 
 /// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be

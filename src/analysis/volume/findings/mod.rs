@@ -1,8 +1,13 @@
 //! Findings: problems and facts in a volume, each with a code, severity, location, message and
 //! advice.
 
+mod activity;
 mod assignment;
 mod catalog;
+mod command;
+mod entries;
+mod list;
+mod markers;
 mod names;
 mod offsets;
 mod scanner;
@@ -15,10 +20,14 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
+pub use self::command::command_legend;
+pub use self::list::KindSummary;
+pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
 use crate::base::json::{JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message};
 use crate::kaas::assignment::JsonIndex;
+use crate::input::volume::AssignmentFile;
 use crate::kaas::offsets::OffsetsFile;
 
 /// One finding at one location.
@@ -34,8 +43,10 @@ pub struct Finding {
     pub at: Option<Pos>,
     /// The message and its arguments.
     pub message: Message,
-    /// The group concerned.
-    pub group: Option<String>,
+    /// The affected groups.
+    pub groups: Vec<String>,
+    /// The start of the object that contains the value at `at`, if the value means little alone.
+    parent_at: Option<Pos>,
 }
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
@@ -74,7 +85,8 @@ impl Finding {
             path: None,
             at: None,
             message: Message::new(kind.message),
-            group: None,
+            groups: Vec::new(),
+            parent_at: None,
         }
     }
 
@@ -95,6 +107,12 @@ impl Finding {
         }
     }
 
+    /// Locates the finding at a field of the object at `parent`.
+    fn located_at_field(mut self, file: &AssignmentFile, parent: &Path, field: &str) -> Self {
+        self.parent_at = file.json.position(parent);
+        self.located_in(&file.json, &parent.member(field))
+    }
+
     /// Takes the location and the reason from a parse error.
     pub(crate) fn with_error(mut self, error: &JsonError) -> Self {
         self.path = Some(error.path.clone());
@@ -107,8 +125,22 @@ impl Finding {
     }
 
     pub(crate) fn group(mut self, group: &str) -> Self {
-        self.group = Some(group.to_owned());
+        self.groups = vec![group.to_owned()];
         self.with("group", group)
+    }
+
+    /// Sets the affected groups and lists them in the `items` and `count` arguments.
+    fn with_groups<'a>(mut self, groups: impl IntoIterator<Item = &'a str>) -> Self {
+        self.groups = groups.into_iter().map(str::to_owned).collect();
+        let mut items = ItemList::default();
+        for group in &self.groups {
+            items.add_group(group);
+        }
+        self.with_list(&items)
+    }
+
+    fn with_broker(self, name: &'static str, broker: Option<&str>) -> Self {
+        self.with(name, broker.unwrap_or(NO_BROKER))
     }
 
     pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
@@ -139,6 +171,13 @@ impl Finding {
     #[must_use]
     pub fn code(&self) -> &'static str {
         self.kind.code()
+    }
+
+    /// Where an excerpt of the file should start. kaas writes all entries on one line, so the text
+    /// before this position belongs to another group or broker.
+    #[must_use]
+    pub fn excerpt_start(&self) -> Option<Pos> {
+        self.parent_at.or(self.at)
     }
 
     /// The advice as a translatable message.
@@ -182,7 +221,7 @@ impl Finding {
 
 impl Serialize for Finding {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut out = serializer.serialize_struct("Finding", 9)?;
+        let mut out = serializer.serialize_struct("Finding", 11)?;
         out.serialize_field("code", self.code())?;
         out.serialize_field("severity", &self.kind.severity)?;
         out.serialize_field("file", &self.file)?;
@@ -191,11 +230,15 @@ impl Serialize for Finding {
         out.serialize_field("column", &self.at.map(|at| at.column))?;
         out.serialize_field("message", &self.message.text())?;
         out.serialize_field("advice", &self.advice())?;
+        out.serialize_field("command", &self.command())?;
+        out.serialize_field("groups", &self.groups)?;
         out.serialize_field("args", &self.message)?;
         out.end()
     }
 }
 
+/// The released value of a broker argument when there is no such broker. Messages select on it.
+const NO_BROKER: &str = "nobody";
 /// Maximum number of items listed in one message.
 const ITEMS_MAX: usize = 20;
 

@@ -4,46 +4,52 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Finding;
 use super::catalog::*;
+use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};
 use crate::analysis::volume::groups::{Group, GroupRef};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::fnv1a_32;
-use crate::base::json::Path;
-use crate::base::lookup::Lookup;
 use crate::input::volume::{Content, Stray, StrayKind, Volume};
 use crate::kaas::files::{ASSIGNMENT, NAME_MAX};
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.
 pub(super) struct NameChecker {
-    /// Hash of each normalized, case-folded id, in group order.
-    forms: Vec<u32>,
-    /// Whether more than one id has this hash.
-    seen: Lookup<u32, bool>,
+    /// The hash of each normalized, case-folded id, and the index of its group.
+    forms: Vec<(u32, u32)>,
+    /// Reused for each id.
+    buffer: String,
 }
 
 impl NameChecker {
     pub fn with_capacity(groups: usize) -> Self {
         Self {
             forms: Vec::with_capacity(groups),
-            seen: Lookup::with_capacity(groups),
+            buffer: String::new(),
         }
     }
 
     pub fn check_group(&mut self, volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
-        let form = fnv1a_32(folded(&decomposed(group.id)).as_bytes());
-        self.forms.push(form);
-        let again = self.seen.get(&form).is_some();
-        self.seen.insert(form, again);
+        if group.id.is_ascii() {
+            group.id.clone_into(&mut self.buffer);
+            self.buffer.make_ascii_lowercase();
+        } else {
+            self.buffer = folded(&decomposed(group.id));
+        }
+        self.forms
+            .push((fnv1a_32(self.buffer.as_bytes()), u32_of(self.forms.len())));
         check_group(volume, group)
     }
 
     /// Reports colliding ids, nested offsets files and stray files.
-    pub fn findings(&self, volume: &Volume, groups: &[GroupRef]) -> Vec<Finding> {
-        let candidates = groups.iter().zip(&self.forms);
-        let candidates = candidates.filter(|(_, form)| self.seen.get(*form) == Some(&true));
-        let candidates: Vec<Group<'_>> =
-            candidates.map(|(group, _)| group.resolve(volume)).collect();
-        let mut found = collisions(volume, &candidates);
+    pub fn findings(&mut self, volume: &Volume, groups: &[GroupRef]) -> Vec<Finding> {
+        self.forms.sort_unstable();
+        let mut found = Vec::new();
+        let same_hash = self.forms.chunk_by(|left, right| left.0 == right.0);
+        for same in same_hash.filter(|same| same.len() > 1) {
+            let same = same.iter().filter_map(|(_, at)| groups.get(usize_of(*at)));
+            let same: Vec<_> = same.map(|group| group.resolve(volume)).collect();
+            found.extend(collisions(volume, &same));
+        }
         for file in &volume.nested_groups {
             found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).group(&file.group_id));
         }
@@ -57,15 +63,13 @@ fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Findi
     if let Some(file) = group.file {
         return Finding::new(kind, &file.path).group(group.id);
     }
-    let finding = Finding::new(kind, ASSIGNMENT).group(group.id);
-    match (group.entries, &volume.assignment) {
+    let finding = match (group.entries, &volume.assignment) {
         (Some(entries), Some(Content::Loaded(file))) => {
-            let entry = Path::root().member("consumerGroups");
-            let entry = entry.element(usize_of(entries.first));
-            finding.located_in(&file.json, &entry.member("groupId"))
+            entry_finding(file, kind, entries.first, Some("groupId"))
         }
-        _ => finding,
-    }
+        _ => Finding::new(kind, ASSIGNMENT),
+    };
+    finding.group(group.id)
 }
 
 fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
@@ -96,7 +100,7 @@ fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {
     found
 }
 
-/// Reports ids that some file systems map to the same file.
+/// Reports ids that some file systems map to the same file. `groups` is sorted by id.
 fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
     let mut by_case: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     let mut by_form: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
@@ -106,10 +110,10 @@ fn collisions(volume: &Volume, groups: &[Group<'_>]) -> Vec<Finding> {
         by_form.entry(form).or_default().insert(group);
     }
     let finding = |kind: &'static Kind, same: &BTreeSet<&str>| {
-        let first = groups.iter().find(|group| same.contains(group.id))?;
-        let names: Vec<String> = same.iter().map(|group| format!("\"{group}\"")).collect();
+        let first = *same.first()?;
+        let first = groups.get(groups.partition_point(|group| group.id < first))?;
         let codes: Vec<String> = same.iter().map(|group| code_points(group)).collect();
-        let finding = new_finding(volume, kind, first).items(&names);
+        let finding = new_finding(volume, kind, first).with_groups(same.iter().copied());
         Some(finding.with("codes", codes.join(" / ")))
     };
     let forms = by_form.values().filter(|same| same.len() > 1);
@@ -157,12 +161,9 @@ fn check_stray(stray: &Stray) -> Option<Finding> {
             Some(finding.with("target", target.unwrap_or_default()))
         }
         StrayKind::NfsTombstone => Some(Finding::new(NFS_TOMBSTONE, path)),
-        StrayKind::NoSlot => {
-            let last = crate::kaas::routing::TXN_SLOTS.get() - 1;
-            Some(Finding::new(SLOT_NEVER_READ, path).with("last", last))
-        }
         StrayKind::Other if offsets => Some(Finding::new(NOT_A_GROUP_FILE, path)),
-        StrayKind::Other => None,
+        // The transaction checks report misnamed slots.
+        StrayKind::NoSlot | StrayKind::Other => None,
     }
 }
 

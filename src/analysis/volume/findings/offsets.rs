@@ -102,10 +102,7 @@ fn check_fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<F
     let finding = new_finding(FENCE_NEWER_THAN_ASSIGNMENT, file)
         .with("stamp", format_fence(offsets.fence))
         .with("assignment", format_fence(current))
-        .with(
-            "broker",
-            view.owner(&file.group_id).broker.unwrap_or("nobody"),
-        );
+        .with_broker("broker", view.coordinator(&file.group_id));
     Some(match offsets.fence_at {
         Some(at) => finding.at(&Path::root().member("fence"), at),
         None => finding,

@@ -1,15 +1,18 @@
 //! Runs all checks in batches and sorts their findings.
 
-use super::{Finding, assignment, names, offsets, transactions};
+use super::list::{Deferred, FindingList, Source};
+use super::{Finding, activity, assignment, markers, names, offsets, transactions};
+use crate::analysis::volume::clock::Clock;
 use crate::analysis::volume::counts::GroupCounts;
-use crate::analysis::volume::groups::{Group, GroupRef};
-use crate::input::volume::{Content, Volume};
+use crate::analysis::volume::groups::Group;
+use crate::analysis::volume::slots::SlotCount;
 use crate::kaas::ownership::View;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
 pub(crate) struct Scanner {
     found: Vec<Finding>,
     sorted: SortedRuns,
+    deferred: Vec<Deferred>,
     topics: Option<offsets::KnownPartitions>,
     names: names::NameChecker,
 }
@@ -20,17 +23,17 @@ impl Scanner {
         Self {
             found: Vec::new(),
             sorted: SortedRuns::default(),
+            deferred: Vec::new(),
             topics: view.map(offsets::KnownPartitions::of),
             names: names::NameChecker::with_capacity(groups),
         }
     }
 
     /// Checks one group. Must be called for every group, in id order.
-    pub fn check_group(&mut self, volume: &Volume, view: Option<&View>, group: &Group<'_>) {
+    pub fn check_group(&mut self, source: Source<'_>, index: usize, group: &Group<'_>) {
+        let Source { volume, view, .. } = source;
         let (found, topics) = (&mut self.found, self.topics.as_ref());
-        if let (Some(Content::Loaded(file)), Some(view)) = (&volume.assignment, view) {
-            found.extend(assignment::check_group(volume, file, view, group));
-        }
+        source.check_entries(index, group, |deferred| self.deferred.push(deferred));
         // `check_volume` handles nested files, because some belong to no listed group.
         if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
             offsets::check_file(found, file, view, topics);
@@ -46,25 +49,31 @@ impl Scanner {
     /// Runs the volume-wide checks, after the last group.
     pub fn check_volume(
         &mut self,
-        volume: &Volume,
-        view: Option<&View>,
-        groups: &[GroupRef],
+        source: Source<'_>,
         counts: &GroupCounts,
+        clock: &Clock,
+        slots: SlotCount,
     ) {
+        let (volume, view) = (source.volume, source.view);
         let found = &mut self.found;
         found.extend(assignment::findings(volume, view, counts));
         for file in &volume.nested_groups {
             offsets::check_file(found, file, view, self.topics.as_ref());
         }
-        found.extend(view.and_then(|view| offsets::fences(volume, view)));
-        found.extend(self.names.findings(volume, groups));
-        found.extend(transactions::findings(volume, view));
+        if let Some(view) = view {
+            found.extend(offsets::fences(volume, view));
+            found.extend(activity::findings(volume, view, clock));
+        }
+        found.extend(self.names.findings(volume, source.groups));
+        found.extend(transactions::findings(volume, view, clock, slots));
+        found.extend(markers::findings(volume, view, slots));
     }
 
     /// Does one merge step. The last step returns all findings, sorted by file, line, column and
     /// code.
-    pub fn merge_step(&mut self) -> Option<Vec<Finding>> {
-        self.sorted.merge_step()
+    pub fn merge_step(&mut self) -> Option<FindingList> {
+        let built = self.sorted.merge_step()?;
+        Some(FindingList::new(built, std::mem::take(&mut self.deferred)))
     }
 }
 
@@ -75,6 +84,9 @@ struct SortedRuns(Vec<Vec<Finding>>);
 
 impl SortedRuns {
     fn add(&mut self, mut more: Vec<Finding>) {
+        if more.is_empty() {
+            return;
+        }
         more.sort_by(Finding::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
             more = merge(last, more);

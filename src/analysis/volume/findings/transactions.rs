@@ -1,32 +1,34 @@
-//! Checks of transactions, producer id blocks, producer fences and markers.
+//! Checks of transactions, producer id blocks and producer fences.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Finding;
 use super::catalog::*;
+use crate::analysis::volume::clock::Clock;
+use crate::analysis::volume::slots::SlotCount;
 use crate::base::json::{Path, Pos};
 use crate::base::messages::keys;
-use crate::base::time::WallTime;
-use crate::input::volume::{BrokerFile, Content, SlotFile, Volume};
-use crate::kaas::assignment::Health;
+use crate::input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
 use crate::kaas::command::Config;
 use crate::kaas::ownership::View;
-use crate::kaas::routing::{TXN_SLOTS, txn_slot};
+use crate::kaas::routing::txn_slot;
 use crate::kaas::transaction_files::{
-    Fences, Marker, ProducerIds, Transaction, TransactionState, slice_of,
+    Fences, ProducerIds, TopicPartitions, Transaction, TransactionState, slice_of,
 };
 use crate::kaas::transactions::BLOCK;
 use crate::protocol::api::node_id;
 
-pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
-    let txn = transactions(volume);
+pub(super) fn findings(
+    volume: &Volume,
+    view: Option<&View>,
+    clock: &Clock,
+    slots: SlotCount,
+) -> Vec<Finding> {
     let context = Context {
         volume,
         view,
-        now_ms: view.and_then(written_at),
-        epochs: txn
-            .map(|txn| ((txn.id, txn.state.producer_id), txn.state.epoch))
-            .collect(),
+        clock,
+        slots,
         ordinals: ordinals(volume, view),
         blocks: volume
             .producer_ids
@@ -34,18 +36,18 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
             .map(|file| (file.broker.as_str(), file))
             .collect(),
     };
-    let mut found = Vec::new();
-    for slot in &volume.slots {
+    let mut found = Vec::from_iter(context.check_unread_slots());
+    for slot in slots.files(volume) {
         found.extend(context.check_slot(slot));
     }
     found.extend(context.check_shared_ids());
-    found.extend(context.check_missing_blocks());
+    // A partial copy may lack files that the volume has.
+    if volume.unread.is_empty() {
+        found.extend(context.check_missing_blocks());
+    }
     found.extend(volume.producer_ids.iter().filter_map(check_block));
     for fences in &volume.fences {
         found.extend(context.check_fences(fences));
-    }
-    for marker in &volume.markers {
-        found.extend(context.check_marker(marker));
     }
     found
 }
@@ -53,10 +55,8 @@ pub(super) fn findings(volume: &Volume, view: Option<&View>) -> Vec<Finding> {
 struct Context<'a> {
     volume: &'a Volume,
     view: Option<&'a View>,
-    /// When the assignment was written, in Unix ms. A snapshot has no other clock.
-    now_ms: Option<i64>,
-    /// (transactional id, producer id) -> epoch.
-    epochs: BTreeMap<(&'a str, i64), i16>,
+    clock: &'a Clock,
+    slots: SlotCount,
     /// Node id -> broker id.
     ordinals: BTreeMap<i64, &'a str>,
     /// Broker id -> its block file.
@@ -65,10 +65,10 @@ struct Context<'a> {
 
 /// A transaction and the slot file that stores it.
 #[derive(Clone, Copy)]
-struct SlotEntry<'a> {
+pub(super) struct SlotEntry<'a> {
     file: &'a SlotFile,
-    id: &'a str,
-    state: &'a Transaction,
+    pub id: &'a str,
+    pub state: &'a Transaction,
 }
 
 impl<'a> Context<'a> {
@@ -94,13 +94,14 @@ impl<'a> Context<'a> {
 
     fn check_transaction(&self, txn: SlotEntry<'_>) -> Vec<Finding> {
         let mut found = Vec::new();
-        let expected_slot = txn_slot(txn.id, TXN_SLOTS);
+        let expected_slot = txn_slot(txn.id, self.slots.count);
         if expected_slot != txn.file.slot {
             let finding = new_finding(TRANSACTION_IN_WRONG_SLOT, txn);
             found.push(
                 finding
                     .with("slot", txn.file.slot)
-                    .with("right", expected_slot),
+                    .with("right", expected_slot)
+                    .with("slots", self.slots.count.get()),
             );
         }
         found.extend(self.check_ongoing(txn));
@@ -126,22 +127,22 @@ impl<'a> Context<'a> {
         if state != TransactionState::Ongoing {
             return None;
         }
-        if timeout_ms == 0 || since_ms == 0 {
-            let missing = if timeout_ms == 0 { "timeout" } else { "start" };
+        if timeout_ms <= 0 || since_ms == 0 {
+            let missing = if timeout_ms <= 0 { "timeout" } else { "start" };
             return Some(new_finding(TRANSACTION_WITHOUT_TIMEOUT, txn).with("missing", missing));
         }
-        let age_ms = self.now_ms?.saturating_sub(since_ms);
+        let age_ms = self.clock.age_ms(since_ms);
         let reaper_ms = i64::try_from(Config::default().reaper_ms).unwrap_or(i64::MAX);
-        let is_overdue = age_ms > i64::from(timeout_ms).saturating_add(reaper_ms);
+        let is_overdue = age_ms > Some(i64::from(timeout_ms).saturating_add(reaper_ms));
         let kind = if is_overdue {
             TRANSACTION_OVERDUE
         } else {
             TRANSACTION_ONGOING
         };
         let finding = new_finding(kind, txn)
-            .with("age", seconds(age_ms))
+            .with("age", age_ms.map_or_else(|| "unknown".to_owned(), seconds))
             .with("timeout", seconds(i64::from(timeout_ms)))
-            .with("coordinator", self.coordinator(txn.id));
+            .with_broker("coordinator", self.coordinator(txn.id));
         let together =
             !txn.state.groups.is_empty() && self.check_group_coordinators(txn).is_empty();
         Some(finding.with("groups", if together { "same" } else { "none" }))
@@ -151,7 +152,7 @@ impl<'a> Context<'a> {
         if !txn.state.is_prepared() {
             return None;
         }
-        let pending = partitions(txn.state);
+        let pending = partitions(&txn.state.partitions);
         let kind = if pending.is_empty() {
             TRANSACTION_STUCK_PREPARED
         } else {
@@ -159,7 +160,7 @@ impl<'a> Context<'a> {
         };
         let finding = new_finding(kind, txn)
             .with("state", txn.state.state.as_str())
-            .with("coordinator", self.coordinator(txn.id));
+            .with_broker("coordinator", self.coordinator(txn.id));
         Some(finding.items(&pending))
     }
 
@@ -176,8 +177,8 @@ impl<'a> Context<'a> {
             .map(|group| {
                 new_finding(TRANSACTION_GROUP_ELSEWHERE, txn)
                     .group(group)
-                    .with("coordinator", coordinator.unwrap_or("nobody"))
-                    .with("owner", view.owner(group).broker.unwrap_or("nobody"))
+                    .with_broker("coordinator", coordinator)
+                    .with_broker("owner", view.owner(group).broker)
             })
             .collect()
     }
@@ -199,7 +200,7 @@ impl<'a> Context<'a> {
 
     fn check_shared_ids(&self) -> Vec<Finding> {
         let mut by_id: BTreeMap<i64, Vec<SlotEntry<'_>>> = BTreeMap::new();
-        for txn in transactions(self.volume) {
+        for txn in transactions(self.volume, self.slots) {
             by_id.entry(txn.state.producer_id).or_default().push(txn);
         }
         let mut found = Vec::new();
@@ -218,7 +219,7 @@ impl<'a> Context<'a> {
     /// Reports each broker that has no block file although a producer id from its range is in use.
     fn check_missing_blocks(&self) -> Vec<Finding> {
         let mut missing: BTreeMap<String, &str> = BTreeMap::new();
-        for txn in transactions(self.volume) {
+        for txn in transactions(self.volume, self.slots) {
             let Some((ordinal, _)) = slice_of(txn.state.producer_id) else {
                 continue;
             };
@@ -275,47 +276,27 @@ impl<'a> Context<'a> {
         found
     }
 
-    fn check_marker(&self, file: &BrokerFile<Marker>) -> Vec<Finding> {
-        let new_finding = |kind: &'static Kind| {
-            Finding::new(kind, &file.path).with("broker", file.broker.as_str())
-        };
-        let marker = match &file.content {
-            Content::Loaded(marker) => marker,
-            Content::Empty => return vec![new_finding(MARKER_EMPTY)],
-            Content::Refused(error) => return vec![new_finding(MARKER_REFUSED).with_error(error)],
-            Content::Unreadable(reason) => {
-                return vec![new_finding(FILE_UNREADABLE).with("reason", reason.as_str())];
-            }
-            Content::Directory => return Vec::new(),
-        };
-        let mut found = Vec::new();
-        let named = |kind: &'static Kind| {
-            new_finding(kind).with("transaction", marker.transactional_id.as_str())
-        };
-        match self.view.map(|view| view.health(&file.broker)) {
-            None | Some(Some(Health::Alive)) => {}
-            Some(None) => found.push(named(MARKER_FOR_UNKNOWN_BROKER)),
-            Some(Some(health)) => {
-                found.push(named(MARKER_FOR_DOWN_BROKER).with("health", health.as_str()));
-            }
-        }
-        let present = self
-            .epochs
-            .get(&(marker.transactional_id.as_str(), marker.producer_id));
-        if let Some(present) = present.filter(|epoch| **epoch > marker.producer_epoch) {
-            let finding = named(MARKER_SUPERSEDED)
-                .with("epoch", marker.producer_epoch.to_string())
-                .with("present", present.to_string());
-            found.push(finding);
-        }
-        found
+    fn coordinator(&self, transactional_id: &str) -> Option<&str> {
+        self.view?.transaction_owner(transactional_id).broker
     }
 
-    fn coordinator(&self, transactional_id: &str) -> String {
-        let broker = self
-            .view
-            .and_then(|view| view.transaction_owner(transactional_id).broker);
-        broker.unwrap_or("nobody").to_owned()
+    /// Reports slot files that are misnamed or beyond the number of slots.
+    fn check_unread_slots(&self) -> impl Iterator<Item = Finding> {
+        let last = self.slots.count.get() - 1;
+        let beyond = self
+            .volume
+            .slots
+            .iter()
+            .filter(move |file| file.slot > last);
+        let misnamed = self
+            .volume
+            .strays
+            .iter()
+            .filter(|stray| stray.kind == StrayKind::NoSlot && stray.problem.is_none());
+        let paths = beyond
+            .map(|file| &file.path)
+            .chain(misnamed.map(|stray| &stray.path));
+        paths.map(move |path| Finding::new(SLOT_NEVER_READ, path).with("last", last))
     }
 
     /// The broker id for a node id. An unknown broker gets the name prefix of the known ones.
@@ -371,14 +352,20 @@ fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
 }
 
 fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Finding {
-    Finding::new(kind, &txn.file.path)
+    let mut finding = Finding::new(kind, &txn.file.path);
+    // That kind has one finding per group, which names only its own.
+    if kind != TRANSACTION_GROUP_ELSEWHERE {
+        finding.groups.clone_from(&txn.state.groups);
+    }
+    finding
         .at(&Path::root().member(txn.id), txn.state.at)
         .with("transaction", txn.id)
 }
 
-fn partitions(transaction: &Transaction) -> Vec<String> {
-    let topics = transaction.partitions.iter();
+/// Lists partitions as `topic/partition`.
+pub(super) fn partitions(topics: &[TopicPartitions]) -> Vec<String> {
     topics
+        .iter()
         .flat_map(|topic| {
             topic
                 .partitions
@@ -389,16 +376,15 @@ fn partitions(transaction: &Transaction) -> Vec<String> {
 }
 
 /// Every transaction in a slot that kaas reads.
-fn transactions(volume: &Volume) -> impl Iterator<Item = SlotEntry<'_>> {
-    volume.slots.iter().flat_map(|file| {
+pub(super) fn transactions(
+    volume: &Volume,
+    slots: SlotCount,
+) -> impl Iterator<Item = SlotEntry<'_>> {
+    slots.files(volume).flat_map(|file| {
         let slot = file.content.loaded();
         let entries = slot.into_iter().flat_map(|slot| slot.entries.iter());
         entries.map(move |(id, state)| SlotEntry { file, id, state })
     })
-}
-
-fn written_at(view: &View) -> Option<i64> {
-    WallTime::parse(&view.assignment().generated_at).map(WallTime::unix_ms)
 }
 
 /// Whole seconds, as text.

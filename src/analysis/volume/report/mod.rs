@@ -1,24 +1,46 @@
 //! The report on a volume: brokers, groups, transactions and findings.
 
 mod incremental;
+mod lazy;
 mod sections;
+mod verdict;
+
+use std::num::NonZeroU32;
 
 use serde::Serialize;
 
-pub use self::incremental::{Analysis, LazyReport};
+pub use self::incremental::Analysis;
+pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
+pub use self::verdict::{Status, Verdict};
 use crate::analysis::volume::findings::Finding;
 use crate::analysis::volume::groups::GroupRef;
 use crate::base::json;
+use crate::base::time::WallTime;
 use crate::input::volume::Volume;
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
 
+/// Facts that a volume does not store. Each is inferred if it is not given.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    /// When the snapshot was taken.
+    pub now: Option<WallTime>,
+    /// The brokers' `KAAS_TXN_NUM_SLOTS`.
+    pub transaction_slots: Option<NonZeroU32>,
+}
+
 /// The result of [`analyze`].
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Report {
+    /// The overall result.
+    pub verdict: Verdict,
+    /// [`Options::now`], or else the time of the last write, in RFC 3339. `None` if unknown.
+    pub snapshot_time: Option<String>,
+    /// The given or inferred number of transaction slots. `None` if the volume does not show it.
+    pub transaction_slots: Option<u32>,
     /// Whether brokers accept `assignment.json`. If not, no group has a coordinator.
     pub assignment_accepted: bool,
     /// Assignment version; serialized as a decimal string from 2^53.
@@ -167,12 +189,20 @@ pub struct Totals {
 /// Analyzes a volume. Never fails: invalid content becomes findings.
 #[must_use]
 pub fn analyze(volume: &Volume) -> Report {
-    let mut analysis = Analysis::new(volume);
-    while analysis.step(volume) {}
-    let analyzed = analysis.finish(volume);
+    analyze_with(volume, Options::default())
+}
+
+/// Like [`analyze`], with facts that would otherwise be inferred.
+#[must_use]
+pub fn analyze_with(volume: &Volume, options: Options) -> Report {
+    let analyzed = LazyReport::of(volume, options);
     let groups = analyzed.groups(volume, 0..analyzed.len()).collect();
+    let findings = analyzed
+        .findings(volume, 0..analyzed.finding_count())
+        .collect();
     Report {
         groups,
+        findings,
         ..analyzed.report
     }
 }

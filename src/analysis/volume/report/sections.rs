@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use super::{BrokerReport, FileReport, GroupReport, OffsetReport, Totals, TransactionReport};
 use crate::analysis::volume::counts::GroupCounts;
-use crate::analysis::volume::findings::{Finding, Severity};
+use crate::analysis::volume::findings::{FindingList, Severity};
 use crate::analysis::volume::groups::Group;
+use crate::analysis::volume::slots::SlotCount;
 use crate::base::cast::u32_of;
 use crate::input::volume::{GroupFile, Volume};
 use crate::kaas::offsets::OffsetsFile;
@@ -64,9 +65,13 @@ fn offset_reports(file: &GroupFile) -> Vec<OffsetReport> {
     offsets.iter().filter_map(report).collect()
 }
 
-pub(super) fn transaction_reports(volume: &Volume, view: Option<&View>) -> Vec<TransactionReport> {
+pub(super) fn transaction_reports(
+    volume: &Volume,
+    view: Option<&View>,
+    slots: SlotCount,
+) -> Vec<TransactionReport> {
     let mut reports = Vec::new();
-    for file in &volume.slots {
+    for file in slots.files(volume) {
         for (id, state) in file
             .content
             .loaded()
@@ -138,11 +143,11 @@ fn count_by_broker<'a>(brokers: impl Iterator<Item = &'a str>) -> BTreeMap<&'a s
 pub(super) fn totals(
     groups: Totals,
     transactions: &[TransactionReport],
-    findings: &[Finding],
+    findings: &FindingList,
 ) -> Totals {
     let found = |severity| {
-        let findings = findings.iter();
-        u32_of(findings.filter(|one| one.kind.severity == severity).count())
+        let kinds = findings.kinds();
+        u32_of(kinds.filter(|kind| kind.severity == severity).count())
     };
     Totals {
         transactions: u32_of(transactions.len()),

@@ -178,227 +178,286 @@ placement-not-keys = group ids must be an array of strings or a Uint8Array of UT
 placement-not-brokers = the broker set must be { "{" } brokers, alive { "}" }: brokers a list of ids, alive a list of ids or a map from id to boolean
 placement-too-many = more group ids than the limit of { $limit }
 file-is-a-directory = It is a directory.
-file-is-no-directory = it is no directory
+file-is-no-directory = it is not a directory
 file-not-utf8 = It is not UTF-8.
-file-without-text = no text was handed over
+file-without-text = its content was not provided
 
 # Findings of a volume: a sentence and what to do.
-finding-assignment-leftover = A temporary file of an interrupted write is left over ({ $version ->
-     [none] no version in it
-    *[other] version { $version } in it
- }). No broker reads it; the write it came from did not happen.
-finding-assignment-leftover-advice = Nothing; the next write replaces it.
-finding-assignment-missing = There is no assignment.json: no broker coordinates anything before a controller writes one.
-finding-assignment-missing-advice = Check that this is the right directory; a running cluster writes the file when a controller takes its lease.
-finding-assignment-refused = Brokers refuse assignment.json and stay on the file they have; a broker that starts has none: { $reason }
-finding-assignment-refused-advice = Repair the place named, or let the controller write a new file: any recompute replaces it.
-finding-assignment-unknown-field = Fields that brokers ignore: { $items }. The next recompute drops them.
-finding-assignment-unknown-field-advice = Remove them, or check whether a newer release wrote the file.
-finding-assignment-unreadable = assignment.json could not be read here: { $reason }. Who coordinates the groups is unknown.
-finding-broker-row-twice = Broker "{ $broker }" has { $rows } rows: each counts in the divisor of the hash, and the last one decides its health.
-finding-broker-row-twice-advice = Let the controller recompute: it writes one row for each broker.
-finding-directory-named-like-group = A directory has the name of the file of group "{ $group }": loading and every commit of that group fail silently.
-finding-directory-named-like-group-advice = Remove or rename the directory.
-finding-dot-file-group = The file of group "{ $group }" begins with a dot: tools that skip hidden files miss the group.
-finding-dot-file-group-advice = Rename the group.
-finding-entry-away-from-home = The entry of group "{ $group }" says { $broker }, which is also what the hash says while { $home } is down. The group stays there when { $home } returns, because entries stick.
-finding-entry-away-from-home-advice = Nothing; it goes home when { $broker } crashes or drains.
-finding-entry-differs-from-hash = The entry of group "{ $group }" says { $broker }, the hash says { $next } (home { $home }). That is legal; losing the entry would move the group.
-finding-entry-differs-from-hash-advice = Nothing; expect the move if { $broker } crashes or drains.
-finding-entry-for-empty-group-id = There is an entry for the group with the empty id.
-finding-entry-for-empty-group-id-advice = Find the consumer that sets no group.id and give it one.
-finding-entry-names-dead-broker = The entry of group "{ $group }" names { $broker }, which is dead: live brokers answer NOT_COORDINATOR and FindCoordinator hands out the dead address. The next recompute re-picks it ({ $next }, epoch { $epoch }) if the group is reported, else the entry is dropped and the hash says { $next }.
-finding-entry-names-dead-broker-advice = Bring { $broker } back, or cause a recompute.
-finding-entry-names-draining-broker = The entry of group "{ $group }" names { $broker }, which is draining: it serves the group until it stops. The next recompute moves the group to { $next }.
-finding-entry-names-draining-broker-advice = Nothing, if { $broker } is being restarted; otherwise cause a recompute before it stops.
-finding-entry-names-unknown-broker = The entry of group "{ $group }" names "{ $broker }", which has no row: FindCoordinator answers COORDINATOR_NOT_AVAILABLE and nobody serves the group until the next recompute, which gives it to { $next }.
-finding-entry-names-unknown-broker-advice = Cause a recompute; any change of the alive set or of a topic does.
-finding-entry-without-offsets-file = Group "{ $group }" has an entry and no offsets file: it never committed, or it was deleted; entries of deleted groups live on until their broker goes.
-finding-entry-without-offsets-file-advice = Nothing: such an entry does no harm.
-finding-fence-in-camel-case = The fence of group "{ $group }" is written in camelCase ({ $items }), which kaas does not read: it counts as no fence.
-finding-fence-in-camel-case-advice = Write controller_epoch and assignment_version, or let the next commit replace it.
-finding-fence-key-not-a-number = Keys that are no producer ids are skipped: { $items }.
-finding-fence-key-not-a-number-advice = Remove the keys.
-finding-fence-newer-than-assignment = The file of group "{ $group }" is stamped { $stamp }, newer than the assignment ({ $assignment }): every commit by its coordinator { $broker } is refused with NOT_COORDINATOR until the cluster's epoch catches up. This is the sign of a restored assignment or a reset lease counter.
-finding-fence-newer-than-assignment-advice = Restore the newer assignment, or remove the fence from the file while the group is stopped.
-finding-fences-in-all = Of the offsets files that load ({ $files }), { $stamped ->
-     [one] 1 carries
-    *[other] { $stamped } carry
- } a fence, from { $low } to { $high }; the assignment is { $assignment }.
-finding-fences-in-all-advice = Nothing: this is an overview.
-finding-fences-of-unknown-broker = This fence file belongs to no known broker ("{ $broker }"); it is never cleaned up.
-finding-fences-of-unknown-broker-advice = Remove it when no producer of that broker is left.
-finding-fences-refused = The whole fence file of { $broker } is ignored, so its fences never apply: { $reason }
-finding-fences-refused-advice = Repair the place named.
-finding-file-unreadable = This file could not be read here: { $reason }.
-finding-file-unreadable-advice = Look at it where it lies; kaas itself may be able to read it.
-finding-folder-unreadable = { $folder } could not be read here, or not all of it: { $reason }. What it has is missing in this report.
-finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries that all name { $first }. The next recompute leaves one.
-finding-group-has-equal-entries-advice = Nothing; it moves no group.
-finding-group-has-two-entries = Group "{ $group }" has { $entries } entries. Readers use the first ({ $first }), the controller carries the last one over ({ $last }): the next recompute moves the group.
-finding-group-has-two-entries-advice = Remove all but the first entry, or expect the move.
-finding-group-id-at-length-limit = The id of this group has { $bytes } bytes, the longest whose commits can be stored (the temporary name takes all { $limit } bytes of a file name): "{ $group }".
-finding-group-id-at-length-limit-advice = Choose a shorter id.
-finding-group-id-ends-in-blank = The id of group "{ $group }" begins or ends with white space.
-finding-group-id-ends-in-blank-advice = Nothing, if it is meant so.
-finding-group-id-ends-in-json = This is the file of group "{ $group }": the id itself ends in ".json".
-finding-group-id-ends-in-json-advice = Nothing: kaas finds the file all the same.
-finding-group-id-is-a-path = The id of group "{ $group }" has a slash, so that its offsets file leaves the directory: commits are lost, or replace another file.
-finding-group-id-is-a-path-advice = Rename the group to an id without a slash.
-finding-group-id-too-long = The id of this group has { $bytes } bytes; beyond { $limit } every commit is lost silently: "{ $group }".
-finding-group-id-too-long-advice = Choose a shorter id.
-finding-group-in-subdirectory = Group "{ $group }" works only because this directory exists; without it every commit of such a group is lost. kaas' own scan of the directory does not see it.
-finding-group-in-subdirectory-advice = Rename the group to an id without a slash.
+finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
+    [none] {""}
+   *[other] {" "}(version { $version })
+}. Brokers do not read it.
+finding-assignment-leftover-advice = No action is needed. The next write replaces it.
+finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
+finding-assignment-missing-advice = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. If it is missing there too, do not restart brokers: create a topic, which makes the controller write it.
+finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
+finding-assignment-refused-advice = Do not restart brokers. If a second copy shows the same error, have the file rewritten. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
+finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
+finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
+finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
+finding-broker-row-twice-advice = Choose a quiet time, because most groups placed by hash will move. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $age } s: { $items }.
+finding-broker-stopped-committing-advice = Check the pod. If it is not Ready and these groups should be consuming, delete the pod, without --force; they fail over when its process ends.
+finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $age } s of commits on other brokers. Last active: { $items }.
+finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
+finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
+finding-directory-named-like-group-advice = Rename the directory, and do not restart the coordinator until the group has committed again. Confirm it first:
+finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
+finding-dot-file-group-advice = Back up the whole directory with tar; a pattern such as *.json misses this file.
+finding-entry-away-from-home = Group "{ $group }" is pinned to { $broker }, the fallback for { $home }. It stays there when { $home } returns.
+finding-entry-away-from-home-advice = No action is needed. The group moves when { $broker } next restarts.
+finding-entry-differs-from-hash = Group "{ $group }" is pinned to { $broker }; the hash would select { $next }.
+finding-entry-differs-from-hash-advice = No action is needed. The group moves when { $broker } next restarts.
+finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
+finding-entry-for-empty-group-id-advice = Find the consumers with an empty group.id. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is dead. Other brokers answer NOT_COORDINATOR.
+finding-entry-names-dead-broker-advice = Bring { $broker } back, or have its groups reassigned. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
+finding-entry-names-draining-broker-advice = No action is needed if { $broker } is restarting. Otherwise have its groups reassigned. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
+finding-entry-names-unknown-broker-advice = Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
+finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
+finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
+finding-fence-in-camel-case-advice = Correct the tool that wrote the file. The group's next commit writes a valid fence.
+finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
+finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
+finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
+finding-fence-newer-than-assignment-advice = Take a second copy, in case the assignment changed during this one. If the error remains, remove only the "fence" field from the file; no restart is needed. Save the file first:
+finding-fences-in-all = Offsets files with a fence: { $stamped } of { $files }, from controller epoch/version { $low } to { $high }. The assignment is { $assignment }.
+finding-fences-in-all-advice = No action is needed.
+finding-fences-of-unknown-broker = This producer fence file belongs to "{ $broker }", which is not in the broker list.
+finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still apply its fences.
+finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
+finding-fences-refused-advice = Correct the JSON at this position. Brokers reread the file every 2 s. Save the file first:
+finding-file-unreadable = This tool could not read the file: { $reason }.
+finding-file-unreadable-advice = Check its type and permissions on the volume, and copy the volume again. Brokers may be able to read it.
+finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
+finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
+finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
+finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
+finding-group-has-two-entries-advice = Choose a quiet time, because the group may rebalance once. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
+finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
+finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
+finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
+finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
+finding-group-id-ends-in-json-advice = No action is needed.
+finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas treats as a path. Its commits can be lost or overwrite another file.
+finding-group-id-is-a-path-advice = Use a group.id without a slash. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-group-id-too-long = Commits of this group are not stored, because its id has { $bytes } bytes and the limit is { $limit }: "{ $group }".
+finding-group-id-too-long-advice = Use a shorter group.id before the coordinator restarts. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-group-in-subdirectory = Group "{ $group }" stores its offsets in a subdirectory that kaas does not create or scan.
+finding-group-in-subdirectory-advice = Keep the directory, or use a group.id without a slash. A new id has no offsets, so commit the current positions under it before switching. List the members:
 finding-groups-by-hash = { $count ->
-     [one] 1 group has no entry and follows
-    *[other] { $count } groups have no entry and follow
- } the hash: { $items }. Scaling moves nearly all such groups.
-finding-groups-by-hash-advice = Nothing; a group gets its entry at the first recompute that finds it reported.
-finding-groups-differ-in-case = Groups { $items } differ only in case: on a case-insensitive volume they have one file and overwrite each other.
-finding-groups-differ-in-case-advice = Rename one of the groups.
+    [one] 1 group
+   *[other] { $count } groups
+} placed by hash, not pinned in assignment.json: { $items }.
+finding-groups-by-hash-advice = No action is needed. The next assignment pins the groups that are in a broker's memory.
+finding-groups-differ-in-case = Groups { $items } differ only in case. On a case-insensitive volume they share one offsets file.
+finding-groups-differ-in-case-advice = Check whether both ids are intended. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
 finding-groups-in-all = { $groups ->
-     [one] 1 group
-    *[other] { $groups } groups
- } in all: { $explicit } by entry ({ $entries ->
-     [one] 1 entry
-    *[other] { $entries } entries
- }, { $unserved } unserved), { $hash } by hash (a file but no entry).
-finding-groups-in-all-advice = Nothing: this is an overview.
-finding-groups-look-alike = Groups { $items } look alike but are written with different characters ({ $codes }): two groups, and one file on a file system that normalises names.
-finding-groups-look-alike-advice = Find the consumer with the unintended spelling and rename its group.
-finding-groups-on-fallback = { $count ->
-     [one] 1 group without an entry is served by { $broker } only while { $home } is down, and goes
-    *[other] { $count } groups without an entry are served by { $broker } only while { $home } is down, and go
- } back to { $home } when it returns: { $items }.
-finding-groups-on-fallback-advice = Nothing; expect a rebuild of these groups then.
-finding-leftover-temporary-file = A temporary file of an interrupted write is left over. Nobody reads it, and the next write of { $target } replaces it.
-finding-leftover-temporary-file-advice = Nothing: it does no harm.
-finding-load-by-broker = Groups by coordinator: { $items }.
-finding-load-by-broker-advice = Nothing: this is an overview.
-finding-marker-empty = This marker has no bytes: { $broker } skips it for ever.
-finding-marker-empty-advice = Remove the file.
-finding-marker-for-down-broker = A marker of "{ $transaction }" waits for { $broker }, which is { $health }. It is applied only if { $broker } still leads the partition then, else dropped; the coordinator sends it again every 10 s.
-finding-marker-for-down-broker-advice = Nothing, if { $broker } returns soon.
-finding-marker-for-unknown-broker = A marker of "{ $transaction }" waits for "{ $broker }", which has no row: it is never applied.
-finding-marker-for-unknown-broker-advice = Nothing, if its transaction is complete; else its coordinator sends it to the present leader.
-finding-marker-refused = { $broker } cannot read this marker and tries again every 2 s for ever: { $reason }
-finding-marker-refused-advice = Remove the file.
-finding-marker-superseded = A marker of "{ $transaction }" carries epoch { $epoch }; the transaction is at epoch { $present } by now.
-finding-marker-superseded-advice = Nothing, unless it stays.
-finding-metadata-without-offset = Metadata without an offset in the file of group "{ $group }": { $items }. It survives every rewrite and is served with offset -1.
-finding-metadata-without-offset-advice = Remove the keys from metadata while the group is stopped.
-finding-nfs-tombstone = An NFS tombstone: a file that was deleted while somebody had it open. It is not a group.
-finding-nfs-tombstone-advice = Nothing; the NFS client removes it when it is closed.
-finding-no-broker-alive = No broker row is alive ({ $rows ->
-     [one] 1 row
-    *[other] { $rows } rows
- }): the hash tier has no coordinator for any group or transaction.
-finding-no-broker-alive-advice = Bring a broker back; groups with an entry are answered by their entry meanwhile.
-finding-not-a-group-file = Not a group's file: kaas takes only names in UTF-8 that end in ".json".
-finding-not-a-group-file-advice = Move it elsewhere.
-finding-offset-below-zero = Offsets below zero of group "{ $group }": { $items }. -1 cannot be told from "none"; others are served as they are.
-finding-offset-below-zero-advice = Reset these offsets with the usual tool while the group is stopped.
-finding-offset-beyond-53-bits = Offsets of group "{ $group }" beyond 2^53: { $items }. Tools that read JSON numbers as floats show them rounded.
-finding-offset-beyond-53-bits-advice = Read them as text; check whether such an offset can be right.
-finding-offset-key-twice = Keys of group "{ $group }" stand twice: the last value wins ({ $items }).
-finding-offset-key-twice-advice = Nothing; the next commit writes each key once.
-finding-offset-key-unlikely = Keys of group "{ $group }" with an unlikely topic or partition: { $items }. The topic ends at the last slash.
-finding-offset-key-unlikely-advice = Remove the keys while the group is stopped, if no such topic exists.
-finding-offset-key-unreachable = Keys of group "{ $group }" that no OffsetFetch asks for: { $items }. They are rewritten for ever.
-finding-offset-key-unreachable-advice = Remove the keys while the group is stopped.
-finding-offset-of-unknown-partition = Offsets of group "{ $group }" for partitions that the assignment does not have: { $items }.
-finding-offset-of-unknown-partition-advice = Remove the keys while the group is stopped, if the topic was deleted.
-finding-offsets-by-position = The file of group "{ $group }" is a JSON array, which kaas takes by position (offsets, metadata, fence). Odd, but nothing is lost.
-finding-offsets-by-position-advice = Nothing; the next commit writes an object.
-finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason } The error is swallowed, the group starts at -1 and its next commit replaces the file.
-finding-offsets-file-refused-advice = Stop the group, repair the file from a backup, start it again.
-finding-offsets-file-without-offsets = The file of group "{ $group }" loads as "no offsets".
-finding-offsets-file-without-offsets-advice = Nothing, unless offsets are expected there.
-finding-offsets-in-old-shape = The file of group "{ $group }" has the old plain-map shape: kaas loads it as a group without offsets, and the next commit erases { $items }.
-finding-offsets-in-old-shape-advice = Stop the group and wrap the map: {"{"}"offsets":…{"}"}.
-finding-offsets-unknown-field = The file of group "{ $group }" has fields that kaas ignores and loses with the next write: { $items }.
-finding-offsets-unknown-field-advice = Nothing: no offset is lost with them.
-finding-offsets-white-space = The file of group "{ $group }" has white space: no broker writes any, so somebody edited it. kaas reads it all the same.
-finding-offsets-white-space-advice = Nothing: the next commit writes the file without it.
-finding-offsets-without-fence = The file of group "{ $group }" has no fence: an older image wrote it, and a stale coordinator may overwrite it.
-finding-offsets-without-fence-advice = Nothing; the next commit under a current image stamps it.
-finding-paths-outside = Ignored, because outside the volume at "{ $root }": { $items }.
-finding-paths-outside-advice = Nothing, unless the volume you meant is among them.
-finding-producer-epoch-at-limit = Transaction "{ $transaction }" is at epoch { $epoch }, the last one: the next InitProducerId changes its producer id.
-finding-producer-epoch-at-limit-advice = Nothing: kaas changes it by itself.
-finding-producer-id-beyond-block = Transaction "{ $transaction }" has number { $number } of the slice of { $broker }, but { $blockfile } says that { $comes } comes next: ids may be handed out twice.
-finding-producer-id-beyond-block-advice = Raise nextBlock above every id in use while { $broker } is stopped.
-finding-producer-id-shared = Transactions { $items } share producer id { $producer }.
-finding-producer-id-shared-advice = Give all but one a fresh producer id: stop the producer and remove its entry.
-finding-producer-ids-missing = There is no { $blockfile } although an id of the slice of { $broker } is in use ("{ $transaction }"): { $broker } would start at 0 again.
-finding-producer-ids-missing-advice = Write the file with nextBlock above every id in use.
-finding-producer-ids-refused = kaas cannot read the producer id block of { $broker }: { $reason } It falls back to a counter in memory that starts at 1, so ids may be handed out twice.
-finding-producer-ids-refused-advice = Write the file anew with nextBlock above every id in use while { $broker } is stopped.
-finding-producer-ids-uneven = nextBlock of { $broker } is { $comes }, not a multiple of { $block }: somebody edited it.
-finding-producer-ids-uneven-advice = Raise it to the next multiple.
-finding-returning-broker-stays-light = When { $broker } ({ $health }) is alive again it coordinates { $count ->
-     [one] 1 group
-    *[other] { $count } groups
- }: only those without an entry or with one that names it, because entries stick.
-finding-returning-broker-stays-light-advice = To spread the load, drain the fullest broker once; its groups are re-picked by the hash.
-finding-slot-empty = Slot { $slot } has no bytes: read as no entries.
-finding-slot-empty-advice = Nothing: the slot works all the same.
-finding-slot-never-read = This file is never read: slots are 0 to { $last }, written without leading zeros.
-finding-slot-never-read-advice = Check whether the number of slots was changed on a live volume; that orphans entries.
-finding-slot-refused = kaas cannot read slot { $slot }: { $reason } Every transactional request for an id of this slot answers COORDINATOR_NOT_AVAILABLE, and the reaper skips the slot.
-finding-slot-refused-advice = Repair the file from a backup; an empty file makes the slot usable and loses its entries.
-finding-transaction-group-elsewhere = Transaction "{ $transaction }" is coordinated by { $coordinator }, its group "{ $group }" by { $owner }: EndTxn acts on the offsets staged at { $coordinator }, so those staged at { $owner } are neither committed nor dropped.
-finding-transaction-group-elsewhere-advice = Watch the offsets of this group after the transaction ends.
-finding-transaction-in-wrong-slot = Transaction "{ $transaction }" stands in slot { $slot } and belongs in slot { $right }: its coordinator finds nothing there and hands out a fresh producer id with epoch 0.
-finding-transaction-in-wrong-slot-advice = Move the entry to slot-{ $right }.json while its producer is stopped.
-finding-transaction-ongoing = Transaction "{ $transaction }" (coordinator { $coordinator }) was Ongoing for { $age } s when the assignment was written; its timeout is { $timeout } s{ $groups ->
-     [same] ; its groups have the same coordinator
-    *[none] {""}
- }.
-finding-transaction-ongoing-advice = Nothing: it is within its timeout.
-finding-transaction-overdue = Transaction "{ $transaction }" was Ongoing for { $age } s when the assignment was written, with a timeout of { $timeout } s: the reaper of { $coordinator } should have ended it within 10 s.
-finding-transaction-overdue-advice = Look at the log of { $coordinator }; an InitProducerId and an abort end it.
-finding-transaction-owes-markers = Transaction "{ $transaction }" is { $state }: markers are owed to { $items }.
-finding-transaction-owes-markers-advice = Nothing, if it is gone in the next snapshot: its coordinator { $coordinator } sends them again every 10 s.
-finding-transaction-stuck-prepared = Transaction "{ $transaction }" is { $state } without partitions: no pass completes it, and its producer hears CONCURRENT_TRANSACTIONS for ever.
-finding-transaction-stuck-prepared-advice = InitProducerId and EndTxn(abort) with the new epoch complete it.
-finding-transaction-without-timeout = Transaction "{ $transaction }" is Ongoing without a { $missing ->
-     [start] start time
-    *[other] timeout
- }: it is never reaped.
-finding-transaction-without-timeout-advice = End it by hand if its producer is gone.
+    [one] 1 group
+   *[other] { $groups } groups
+}: { $explicit } pinned in assignment.json ({ $unserved } to an unavailable broker), { $hash } placed by hash.
+finding-groups-in-all-advice = No action is needed.
+finding-groups-look-alike = Groups { $items } look the same but use different Unicode characters ({ $codes }).
+finding-groups-look-alike-advice = Find the consumers with the unintended spelling. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
+finding-groups-on-fallback = While { $home } is down, { $broker } is the fallback broker for { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}: { $items }.
+finding-groups-on-fallback-advice = Expect a rebalance when { $home } returns. Do not reset the offsets of an idle group: OffsetFetch answers -1 until a member joins, but the offsets are intact.
+finding-leftover-temporary-file = A temporary file of { $target } exists. Brokers do not read it.
+finding-leftover-temporary-file-advice = No action is needed. The next write replaces it.
+finding-load-by-broker = Groups per coordinator: { $items }.
+finding-load-by-broker-advice = No action is needed.
+finding-marker-empty = This transaction marker is empty, so { $broker } never applies or removes it.
+finding-marker-empty-advice = Check whether read_committed consumers are stuck. The file is named PRODUCER_ID-EPOCH, which identifies the transaction. Confirm that it is still empty:
+finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $broker } drops it unless it leads the partition when it reads the queue. { $state ->
+    [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
+   *[complete] The marker is not sent again.
+}
+finding-marker-for-down-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for "{ $broker }", which is not in the broker list. { $state ->
+    [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
+   *[complete] The marker is not sent again.
+}
+finding-marker-for-unknown-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-refused = { $broker } cannot parse this transaction marker and retries every 2 s: { $reason }
+finding-marker-refused-advice = Check whether read_committed consumers are stuck. Do not delete the file before that: it may be the only record of the transaction's outcome. Save it:
+finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
+finding-marker-superseded-advice = If a second copy still has the file, look for marker watcher errors in the log of { $broker }:
+finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
+finding-metadata-without-offset-advice = If the group reads these partitions, have a member seek to the right position and commit. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
+finding-nfs-tombstone-advice = No action is needed. NFS removes it when it is closed.
+finding-no-broker-alive = No broker is alive ({ $rows } listed). Transactions and groups placed by hash have no coordinator.
+finding-no-broker-alive-advice = Find out why the broker pods are not running:
+finding-not-a-group-file = kaas ignores this file, because its name does not end in ".json".
+finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
+finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
+finding-offset-below-zero-advice = If the group reads these partitions, have a member seek to the right position and commit. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-offset-beyond-53-bits = Group "{ $group }" has offsets of 2^53 or more: { $items }.
+finding-offset-beyond-53-bits-advice = Compare them with the partitions' end offsets. Do not rewrite the file with a tool that rounds large numbers, such as jq 1.6.
+finding-offset-key-twice = The offsets file of group "{ $group }" has duplicate keys. kaas uses the last value: { $items }.
+finding-offset-key-twice-advice = Check that the last value is the intended one. The next commit removes the duplicates.
+finding-offset-key-unlikely = Group "{ $group }" has offsets with an invalid topic name or partition number: { $items }.
+finding-offset-key-unlikely-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-key-unreachable = Group "{ $group }" has keys that OffsetFetch cannot return, because they are not TOPIC/PARTITION: { $items }.
+finding-offset-key-unreachable-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-of-unknown-partition = Group "{ $group }" has offsets for partitions that are not in assignment.json: { $items }.
+finding-offset-of-unknown-partition-advice = No action is needed while these partitions do not exist. If you create them, have the group's consumers seek to the beginning.
+finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
+finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
+finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
+finding-offsets-file-refused-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, repair or restore the file, and restart its coordinator, which caches offsets, before you start them. Save the file first:
+finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
+finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
+finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
+finding-offsets-in-old-shape-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, wrap the file's content in {"{"}"offsets":…{"}"}, and restart its coordinator, which caches offsets, before you start them. Save the file first:
+finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
+finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
+finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
+finding-offsets-white-space-advice = No action is needed. kaas can read the file.
+finding-offsets-without-fence = The offsets file of group "{ $group }" has no fence, so a stale coordinator could overwrite it.
+finding-offsets-without-fence-advice = Finish upgrading kaas on all brokers. A current broker adds the fence when the group next commits a new offset.
+finding-paths-outside = These paths are outside the volume at "{ $root }" and were ignored: { $items }.
+finding-paths-outside-advice = If they belong to another volume, analyze it separately.
+finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
+finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
+finding-producer-id-beyond-block = { $broker } may assign a producer id twice: "{ $transaction }" uses number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
+finding-producer-id-beyond-block-advice = Set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
+finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
+finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
+finding-producer-ids-missing-advice = If the volume lacks the file too, create it and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
+finding-producer-ids-refused-advice = Rewrite the file and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the file first:
+finding-producer-ids-uneven = The producer id block of { $broker } was edited: nextBlock is { $comes }, not a multiple of { $block }.
+finding-producer-ids-uneven-advice = No action is needed if the value was raised. If it was lowered, set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-returning-broker-stays-light = When { $broker } returns it will coordinate { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}, well below an even share, because others are pinned elsewhere.
+finding-returning-broker-stays-light-advice = No action is needed. kaas has no command that moves groups; they spread out as the other brokers restart.
+finding-slot-empty = The file of transaction slot { $slot } is empty. kaas reads it as having no transactions.
+finding-slot-empty-advice = No action is needed unless the slot was in use.
+finding-slot-never-read = kaas does not read this file if its transaction slots are slot-0.json to slot-{ $last }.json.
+finding-slot-never-read-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-slot-refused = kaas cannot parse transaction slot { $slot }: { $reason } Requests for its transactional ids fail with COORDINATOR_NOT_AVAILABLE.
+finding-slot-refused-advice = Correct the JSON at this position; no restart is needed. Do not empty the file, which would leave its transactions open. Save the file first:
+finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }" commits for group "{ $group }" will not be stored: the transaction is on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} and the group on { $owner ->
+    [nobody] no broker
+   *[other] { $owner }
+}.
+finding-transaction-group-elsewhere-advice = This is a kaas defect. Have the consumer call commitSync() after each commitTransaction(), and make processing tolerate duplicates.
+finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.
+finding-transaction-in-wrong-slot-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} { $age ->
+    [unknown] is open; its age cannot be determined from this copy
+   *[other] has been open for at least { $age } s
+}. Its timeout is { $timeout } s.
+finding-transaction-ongoing-advice = No action is needed. kaas aborts a transaction within 10 s after its timeout.
+finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} has been open for at least { $age } s. It should have been aborted within 10 s after its timeout of { $timeout } s.
+finding-transaction-overdue-advice = If a second copy shows the same, check that the coordinator is running and can write to the volume. In kaas, restarting the producer does not abort the transaction.
+finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, with markers pending for { $items }.
+finding-transaction-owes-markers-advice = The coordinator retries every 10 s. If a later copy shows the same, look for "txn marker" in its log.
+finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
+finding-transaction-stuck-prepared-advice = If a second copy shows the same, stop the producer and start it with a new transactional.id. A restart with the same id does not clear the state.
+finding-transaction-without-timeout = Transaction "{ $transaction }" is open without a { $missing ->
+    [start] start time
+   *[other] timeout
+}, so it never times out.
+finding-transaction-without-timeout-advice = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction(). A commit would also commit the abandoned records.
+advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broker's host:port, and $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
+
+# The verdict on a volume.
+verdict-healthy = Healthy: no errors or warnings
+verdict-degraded = Degraded: not all brokers are alive, but every group has a coordinator
+verdict-incomplete = No errors or warnings, but some checks could not run
+verdict-damaged = Incomplete copy: { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}, which may be due to the copy
+verdict-problems = { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+}, { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}
+verdict-outage = { $state ->
+    [dead] Dead
+    [draining] Draining
+   *[gone] Missing from the broker list
+}: { $items }.
+verdict-counts = { $alive } of { $brokers ->
+    [one] 1 broker
+   *[other] { $brokers } brokers
+} alive; { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}, { $unserved ->
+    [0] none
+   *[other] { $unserved }
+} without a coordinator.
+verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
+verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
+verdict-time = State as of { $time }. A failure in the minute before may not show yet.
+verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; tar keeps them.
+verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; tar keeps them.
 
 # Why a group moved. "state" and "health" are one of: alive, draining, dead, gone.
-# alive[3 mod 4] is the broker in place 3 mod 4 of the alive ones, counted from 0.
-move-assignment-readable = There was no assignment that could be read; now there is.
-move-assignment-unreadable = There is no assignment that can be read any more.
-move-entry-repicked = Its broker is { $state }, so the entry is picked again; { $health ->
-    [alive] slot { $slot } is alive.
-   *[other] slot { $slot } is { $health }: alive[{ $slot } mod { $alive }].
-}
-move-entry-repicked-elsewhere = Its broker is { $state }, so the entry is picked again: { $to }, where the hash says { $hash }.
-move-entry-changed = Its entry was changed from { $from } to { $to } although { $from } is alive.
-move-entry-retired = Its broker is { $state } and the entry is dropped; { $health ->
-    [alive] slot { $slot } is alive.
-   *[other] slot { $slot } is { $health }: alive[{ $slot } mod { $alive }].
-}
-move-entry-lost = Its entry is gone although { $broker } is alive: the group falls through to the hash.
-move-entry-differs = Its first entry names { $to }, where the hash says { $hash }.
-move-entry-new = It has its first entry: { $to }.
-move-rows-changed = The set of broker rows changed ({ $before } before, { $after } now), and the hash is taken over all of them.
-move-first-alive = { $alive ->
-    [one] Nobody was alive; now { $alive } is, and the hash has an answer again.
-   *[other] Nobody was alive; now { $alive } are, and the hash has an answer again.
-}
-move-nobody-alive = Nobody is alive, so the hash has no answer.
-move-hash-not-asked = It has no entry, and the hash is not asked.
-move-hash-asked = It has no entry, and the hash is asked again.
+move-assignment-readable = A valid assignment is available again.
+move-assignment-unreadable = There is no valid assignment.
+move-entry-repicked = { $broker } is { $state }; the group is pinned to its { $health ->
+    [alive] preferred
+   *[other] fallback
+} broker.
+move-entry-repicked-elsewhere = { $broker } is { $state }; the group is pinned to { $to }, although the hash selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+move-entry-changed = The pin changed from { $from } to { $to }, although { $from } is alive.
+move-entry-retired = { $broker } is { $state }; the group is unpinned and goes to its { $health ->
+    [alive] preferred
+   *[other] fallback
+} broker.
+move-entry-lost = The group is no longer pinned, although { $broker } is alive; it is placed by hash.
+move-entry-differs = The group is newly pinned to { $to }, although the hash selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+move-entry-new = The group is newly pinned to { $to }.
+move-rows-changed = The broker list changed ({ $before } before, { $after } now), which changes placement by hash.
+move-first-alive = No broker was alive; now { $alive ->
+    [one] 1 is
+   *[other] { $alive } are
+}.
+move-nobody-alive = No broker is alive.
+move-hash-not-asked = The group is not pinned, and placement by hash is off.
+move-hash-asked = The group is not pinned, and placement by hash is on again.
 move-divisor-changed = The divisor changed from { $before } to { $after }.
-move-home-back = { $broker } in slot { $slot } is alive, and the hash points there.
-move-home-down = { $broker } in slot { $slot } is { $state }: the hash falls to alive[{ $slot } mod { $alive }].
-move-alternate-down = { $broker }, the alternate of slot { $slot }, is { $state }: the hash falls to alive[{ $slot } mod { $alive }].
-move-alternates-changed = Slot { $slot } is { $state }: the hash falls to alive[{ $slot } mod { $alive }], before to alive[{ $slot } mod { $before }].
-move-alternates-others = Slot { $slot } is { $state }: the hash falls to alive[{ $slot } mod { $alive }], and other brokers are alive than before.
+move-home-back = Its preferred broker, { $broker }, is alive again.
+move-home-down = { $broker } is { $state }; the group goes to its fallback broker.
+move-alternate-down = Its fallback broker, { $broker }, is { $state }; another one takes over.
+move-alternates-changed = { $broker } is { $state }; its fallback changed with the number of alive brokers ({ $before } before, { $alive } now).
+move-alternates-others = { $broker } is { $state }; its fallback changed because different brokers are alive.
 
 # What many moves have in common. "state" is one of: draining, dead, gone.
 moved-left = { $count ->
@@ -471,38 +530,56 @@ moved-unreadable = { $count ->
 } no coordinator: there is no valid assignment.json.
 
 # Why a group is coordinated where it is.
-explain-entry-none = Version { $version } has no entry for it.
-explain-entry = Version { $version } has an entry for it: { $broker }, epoch { $epoch }.
-explain-entry-several = Version { $version } has { $entries } entries for it. Readers take the first: { $broker }, epoch { $epoch }.
-explain-hash = FNV-1a 32 of { $bytes ->
+explain-entry-none = Assignment v{ $version } does not pin the group.
+explain-entry = Assignment v{ $version } pins the group to { $broker } (epoch { $epoch }).
+explain-entry-several = Assignment v{ $version } has { $entries } entries for the group. Brokers use the first: { $broker } (epoch { $epoch }).
+explain-hash = The FNV-1a hash of the group id ({ $bytes ->
     [one] 1 byte
    *[other] { $bytes } bytes
-} is { $hash } ({ $hex }).
+}) is { $hash } ({ $hex }).
 explain-slot = { $hash } mod { $divisor ->
-    [one] 1 row
-   *[other] { $divisor } rows
-} is slot { $slot }: { $broker }.
-explain-no-rows = There are no broker rows, so there is no slot.
-explain-preferred-alive = { $broker } is alive: the hash says { $broker }.
+    [one] 1 broker
+   *[other] { $divisor } brokers
+} = slot { $slot }: the preferred broker is { $broker }.
+explain-no-rows = The assignment lists no brokers.
+explain-preferred-alive = { $broker } is alive, so the hash selects it.
 explain-preferred-down = { $broker } is { $state }.
-explain-alternate = Alternate: slot { $slot } mod { $alive } alive is { $index }: { $broker }.
-explain-nobody-alive = Nobody is alive: the hash has no answer.
-explain-answer-agrees = { $broker } coordinates it, by its entry; the hash says the same.
-explain-answer-differs = { $broker } coordinates it, by its entry. The hash says { $hash }: losing the entry would move the group.
-explain-answer-draining = { $broker } coordinates it, by its entry, and is draining: the next recompute picks by the hash, which says { $hash }.
-explain-answer-dead = Its entry names { $broker }, which is dead: nobody serves it until the next recompute, and the hash says { $hash }.
-explain-answer-no-row = Its entry names { $broker }, which has no row: nobody serves it until the next recompute, and the hash says { $hash }.
-explain-answer-hash = { $broker } coordinates it, by the hash.
-explain-answer-nobody = Nobody coordinates it.
+explain-alternate = Slot { $slot } mod { $alive ->
+    [one] 1 alive broker
+   *[other] { $alive } alive brokers
+} = { $index }: the fallback broker is { $broker }.
+explain-nobody-alive = No broker is alive, so the hash selects none.
+explain-answer-agrees = The coordinator is { $broker }; the pin and the hash agree.
+explain-answer-differs = The coordinator is { $broker }, because the pin overrides the hash ({ $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}).
+explain-answer-draining = The group is pinned to { $broker }, which is draining. The next assignment selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-dead = The group is pinned to { $broker }, which is dead. It has no coordinator until the next assignment, which selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-no-row = The group is pinned to { $broker }, which is not in the broker list. It has no coordinator until the next assignment, which selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-hash = The coordinator is { $broker }, placed by hash.
+explain-answer-nobody = The group has no coordinator.
+explain-unknown-group = The volume has no pin and no offsets for this group. Check the spelling: any id has a coordinator.
+explain-idle = The group last stored a commit under assignment v{ $version }; the current one is v{ $assignment }. It may be idle.
+explain-offsets-not-loaded = After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. The stored offsets are not lost, but a commit or offset reset before that join erases those of all other partitions.
 
 # What would change the coordinator.
 change-health = { $broker } { $health }
-change-drop-entry = without its entry
-change-add-entry = with an entry for { $broker }
-change-retarget-entry = with its entry naming { $broker }
-counterfactual = { $changes }: { $coordinator } would coordinate it
-counterfactual-dead = { $changes }: nobody would serve it, for { $coordinator } is dead
-counterfactual-nobody = { $changes }: nobody would coordinate it
+change-drop-entry = not pinned
+change-add-entry = pinned to { $broker }
+change-retarget-entry = pinned to { $broker } instead
+counterfactual = { $changes }: moves to { $coordinator }
+counterfactual-dead = { $changes }: no coordinator, because { $coordinator } is dead
+counterfactual-nobody = { $changes }: no coordinator
 
 # What a run of scenarios tells.
 scenario-run-step = { $file }: step { $step } at { $at }

@@ -184,232 +184,281 @@ file-not-utf8 = 它不是 UTF-8。
 file-without-text = 没有给出文本
 
 # Findings of a volume: a sentence and what to do.
-finding-assignment-leftover = 留有一次中断写入的临时文件（{ $version ->
-     [none] 其中没有版本
-    *[other] 其中为版本 { $version }
- }）。没有 broker 读取它；那次写入并未发生。
-finding-assignment-leftover-advice = 无需处理；下一次写入会替换它。
-finding-assignment-missing = 没有 assignment.json：在控制器写出它之前，没有 broker 协调任何东西。
-finding-assignment-missing-advice = 检查目录是否正确；运行中的集群在控制器取得租约时写出该文件。
-finding-assignment-refused = broker 拒绝 assignment.json，继续使用手中的文件；新启动的 broker 则没有：{ $reason }
-finding-assignment-refused-advice = 修复所指的位置，或让控制器写出新文件：任何一次重新计算都会替换它。
-finding-assignment-unknown-field = broker 忽略的字段：{ $items }。下一次重新计算会丢弃它们。
-finding-assignment-unknown-field-advice = 删除它们，或检查文件是否由更新的版本写出。
-finding-assignment-unreadable = 此处无法读取 assignment.json：{ $reason }。各组由谁协调未知。
-finding-broker-row-twice = broker "{ $broker }" 有 { $rows } 行：每行都计入哈希的除数，最后一行决定它的健康状态。
-finding-broker-row-twice-advice = 让控制器重新计算：它为每个 broker 写一行。
-finding-directory-named-like-group = 有一个目录占用了组 "{ $group }" 的文件名：该组的读取和每次提交都会悄悄失败。
-finding-directory-named-like-group-advice = 删除或重命名该目录。
-finding-dot-file-group = 组 "{ $group }" 的文件以点开头：跳过隐藏文件的工具会漏掉该组。
-finding-dot-file-group-advice = 重命名该组。
-finding-entry-away-from-home = 组 "{ $group }" 的条目指向 { $broker }，{ $home } 宕机时哈希也这样回答。{ $home } 返回后该组仍留在那里，因为条目是固定的。
-finding-entry-away-from-home-advice = 无需处理；{ $broker } 崩溃或排空时它会回家。
-finding-entry-differs-from-hash = 组 "{ $group }" 的条目指向 { $broker }，哈希答 { $next }（归属 { $home }）。这是合法的；但丢失条目会使该组迁移。
-finding-entry-differs-from-hash-advice = 无需处理；{ $broker } 崩溃或排空时会迁移。
-finding-entry-for-empty-group-id = 有一个条目属于 ID 为空的组。
-finding-entry-for-empty-group-id-advice = 找到没有设置 group.id 的消费者并为它设置。
-finding-entry-names-dead-broker = 组 "{ $group }" 的条目指向已宕机的 { $broker }：存活的 broker 回答 NOT_COORDINATOR，FindCoordinator 给出宕机的地址。如果该组在报告中，下一次重新计算会重选（{ $next }，epoch { $epoch }），否则条目被丢弃，哈希答 { $next }。
-finding-entry-names-dead-broker-advice = 让 { $broker } 恢复，或触发一次重新计算。
-finding-entry-names-draining-broker = 组 "{ $group }" 的条目指向正在排空的 { $broker }：它在停止前仍服务该组。下一次重新计算把该组迁移到 { $next }。
-finding-entry-names-draining-broker-advice = 如果 { $broker } 正在重启，无需处理；否则在它停止前触发一次重新计算。
-finding-entry-names-unknown-broker = 组 "{ $group }" 的条目指向没有行的 "{ $broker }"：FindCoordinator 回答 COORDINATOR_NOT_AVAILABLE，在下一次重新计算把它交给 { $next } 之前无人服务该组。
-finding-entry-names-unknown-broker-advice = 触发一次重新计算；存活集合或主题的任何变化都可以。
-finding-entry-without-offsets-file = 组 "{ $group }" 有条目但没有位移文件：它从未提交，或已被删除；已删除组的条目会留到它的 broker 离开。
-finding-entry-without-offsets-file-advice = 无需处理：这样的条目无害。
-finding-fence-in-camel-case = 组 "{ $group }" 的 fence 以 camelCase 书写（{ $items }），kaas 不读取它：等于没有 fence。
-finding-fence-in-camel-case-advice = 写成 controller_epoch 和 assignment_version，或等下一次提交替换它。
-finding-fence-key-not-a-number = 不是生产者 ID 的键被跳过：{ $items }。
-finding-fence-key-not-a-number-advice = 删除这些键。
-finding-fence-newer-than-assignment = 组 "{ $group }" 的文件标记为 { $stamp }，比分配（{ $assignment }）更新：在集群的 epoch 赶上之前，协调者 { $broker } 的每次提交都以 NOT_COORDINATOR 被拒绝。这说明分配被还原过，或租约计数器被重置过。
-finding-fence-newer-than-assignment-advice = 还原更新的分配，或在该组停止时从文件中删除 fence。
-finding-fences-in-all = 能读取的 { $files } 个位移文件中，{ $stamped } 个带有 fence，从 { $low } 到 { $high }；分配为 { $assignment }。
-finding-fences-in-all-advice = 无需处理：这是概览。
-finding-fences-of-unknown-broker = 该 fence 文件不属于任何已知 broker（"{ $broker }"）；它永远不会被清理。
-finding-fences-of-unknown-broker-advice = 该 broker 没有遗留的生产者时删除它。
-finding-fences-refused = { $broker } 的整个 fence 文件被忽略，其中的 fence 从不生效：{ $reason }
-finding-fences-refused-advice = 修复所指的位置。
-finding-file-unreadable = 此处无法读取该文件：{ $reason }。
-finding-file-unreadable-advice = 到它所在之处查看；kaas 自己也许能读取它。
-finding-folder-unreadable = 此处无法读取 { $folder }，或未读完：{ $reason }。本报告缺少其中的内容。
-finding-group-has-equal-entries = 组 "{ $group }" 有 { $entries } 个条目，都指向 { $first }。下一次重新计算只留一个。
-finding-group-has-equal-entries-advice = 无需处理；没有组因此迁移。
-finding-group-has-two-entries = 组 "{ $group }" 有 { $entries } 个条目。读取者用第一个（{ $first }），控制器沿用最后一个（{ $last }）：下一次重新计算会使该组迁移。
-finding-group-has-two-entries-advice = 只留第一个条目，否则等着迁移。
-finding-group-id-at-length-limit = 该组的 ID 有 { $bytes } 字节，是仍能保存提交的最长长度（临时文件名用满 { $limit } 字节）："{ $group }"。
-finding-group-id-at-length-limit-advice = 选用更短的 ID。
-finding-group-id-ends-in-blank = 组 "{ $group }" 的 ID 以空白开头或结尾。
-finding-group-id-ends-in-blank-advice = 如果是有意的，无需处理。
-finding-group-id-ends-in-json = 这是组 "{ $group }" 的文件：ID 本身以 ".json" 结尾。
-finding-group-id-ends-in-json-advice = 无需处理：kaas 仍能找到该文件。
-finding-group-id-is-a-path = 组 "{ $group }" 的 ID 含有斜杠，位移文件因此离开目录：提交会丢失，或替换别的文件。
-finding-group-id-is-a-path-advice = 把该组改名为不含斜杠的 ID。
-finding-group-id-too-long = 该组的 ID 有 { $bytes } 字节；超过 { $limit } 字节时每次提交都会悄悄丢失："{ $group }"。
-finding-group-id-too-long-advice = 选用更短的 ID。
-finding-group-in-subdirectory = 组 "{ $group }" 能工作只因为该目录存在；没有它，这样的组每次提交都会丢失。kaas 自己扫描目录时看不到它。
-finding-group-in-subdirectory-advice = 把该组改名为不含斜杠的 ID。
-finding-groups-by-hash = { $count } 个组没有条目，跟随哈希：{ $items }。扩缩容几乎会使所有这样的组迁移。
-finding-groups-by-hash-advice = 无需处理；组在第一次被报告后的重新计算中得到条目。
-finding-groups-differ-in-case = 组 { $items } 只有大小写不同：在不区分大小写的卷上它们共用一个文件，互相覆盖。
-finding-groups-differ-in-case-advice = 重命名其中一个组。
-finding-groups-in-all = 共 { $groups } 个组：{ $explicit } 个由条目（{ $entries } 个条目，{ $unserved } 个无人服务），{ $hash } 个由哈希（有文件而无条目）。
-finding-groups-in-all-advice = 无需处理：这是概览。
-finding-groups-look-alike = 组 { $items } 看起来相同，但字符不同（{ $codes }）：是两个组，在规范化文件名的文件系统上却是一个文件。
-finding-groups-look-alike-advice = 找到拼写有误的消费者，并重命名它的组。
-finding-groups-on-fallback = { $count } 个没有条目的组只在 { $home } 宕机期间由 { $broker } 服务，{ $home } 返回时回到那里：{ $items }。
-finding-groups-on-fallback-advice = 无需处理；届时这些组会重建。
-finding-leftover-temporary-file = 留有一次中断写入的临时文件。无人读取它，{ $target } 的下一次写入会替换它。
-finding-leftover-temporary-file-advice = 无需处理：它无害。
-finding-load-by-broker = 各协调者的组数：{ $items }。
-finding-load-by-broker-advice = 无需处理：这是概览。
-finding-marker-empty = 该标记没有字节：{ $broker } 永远跳过它。
-finding-marker-empty-advice = 删除该文件。
-finding-marker-for-down-broker = "{ $transaction }" 的标记在等待 { $broker }，它{ $health ->
-     [draining] 正在排空
-    *[dead] 已宕机
- }。只有届时 { $broker } 仍是该分区的 leader，标记才生效，否则被丢弃；协调者每 10 秒重发一次。
-finding-marker-for-down-broker-advice = 如果 { $broker } 很快返回，无需处理。
-finding-marker-for-unknown-broker = "{ $transaction }" 的标记在等待没有行的 "{ $broker }"：它永远不会生效。
-finding-marker-for-unknown-broker-advice = 如果事务已完成，无需处理；否则协调者会发给现在的 leader。
-finding-marker-refused = { $broker } 无法读取该标记，每 2 秒重试一次，永不停止：{ $reason }
-finding-marker-refused-advice = 删除该文件。
-finding-marker-superseded = "{ $transaction }" 的标记带有 epoch { $epoch }；该事务现在已是 epoch { $present }。
-finding-marker-superseded-advice = 除非它一直留着，否则无需处理。
-finding-metadata-without-offset = 组 "{ $group }" 的文件中有元数据而无位移：{ $items }。它经历每次重写仍保留，并以位移 -1 返回。
-finding-metadata-without-offset-advice = 在该组停止时从 metadata 中删除这些键。
-finding-nfs-tombstone = NFS 墓碑：文件被删除时仍有人打开它。它不是组。
-finding-nfs-tombstone-advice = 无需处理；关闭后由 NFS 客户端删除。
-finding-no-broker-alive = 没有存活的 broker 行（共 { $rows } 行）：哈希层对任何组或事务都没有协调者。
-finding-no-broker-alive-advice = 让一个 broker 恢复；其间有条目的组按条目回答。
-finding-not-a-group-file = 不是组的文件：kaas 只接受以 ".json" 结尾的 UTF-8 文件名。
-finding-not-a-group-file-advice = 把它移到别处。
-finding-offset-below-zero = 组 "{ $group }" 有小于零的位移：{ $items }。-1 无法与“无”区分；其余按原样返回。
-finding-offset-below-zero-advice = 在该组停止时用常用工具重置这些位移。
-finding-offset-beyond-53-bits = 组 "{ $group }" 有超过 2^53 的位移：{ $items }。把 JSON 数字读成浮点数的工具会显示舍入后的值。
-finding-offset-beyond-53-bits-advice = 按文本读取；检查这样的位移是否可能正确。
-finding-offset-key-twice = 组 "{ $group }" 有重复的键：最后的值生效（{ $items }）。
-finding-offset-key-twice-advice = 无需处理；下一次提交每个键只写一次。
-finding-offset-key-unlikely = 组 "{ $group }" 有主题或分区不大可能存在的键：{ $items }。主题到最后一个斜杠为止。
-finding-offset-key-unlikely-advice = 如果没有这样的主题，在该组停止时删除这些键。
-finding-offset-key-unreachable = 组 "{ $group }" 有任何 OffsetFetch 都不会查询的键：{ $items }。它们会一直被重写。
-finding-offset-key-unreachable-advice = 在该组停止时删除这些键。
-finding-offset-of-unknown-partition = 组 "{ $group }" 有分配中不存在的分区的位移：{ $items }。
-finding-offset-of-unknown-partition-advice = 如果主题已删除，在该组停止时删除这些键。
-finding-offsets-by-position = 组 "{ $group }" 的文件是 JSON 数组，kaas 按位置读取（offsets、metadata、fence）。奇怪，但没有丢失。
-finding-offsets-by-position-advice = 无需处理；下一次提交写出对象。
-finding-offsets-file-refused = kaas 无法读取组 "{ $group }" 的位移：{ $reason } 错误被吞掉，该组从 -1 开始，下一次提交替换该文件。
-finding-offsets-file-refused-advice = 停止该组，从备份修复文件，再启动它。
-finding-offsets-file-without-offsets = 组 "{ $group }" 的文件读出来是“没有位移”。
-finding-offsets-file-without-offsets-advice = 除非那里应有位移，否则无需处理。
-finding-offsets-in-old-shape = 组 "{ $group }" 的文件是旧的普通映射形式：kaas 把它读成没有位移的组，下一次提交会抹去 { $items }。
-finding-offsets-in-old-shape-advice = 停止该组，并把映射包起来：{"{"}"offsets":…{"}"}。
-finding-offsets-unknown-field = 组 "{ $group }" 的文件有 kaas 忽略并在下一次写入时丢失的字段：{ $items }。
-finding-offsets-unknown-field-advice = 无需处理：位移不会随之丢失。
-finding-offsets-white-space = 组 "{ $group }" 的文件含有空白：broker 从不写空白，所以有人编辑过。kaas 仍能读取。
-finding-offsets-white-space-advice = 无需处理：下一次提交写出时不含空白。
-finding-offsets-without-fence = 组 "{ $group }" 的文件没有 fence：由旧镜像写出，过时的协调者可能覆盖它。
-finding-offsets-without-fence-advice = 无需处理；当前镜像的下一次提交会加上标记。
-finding-paths-outside = 因为在 "{ $root }" 处的卷之外而被忽略：{ $items }。
-finding-paths-outside-advice = 除非你要的卷就在其中，否则无需处理。
-finding-producer-epoch-at-limit = 事务 "{ $transaction }" 处于最后一个 epoch { $epoch }：下一次 InitProducerId 会更换它的生产者 ID。
-finding-producer-epoch-at-limit-advice = 无需处理：kaas 会自行更换。
-finding-producer-id-beyond-block = 事务 "{ $transaction }" 使用 { $broker } 号段中的 { $number } 号，但 { $blockfile } 说下一个是 { $comes }：ID 可能被发放两次。
-finding-producer-id-beyond-block-advice = 在 { $broker } 停止时把 nextBlock 提高到所有在用 ID 之上。
-finding-producer-id-shared = 事务 { $items } 共用生产者 ID { $producer }。
-finding-producer-id-shared-advice = 只留一个，其余换新的生产者 ID：停止生产者并删除它的记录。
-finding-producer-ids-missing = 没有 { $blockfile }，而 { $broker } 号段中的一个 ID 正在使用（"{ $transaction }"）：{ $broker } 会重新从 0 开始。
-finding-producer-ids-missing-advice = 写出该文件，nextBlock 大于所有在用的 ID。
-finding-producer-ids-refused = kaas 无法读取 { $broker } 的生产者 ID 号段：{ $reason } 它退回到内存中从 1 开始的计数器，所以 ID 可能被发放两次。
-finding-producer-ids-refused-advice = 在 { $broker } 停止时重写该文件，nextBlock 大于所有在用的 ID。
-finding-producer-ids-uneven = { $broker } 的 nextBlock 是 { $comes }，不是 { $block } 的倍数：有人编辑过它。
-finding-producer-ids-uneven-advice = 把它提高到下一个倍数。
-finding-returning-broker-stays-light = { $broker }（{ $health ->
-     [alive] 存活
-     [draining] 排空
-    *[dead] 宕机
- }）恢复存活后协调 { $count } 个组：只有没有条目的组，或条目指向它的组，因为条目是固定的。
-finding-returning-broker-stays-light-advice = 要分散负载，把最满的 broker 排空一次；它的组会由哈希重选。
-finding-slot-empty = 槽位 { $slot } 没有字节：读作没有记录。
-finding-slot-empty-advice = 无需处理：该槽位照常工作。
-finding-slot-never-read = 该文件从不被读取：槽位为 0 到 { $last }，不写前导零。
-finding-slot-never-read-advice = 检查是否在使用中的卷上改过槽位数；那会使记录失去归属。
-finding-slot-refused = kaas 无法读取槽位 { $slot }：{ $reason } 该槽位中 ID 的每个事务请求都回答 COORDINATOR_NOT_AVAILABLE，清理任务跳过该槽位。
-finding-slot-refused-advice = 从备份修复该文件；空文件能使槽位可用，但丢失其中的记录。
-finding-transaction-group-elsewhere = 事务 "{ $transaction }" 由 { $coordinator } 协调，它的组 "{ $group }" 由 { $owner } 协调：EndTxn 处理暂存在 { $coordinator } 的位移，所以暂存在 { $owner } 的既不提交也不丢弃。
-finding-transaction-group-elsewhere-advice = 事务结束后留意该组的位移。
-finding-transaction-in-wrong-slot = 事务 "{ $transaction }" 在槽位 { $slot }，应在槽位 { $right }：它的协调者在那里找不到它，会发放 epoch 为 0 的新生产者 ID。
-finding-transaction-in-wrong-slot-advice = 在生产者停止时把该记录移到 slot-{ $right }.json。
-finding-transaction-ongoing = 写出分配时，事务 "{ $transaction }"（协调者 { $coordinator }）已 Ongoing { $age } 秒；它的超时为 { $timeout } 秒{ $groups ->
-     [same] ；它的组由同一协调者负责
-    *[none] {""}
- }。
-finding-transaction-ongoing-advice = 无需处理：仍在超时之内。
-finding-transaction-overdue = 写出分配时，事务 "{ $transaction }" 已 Ongoing { $age } 秒，超时为 { $timeout } 秒：{ $coordinator } 的清理任务本应在 10 秒内结束它。
-finding-transaction-overdue-advice = 查看 { $coordinator } 的日志；一次 InitProducerId 和一次中止可以结束它。
-finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }：还欠 { $items } 标记。
-finding-transaction-owes-markers-advice = 如果下一个快照中它已消失，无需处理：协调者 { $coordinator } 每 10 秒重发一次。
-finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 而没有分区：没有任何一轮能完成它，它的生产者一直得到 CONCURRENT_TRANSACTIONS。
-finding-transaction-stuck-prepared-advice = 用新的 epoch 执行 InitProducerId 和 EndTxn(abort) 可以完成它。
-finding-transaction-without-timeout = 事务 "{ $transaction }" 处于 Ongoing 而没有{ $missing ->
-     [start] 开始时间
-    *[other] 超时
- }：它永远不会被清理。
-finding-transaction-without-timeout-advice = 如果它的生产者已不存在，手动结束它。
+finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
+    [none] {""}
+   *[other] （版本 { $version }）
+}。broker 不会读取它。
+finding-assignment-leftover-advice = 无需处理。下次写入会替换它。
+finding-assignment-missing = 没有 assignment.json。缺少该文件时，新启动的 broker 不协调任何消费者组。
+finding-assignment-missing-advice = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。如果卷上也没有，不要重启 broker：创建一个主题，控制器就会写入该文件。
+finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
+finding-assignment-refused-advice = 不要重启 broker。如果再次复制仍有此错误，请让控制器重写该文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
+finding-assignment-unknown-field-advice = 检查该文件是否由更新版本的 kaas 写入。若是，本报告可能未涵盖其行为。
+finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
+finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
+finding-broker-row-twice-advice = 请选择低峰时段，因为大多数按哈希放置的组会迁移。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $age } 秒：{ $items }。
+finding-broker-stopped-committing-advice = 检查该 Pod。如果它未就绪，而这些组本应在消费，请删除该 Pod（不要加 --force）；进程结束后这些组会故障转移。
+finding-broker-without-recent-commits = 在其他 broker 最近 { $age } 秒的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
+finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
+finding-directory-named-like-group = 消费者组 "{ $group }" 的位移文件是一个目录，因此其提交不会被保存。
+finding-directory-named-like-group-advice = 重命名该目录，并且在该组再次提交之前不要重启协调器。请先确认：
+finding-dot-file-group = 消费者组 "{ $group }" 的位移文件名以点开头，属于隐藏文件。
+finding-dot-file-group-advice = 请用 tar 备份整个目录；*.json 之类的通配符会漏掉该文件。
+finding-entry-away-from-home = 消费者组 "{ $group }" 固定在 { $broker }，即 { $home } 的后备 broker。{ $home } 恢复后该组仍留在原处。
+finding-entry-away-from-home-advice = 无需处理。{ $broker } 下次重启时该组会迁移。
+finding-entry-differs-from-hash = 消费者组 "{ $group }" 固定在 { $broker }；按哈希则会选择 { $next }。
+finding-entry-differs-from-hash-advice = 无需处理。{ $broker } 下次重启时该组会迁移。
+finding-entry-for-empty-group-id = assignment.json 固定了一个 id 为空的消费者组。
+finding-entry-for-empty-group-id-advice = 找出 group.id 为空的消费者。新 id 没有位移，切换前请先用它提交当前位置。列出成员：
+finding-entry-names-dead-broker = 消费者组 "{ $group }" 没有协调器：它固定在已宕机的 { $broker }。其他 broker 返回 NOT_COORDINATOR。
+finding-entry-names-dead-broker-advice = 恢复 { $broker }，或让其上的组重新分配。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-draining-broker = 消费者组 "{ $group }" 固定在正在排空的 { $broker }，该 broker 停止后便不再为其服务。
+finding-entry-names-draining-broker-advice = 如果 { $broker } 正在重启，则无需处理。否则请让其上的组重新分配。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-unknown-broker = 消费者组 "{ $group }" 没有协调器：它固定在不在 broker 列表中的 "{ $broker }"。FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
+finding-entry-names-unknown-broker-advice = 创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-without-offsets-file = 消费者组 "{ $group }" 已固定但没有位移文件：它尚未保存过提交，或已被删除。
+finding-entry-without-offsets-file-advice = 除非该组本应有位移，否则无需处理。
+finding-fence-in-camel-case = 消费者组 "{ $group }" 位移文件中的 fence 使用了 camelCase（{ $items }），因此被 kaas 忽略。
+finding-fence-in-camel-case-advice = 请修正写入该文件的工具。该组下次提交时会写入有效的 fence。
+finding-fence-key-not-a-number = 以下键不是生产者 id，broker 会跳过：{ $items }。
+finding-fence-key-not-a-number-advice = 无需处理。其他键仍然有效。
+finding-fence-newer-than-assignment = 消费者组 "{ $group }" 的每次提交都以 NOT_COORDINATOR 失败：其位移文件的 fence（控制器 epoch/版本）为 { $stamp }，而分配仅为 { $assignment }。
+finding-fence-newer-than-assignment-advice = 分配可能在复制期间发生了变化，请再复制一次。如果错误仍在，只删除文件中的 "fence" 字段，无需重启。请先保存该文件：
+finding-fences-in-all = { $files } 个位移文件中有 { $stamped } 个带 fence，控制器 epoch/版本从 { $low } 到 { $high }。当前分配为 { $assignment }。
+finding-fences-in-all-advice = 无需处理。
+finding-fences-of-unknown-broker = 该生产者 fence 文件属于不在 broker 列表中的 "{ $broker }"。
+finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍在应用其中的 fence。
+finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
+finding-fences-refused-advice = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。请先保存该文件：
+finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
+finding-file-unreadable-advice = 检查它在卷上的类型和权限，然后重新复制卷。broker 可能可以读取它。
+finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
+finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
+finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
+finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
+finding-group-has-two-entries-advice = 请选择低峰时段，因为该组可能重平衡一次。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
+finding-group-id-at-length-limit-advice = 该组工作正常。不要再加长其 id。
+finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字符开头或结尾。
+finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写法是否一致。
+finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
+finding-group-id-ends-in-json-advice = 无需处理。
+finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 会将其当作路径。其提交可能丢失或覆盖其他文件。
+finding-group-id-is-a-path-advice = 改用不含斜杠的 group.id。新 id 没有位移，切换前请先用它提交当前位置。列出成员：
+finding-group-id-too-long = 该组的提交不会被保存，因为其 id 长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
+finding-group-id-too-long-advice = 在协调器重启之前改用更短的 group.id。新 id 没有位移，切换前请先用它提交当前位置。列出成员：
+finding-group-in-subdirectory = 消费者组 "{ $group }" 的位移保存在子目录中，kaas 不会创建或扫描该目录。
+finding-group-in-subdirectory-advice = 保留该目录，或改用不含斜杠的 group.id。新 id 没有位移，切换前请先用它提交当前位置。列出成员：
+finding-groups-by-hash = { $count } 个消费者组按哈希放置，未在 assignment.json 中固定：{ $items }。
+finding-groups-by-hash-advice = 无需处理。下一份分配会固定 broker 内存中的组。
+finding-groups-differ-in-case = 消费者组 { $items } 仅大小写不同。在不区分大小写的卷上它们共用一个位移文件。
+finding-groups-differ-in-case-advice = 检查这些 id 是否都是有意使用的。修改 group.id 之前请比较位移：消费者会从新 id 的位移继续。
+finding-groups-in-all = 共 { $groups } 个消费者组：{ $explicit } 个在 assignment.json 中固定（其中 { $unserved } 个的 broker 不可用），{ $hash } 个按哈希放置。
+finding-groups-in-all-advice = 无需处理。
+finding-groups-look-alike = 消费者组 { $items } 看起来相同，但使用了不同的 Unicode 字符（{ $codes }）。
+finding-groups-look-alike-advice = 找出写法有误的消费者。修改 group.id 之前请比较位移：消费者会从新 id 的位移继续。
+finding-groups-on-fallback = { $home } 不可用期间，{ $broker } 是 { $count } 个消费者组的后备 broker：{ $items }。
+finding-groups-on-fallback-advice = { $home } 恢复时会发生重平衡。不要重置空闲组的位移：在有成员加入之前 OffsetFetch 返回 -1，但位移完好。
+finding-leftover-temporary-file = 存在 { $target } 的临时文件。broker 不会读取它。
+finding-leftover-temporary-file-advice = 无需处理。下次写入会替换它。
+finding-load-by-broker = 各协调器的消费者组数：{ $items }。
+finding-load-by-broker-advice = 无需处理。
+finding-marker-empty = 该事务标记为空，{ $broker } 既不会应用也不会删除它。
+finding-marker-empty-advice = 检查 read_committed 消费者是否停滞。文件名为“生产者 id-epoch”，可据此找到事务。确认它是否仍为空：
+finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待 { $broker }（{ $health ->
+    [alive] 存活
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 不在列表中
+}）。{ $broker } 读取队列时若不是该分区的 leader，就会丢弃它。{ $state ->
+    [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
+   *[complete] 该标记不会重发。
+}
+finding-marker-for-down-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待不在 broker 列表中的 "{ $broker }"。{ $state ->
+    [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
+   *[complete] 该标记不会重发。
+}
+finding-marker-for-unknown-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-refused = { $broker } 无法解析该事务标记，每 2 秒重试一次：{ $reason }
+finding-marker-refused-advice = 检查 read_committed 消费者是否停滞。在此之前不要删除该文件：它可能是事务结果的唯一记录。保存该文件：
+finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
+finding-marker-superseded-advice = 如果再次复制时该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误：
+finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有位移。
+finding-metadata-without-offset-advice = 如果该组消费这些分区，请让一个成员 seek 到正确位置并提交。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的位移。
+finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
+finding-nfs-tombstone-advice = 无需处理。文件关闭后 NFS 会将其删除。
+finding-no-broker-alive = 没有存活的 broker（共列出 { $rows } 个）。事务和按哈希放置的组都没有协调器。
+finding-no-broker-alive-advice = 查明 broker Pod 未运行的原因：
+finding-not-a-group-file = 该文件名不以 ".json" 结尾，kaas 会忽略它。
+finding-not-a-group-file-advice = 除非它是某个组被重命名的位移文件，否则无需处理。
+finding-offset-below-zero = 消费者组 "{ $group }" 有负的位移：{ $items }。
+finding-offset-below-zero-advice = 如果该组消费这些分区，请让一个成员 seek 到正确位置并提交。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的位移。
+finding-offset-beyond-53-bits = 消费者组 "{ $group }" 有不小于 2^53 的位移：{ $items }。
+finding-offset-beyond-53-bits-advice = 请与分区的末端位移比较。不要用会舍入大整数的工具（如 jq 1.6）重写该文件。
+finding-offset-key-twice = 消费者组 "{ $group }" 的位移文件有重复的键。kaas 使用最后一个值：{ $items }。
+finding-offset-key-twice-advice = 确认最后一个值符合预期。下次提交会去除重复。
+finding-offset-key-unlikely = 消费者组 "{ $group }" 的位移中有无效的主题名或分区号：{ $items }。
+finding-offset-key-unlikely-advice = 请修正写入这些键的客户端或工具。这些键本身无害。
+finding-offset-key-unreachable = 消费者组 "{ $group }" 有不符合“主题/分区”格式的键，OffsetFetch 无法返回它们：{ $items }。
+finding-offset-key-unreachable-advice = 请修正写入这些键的客户端或工具。这些键本身无害。
+finding-offset-of-unknown-partition = 消费者组 "{ $group }" 的位移涉及 assignment.json 中不存在的分区：{ $items }。
+finding-offset-of-unknown-partition-advice = 这些分区不存在时无需处理。如果要创建它们，请让该组的消费者 seek 到起始位置。
+finding-offsets-by-position = 消费者组 "{ $group }" 的位移文件是 JSON 数组。kaas 依次将其读作 offsets、metadata 和 fence。
+finding-offsets-by-position-advice = 查明是什么写入了该文件。下次提交会恢复正常格式。
+finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的位移：{ $reason }
+finding-offsets-file-refused-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，修复或恢复该文件，重启其协调器（它会缓存位移），再启动消费者。请先保存该文件：
+finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的位移文件中没有位移。
+finding-offsets-file-without-offsets-advice = 除非该组本应有位移，否则无需处理。
+finding-offsets-in-old-shape = 消费者组 "{ $group }" 的位移文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
+finding-offsets-in-old-shape-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，把文件内容包进 {"{"}"offsets":…{"}"}，重启其协调器（它会缓存位移），再启动消费者。请先保存该文件：
+finding-offsets-unknown-field = 消费者组 "{ $group }" 的位移文件含有 kaas 会忽略的字段：{ $items }。
+finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
+finding-offsets-white-space = 消费者组 "{ $group }" 的位移文件被编辑过：其中含有 broker 不会写入的空白字符。
+finding-offsets-white-space-advice = 无需处理。kaas 可以读取该文件。
+finding-offsets-without-fence = 消费者组 "{ $group }" 的位移文件没有 fence，可能被过期的协调器覆盖。
+finding-offsets-without-fence-advice = 完成所有 broker 的 kaas 升级。该组下次提交新位移时，新版 broker 会加上 fence。
+finding-paths-outside = 以下路径位于卷 "{ $root }" 之外，已忽略：{ $items }。
+finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析。
+finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
+finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
+finding-producer-id-beyond-block = { $broker } 可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
+finding-producer-id-beyond-block-advice = 将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
+finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
+finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
+finding-producer-ids-missing-advice = 如果卷上也没有该文件，请创建它，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
+finding-producer-ids-refused-advice = 重写该文件，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。请先保存该文件：
+finding-producer-ids-uneven = { $broker } 的生产者 id 块被编辑过：nextBlock 为 { $comes }，不是 { $block } 的倍数。
+finding-producer-ids-uneven-advice = 如果该值是被调高的，则无需处理。如果被调低，请将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-returning-broker-stays-light = { $broker } 恢复后将只协调 { $count } 个消费者组，远低于平均水平，因为其他组已固定在别处。
+finding-returning-broker-stays-light-advice = 无需处理。kaas 没有迁移消费者组的命令；随着其他 broker 重启，这些组会重新分散。
+finding-slot-empty = 事务槽位 { $slot } 的文件为空。kaas 将其视为没有事务。
+finding-slot-empty-advice = 除非该槽位曾被使用，否则无需处理。
+finding-slot-never-read = 如果事务槽位为 slot-0.json 到 slot-{ $last }.json，kaas 不会读取该文件。
+finding-slot-never-read-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-slot-refused = kaas 无法解析事务槽位 { $slot }：{ $reason }该槽位中事务 id 的请求均以 COORDINATOR_NOT_AVAILABLE 失败。
+finding-slot-refused-advice = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。请先保存该文件：
+finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 "{ $group }" 提交的位移不会被保存：事务的协调器是 { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+}，而该组的协调器是 { $owner ->
+    [nobody] （无）
+   *[other] { $owner }
+}。
+finding-transaction-group-elsewhere-advice = 这是 kaas 的缺陷。请让消费者在每次 commitTransaction() 之后调用 commitSync()，并使处理逻辑能容忍重复。
+finding-transaction-in-wrong-slot = 事务 id "{ $transaction }" 保存在槽位 { $slot }，但在 { $slots } 个槽位下 kaas 会到槽位 { $right } 查找。
+finding-transaction-in-wrong-slot-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-transaction-ongoing = { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+} 上的事务 "{ $transaction }" { $age ->
+    [unknown] 尚未结束，无法根据此副本确定其持续时间
+   *[other] 已持续至少 { $age } 秒
+}。其超时为 { $timeout } 秒。
+finding-transaction-ongoing-advice = 无需处理。kaas 会在事务超时后 10 秒内将其中止。
+finding-transaction-overdue = { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+} 上的事务 "{ $transaction }" 已持续至少 { $age } 秒。它本应在 { $timeout } 秒超时后的 10 秒内被中止。
+finding-transaction-overdue-advice = 如果再次复制结果相同，请检查协调器是否在运行、能否写入卷。在 kaas 中，重启生产者不会中止该事务。
+finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $items } 的标记尚待写入。
+finding-transaction-owes-markers-advice = 协调器每 10 秒重试一次。如果稍后复制结果相同，请在其日志中查找 "txn marker"。
+finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
+finding-transaction-stuck-prepared-advice = 如果再次复制结果相同，请停止该生产者，并用新的 transactional.id 启动。用原 id 重启不会清除该状态。
+finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且没有{ $missing ->
+    [start] 开始时间
+   *[other] 超时设置
+}，因此永远不会超时。
+finding-transaction-without-timeout-advice = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者，发送一条消息并 flush，然后调用 abortTransaction()。若改为提交，被遗弃的消息也会一并提交。
+advice-variables = 命令中的 $RELEASE 是 Helm release 名称，$BOOTSTRAP 是 broker 的 host:port，$STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
+
+# The verdict on a volume.
+verdict-healthy = 健康：没有错误或警告
+verdict-degraded = 降级：并非所有 broker 都存活，但每个消费者组都有协调器
+verdict-incomplete = 没有错误或警告，但部分检查无法进行
+verdict-damaged = 副本不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由副本本身造成
+verdict-problems = { $errors } 个错误，{ $warnings } 个警告
+verdict-outage = { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}：{ $items }。
+verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组，{ $unserved ->
+    [0] 都有协调器
+   *[other] 其中 { $unserved } 个没有协调器
+}。
+verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
+verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
+verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
+verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
+verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；用 tar 复制可以保留。
+verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；用 tar 复制可以保留。
 
 # Why a group moved. "state" is one of: draining, dead, gone.
-move-assignment-readable = 之前没有能读取的分配；现在有了。
-move-assignment-unreadable = 不再有能读取的分配。
-move-entry-repicked = 它的 broker { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }，所以重选条目；{ $health ->
-     [alive] 槽位 { $slot } 存活。
-    *[other] 槽位 { $slot } 不可用：alive[{ $slot } mod { $alive }]。
- }
-move-entry-repicked-elsewhere = 它的 broker { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }，所以重选条目：{ $to }，而哈希答 { $hash }。
-move-entry-changed = 它的条目从 { $from } 改为 { $to }，尽管 { $from } 存活。
-move-entry-retired = 它的 broker { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }，条目被丢弃；{ $health ->
-     [alive] 槽位 { $slot } 存活。
-    *[other] 槽位 { $slot } 不可用：alive[{ $slot } mod { $alive }]。
- }
-move-entry-lost = 它的条目不见了，尽管 { $broker } 存活：该组落到哈希层。
-move-entry-differs = 它的第一个条目指向 { $to }，而哈希答 { $hash }。
-move-entry-new = 它得到第一个条目：{ $to }。
-move-rows-changed = broker 行的集合变了（之前 { $before }，现在 { $after }），而哈希对全部行取模。
-move-first-alive = 之前没有存活的 broker；现在有 { $alive } 个，哈希又有答案了。
-move-nobody-alive = 没有存活的 broker，所以哈希没有答案。
-move-hash-not-asked = 它没有条目，而哈希不被询问。
-move-hash-asked = 它没有条目，哈希又被询问。
+move-assignment-readable = 重新有了有效的分配。
+move-assignment-unreadable = 没有有效的分配。
+move-entry-repicked = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；该组被固定到其{ $health ->
+    [alive] 首选
+   *[other] 后备
+} broker。
+move-entry-repicked-elsewhere = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；该组被固定到 { $to }，而哈希选择的是 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+move-entry-changed = 固定条目从 { $from } 改为 { $to }，而 { $from } 仍存活。
+move-entry-retired = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；该组取消固定，转到其{ $health ->
+    [alive] 首选
+   *[other] 后备
+} broker。
+move-entry-lost = { $broker } 仍存活，但该组不再固定，改为按哈希放置。
+move-entry-differs = 该组首次被固定到 { $to }，而哈希选择的是 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+move-entry-new = 该组首次被固定到 { $to }。
+move-rows-changed = broker 列表变化（原 { $before } 个，现 { $after } 个），哈希放置随之改变。
+move-first-alive = 此前没有存活的 broker，现在有 { $alive } 个。
+move-nobody-alive = 没有存活的 broker。
+move-hash-not-asked = 该组未固定，且哈希放置已关闭。
+move-hash-asked = 该组未固定，且哈希放置已重新开启。
 move-divisor-changed = 除数从 { $before } 变为 { $after }。
-move-home-back = 槽位 { $slot } 的 { $broker } 存活，哈希指向那里。
-move-home-down = 槽位 { $slot } 的 { $broker } { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }：哈希落到 alive[{ $slot } mod { $alive }]。
-move-alternate-down = 槽位 { $slot } 的替补 { $broker } { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }：哈希落到 alive[{ $slot } mod { $alive }]。
-move-alternates-changed = 槽位 { $slot } { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }：哈希落到 alive[{ $slot } mod { $alive }]，之前是 alive[{ $slot } mod { $before }]。
-move-alternates-others = 槽位 { $slot } { $state ->
-     [draining] 正在排空
-     [dead] 已宕机
-    *[gone] 已离开
- }：哈希落到 alive[{ $slot } mod { $alive }]，而存活的 broker 与之前不同。
+move-home-back = 其首选 broker { $broker } 已恢复。
+move-home-down = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；该组转到其后备 broker。
+move-alternate-down = 其后备 broker { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；由另一个接管。
+move-alternates-changed = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；其后备 broker 随存活数量（原 { $before } 个，现 { $alive } 个）而改变。
+move-alternates-others = { $broker } { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}；存活的 broker 不同，其后备 broker 随之改变。
 
 # The same for several groups.
 moved-left = { $count } 个消费者组离开 { $broker }，该 broker { $state ->
@@ -434,27 +483,42 @@ moved-readable = assignment.json 已有效，{ $count } 个消费者组有了协
 moved-unreadable = { $count } 个消费者组没有协调器：没有有效的 assignment.json。
 
 # Why a group is coordinated where it is.
-explain-entry-none = 版本 { $version } 中没有它的条目。
-explain-entry = 版本 { $version } 中有它的条目：{ $broker }，epoch { $epoch }。
-explain-entry-several = 版本 { $version } 中有它的 { $entries } 个条目。读取者用第一个：{ $broker }，epoch { $epoch }。
-explain-hash = { $bytes } 字节的 FNV-1a 32 是 { $hash }（{ $hex }）。
-explain-slot = { $hash } mod { $divisor } 行是槽位 { $slot }：{ $broker }。
-explain-no-rows = 没有 broker 行，所以没有槽位。
-explain-preferred-alive = { $broker } 存活：哈希答 { $broker }。
+explain-entry-none = 分配 v{ $version } 未固定该组。
+explain-entry = 分配 v{ $version } 将该组固定在 { $broker }（epoch { $epoch }）。
+explain-entry-several = 分配 v{ $version } 中该组有 { $entries } 个条目。broker 使用第一个：{ $broker }（epoch { $epoch }）。
+explain-hash = 组 id（{ $bytes } 字节）的 FNV-1a 哈希为 { $hash }（{ $hex }）。
+explain-slot = { $hash } mod { $divisor } 个 broker = 槽位 { $slot }：首选 broker 是 { $broker }。
+explain-no-rows = 分配中没有列出 broker。
+explain-preferred-alive = { $broker } 存活，因此哈希选择它。
 explain-preferred-down = { $broker } { $state ->
      [draining] 正在排空
      [dead] 已宕机
     *[gone] 已离开
  }。
-explain-alternate = 替补：槽位 { $slot } mod { $alive } 个存活是 { $index }：{ $broker }。
-explain-nobody-alive = 没有存活的 broker：哈希没有答案。
-explain-answer-agrees = { $broker } 由条目负责协调；哈希的答案相同。
-explain-answer-differs = { $broker } 由条目负责协调。哈希答 { $hash }：丢失条目会使该组迁移。
-explain-answer-draining = { $broker } 由条目负责协调，但正在排空：下一次重新计算由哈希选定，哈希答 { $hash }。
-explain-answer-dead = 它的条目指向已宕机的 { $broker }：下一次重新计算之前无人服务它，哈希答 { $hash }。
-explain-answer-no-row = 它的条目指向没有行的 { $broker }：下一次重新计算之前无人服务它，哈希答 { $hash }。
-explain-answer-hash = { $broker } 由哈希负责协调。
-explain-answer-nobody = 没有 broker 协调它。
+explain-alternate = 槽位 { $slot } mod { $alive } 个存活 broker = { $index }：后备 broker 是 { $broker }。
+explain-nobody-alive = 没有存活的 broker，哈希无从选择。
+explain-answer-agrees = 协调器是 { $broker }；固定条目与哈希一致。
+explain-answer-differs = 协调器是 { $broker }，因为固定条目优先于哈希（{ $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}）。
+explain-answer-draining = 该组固定在正在排空的 { $broker }。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-dead = 该组固定在已宕机的 { $broker }，目前没有协调器。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-no-row = 该组固定在不在列表中的 { $broker }，目前没有协调器。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-hash = 协调器是 { $broker }，按哈希放置。
+explain-answer-nobody = 该组没有协调器。
+explain-unknown-group = 卷中没有该组的固定条目或位移。请检查拼写：任何 id 都能算出协调器。
+explain-idle = 该组最后一次保存提交时的分配为 v{ $version }，当前为 v{ $assignment }。它可能处于空闲状态。
+explain-offsets-not-loaded = 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。已保存的位移并未丢失，但在此之前提交或重置位移会抹掉其他所有分区的位移。
 
 # What would change the coordinator.
 change-health = { $broker } { $health ->
@@ -462,12 +526,21 @@ change-health = { $broker } { $health ->
      [draining] 排空
     *[dead] 宕机
  }
-change-drop-entry = 没有它的条目
-change-add-entry = 有指向 { $broker } 的条目
-change-retarget-entry = 条目改为指向 { $broker }
-counterfactual = { $changes }：由 { $coordinator } 协调
-counterfactual-dead = { $changes }：无人提供服务，因为 { $coordinator } 已宕机
-counterfactual-nobody = { $changes }：无人协调
+change-drop-entry = 取消固定
+change-add-entry = 固定到 { $broker }
+change-retarget-entry = 改为固定到 { $broker }
+counterfactual = { $changes }：迁移到 { $coordinator }
+counterfactual-dead = { $changes }：没有协调器，因为 { $coordinator } 已宕机
+counterfactual-nobody = { $changes }：没有协调器
+
+# The report of a scenario run.
+scenario-run-step = { $file }：第 { $step } 步，时间 { $at }
+scenario-run-moment = 在 { $at } ms
+scenario-run-difference = { $path }：预期 { $expected }，实际 { $got }
+scenario-run-value = 实际值：{ $value }
+scenario-run-events = 运行在 { $limit } 个事件后停止。
+scenario-run-stopped = { $file }：已停止：{ $reason }
+scenario-run-total = { $count } 个场景，{ $failed } 个失败
 
 # Steps of a plan and what it assumes.
 plan-down = { $broker } 停止

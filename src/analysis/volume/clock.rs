@@ -1,0 +1,85 @@
+//! Decides when a snapshot was taken, and whether its modification times can be trusted.
+//!
+//! `assignment.json` states when it was written. Comparing that with its modification time shows
+//! whether a copy has kept the times, shifted them or replaced them.
+
+use crate::base::time::WallTime;
+use crate::input::volume::Volume;
+
+/// The times of a snapshot, in Unix milliseconds on the brokers' clock.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Clock {
+    /// The assignment's `generatedAt`.
+    pub assignment_ms: Option<i64>,
+    /// The time that the user gave, or else the last write. `None` if neither is known.
+    pub snapshot_ms: Option<i64>,
+    /// Whether the user's time was ignored because the volume was written after it.
+    pub is_now_too_early: bool,
+    /// How far modification times are ahead of the brokers' clock. `None` if they are lost.
+    shift_ms: Option<i64>,
+}
+
+impl Clock {
+    pub fn of(volume: &Volume, now: Option<WallTime>) -> Self {
+        let assignment_ms = volume
+            .accepted()
+            .and_then(|assignment| WallTime::parse(&assignment.generated_at))
+            .map(WallTime::unix_ms);
+        let shift_ms = assignment_ms.and_then(|written| shift_ms(volume, written));
+        let last_write = volume.newest_modified_ms.zip(shift_ms);
+        let last_write = last_write.map(|(newest, shift)| newest.saturating_sub(shift));
+        let given = now.map(WallTime::unix_ms);
+        let plausible =
+            given.filter(|now| Some(now + PRECISION_MS) >= last_write.max(assignment_ms));
+        Self {
+            assignment_ms,
+            snapshot_ms: plausible.or(last_write),
+            is_now_too_early: given != plausible,
+            shift_ms,
+        }
+    }
+
+    /// Whether the modification times are those of the brokers' writes.
+    pub fn has_file_times(&self) -> bool {
+        self.shift_ms.is_some()
+    }
+
+    /// When a broker wrote a file that has this modification time.
+    pub fn written_ms(&self, modified_ms: Option<i64>) -> Option<i64> {
+        Some(modified_ms?.saturating_sub(self.shift_ms?))
+    }
+
+    /// A lower bound on the time from `since_ms` to the snapshot, if the snapshot gives one.
+    pub fn age_ms(&self, since_ms: i64) -> Option<i64> {
+        let age = self.snapshot_ms.max(self.assignment_ms)?;
+        let age = age.saturating_sub(since_ms);
+        (age >= 0 || self.snapshot_ms.is_some()).then_some(age.max(0))
+    }
+
+    /// The snapshot's time in RFC 3339, in whole seconds.
+    pub fn snapshot_time(&self) -> Option<String> {
+        let time = time::UtcDateTime::from_unix_timestamp(self.snapshot_ms?.div_euclid(1_000));
+        time.ok()?
+            .format(&time::format_description::well_known::Rfc3339)
+            .ok()
+    }
+}
+
+fn shift_ms(volume: &Volume, written_ms: i64) -> Option<i64> {
+    let modified = volume.assignment_modified_ms?;
+    let shift = modified.saturating_sub(written_ms);
+    if shift.saturating_abs() <= PRECISION_MS {
+        return Some(0);
+    }
+    // A copy that replaces the times gives all files nearly the same one.
+    let mut times = volume.groups.iter().filter_map(|file| file.modified_ms);
+    let is_spread = times.any(|time| time.abs_diff(modified) > SPREAD_MIN_MS);
+    (is_spread && shift.saturating_abs() <= SKEW_MAX_MS).then_some(shift)
+}
+
+/// Archives round times to one or two seconds, and a write takes a moment.
+const PRECISION_MS: i64 = 3_000;
+/// The largest difference that is attributed to the file server's clock.
+const SKEW_MAX_MS: i64 = 300_000;
+/// Times that differ by more than this are not taken for those of one copy operation.
+const SPREAD_MIN_MS: u64 = 30_000;

@@ -1,0 +1,88 @@
+//! Detects a broker that is listed as alive but no longer stores commits.
+//!
+//! The controller marks a broker dead only when its connection closes, so a frozen process or a
+//! lost node stays alive in `assignment.json`. Only modification times show it.
+
+use std::collections::BTreeMap;
+
+use super::Finding;
+use super::assignment::broker_finding;
+use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
+use crate::analysis::volume::clock::Clock;
+use crate::input::volume::{Content, Volume};
+use crate::kaas::assignment::Health;
+use crate::kaas::ownership::View;
+
+/// When a group last stored a commit.
+struct LastCommit<'a> {
+    group: &'a str,
+    at_ms: i64,
+}
+
+pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Finding> {
+    // The files that a partial copy lacks may be the recent ones.
+    let (Some(Content::Loaded(file)), true) = (&volume.assignment, volume.has_all_groups()) else {
+        return Vec::new();
+    };
+    let by_broker = commits_by_broker(volume, view, clock);
+    let newest = by_broker
+        .values()
+        .flatten()
+        .map(|commit| commit.at_ms)
+        .max();
+    let check = |(broker, commits): (&&str, &Vec<LastCommit<'_>>)| {
+        let last = commits.iter().map(|commit| commit.at_ms).max()?;
+        // Writing the assignment also shows that a broker runs.
+        let as_controller = clock
+            .assignment_ms
+            .filter(|_| view.assignment().controller == *broker);
+        if newest?.saturating_sub(as_controller.max(Some(last))?) < SILENCE_MIN_MS {
+            return None;
+        }
+        let silence_ms = newest?.saturating_sub(last);
+        let active = commits
+            .iter()
+            .filter(|commit| last.saturating_sub(commit.at_ms) <= TOGETHER_MS);
+        let active: Vec<&str> = active.map(|commit| commit.group).collect();
+        // A single group that stops is usually a job that has finished.
+        let kind = if active.len() > 1 && silence_ms <= OUTAGE_MAX_MS {
+            BROKER_STOPPED_COMMITTING
+        } else {
+            BROKER_WITHOUT_RECENT_COMMITS
+        };
+        let finding =
+            broker_finding(file, kind, broker).with("age", silence_ms.unsigned_abs() / 1_000);
+        Some(finding.with_groups(active))
+    };
+    let alive = by_broker
+        .iter()
+        .filter(|(broker, _)| view.health(broker) == Some(Health::Alive));
+    alive.filter_map(check).collect()
+}
+
+fn commits_by_broker<'a>(
+    volume: &'a Volume,
+    view: &'a View,
+    clock: &Clock,
+) -> BTreeMap<&'a str, Vec<LastCommit<'a>>> {
+    let mut by_broker: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for file in &volume.groups {
+        let group = file.group_id.as_str();
+        if let Some(at_ms) = clock.written_ms(file.modified_ms)
+            && let Some(broker) = view.coordinator(group)
+        {
+            by_broker
+                .entry(broker)
+                .or_default()
+                .push(LastCommit { group, at_ms });
+        }
+    }
+    by_broker
+}
+
+/// Longer than a controller failover, and than the default session timeout of 45 s.
+const SILENCE_MIN_MS: i64 = 60_000;
+/// Twice the default `auto.commit.interval.ms`.
+const TOGETHER_MS: i64 = 10_000;
+/// After a day, groups are more likely retired than stalled.
+const OUTAGE_MAX_MS: i64 = 86_400_000;

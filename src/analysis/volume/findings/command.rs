@@ -1,0 +1,120 @@
+//! The shell commands that go with advice.
+//!
+//! No command deletes, overwrites or restarts anything: a snapshot may be out of date. Pod,
+//! container and variable names are those of kaas' Helm chart at 44f5471.
+
+use super::{Finding, NO_BROKER};
+use crate::base::messages::{Arg, Message, keys, needs_escaping};
+
+/// What the command of a finding does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// There is no command.
+    Nothing,
+    /// Creates a topic, which makes the controller write a new assignment.
+    Recompute,
+    /// Saves the finding's file on the operator's machine.
+    Backup,
+    /// Lists the finding's file on the volume.
+    List,
+    /// Lists the broker pods.
+    Pods,
+    /// Describes the pod of the finding's broker.
+    Pod,
+    /// Prints the log of the transaction coordinator or of the finding's broker.
+    Log,
+    /// Prints the configured number of transaction slots.
+    Slots,
+    /// Lists the members of the finding's group.
+    Members,
+}
+
+/// Explains the shell variables that [`Finding::command`] uses.
+#[must_use]
+pub fn command_legend() -> Message {
+    Message::new(keys::ADVICE_VARIABLES)
+}
+
+impl Finding {
+    /// The command that the advice refers to, for bash or zsh. See [`command_legend`].
+    #[must_use]
+    pub fn command(&self) -> Option<String> {
+        let file = || word("$STATE/", &self.file);
+        let pod = || {
+            let broker = self.argument("coordinator").or(self.argument("broker"));
+            Some(word("$RELEASE-", broker.filter(|id| *id != NO_BROKER)?))
+        };
+        Some(match self.kind.action {
+            Action::Nothing => return None,
+            Action::Recompute => format!(
+                "kafka-topics.sh {BOOTSTRAP} --create --topic \"recompute-$(date +%s)\" --partitions 1"
+            ),
+            Action::Backup => format!("{EXEC} cat {} > \"$(mktemp backup.XXXXXX)\"", file()),
+            Action::List => format!("{EXEC} ls -ld {}", file()),
+            Action::Pods => {
+                "kubectl get pods -l \"app.kubernetes.io/instance=$RELEASE\"".to_owned()
+            }
+            Action::Pod => format!("kubectl describe pod {}", pod()?),
+            Action::Log => format!("kubectl logs {} -c broker --since=1h", pod()?),
+            Action::Slots => format!("{EXEC} printenv KAAS_TXN_NUM_SLOTS"),
+            Action::Members => {
+                let group = self.groups.first()?;
+                let separator = if group.starts_with('-') { '=' } else { ' ' };
+                let group = word("", group);
+                format!(
+                    "kafka-consumer-groups.sh {BOOTSTRAP} --describe --members --group{separator}{group}"
+                )
+            }
+        })
+    }
+
+    fn argument(&self, name: &str) -> Option<&str> {
+        self.message
+            .args
+            .iter()
+            .find_map(|argument| match argument {
+                (key, Arg::Text(text)) if *key == name => Some(text.as_str()),
+                _ => None,
+            })
+    }
+}
+
+impl super::Kind {
+    /// The command of this kind with placeholders, for documentation.
+    #[must_use]
+    pub fn command_template(&'static self) -> Option<String> {
+        Finding::new(self, "FILE")
+            .group("GROUP")
+            .with("broker", "kaas-N")
+            .command()
+    }
+}
+
+/// One shell word: `prefix`, which the shell expands, followed by `text`, which it must not.
+///
+/// POSIX quoting would leave control characters in the command, where a terminal acts on them.
+fn word(prefix: &str, text: &str) -> String {
+    if text
+        .chars()
+        .all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch))
+    {
+        return format!("\"{prefix}{text}\"");
+    }
+    let mut word = match prefix {
+        "" => "$'".to_owned(),
+        _ => format!("\"{prefix}\"$'"),
+    };
+    for ch in text.chars() {
+        let is_visible = ch.is_ascii_graphic() || ch == ' ' || ch.is_alphanumeric();
+        if is_visible && !needs_escaping(ch) && !"'\\!".contains(ch) {
+            word.push(ch);
+        } else {
+            word.extend(ch.to_string().bytes().map(|byte| format!("\\x{byte:02x}")));
+        }
+    }
+    word + "'"
+}
+
+/// Runs a command in any one broker pod.
+const EXEC: &str = "kubectl exec \"sts/$RELEASE-kaas\" -c broker --";
+const BOOTSTRAP: &str = "--bootstrap-server \"$BOOTSTRAP\"";

@@ -1,0 +1,108 @@
+//! A report whose long lists are built on demand.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::sections::group_report;
+use super::{Analysis, GroupReport, Options, Report};
+use crate::analysis::volume::findings::{FindingList, Source};
+use crate::analysis::volume::groups::GroupRef;
+use crate::analysis::volume::{Finding, FindingKind, KindSummary};
+use crate::input::volume::Volume;
+use crate::kaas::ownership::View;
+
+/// A report that builds groups and findings on demand, because together they need far more memory
+/// than the volume. Pass the analyzed volume to every method.
+pub struct LazyReport {
+    /// The report, with `groups` and `findings` left empty.
+    pub report: Report,
+    /// The accepted assignment under the default rules.
+    pub view: Option<Arc<View>>,
+    /// Sorted by group id.
+    pub(crate) groups: Vec<GroupRef>,
+    pub(crate) findings: FindingList,
+    pub(super) has_all_groups: bool,
+}
+
+impl LazyReport {
+    /// Analyzes a volume in one call.
+    #[must_use]
+    pub fn of(volume: &Volume, options: Options) -> Self {
+        Analysis::with_options(volume, options).finish(volume)
+    }
+
+    /// Number of groups.
+    #[must_use]
+    pub fn len(&self) -> usize {
+        self.groups.len()
+    }
+
+    /// Whether there is no group.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.groups.is_empty()
+    }
+
+    /// Builds the reports for a range of groups, in id order.
+    pub fn groups<'a>(
+        &'a self,
+        volume: &'a Volume,
+        range: Range<usize>,
+    ) -> impl Iterator<Item = GroupReport> + 'a {
+        range.map_while(|index| {
+            let group = self.groups.get(index)?.resolve(volume);
+            let kinds = self.group_kinds(volume, index);
+            let mut codes: Vec<_> = kinds.iter().map(|kind| kind.code()).collect();
+            codes.dedup();
+            Some(group_report(self.view.as_deref(), &group, codes))
+        })
+    }
+
+    /// The index of a group that has an entry or an offsets file.
+    #[must_use]
+    pub fn group_index(&self, volume: &Volume, id: &str) -> Option<usize> {
+        self.source(volume).group_index(id)
+    }
+
+    /// The kind of each finding about the group at `index`, sorted by code.
+    #[must_use]
+    pub fn group_kinds(&self, volume: &Volume, index: usize) -> Vec<&'static FindingKind> {
+        self.findings.kinds_of_group(self.source(volume), index)
+    }
+
+    /// The findings about a group, worst first. For many groups, use [`Self::group_kinds`].
+    #[must_use]
+    pub fn group_findings(&self, volume: &Volume, id: &str) -> Vec<Finding> {
+        self.findings.of_group(self.source(volume), id)
+    }
+
+    /// Number of findings.
+    #[must_use]
+    pub fn finding_count(&self) -> usize {
+        self.findings.len()
+    }
+
+    /// Builds a range of the findings, which are sorted by file, line, column and code.
+    pub fn findings<'a>(
+        &'a self,
+        volume: &'a Volume,
+        range: Range<usize>,
+    ) -> impl Iterator<Item = Finding> + 'a {
+        range.map_while(|index| self.findings.get(self.source(volume), index))
+    }
+
+    /// Counts the findings of each kind, worst first, and lists the first `limit` of each.
+    #[must_use]
+    pub fn findings_by_kind(&self, limit: usize) -> Vec<KindSummary> {
+        self.findings.by_kind(limit)
+    }
+
+    fn source<'a>(&'a self, volume: &'a Volume) -> Source<'a> {
+        Source {
+            volume,
+            view: self.view.as_deref(),
+            groups: &self.groups,
+            has_all_groups: self.has_all_groups,
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! The few sentences that open a report.
+
+use serde::{Serialize, Serializer};
+
+use super::Totals;
+use crate::analysis::volume::clock::Clock;
+use crate::analysis::volume::counts::distinct_brokers;
+use crate::base::cast::u32_of;
+use crate::base::messages::{Message, keys};
+use crate::input::volume::{Gap, Volume};
+use crate::kaas::assignment::Health;
+use crate::kaas::ownership::View;
+use crate::protocol::api::node_id;
+
+/// The overall result for a volume.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Verdict {
+    /// The result as a keyword.
+    pub status: Status,
+    /// The result in one line.
+    #[serde(serialize_with = "Message::as_text")]
+    pub headline: Message,
+    /// The state of brokers, groups and the assignment.
+    #[serde(serialize_with = "texts")]
+    pub summary: Vec<Message>,
+    /// What this copy of the volume does not allow to be judged.
+    #[serde(serialize_with = "texts")]
+    pub unchecked: Vec<Message>,
+}
+
+/// The result of an analysis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Status {
+    /// At least one finding is an error.
+    Errors,
+    /// The worst finding is a warning.
+    Warnings,
+    /// The copy is damaged, or nothing was found but some checks could not run.
+    Incomplete,
+    /// A broker is not alive, but there is no error or warning.
+    Degraded,
+    /// All checks ran and found no error or warning.
+    Healthy,
+}
+
+impl Verdict {
+    pub(super) fn new(
+        volume: &Volume,
+        view: Option<&View>,
+        clock: &Clock,
+        totals: &Totals,
+    ) -> Self {
+        let gaps = volume.gaps();
+        let mut unchecked: Vec<Message> = gaps.iter().map(Gap::message).collect();
+        if view.is_some() && !gaps.contains(&Gap::AssignmentOnly) {
+            unchecked.extend(missing_times(clock));
+        }
+        let outages = view.map(|view| outages(volume, view)).unwrap_or_default();
+        let (status, key) = if gaps.iter().any(Gap::is_damage) {
+            (Status::Incomplete, keys::VERDICT_DAMAGED)
+        } else if totals.errors > 0 {
+            (Status::Errors, keys::VERDICT_PROBLEMS)
+        } else if totals.warnings > 0 {
+            (Status::Warnings, keys::VERDICT_PROBLEMS)
+        } else if !outages.is_empty() {
+            (Status::Degraded, keys::VERDICT_DEGRADED)
+        } else if !unchecked.is_empty() {
+            (Status::Incomplete, keys::VERDICT_INCOMPLETE)
+        } else {
+            (Status::Healthy, keys::VERDICT_HEALTHY)
+        };
+        let mut summary = outages;
+        match view {
+            Some(view) => summary.extend(overview(view, totals)),
+            None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
+        }
+        let time = |time| Message::new(keys::VERDICT_TIME).with("time", time);
+        summary.extend(clock.snapshot_time().map(time));
+        summary.extend(
+            clock
+                .is_now_too_early
+                .then(|| Message::new(keys::VERDICT_NOW_TOO_EARLY)),
+        );
+        summary.extend(volume.repairs.iter().map(|repair| repair.message()));
+        Self {
+            status,
+            headline: Message::new(key)
+                .with("errors", totals.errors)
+                .with("warnings", totals.warnings),
+            summary,
+            unchecked,
+        }
+    }
+}
+
+fn missing_times(clock: &Clock) -> Option<Message> {
+    let key = match clock.snapshot_ms {
+        Some(_) => keys::VERDICT_NO_FILE_TIMES,
+        None => keys::VERDICT_NO_TIMES,
+    };
+    (!clock.has_file_times()).then(|| Message::new(key))
+}
+
+fn overview(view: &View, totals: &Totals) -> [Message; 2] {
+    let (assignment, brokers) = (view.assignment(), distinct_brokers(view));
+    let alive = brokers
+        .iter()
+        .filter(|id| view.health(id) == Some(Health::Alive));
+    [
+        Message::new(keys::VERDICT_COUNTS)
+            .with("alive", u32_of(alive.count()))
+            .with("brokers", u32_of(brokers.len()))
+            .with("groups", totals.groups)
+            .with("unserved", totals.unserved),
+        Message::new(keys::VERDICT_ASSIGNMENT)
+            .with("version", assignment.assignment_version.to_string())
+            .with("broker", assignment.controller.as_str())
+            .with("time", assignment.generated_at.as_str()),
+    ]
+}
+
+/// Names the brokers that are dead, draining or missing from the list.
+fn outages(volume: &Volume, view: &View) -> Vec<Message> {
+    let listed = distinct_brokers(view);
+    let with = |health| {
+        let ids = listed.iter().copied();
+        ids.filter(|id| view.health(id) == Some(health))
+            .collect::<Vec<_>>()
+    };
+    // Every broker writes its producer id block at startup. A scale-down removes the highest
+    // ordinals, so a lower one that is not listed has no pod at present.
+    let ordinal = |id: &str| node_id(id).parse::<u32>().ok();
+    let highest = listed.iter().filter_map(|id| ordinal(id)).max();
+    let started = volume.producer_ids.iter().map(|file| file.broker.as_str());
+    let missing = started.filter(|id| {
+        view.health(id).is_none() && ordinal(id).is_some_and(|ordinal| Some(ordinal) < highest)
+    });
+    let states = [
+        ("dead", with(Health::Dead)),
+        ("draining", with(Health::Draining)),
+        ("gone", missing.collect()),
+    ];
+    let states = states.into_iter().filter(|(_, ids)| !ids.is_empty());
+    states
+        .map(|(state, ids)| {
+            Message::new(keys::VERDICT_OUTAGE)
+                .with("state", state)
+                .with("items", ids.join(", "))
+        })
+        .collect()
+}
+
+fn texts<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(messages.iter().map(Message::text))
+}

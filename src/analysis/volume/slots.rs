@@ -1,0 +1,76 @@
+//! Infers the number of transaction slots, a broker setting that the volume does not store.
+
+use std::num::NonZeroU32;
+
+use crate::base::hash::fnv1a_32;
+use crate::input::volume::{SlotFile, Volume};
+use crate::kaas::routing::TXN_SLOTS;
+
+/// The value of `KAAS_TXN_NUM_SLOTS` that the checks use.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SlotCount {
+    /// The given count, or one that explains the most entries.
+    pub count: NonZeroU32,
+    /// False if the volume has no transactions, or if several counts fit and the default does not.
+    pub is_known: bool,
+}
+
+impl SlotCount {
+    pub fn of(volume: &Volume, given: Option<NonZeroU32>) -> Self {
+        let known = |count| Self {
+            count,
+            is_known: true,
+        };
+        given.map_or_else(|| Self::infer(&sample(volume)), known)
+    }
+
+    /// The slot files that brokers read.
+    pub fn files(self, volume: &Volume) -> impl Iterator<Item = &SlotFile> {
+        let files = volume.slots.iter();
+        files.filter(move |file| file.slot < self.count.get())
+    }
+
+    /// Prefers the default, then the largest count, which leaves the fewest files unread.
+    fn infer(entries: &[(u32, u32)]) -> Self {
+        let fit = |count: NonZeroU32| {
+            let entries = entries.iter();
+            entries
+                .filter(|(hash, slot)| *hash % count == *slot)
+                .count()
+        };
+        let mut best_fit = fit(TXN_SLOTS);
+        let mut best = Self {
+            count: TXN_SLOTS,
+            is_known: best_fit > 0,
+        };
+        if best_fit == entries.len() {
+            return best;
+        }
+        for count in (1..=INFERRED_MAX).filter_map(NonZeroU32::new) {
+            let fit = fit(count);
+            if fit > best_fit || (fit == best_fit && best.count != TXN_SLOTS) {
+                let is_known = fit > best_fit;
+                (best, best_fit) = (Self { count, is_known }, fit);
+            }
+        }
+        best
+    }
+}
+
+/// The hash and slot of transactional ids, taken evenly from all slot files.
+fn sample(volume: &Volume) -> Vec<(u32, u32)> {
+    let entries = volume.slots.iter().flat_map(|file| {
+        let entries = file
+            .content
+            .loaded()
+            .into_iter()
+            .flat_map(|slot| &slot.entries);
+        entries.map(|(id, _)| (fnv1a_32(id.as_bytes()), file.slot))
+    });
+    let step = entries.clone().count() / SAMPLE_MAX + 1;
+    entries.step_by(step).collect()
+}
+
+/// The largest count that is tried.
+const INFERRED_MAX: u32 = 4_096;
+const SAMPLE_MAX: usize = 256;
