@@ -119,7 +119,29 @@ export interface VolumeLimits {
  * @param options `redact`: words such as `group-1` in place of all names, the same for one name wherever it stands; who
  *   coordinates what stays true. So for `diff` and `plan`.
  */
-export function analyze(files: Volume, options?: { redact?: boolean }): Report;
+export function analyze(files: Volume, options?: AnalysisOptions & { redact?: boolean }): Report;
+
+/** Facts that a volume does not store. */
+export interface AnalysisOptions {
+  /** When the snapshot was taken; a string is RFC 3339. Default: the newest modification time, if the copy has kept them. */
+  now?: string | Date;
+  /** The chart's `broker.txnState.numSlots`. Default: inferred from the slots in which transactional ids are stored. */
+  transactionSlots?: number;
+}
+
+/** The overall result of {@link analyze}. */
+export interface VolumeVerdict {
+  /**
+   * `incomplete`: the copy is damaged, or nothing was found but some checks could not run.
+   * `degraded`: a broker is not alive, but there is no error or warning.
+   */
+  status: "healthy" | "degraded" | "incomplete" | "warnings" | "errors";
+  headline: string;
+  /** The state of brokers, groups and the assignment. */
+  summary: string[];
+  /** What this copy of the volume does not allow to be judged. */
+  unchecked: string[];
+}
 
 /**
  * The same for a volume on disk, as `readVolume` finds it, in a fraction of the time and the memory: its files are never
@@ -129,7 +151,7 @@ export function analyze(files: Volume, options?: { redact?: boolean }): Report;
  * const { totals, groups } = await analyzeVolume("/data");
  * for (const { groupId, owner } of groups) console.log(groupId, owner);
  */
-export function analyzeVolume(path: string, options?: { limits?: VolumeLimits; redact?: boolean }): Promise<VolumeReport>;
+export function analyzeVolume(path: string, options?: AnalysisOptions & { limits?: VolumeLimits; redact?: boolean }): Promise<VolumeReport>;
 
 /** See {@link analyzeVolume}. `JSON.stringify` writes it like a {@link Report}. */
 export interface VolumeReport extends Omit<Report, "groups"> {
@@ -146,6 +168,11 @@ export interface Groups extends Iterable<GroupReport> {
 
 /** See {@link analyze}. */
 export interface Report {
+  verdict: VolumeVerdict;
+  /** The option `now`, or else the time of the last write, in RFC 3339; null if unknown. */
+  snapshotTime: string | null;
+  /** The given or inferred number of transaction slots; null if the volume does not show it. */
+  transactionSlots: number | null;
   /** Whether brokers accept assignment.json. If not, nobody coordinates anything. */
   assignmentAccepted: boolean;
   /** Its version; a decimal string beyond 2^53. */
@@ -221,7 +248,7 @@ export interface TransactionReport {
   transactionalId: string;
   /** Broker that the hash names; transactions have no entries. */
   coordinator: string | null;
-  /** Number of the slot file in which it stands, 0 to 49. */
+  /** Number of the slot file that stores it, from 0. */
   slot: number;
   /** Kafka's name, e.g. `Ongoing`. */
   state: string;
@@ -249,6 +276,10 @@ export interface Finding {
   message: string;
   /** What to do about it, in English. */
   advice: string;
+  /** The bash command that the advice refers to. It can use `$RELEASE`, `$STATE` and `$BOOTSTRAP`; see FINDINGS.md. */
+  command: string | null;
+  /** The affected groups. */
+  groups: string[];
   /** What the sentences name. */
   args: MessageArgs;
 }
@@ -491,10 +522,18 @@ export type Tier = "explicit" | "hash" | "none";
  * @param assignment A volume, or assignment.json as text or object.
  * @throws OrreryError where brokers refuse the assignment, with path, line and column.
  */
-export function explain(groupId: string, assignment: Volume, options?: { rules?: RuleVariants }): Explanation;
+export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants }): Explanation;
 
 /** See {@link explain}. */
 export interface Explanation {
+  /** The system that the answer is for. For Apache Kafka, see {@link partitionFor}. */
+  system: "kaas";
+  /** The findings of {@link analyze} that affect the group, worst first. They ignore the option `rules`. */
+  findings: Finding[];
+  /** Whether the volume knows the group, and when OffsetFetch answers -1 although offsets are stored. */
+  notes: string[];
+  /** What this copy of the volume does not allow to be judged. */
+  unchecked: string[];
   groupId: string;
   tier: Tier;
   /** Broker that the rules name, whatever its health; null: nobody. */
@@ -1238,6 +1277,8 @@ export type FindingCode =
   | "assignment-unknown-field"
   | "assignment-unreadable"
   | "broker-row-twice"
+  | "broker-stopped-committing"
+  | "broker-without-recent-commits"
   | "directory-named-like-group"
   | "dot-file-group"
   | "entry-away-from-home"

@@ -6,6 +6,7 @@ import { ask } from "../lib/error.js";
 import { openInput, STDIN } from "../lib/input.js";
 import { describeRepair, parseGroupIds } from "../lib/internal.js";
 import { sentence } from "../lib/messages.js";
+import { withLoaded } from "../lib/report.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
 import { warn } from "./output.ts";
@@ -97,7 +98,9 @@ function withWarnings(volume: LoadedVolume): LoadedVolume {
 
 /** Throws unless brokers would accept the volume's assignment.json. */
 export function requireAssignment(volume: LoadedVolume): void {
-  withVolume(volume, (files) => orrery.explain("", files));
+  withVolume(volume, (files) =>
+    ask(() => withLoaded(files, (loaded) => loaded.requireAccepted()), { assignment: true }),
+  );
 }
 
 /** Like {@link requireAssignment}, for an opened volume. */

@@ -27,7 +27,12 @@ export function selectLanguage(args: string[]): void {
 export function localized(command: Command): Command {
   return command
     .addOption(languageOption())
-    .hook("preAction", () => void parseLanguage(command.opts().lang))
+    .hook("preAction", () => {
+      const { lang, format } = command.opts();
+      parseLanguage(lang);
+      // Scripts get the same JSON in every language.
+      if (format?.toLowerCase() === "json") setLanguage("en");
+    })
     .helpOption("-h, --help", sentence("help-help"))
     .configureHelp({
       displayWidth: width,

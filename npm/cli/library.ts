@@ -30,10 +30,6 @@ interface Volumes {
   STDIN: string;
   readTree(path: string, limits?: Api.VolumeLimits, onProgress?: (bytes: number) => void): Promise<LoadedVolume>;
   openTree(path: string, limits?: Api.VolumeLimits, onProgress?: (bytes: number) => void): Promise<OpenedVolume>;
-  analyzeTree(
-    path: string,
-    options: { redact?: boolean },
-  ): Promise<{ volume: Glue.LoadedVolume; report: Api.VolumeReport }>;
 }
 
 interface Scenarios {

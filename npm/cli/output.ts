@@ -1,8 +1,12 @@
 // Results go to stdout, diagnostics to stderr.
-import { sentence } from "../lib/messages.js";
+import { fstatSync } from "node:fs";
+
+import { language, sentence } from "../lib/messages.js";
 import type { OrreryError } from "../types.d.ts";
-import { asJson, asMarkdown, asText } from "./render.js";
-import { oneOf } from "./usage.ts";
+import type { Block } from "./document.ts";
+import { asJson, asMarkdown, asText } from "./formats.ts";
+import type { OpenedVolume } from "./library.ts";
+import { clearProgress, progress } from "./terminal.ts";
 import { safe } from "./words.js";
 
 export const ExitCode = { ok: 0, checkFailed: 1, badInput: 2, limitReached: 3, internalError: 70 } as const;
@@ -18,10 +22,12 @@ export interface OutputOptions {
 }
 
 export function print(text: string): void {
+  clearProgress();
   process.stdout.write(text);
 }
 
 export function warn(text: string): void {
+  clearProgress();
   process.stderr.write(`${escapeLines(text).trimEnd()}\n`);
 }
 
@@ -30,19 +36,32 @@ export function escapeLines(text: string): string {
   return text.split("\n").map(safe).join("\n");
 }
 
-/** Prints a result in the chosen format, in chunks: a report can exceed the maximum length of a string. */
-export function printResult(options: OutputOptions, result: object, document: (all: boolean) => object[]): void {
-  const format = oneOf(options.format ?? "text", "--format", ["text", "json", "md"]);
-  const render = format === "md" ? asMarkdown : asText;
+/** Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat. */
+export async function printResult(
+  options: OutputOptions,
+  result: object,
+  document: (all: boolean) => Iterable<Block>,
+): Promise<void> {
+  const render = options.format === "md" ? asMarkdown : asText;
   let chunk = "";
-  for (const piece of format === "json" ? asJson(result) : render(document(options.all ?? false))) {
+  let written = 0;
+  for (const piece of options.format === "json" ? asJson(result) : render(document(options.all ?? false))) {
     chunk += piece;
-    if (chunk.length > CHUNK_LENGTH) {
-      print(chunk);
-      chunk = "";
-    }
+    if (chunk.length < CHUNK_LENGTH) continue;
+    written += chunk.length;
+    // The reader of a pipe may be writing to the same terminal.
+    if (fstatSync(process.stdout.fd).isFile()) progress("progress-writing", { megabytes: Math.round(written / 1e6) });
+    else clearProgress();
+    const error = await new Promise((resolve) => process.stdout.write(chunk, resolve));
+    if (error) return;
+    chunk = "";
   }
   print(chunk);
+}
+
+/** Warns of what was repaired in a copy, and of what is cut off or unreadable. */
+export function warnAboutCopy({ volume }: OpenedVolume, label: string, redact = false): void {
+  for (const note of volume.notes(language(), redact)) warn(`${label}: ${note}`);
 }
 
 /** Prints each problem as `file:line:column: message (JSON path)`. */

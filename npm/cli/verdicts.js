@@ -1,12 +1,12 @@
 // What `claims` shows: all claims with their verdicts, or one with all that is known about it, in two languages.
 import { sentence } from "../lib/messages.js";
-import { heading, line, title } from "./render.js";
+import { heading, line, title } from "./document.ts";
 import { count } from "./words.js";
 
 /** Verdicts in the order in which they are counted. */
 export const VERDICTS = ["holds", "conditional", "false", "not-modelled"];
 
-/** All of them, by document. */
+/** All of them, by document. @returns {import("./document.ts").Block[]} */
 export function claimsDocument(claims, language) {
   const words = wordsIn(language);
   const counted = VERDICTS.map((verdict) => [verdict, claims.filter((claim) => claim.verdict === verdict).length]).filter(([, number]) => number > 0);
@@ -26,7 +26,7 @@ export function claimsDocument(claims, language) {
   ];
 }
 
-/** One claim with its evidence, and what to type to see that happen. */
+/** One claim with its evidence, and what to type to see that happen. @returns {import("./document.ts").Block[]} */
 export function claimDocument({ id, document, sentences, says, verdict, why, evidence }, language) {
   const words = wordsIn(language);
   const places = sentences.map(({ paragraph, hash }) => `${paragraph} (${hash})`).join(words("claims-separator"));

@@ -4,6 +4,7 @@ import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
 import { translatablePlan } from "./plan.js";
+import { ANALYSIS_OPTIONS, explainGroup, openReport, withLoaded } from "./report.js";
 import { play, record } from "./scenarios.js";
 
 export { OrreryError };
@@ -30,10 +31,10 @@ export function coordinatorFor(key, brokers) {
 
 export function explain(groupId, assignment, settings) {
   check.text(groupId, "groupId");
-  const options = check.options(settings, "options", ["rules"]);
+  const options = check.options(settings, "options", ["rules", ...ANALYSIS_OPTIONS]);
   const { files, written } = check.volume(assignment, "assignment");
   const rules = check.optionalJson(options.rules, "rules");
-  return ask(() => core().explain(groupId, files, rules.text), { assignment: written, rules: rules.written });
+  return ask(() => withLoaded(files, (volume) => explainGroup(volume, groupId, options, rules.text)), { assignment: written, rules: rules.written });
 }
 
 export function recompute(previous, inputs, rules) {
@@ -48,8 +49,11 @@ export function recompute(previous, inputs, rules) {
 }
 
 export function analyze(files, settings) {
-  const { redact = false } = check.options(settings, "options", ["redact"]);
-  return JSON.parse(core().analyze(check.volume(files, "files").files, check.flag(redact, "redact")));
+  const options = check.options(settings, "options", ["redact", ...ANALYSIS_OPTIONS]);
+  const { report, free } = withLoaded(check.volume(files, "files").files, (volume) => openReport(volume, options));
+  const whole = { ...report, groups: [...report.groups], findings: [...report.findings] };
+  free();
+  return whole;
 }
 
 export function diff(before, after, settings) {

@@ -145,7 +145,7 @@ function loneSurrogate(value) {
   return value.isWellFormed() ? -1 : value.search(/[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/);
 }
 
-function wrong(value, name, expected) {
+export function wrong(value, name, expected) {
   if (value === undefined) refuse("argument-missing", { name, expected });
   refuse("argument-type", { name, expected, found: describe(value) });
 }

@@ -5,13 +5,13 @@ import { constants, promises as fs } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 
-import { flag, integer, options, text } from "./arguments.js";
+import { integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
-import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader, VolumeReport } from "./core-glue.js";
+import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
 import { ask, refuse } from "./error.js";
-import { Groups } from "./groups.js";
 import { openInput, STDIN } from "./input.js";
 import { sentence } from "./messages.js";
+import { ANALYSIS_OPTIONS, openReport } from "./report.js";
 
 /** See types.d.ts. */
 export async function readVolume(path, settings) {
@@ -21,8 +21,9 @@ export async function readVolume(path, settings) {
 
 /** See types.d.ts. */
 export async function analyzeVolume(path, settings) {
-  const { limits, redact = false } = options(settings, "options", ["limits", "redact"]);
-  return (await analyzeTree(path, { limits, redact: flag(redact, "redact") })).report;
+  const { limits, ...analysis } = options(settings, "options", ["limits", "redact", ...ANALYSIS_OPTIONS]);
+  const { report } = openReport((await openTree(path, limits)).volume, analysis);
+  return { ...report, findings: [...report.findings] };
 }
 
 /** The files, and the folder that their paths start from; `single` is the file that was named in place of a folder. */
@@ -43,13 +44,6 @@ export async function openTree(path, limits, onProgress) {
   const { input, ...found } = await new Reader(limitsOf(limits), take, onProgress).volume(text(path, "path"));
   if (input) ask(() => core.input(input));
   return { ...found, volume: core.finish() };
-}
-
-/** The report, and the handle of its volume. */
-export async function analyzeTree(path, { limits, redact = false }) {
-  const { volume } = await openTree(path, limits);
-  const made = new VolumeReport(volume, redact);
-  return { volume, report: { ...JSON.parse(made.json()), groups: new Groups(made) } };
 }
 
 /** Hands each file and directory on when it is read: { path, kind, bytes | text, problem }. The bytes last as long as the call. */

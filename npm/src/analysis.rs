@@ -3,22 +3,46 @@
 use orrery::analysis::arguments;
 use orrery::analysis::redact::Redaction;
 use orrery::assignment::Assignment;
+use orrery::base::messages::Message;
+use orrery::explain::Explanation;
 use orrery::kaas::controller::Decision;
 use orrery::ownership::View;
 use orrery::protocol::rules::Rules;
+use orrery::volume::Finding;
+use orrery::volume::report::LazyReport;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::localize::Localized;
+use crate::messages::locale;
+use crate::report::options;
+use crate::volume::LoadedVolume;
 
-/// Explains which broker coordinates a group.
+/// Explains which broker coordinates a group, as JSON.
 #[wasm_bindgen]
-pub fn explain(group: &str, files: Vec<JsFile>, rules: Option<String>) -> Result<JsValue, JsValue> {
-    let (volume, rules) = (read_volume(files), parse_rules(rules)?);
+pub fn explain(
+    group: &str,
+    volume: &LoadedVolume,
+    rules: Option<String>,
+    now: Option<String>,
+    slots: Option<u32>,
+) -> Result<String, JsValue> {
+    let (volume, rules) = (volume.shared(), parse_rules(rules)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
-    to_js(&orrery::explain::explain(&view, group, &rules))
+    let analyzed = LazyReport::of(&volume, options(now, slots));
+    let findings = analyzed.group_findings(&volume, group);
+    let texts = |messages: &[Message]| {
+        Vec::from_iter(messages.iter().map(|message| message.text_in(locale())))
+    };
+    to_json(&GroupExplanation {
+        lookup: Localized(orrery::explain::explain(&view, group, &rules)),
+        findings: findings.into_iter().map(Localized).collect(),
+        notes: texts(&orrery::explain::notes(&volume, group)),
+        unchecked: texts(&analyzed.report.verdict.unchecked),
+    })
 }
 
 /// Computes the controller's next assignment and its decision for each group.
@@ -46,17 +70,6 @@ pub fn recompute(
     })
 }
 
-/// Returns the report on a volume as JSON.
-#[wasm_bindgen]
-pub fn analyze(files: Vec<JsFile>, redact: bool) -> Result<String, JsValue> {
-    let volume = read_volume(files);
-    let mut report = orrery::volume::report::analyze(&volume);
-    if redact {
-        Redaction::of(&[&volume]).report(&mut report);
-    }
-    to_json(&report)
-}
-
 /// Lists the groups whose coordinator differs between two volumes.
 #[wasm_bindgen]
 pub fn diff(before: Vec<JsFile>, after: Vec<JsFile>, redact: bool) -> Result<JsValue, JsValue> {
@@ -80,6 +93,15 @@ pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String
 /// Parses the optional `rules` argument.
 pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
     arguments::parse_rules(text.as_deref()).map_err(in_argument("rules"))
+}
+
+#[derive(Serialize)]
+struct GroupExplanation {
+    #[serde(flatten)]
+    lookup: Localized<Explanation>,
+    findings: Vec<Localized<Finding>>,
+    notes: Vec<String>,
+    unchecked: Vec<String>,
 }
 
 #[derive(Serialize)]

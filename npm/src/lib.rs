@@ -14,6 +14,7 @@ mod error;
 mod explorer;
 mod files;
 mod input;
+mod localize;
 mod memory;
 mod messages;
 mod names;

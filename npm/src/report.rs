@@ -1,20 +1,29 @@
-//! Volume reports that JavaScript reads in parts.
+//! Reports and diffs that JavaScript reads in parts. Lists are JSON arrays with one element per line.
 
+use std::num::NonZeroU32;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use orrery::analysis::redact::Redaction;
-use orrery::volume::Volume;
-use orrery::volume::report::{Analysis, GroupReport, LazyReport};
+use orrery::base::time::WallTime;
+use orrery::volume::diff::LazyDiff;
+use orrery::volume::report::{LazyReport, Options};
+use orrery::volume::{KindSummary, Volume};
+use serde::Serialize;
+use serde_json::json;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_json;
+use crate::localize::Localized;
+use crate::messages::locale;
 use crate::volume::LoadedVolume;
 
-/// A report whose group entries are computed on demand.
+/// A report whose groups and findings are computed on demand.
 #[wasm_bindgen]
 pub struct VolumeReport {
     volume: Rc<Volume>,
     analyzed: LazyReport,
+    kinds: Vec<KindSummary>,
     redaction: Option<Redaction>,
 }
 
@@ -23,47 +32,159 @@ impl VolumeReport {
     /// Analyzes a volume.
     #[wasm_bindgen(constructor)]
     #[must_use]
-    pub fn new(volume: &LoadedVolume, redact: bool) -> Self {
+    pub fn new(
+        volume: &LoadedVolume,
+        redact: bool,
+        now: Option<String>,
+        slots: Option<u32>,
+    ) -> Self {
         let volume = volume.shared();
-        let mut analysis = Analysis::new(&volume);
-        while analysis.step(&volume) {}
-        let mut analyzed = analysis.finish(&volume);
+        let mut analyzed = LazyReport::of(&volume, options(now, slots));
         let mut redaction = redact.then(|| Redaction::of(&[&*volume]));
         if let Some(redaction) = &mut redaction {
-            redaction.report(&mut analyzed.report);
+            redaction.lazy_report(&mut analyzed);
         }
         Self {
+            kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
             analyzed,
             redaction,
         }
     }
 
-    /// The report without its groups, as JSON.
+    /// The report without its groups and findings.
     pub fn json(&self) -> Result<String, JsValue> {
-        to_json(&self.analyzed.report)
+        to_json(&Localized(&self.analyzed.report))
     }
 
-    /// Number of groups.
-    #[wasm_bindgen(getter)]
-    #[must_use]
-    pub fn length(&self) -> usize {
-        self.analyzed.len()
-    }
-
-    /// Returns groups `start..end` as a JSON array with one group per line.
+    /// Returns groups `start..end`.
     pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
         let groups = self.analyzed.groups(&self.volume, start..end);
-        let lines: Vec<String> = groups
-            .map(|group| self.line(group))
-            .collect::<Result<_, _>>()?;
-        Ok(format!("[{}]", lines.join(",\n")))
+        json_lines(groups.map(|mut group| {
+            if let Some(redaction) = &self.redaction {
+                redaction.group(&mut group);
+            }
+            group
+        }))
     }
 
-    fn line(&self, mut group: GroupReport) -> Result<String, JsValue> {
-        if let Some(redaction) = &self.redaction {
-            redaction.group(&mut group);
-        }
-        to_json(&group)
+    /// Returns findings `start..end`.
+    pub fn findings(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        self.findings_at(start..end)
     }
+
+    /// The kinds of findings in the report, worst first.
+    pub fn kinds(&self) -> Result<String, JsValue> {
+        json_lines(self.kinds.iter().map(|KindSummary { kind, count, .. }| {
+            json!({ "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
+        }))
+    }
+
+    /// Returns findings `start..end` of the kind at this index of [`Self::kinds`].
+    #[wasm_bindgen(js_name = findingsOfKind)]
+    pub fn findings_of_kind(
+        &self,
+        kind: usize,
+        start: usize,
+        end: usize,
+    ) -> Result<String, JsValue> {
+        let indexes = self
+            .kinds
+            .get(kind)
+            .and_then(|kind| kind.indexes.get(start..end));
+        self.findings_at(indexes.unwrap_or_default().iter().copied())
+    }
+}
+
+impl VolumeReport {
+    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> Result<String, JsValue> {
+        let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
+        json_lines(findings.map(|mut finding| {
+            if let Some(redaction) = &self.redaction {
+                redaction.finding(&mut finding);
+            }
+            Localized(finding)
+        }))
+    }
+}
+
+/// A diff whose moves are computed on demand.
+#[wasm_bindgen]
+pub struct VolumeDiff {
+    diff: LazyDiff,
+    redaction: Option<Redaction>,
+}
+
+#[wasm_bindgen]
+impl VolumeDiff {
+    /// Compares two volumes.
+    #[wasm_bindgen(constructor)]
+    #[must_use]
+    pub fn new(before: &LoadedVolume, after: &LoadedVolume, redact: bool) -> Self {
+        let (before, after) = (before.shared(), after.shared());
+        Self {
+            diff: LazyDiff::of(&before, &after),
+            redaction: redact.then(|| Redaction::of(&[&*before, &*after])),
+        }
+    }
+
+    /// The counts, as JSON.
+    pub fn totals(&self) -> Result<String, JsValue> {
+        to_json(&self.diff.totals())
+    }
+
+    /// Returns moves `start..end`.
+    pub fn moved(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        let mut moves = self.diff.moves(start..end);
+        if let Some(redaction) = &self.redaction {
+            redaction.moves(&mut moves);
+        }
+        json_lines(moves.into_iter().map(Localized))
+    }
+
+    /// Returns groups `start..end` of those that only the first volume has.
+    #[wasm_bindgen(js_name = onlyBefore)]
+    pub fn only_before(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        self.ids(self.diff.only_before.get(start..end).unwrap_or_default())
+    }
+
+    /// Returns groups `start..end` of those that only the second volume has.
+    #[wasm_bindgen(js_name = onlyAfter)]
+    pub fn only_after(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        self.ids(self.diff.only_after.get(start..end).unwrap_or_default())
+    }
+
+    fn ids(&self, ids: &[Arc<str>]) -> Result<String, JsValue> {
+        json_lines(ids.iter().map(|id| match &self.redaction {
+            Some(redaction) => redaction.pseudonym(id),
+            None => id.clone(),
+        }))
+    }
+}
+
+/// Whether the text is valid as the option `now`.
+#[wasm_bindgen(js_name = isTimestamp)]
+#[must_use]
+pub fn is_timestamp(text: &str) -> bool {
+    WallTime::parse(text).is_some()
+}
+
+/// Explains the shell variables in the commands of findings.
+#[wasm_bindgen(js_name = commandLegend)]
+#[must_use]
+pub fn command_legend() -> String {
+    orrery::volume::command_legend().text_in(locale())
+}
+
+/// Converts the options that report.js has checked.
+pub fn options(now: Option<String>, slots: Option<u32>) -> Options {
+    Options {
+        now: now.as_deref().and_then(WallTime::parse),
+        transaction_slots: slots.and_then(NonZeroU32::new),
+    }
+}
+
+fn json_lines(items: impl Iterator<Item = impl Serialize>) -> Result<String, JsValue> {
+    let lines: Vec<String> = items.map(|item| to_json(&item)).collect::<Result<_, _>>()?;
+    Ok(format!("[{}]", lines.join(",\n")))
 }

@@ -8,6 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::files::JsFile;
+use crate::messages::locale;
 
 /// Runs a scenario on top of the files of its snapshot.
 ///
@@ -37,7 +38,7 @@ pub fn play_scenario(
     to_js(&RunResult {
         // JSON text, because only JSON.parse keeps `__proto__` as an ordinary key.
         json: report.to_json(file.as_deref(), with_trace),
-        text: report.to_text(file.as_deref().unwrap_or(&report.name)),
+        text: report.to_text_in(file.as_deref().unwrap_or(&report.name), locale()),
         passed: report.outcome() == Outcome::Passed,
         failed: report.outcome() == Outcome::Failed,
         stopped: report.stopped.is_some(),
@@ -73,7 +74,7 @@ pub fn twins_of(text: &str) -> Result<JsValue, JsValue> {
 #[wasm_bindgen(js_name = runTotal)]
 #[must_use]
 pub fn run_total(all: u32, failed: u32) -> String {
-    scenario::total_of(all.into(), failed.into())
+    scenario::total_of(all.into(), failed.into()).text_in(locale())
 }
 
 /// Validates a scenario without running it or reading its snapshot.

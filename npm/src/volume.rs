@@ -103,11 +103,11 @@ impl LoadedVolume {
         Self(Rc::new(read_volume(files)))
     }
 
-    /// Says what was repaired in the copy and what it lacks.
+    /// Says what was repaired in the copy and what is damaged.
     #[must_use]
     pub fn notes(&self, language: &str, redact: bool) -> Vec<String> {
         let repairs = self.0.repairs.iter().map(|repair| repair.message());
-        let gaps = self.0.gaps().into_iter();
+        let gaps = self.0.gaps().into_iter().filter(Gap::is_damage);
         let gaps = gaps.map(|gap| if redact { gap.redacted() } else { gap }.message());
         repairs
             .chain(gaps)

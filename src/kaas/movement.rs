@@ -303,11 +303,11 @@ mod tests {
         // "search" is at home in slot 1.
         assert_eq!(
             reasons(&view(&[Alive, Dead, Dead], None)),
-            ["Nobody was alive; now 1 is, and the hash has an answer again."]
+            ["No broker was alive; now 1 is."]
         );
         assert_eq!(
             reasons(&view(&[Alive, Dead, Dead], Some("kaas-2"))),
-            ["Its first entry names kaas-2, where the hash says kaas-0."]
+            ["The group is newly pinned to kaas-2, although the hash selects kaas-0."]
         );
     }
 
@@ -330,63 +330,63 @@ mod tests {
                 Some("kaas-1"),
                 &[Alive, Draining, Alive],
                 Some("kaas-2"),
-                "Its broker is draining, so the entry is picked again; slot 1 is draining: alive[1 mod 2].",
+                "kaas-1 is draining; the group is pinned to its fallback broker.",
             ),
             (
                 &[Alive, Alive, Alive],
                 Some("kaas-0"),
                 &[Dead, Alive, Alive],
                 Some("kaas-1"),
-                "Its broker is dead, so the entry is picked again; slot 1 is alive.",
+                "kaas-0 is dead; the group is pinned to its preferred broker.",
             ),
             (
                 &[Alive, Alive, Alive],
                 Some("kaas-1"),
                 &[Alive, Dead, Alive],
                 Some("kaas-0"),
-                "Its broker is dead, so the entry is picked again: kaas-0, where the hash says kaas-2.",
+                "kaas-1 is dead; the group is pinned to kaas-0, although the hash selects kaas-2.",
             ),
             (
                 &[Alive, Alive, Alive],
                 Some("kaas-1"),
                 &[Alive, Draining, Alive],
                 None,
-                "Its broker is draining and the entry is dropped; slot 1 is draining: alive[1 mod 2].",
+                "kaas-1 is draining; the group is unpinned and goes to its fallback broker.",
             ),
             (
                 &[Alive, Alive, Alive],
                 None,
                 &[Alive, Dead, Alive],
                 None,
-                "kaas-1 in slot 1 is dead: the hash falls to alive[1 mod 2].",
+                "kaas-1 is dead; the group goes to its fallback broker.",
             ),
             (
                 &[Alive, Alive, Alive, Dead, Alive],
                 None,
                 &[Alive, Draining, Alive, Dead, Alive],
                 None,
-                "Slot 3 is dead: the hash falls to alive[3 mod 3], before to alive[3 mod 4].",
+                "kaas-3 is dead; its fallback changed with the number of alive brokers (4 before, 3 now).",
             ),
             (
                 &[Alive, Alive, Alive, Dead, Alive],
                 None,
                 &[Alive, Alive, Alive, Dead, Dead],
                 None,
-                "kaas-4, the alternate of slot 3, is dead: the hash falls to alive[3 mod 3].",
+                "Its fallback broker, kaas-4, is dead; another one takes over.",
             ),
             (
                 &[Alive, Dead, Alive],
                 None,
                 &[Alive, Dead, Dead],
                 None,
-                "kaas-2, the alternate of slot 1, is dead: the hash falls to alive[1 mod 1].",
+                "Its fallback broker, kaas-2, is dead; another one takes over.",
             ),
             (
                 &[Alive, Alive],
                 None,
                 &[Dead, Dead],
                 None,
-                "Nobody is alive, so the hash has no answer.",
+                "No broker is alive.",
             ),
         ];
         for (before, entry_before, after, entry_after, expected) in cases {

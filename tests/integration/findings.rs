@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use orrery::base::messages::{Catalogue, Key, Locale};
-use orrery::volume::{Severity, finding_kinds};
+use orrery::volume::{Severity, command_legend, finding_kinds};
 
 use crate::messages::variables_by_id;
 use crate::support::golden;
@@ -25,9 +25,11 @@ fn the_findings_reference_is_up_to_date() {
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
         `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
         the volume. The last column refers to the [findings of the sample volume](../tests/snapshots/messy.findings.md).\n\n\
+        LEGEND\nNo command deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
+        With `fullnameOverride`, write that name for `$RELEASE-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         `cargo xtask bless` generates this page from `core.ftl` and `findings.ftl` in `src/base/messages/en/`.\n\n\
         | Code | Severity | Row in the sample |",
-        ["Error.", "Warning.", "Information."],
+        ["Error.", "Warning.", "Note."],
         ["Why it matters:", "What to do:"],
     );
     golden("../docs/FINDINGS.md", &english);
@@ -36,10 +38,12 @@ fn the_findings_reference_is_up_to_date() {
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
         问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应[示例卷的检查结果](../tests/snapshots/messy.findings.md)。\n\n\
+        LEGEND\n这些命令不会删除、覆盖或重启任何东西，需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
+        设置了 `fullnameOverride` 时，用该名称代替 `$RELEASE-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         本页由 `cargo xtask bless` 根据 `src/base/messages/zh/` 中的 `core.ftl` 和 `findings.ftl` 生成。\n\n\
         | 代码 | 严重程度 | 示例中的行 |",
-        ["错误。", "警告。", "信息。"],
-        ["为何重要：", "怎么办："],
+        ["错误。", "警告。", "提示。"],
+        ["为何重要：", "处理方法："],
     );
     golden("../docs/FINDINGS.zh.md", &chinese);
 }
@@ -51,6 +55,8 @@ fn reference(
     [impact, action]: [&str; 2],
 ) -> String {
     let template = |key: Key| key.format(locale, &[]).replace("{$", "{");
+    let introduction =
+        introduction.replace("LEGEND", &command_legend().text_in(locale).replace('$', ""));
     let mut table = format!("# {introduction}\n|---|---|---|\n");
     let mut sections = String::new();
     for kind in finding_kinds() {
@@ -68,6 +74,9 @@ fn reference(
             Catalogue::Findings.format(code, locale, &[]).unwrap(),
             template(kind.advice)
         );
+        if let Some(command) = kind.command_template() {
+            sections += &format!("\n    {command}\n");
+        }
     }
     table + &sections
 }

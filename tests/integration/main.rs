@@ -41,6 +41,7 @@ mod offsets;
 mod plan;
 mod plan_random;
 mod playback;
+mod recorded_volumes;
 mod redact;
 mod rollout;
 mod rules;

@@ -310,7 +310,7 @@ test("a reader that stops early is no error, and one that reads gets everything"
   const whole = await call(() => {});
   assert.equal(JSON.parse(whole.stdout).groups.length, 20_000);
   const { stdout } = cli(["analyze", path, "--fail-on", "none"]);
-  assert.match(stdout, /… and 19,950 more; --all shows them, --format json has everything/);
+  assert.match(stdout, /… and 19,950 more \(--all shows them\)/);
   assert.ok(cli(["analyze", path, "--fail-on", "none", "--all"]).stdout.split("\n").length > 20_000);
   assert.equal(json("snapshots/healthy.report.json").assignmentAccepted, true);
 });
@@ -330,7 +330,6 @@ test("analyze --explain says what a finding is, why it matters and what to do", 
   for (const code of codes) assert.ok(listed.includes(`  ${code}`), code);
   assert.match(explained("slot-empty", work).stderr, /--explain cannot be used with a path/);
   assert.match(explained("slot-empty", "--all").stderr, /'--explain <code>' cannot be used with option '--all'/);
-  assert.match(cli(["analyze", work, "--lang", "zh"]).stderr, /--lang requires --explain/);
 });
 
 test("--redact leaves no name in any format, and the same answers", () => {
@@ -361,12 +360,12 @@ test("the command line uses every message of its catalogue and no missing one", 
   const sources = readdirSync(join(tests, "../npm/cli"), { recursive: true }).filter((name) => /\.[jt]s$/.test(name));
   const code = sources.map((name) => read(`npm/cli/${name}`)).join("\n");
   const english = keys("en/cli");
-  const byTier = ["show-by-explicit", "show-by-hash"];
-  assert.deepEqual(english.filter((key) => !code.includes(`"${key}"`)), byTier, "unused");
-  const used = code.match(/(?<=(sentence|refuse)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
+  const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code);
+  assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
+  const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
   const known = [...english, ...keys("en/package")];
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
-  assert.deepEqual(keys("zh/cli"), english.filter((key) => /^(learn|claims)-/.test(key)), "translated");
+  assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });
 
 test("the manual documents every command and option", () => {
@@ -375,6 +374,6 @@ test("the manual documents every command and option", () => {
   for (const command of commands) {
     const section = sections.find((text) => text.startsWith(`${command}\n`)) ?? "";
     const options = cli([command, "--help"]).stdout.match(/(?<=^  )--[a-z-]+/gm);
-    assert.deepEqual(options.filter((option) => !section.includes(option)), [], command);
+    assert.deepEqual(options.filter((option) => !(sections[0] + section).includes(option)), [], command);
   }
 });

@@ -1,19 +1,24 @@
 import { Command, Option } from "commander";
 
-import { sentence } from "../../lib/messages.js";
+import { language, sentence } from "../../lib/messages.js";
+import { openReport } from "../../lib/report.js";
+import { type AnalysisFlags, nowOption, parseAnalysisOptions, slotsOption } from "../analysis-options.ts";
 import { sections } from "../findings.js";
-import { volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
-import { reportDocument, SEVERITIES } from "../render.js";
-import { allOption, formatOption, oneOf, parseLanguage, redactOption, suggestion, UsageError } from "../usage.ts";
+import { openVolume } from "../input.ts";
+import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { progress } from "../terminal.ts";
+import { allOption, formatOption, oneOf, redactOption, suggestion, UsageError } from "../usage.ts";
+import { reportDocument } from "../views/analyze.ts";
 import { safe } from "../words.js";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, AnalysisFlags {
   failOn?: string;
   redact?: boolean;
   explain?: string;
-  lang?: string;
 }
+
+/** Worst first. */
+const SEVERITIES = ["error", "warning", "info"];
 
 export function analyzeCommand(): Command {
   return new Command("analyze")
@@ -21,11 +26,20 @@ export function analyzeCommand(): Command {
     .description(sentence("help-analyze-details"))
     .argument("[path]", sentence("help-volume"))
     .option("--fail-on <severity>", sentence("help-analyze-fail-on"))
+    .addOption(nowOption())
+    .addOption(slotsOption())
     .addOption(formatOption())
     .addOption(allOption())
     .addOption(redactOption())
     .addOption(
-      new Option("--explain <code>", sentence("help-analyze-explain")).conflicts(["failOn", "format", "all", "redact"]),
+      new Option("--explain <code>", sentence("help-analyze-explain")).conflicts([
+        "failOn",
+        "format",
+        "all",
+        "redact",
+        "now",
+        "transactionSlots",
+      ]),
     )
     .action(analyze);
 }
@@ -33,24 +47,28 @@ export function analyzeCommand(): Command {
 async function analyze(path: string | undefined, options: Options): Promise<void> {
   if (options.explain !== undefined) {
     if (path !== undefined) throw new UsageError("usage-explain", { path: safe(path) });
-    return explainFinding(options.explain, options.lang);
+    return explainFinding(options.explain);
   }
-  if (options.lang !== undefined) throw new UsageError("usage-requires", { name: "--lang", other: "--explain" });
   if (path === undefined) throw new UsageError("usage-missing", { name: "path" });
   const threshold = oneOf(options.failOn ?? "error", "--fail-on", [...SEVERITIES, "none"]);
   const { redact } = options;
+  const analysis = { ...parseAnalysisOptions(options), redact };
+  const label = redact ? REDACTED_PATH : path;
 
-  const { volume, report } = await volumes.analyzeTree(path, { redact });
-  for (const note of volume.notes("en", redact ?? false)) warn(note);
-  printResult(options, report, (all) => reportDocument(report, redact ? REDACTED_PATH : path, all));
+  const opened = await openVolume(path);
+  // On a terminal, the verdict says the same.
+  if (!process.stdout.isTTY) warnAboutCopy(opened, label, redact);
+  progress("progress-analyzing");
+  const { report, kinds } = openReport(opened.volume, analysis);
+  await printResult(options, report, (all) => reportDocument(report, kinds, label, all));
 
   const failing = SEVERITIES.slice(0, SEVERITIES.indexOf(threshold) + 1);
-  if (report.findings.some(({ severity }) => failing.includes(severity))) process.exitCode = ExitCode.checkFailed;
-  if (volume.isDamaged()) process.exitCode = ExitCode.badInput;
+  if (kinds.some(({ severity }) => failing.includes(severity))) process.exitCode = ExitCode.checkFailed;
+  if (opened.volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 
-function explainFinding(code: string, lang?: string): void {
-  const guide = sections(parseLanguage(lang));
+function explainFinding(code: string): void {
+  const guide = sections(language());
   const section = guide.get(code);
   if (section === undefined) {
     const codes = [...guide.keys()];

@@ -5,8 +5,8 @@ import type { Assignor } from "../../types.d.ts";
 import { readText } from "../input.ts";
 import { orrery } from "../library.ts";
 import { type OutputOptions, printResult, warn } from "../output.ts";
-import { assignmentDocument, comparisonDocument } from "../render.js";
 import { allOption, collect, formatOption, parseNames, UsageError } from "../usage.ts";
+import { assignmentDocument, comparisonDocument } from "../views/assign.ts";
 
 interface Options extends OutputOptions {
   assignor?: string[];
@@ -38,10 +38,10 @@ async function assign(file: string, options: Options): Promise<void> {
     for (const warning of groupWarnings(group)) warn(`${file}: ${warning}`);
     if (second === undefined) {
       const result = assignRounds(first, group);
-      printResult(options, result, (all) => assignmentDocument(result, file, all));
+      await printResult(options, result, (all) => assignmentDocument(result, file, all));
     } else {
       const result = orrery.compareAssignors(first, second, group);
-      printResult(options, result, (all) => comparisonDocument(result, file, all));
+      await printResult(options, result, (all) => comparisonDocument(result, file, all));
     }
   } catch (error) {
     // An error without a JSON path is about the assignor's name, not the file.

@@ -4,6 +4,7 @@ import { language as currentLanguage, sentence } from "../../lib/messages.js";
 import type { Claim } from "../../types.d.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, print, printResult, warn } from "../output.ts";
+import { clearProgress, progress } from "../terminal.ts";
 import { formatOption, invalidValue, oneOf, suggestion, UsageError } from "../usage.ts";
 import { claimDocument, claimsDocument, told, VERDICTS } from "../verdicts.js";
 
@@ -24,7 +25,7 @@ export function claimsCommand(): Command {
     .action(claims);
 }
 
-function claims(id: string | undefined, options: Options): void {
+async function claims(id: string | undefined, options: Options): Promise<void> {
   const language = currentLanguage();
   if (options.scenario !== undefined) {
     if (id === undefined) throw new UsageError("usage-missing", { name: "claim" });
@@ -34,11 +35,11 @@ function claims(id: string | undefined, options: Options): void {
   const verdicts = options.verdict === undefined ? VERDICTS : [oneOf(options.verdict, "--verdict", VERDICTS)];
   if (id === undefined) {
     const chosen = orrery.claims().filter(({ verdict }) => verdicts.includes(verdict));
-    printResult(options, { claims: chosen }, () => claimsDocument(chosen, language));
+    await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language));
     chosen.forEach(recheck);
   } else {
     const claim = findClaim(id);
-    printResult(options, claim, () => claimDocument(claim, language));
+    await printResult(options, claim, () => claimDocument(claim, language));
     recheck(claim);
   }
 }
@@ -59,8 +60,11 @@ function findScenario({ evidence }: Claim, name: string): string {
 }
 
 function recheck(claim: Claim): void {
-  for (const evidence of orrery.recheck(claim)) {
-    warn(sentence("refuted", { id: claim.id, evidence: told(evidence) }));
+  progress("progress-simulating");
+  const refuted = orrery.recheck(claim);
+  clearProgress();
+  for (const evidence of refuted) {
+    warn(sentence("refuted", { id: claim.id, evidence: told(evidence, currentLanguage()) }));
     process.exitCode = ExitCode.checkFailed;
   }
 }

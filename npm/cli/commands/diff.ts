@@ -1,12 +1,13 @@
 import { Command } from "commander";
 
 import { sentence } from "../../lib/messages.js";
-import type { VolumeFile } from "../../types.d.ts";
-import { loadVolume, requireAssignment } from "../input.ts";
-import { orrery, volumes } from "../library.ts";
-import { type OutputOptions, printResult, REDACTED_PATH } from "../output.ts";
-import { diffDocument } from "../render.js";
+import { openDiff } from "../../lib/report.js";
+import { openVolume, requireAccepted } from "../input.ts";
+import { type OpenedVolume, volumes } from "../library.ts";
+import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { progress } from "../terminal.ts";
 import { allOption, formatOption, redactOption, UsageError } from "../usage.ts";
+import { diffDocument } from "../views/diff.ts";
 
 interface Options extends OutputOptions {
   redact?: boolean;
@@ -27,13 +28,18 @@ export function diffCommand(): Command {
 async function diff(before: string, after: string, options: Options): Promise<void> {
   if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
   const { redact } = options;
-  const result = orrery.diff(await loadSide(before), await loadSide(after), { redact });
-  const [left, right] = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
-  printResult(options, result, (all) => diffDocument(result, left, right, all));
+  const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
+  const first = await openSide(before, labels[0], redact);
+  const second = await openSide(after, labels[1], redact);
+  progress("progress-analyzing");
+  const result = openDiff(first.volume, second.volume, redact);
+  await printResult(options, result, (all) => diffDocument(result, labels, all));
+  if (first.volume.isDamaged() || second.volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 
-async function loadSide(path: string): Promise<VolumeFile[]> {
-  const volume = await loadVolume(path);
-  requireAssignment(volume);
-  return volume.files;
+async function openSide(path: string, label: string, redact?: boolean): Promise<OpenedVolume> {
+  const opened = await openVolume(path);
+  warnAboutCopy(opened, label, redact);
+  requireAccepted(opened);
+  return opened;
 }

@@ -1,15 +1,18 @@
 import { Command, Option } from "commander";
-import { unknownGroups } from "../../lib/internal.js";
+
 import { sentence } from "../../lib/messages.js";
-import type { Assignment, Health } from "../../types.d.ts";
-import { loadVolume, withVolume } from "../input.ts";
-import { type LoadedVolume, orrery } from "../library.ts";
-import { type OutputOptions, printResult, warn } from "../output.ts";
-import { explanationDocument } from "../render.js";
-import { allOption, collect, formatOption, parseNames, UsageError } from "../usage.ts";
+import { explainGroup } from "../../lib/report.js";
+import type { AnalysisOptions, Assignment, Explanation, Health } from "../../types.d.ts";
+import { type AnalysisFlags, nowOption, parseAnalysisOptions, slotsOption } from "../analysis-options.ts";
+import { openVolume, requireAccepted } from "../input.ts";
+import { orrery } from "../library.ts";
+import { type OutputOptions, printResult, warnAboutCopy } from "../output.ts";
+import { progress } from "../terminal.ts";
+import { allOption, collect, formatOption, parseBrokerList, parseNames, resolveBroker, UsageError } from "../usage.ts";
+import { explanationDocument } from "../views/explain.ts";
 import { safe } from "../words.js";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, AnalysisFlags {
   volume?: string;
   brokers?: string[];
   dead?: string[];
@@ -25,30 +28,40 @@ export function explainCommand(): Command {
     .option("--brokers <ids>", sentence("help-explain-brokers"), collect)
     .option("--dead <ids>", sentence("help-explain-dead"), collect)
     .option("--draining <ids>", sentence("help-explain-draining"), collect)
+    .addOption(nowOption().conflicts("brokers"))
+    .addOption(slotsOption().conflicts("brokers"))
     .addOption(formatOption())
     .addOption(allOption())
     .action(explain);
 }
 
 async function explain(group: string, options: Options): Promise<void> {
-  const volume =
-    options.volume === undefined ? volumeOfBrokers(parseBrokers(options)) : await loadVolume(options.volume);
-  const explanation = withVolume(volume, (files) => orrery.explain(group, files));
-  if (volume.single === undefined && unknownGroups(volume.files, [group]).length > 0) warn(sentence("show-stranger"));
-  printResult(options, explanation, (all) => explanationDocument(explanation, all));
+  const explanation =
+    options.volume === undefined
+      ? { ...orrery.explain(group, assignmentOf(parseBrokers(options))), unchecked: [sentence("explain-no-volume")] }
+      : await explainInVolume(group, options.volume, parseAnalysisOptions(options));
+  await printResult(options, explanation, (all) => explanationDocument(explanation, all));
+}
+
+async function explainInVolume(group: string, path: string, options: AnalysisOptions): Promise<Explanation> {
+  const opened = await openVolume(path);
+  warnAboutCopy(opened, path);
+  requireAccepted(opened);
+  progress("progress-analyzing");
+  return explainGroup(opened.volume, group, options);
 }
 
 function parseBrokers(options: Options): Map<string, Health> {
   if (options.brokers === undefined) throw new UsageError("usage-source");
   const brokers = new Map<string, Health>();
-  for (const id of parseNames(options.brokers, "--brokers")) {
+  for (const id of parseBrokerList(options.brokers, "--brokers")) {
     if (brokers.has(id)) throw new UsageError("usage-twice", { name: safe(id) });
     brokers.set(id, "alive");
   }
-  const known = safe([...brokers.keys()].join(", "));
+  const known = [...brokers.keys()];
   for (const health of ["dead", "draining"] as const) {
-    for (const id of new Set(parseNames(options[health] ?? [], `--${health}`))) {
-      if (!brokers.has(id)) throw new UsageError("usage-broker", { name: safe(id), known });
+    const names = parseNames(options[health] ?? [], `--${health}`);
+    for (const id of new Set(names.map((name) => resolveBroker(name, known)))) {
       if (brokers.get(id) !== "alive") throw new UsageError("usage-both", { name: safe(id) });
       brokers.set(id, health);
     }
@@ -56,11 +69,11 @@ function parseBrokers(options: Options): Map<string, Health> {
   return brokers;
 }
 
-/** A volume with these brokers and no groups. */
-function volumeOfBrokers(brokers: Map<string, Health>): LoadedVolume {
+/** An assignment with these brokers and no groups. */
+function assignmentOf(brokers: Map<string, Health>): Assignment {
   const time = "1970-01-01T00:00:00Z";
   const [controller = ""] = brokers.keys();
-  const assignment: Assignment = {
+  return {
     controllerEpoch: 1,
     assignmentVersion: 1,
     generatedAt: time,
@@ -68,5 +81,4 @@ function volumeOfBrokers(brokers: Map<string, Health>): LoadedVolume {
     brokers: Array.from(brokers, ([id, health]) => ({ id, health, lastSeen: time })),
     partitions: [],
   };
-  return { root: "", single: "--brokers", files: [{ path: "assignment.json", text: JSON.stringify(assignment) }] };
 }

@@ -4,8 +4,9 @@ import { sentence } from "../../lib/messages.js";
 import { loadScenario } from "../input.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printProblems, printResult, warn } from "../output.ts";
-import { twinDocument } from "../render.js";
+import { progress } from "../terminal.ts";
 import { allOption, formatOption } from "../usage.ts";
+import { twinDocument } from "../views/twin.ts";
 
 export function twinCommand(): Command {
   return new Command("twin")
@@ -21,8 +22,9 @@ async function twin(file: string, options: OutputOptions): Promise<void> {
   try {
     const { text, snapshot } = await loadScenario(file);
     if (snapshot.length > 0) warn(sentence("twin-snapshot"));
+    progress("progress-simulating");
     const result = orrery.twins(text);
-    printResult(options, result, (all) => twinDocument(result, file, all));
+    await printResult(options, result, (all) => twinDocument(result, file, all));
   } catch (error) {
     if (!(error instanceof orrery.OrreryError)) throw error;
     printProblems(error, file);

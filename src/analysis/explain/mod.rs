@@ -224,10 +224,7 @@ mod tests {
             .filter(|found| found.changes.len() == 2)
             .map(|found| found.text.text())
             .collect();
-        assert_eq!(
-            pairs,
-            ["kaas-0 alive + kaas-2 alive: moves to kaas-2"]
-        );
+        assert_eq!(pairs, ["kaas-0 alive + kaas-2 alive: moves to kaas-2"]);
     }
 
     #[test]

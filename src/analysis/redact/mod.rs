@@ -386,7 +386,7 @@ const EXCERPT_ARGS: [&str; 3] = ["codes", "found", "root"];
 /// The argument value that means "no broker".
 const NOBODY: &str = "nobody";
 /// Message arguments that are file names or paths.
-const FILE_ARGS: [&str; 2] = ["blockfile", "target"];
+const FILE_ARGS: [&str; 3] = ["blockfile", "path", "target"];
 /// Message arguments that hold only numbers or keywords.
 const SAFE_ARGS: &[&str] = &[
     "age",

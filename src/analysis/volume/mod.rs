@@ -15,7 +15,7 @@ mod slots;
 
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
-    lint,
+    lint, shell_word,
 };
 pub use forecast::next_recompute;
 

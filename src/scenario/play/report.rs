@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Locale, Message, keys};
 use crate::base::time::Millis;
 use crate::client::Impact;
 use crate::client::positions::name;
@@ -132,6 +132,12 @@ impl RunReport {
     /// The failures as text for a terminal. Empty if the run passed.
     #[must_use]
     pub fn to_text(&self, file: &str) -> String {
+        self.to_text_in(file, Locale::English)
+    }
+
+    /// Like [`Self::to_text`], in `locale`.
+    #[must_use]
+    pub fn to_text_in(&self, file: &str, locale: Locale) -> String {
         let mut out = String::new();
         let line = |out: &mut String, text: String| {
             // Writing to a string cannot fail.
@@ -142,12 +148,12 @@ impl RunReport {
             let place = place
                 .with("step", failure.step.to_string())
                 .with("at", failure.at.to_string());
-            line(&mut out, place.text());
+            line(&mut out, place.text_in(locale));
             line(&mut out, format!("  {}", failure.written));
             if let Some(moment) = failure.moment {
                 let text = Message::new(keys::SCENARIO_RUN_MOMENT)
                     .with("at", moment.to_string())
-                    .text();
+                    .text_in(locale);
                 line(&mut out, format!("  {text}"));
             }
             for difference in &failure.differences {
@@ -155,11 +161,11 @@ impl RunReport {
                     .with("path", difference.path.as_str())
                     .with("expected", OneLine(&difference.expected).to_string())
                     .with("got", OneLine(&difference.got).to_string());
-                line(&mut out, format!("  {}", text.text()));
+                line(&mut out, format!("  {}", text.text_in(locale)));
             }
             let value = Message::new(keys::SCENARIO_RUN_VALUE)
                 .with("value", OneLine(&failure.actual).to_string());
-            line(&mut out, format!("  {}", value.text()));
+            line(&mut out, format!("  {}", value.text_in(locale)));
             for event in &failure.last_events {
                 line(&mut out, format!("    {event}"));
             }
@@ -167,8 +173,8 @@ impl RunReport {
         if let Some(stopped) = &self.stopped {
             let text = Message::new(keys::SCENARIO_RUN_STOPPED)
                 .with("file", file)
-                .with("reason", stopped.text());
-            line(&mut out, text.text());
+                .with("reason", stopped.text_in(locale));
+            line(&mut out, text.text_in(locale));
         }
         out
     }
@@ -234,14 +240,13 @@ pub fn total<'r>(reports: impl IntoIterator<Item = &'r RunReport>) -> String {
         all += 1;
         failed += u64::from(report.outcome() == Outcome::Failed);
     }
-    total_of(all, failed)
+    total_of(all, failed).text()
 }
 
 /// [`total`] from counts.
 #[must_use]
-pub fn total_of(all: u64, failed: u64) -> String {
+pub fn total_of(all: u64, failed: u64) -> Message {
     Message::new(keys::SCENARIO_RUN_TOTAL)
-        .with("count", all.to_string())
+        .with("count", all)
         .with("failed", failed.to_string())
-        .text()
 }

@@ -39,10 +39,13 @@ impl Finding {
     /// The command that the advice refers to, for bash or zsh. See [`command_legend`].
     #[must_use]
     pub fn command(&self) -> Option<String> {
-        let file = || word("$STATE/", &self.file);
+        let file = || shell_word("$STATE/", &self.file);
         let pod = || {
             let broker = self.argument("coordinator").or(self.argument("broker"));
-            Some(word("$RELEASE-", broker.filter(|id| *id != NO_BROKER)?))
+            Some(shell_word(
+                "$RELEASE-",
+                broker.filter(|id| *id != NO_BROKER)?,
+            ))
         };
         Some(match self.kind.action {
             Action::Nothing => return None,
@@ -60,7 +63,7 @@ impl Finding {
             Action::Members => {
                 let group = self.groups.first()?;
                 let separator = if group.starts_with('-') { '=' } else { ' ' };
-                let group = word("", group);
+                let group = shell_word("", group);
                 format!(
                     "kafka-consumer-groups.sh {BOOTSTRAP} --describe --members --group{separator}{group}"
                 )
@@ -93,7 +96,8 @@ impl super::Kind {
 /// One shell word: `prefix`, which the shell expands, followed by `text`, which it must not.
 ///
 /// POSIX quoting would leave control characters in the command, where a terminal acts on them.
-fn word(prefix: &str, text: &str) -> String {
+#[must_use]
+pub fn shell_word(prefix: &str, text: &str) -> String {
     if text
         .chars()
         .all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch))

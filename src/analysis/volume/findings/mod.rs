@@ -20,14 +20,14 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
-pub use self::command::command_legend;
+pub use self::command::{command_legend, shell_word};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
 use crate::base::json::{JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message};
-use crate::kaas::assignment::JsonIndex;
 use crate::input::volume::AssignmentFile;
+use crate::kaas::assignment::JsonIndex;
 use crate::kaas::offsets::OffsetsFile;
 
 /// One finding at one location.

@@ -30,7 +30,6 @@ help-analyze-details =
     Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input or damaged copy.
 help-analyze-fail-on = lowest severity that exits with 1: error (default), warning, info or none
 help-analyze-explain = describe a finding code and its remedy; takes no path
-help-analyze-lang = language of --explain: en (default) or zh
 
 help-explain = explain a group's coordinator in kaas
 help-explain-details =
@@ -183,7 +182,6 @@ usage-value = invalid value "{ $value }" for { $name }; expected { $known }
 usage-requires = { $name } requires { $other }
 usage-empty = { $name } contains an empty name
 usage-source = either --volume or --brokers is required
-usage-broker = broker "{ $name }" is not in --brokers ({ $known })
 usage-twice = broker "{ $name }" is in --brokers twice
 usage-both = broker "{ $name }" is in both --dead and --draining
 usage-finding = unknown finding "{ $id }". Did you mean { $closest }? Known codes:{ $known }
@@ -230,7 +228,7 @@ column-findings = findings
 column-from = from
 column-group = group
 column-groups = groups
-column-hash = by hash
+column-hash = hash selects
 column-health = health
 column-home = preferred
 column-assignment = assignment
@@ -261,8 +259,12 @@ analyze-finding = { $severity ->
     [error] Error
     [warning] Warning
    *[info] Note
-}: { $code }
-analyze-affected = Affected groups ({ $count }): { $groups }
+}: { $code }{ $count ->
+    [one] {""}
+   *[other] {" "}({ $count } findings)
+}
+analyze-affected = Affected groups: { $groups }
+analyze-reference = Reference
 analyze-advice = What to do: { $advice }
 analyze-notes = Notes
 analyze-note = { $message } [{ $code }{ $count ->
@@ -272,13 +274,13 @@ analyze-note = { $message } [{ $code }{ $count ->
 analyze-details = More on a finding: kaas-orrery analyze --explain CODE
 analyze-brokers = Brokers
 analyze-groups = Groups
-analyze-transactions = Transactions
-analyze-unavailable = { $broker } (unavailable)
-analyze-placement = { $tier ->
-    [explicit] pinned
-    [hash] hash
-   *[none] -
+analyze-transactions = Transactions{ $slots ->
+    [unknown] {""}
+   *[other] {" "}({ $slots } slots)
 }
+analyze-pinned = pinned
+analyze-hashed = by hash
+analyze-unavailable = { $broker } (unavailable)
 analyze-no-file = no file
 analyze-unreadable = unreadable
 
@@ -294,6 +296,7 @@ explain-problems = The group has { $errors ->
    *[other] { $warnings } warnings
 }.
 explain-kafka = Apache Kafka differs: its coordinator is the leader of __consumer_offsets-{ $partition } (with the default 50 partitions).
+explain-no-volume = This assumes that assignment.json does not pin the group. Use --volume to check.
 explain-lookup = How kaas selects the coordinator
 explain-changes = What would move the group
 explain-changes-none = No single change or pair of changes would move it.
@@ -393,52 +396,3 @@ claims-invariant-breaks = Invariant { $invariant } is violated after { $events -
 }
 claims-brokers = { $all } brokers ({ $alive } alive)
 claims-moves = From { $from } to { $to }: { $moved } of { $groups } groups move
-
-## render.js
-
-show-assignment = assignment version { $version }, written by { $controller } at { $at }
-show-no-assignment = no assignment.json that brokers accept: nobody coordinates anything
-show-unread-assignment = assignment.json could not be read here: who coordinates the groups is unknown
-show-totals = { $brokers }; { $groups }: { $explicit } by an entry, { $hash } by the hash, { $unserved } served by nobody; { $offsets }; { $transactions }
-show-twin = What its clients are answered in { $one }, and in { $other }, up to a minute after the last step
-show-left-out = steps for which the other system has no word: { $steps }
-show-same = same
-show-by-design = differs by design
-show-defect = differs by defect
-show-real-rules = The real rules
-show-explored = { $states } within { $events } of { $brokers } and { $groups }
-show-holds = Not broken in any of them
-show-breaks = Breaks: { $sentence }
-show-brokers = Brokers
-show-groups = Groups
-show-transactions = Transactions
-show-findings = Findings
-show-unserved = (does not serve)
-show-entries = { $count } entries
-show-no-file = no file
-show-refused = refused
-show-round = Round { $round }, by { $assignor }
-show-shares = { $partitions }: { $kept } stay, { $moved } move ({ $withheld } of them in the next round); shares from { $least } to { $most }
-show-placed = Partitions that did not simply stay
-show-exception = Kafka's own code fails here with { $exception }, and nobody gets anything
-show-differ = { $count } of them go to different members
-show-no-row = has no row
-show-health = is { $health }
-show-stranger = The volume has neither an entry nor offsets of this group; a broker would coordinate it all the same.
-show-nobody = nobody coordinates it
-show-by-explicit = { $broker } coordinates it, by its entry; { $broker } { $health }
-show-by-hash = { $broker } coordinates it, by the hash; { $broker } { $health }
-show-by-nobody = nobody serves it; its entry names { $broker }, which { $health }
-show-counterfactual = What would change it
-show-counterfactual-none = No change of one or two things would.
-show-counterfactual-not-searched = Not searched: there are too many brokers.
-show-diff = { $groups }: { $moved } with another coordinator, { $stayed } with the same
-show-only-before = Only before: { $count }
-show-only-after = Only after: { $count }
-show-load = Now: { $load }
-show-step = version { $version }: { $moved }, { $unserved } served by nobody; then { $load }
-show-bill = { $rebalances }; refused: { $refusals }; { $seconds } without a reader, of all partitions together
-show-wrong = Under wrong rules
-show-wrong-same = As many moves with { $variants }.
-show-in-all = In all
-show-plan = { $moves } of { $touched } (of { $groups }); at the end { $moved } with another coordinator than at the start

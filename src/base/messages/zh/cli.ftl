@@ -36,7 +36,6 @@ help-analyze-details =
     退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误或副本损坏。
 help-analyze-fail-on = 使退出码为 1 的最低级别： error（默认）、warning、info 或 none
 help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
-help-analyze-lang = en（默认）或 zh
 
 help-explain = 解释消费者组在 kaas 中的协调器
 help-explain-details =
@@ -189,7 +188,6 @@ usage-value = { $name } 的值 "{ $value }" 无效；应为 { $known }
 usage-requires = { $name } 需要与 { $other } 一起使用
 usage-empty = { $name } 中有空名称
 usage-source = 必须指定 --volume 或 --brokers
-usage-broker = broker "{ $name }" 不在 --brokers 中（{ $known }）
 usage-twice = broker "{ $name }" 在 --brokers 中出现了两次
 usage-both = broker "{ $name }" 同时出现在 --dead 和 --draining 中
 usage-finding = 未知的问题代码 "{ $id }"。是否想输入 { $closest }？已知代码：{ $known }
@@ -267,21 +265,25 @@ analyze-finding = { $severity ->
     [error] 错误
     [warning] 警告
    *[info] 提示
-}：{ $code }
-analyze-affected = 受影响的消费者组（{ $count } 个）：{ $groups }
+}：{ $code }{ $count ->
+    [1] {""}
+   *[other] （{ $count } 条）
+}
+analyze-affected = 受影响的消费者组：{ $groups }
+analyze-reference = 说明
 analyze-advice = 处理方法：{ $advice }
 analyze-notes = 提示
 analyze-note = { $message }[{ $code }，共 { $count } 条]
 analyze-details = 查看问题详情：kaas-orrery analyze --explain CODE --lang zh
 analyze-brokers = Broker
 analyze-groups = 消费者组
-analyze-transactions = 事务
-analyze-unavailable = { $broker }（不可用）
-analyze-placement = { $tier ->
-    [explicit] 固定
-    [hash] 哈希
-   *[none] -
+analyze-transactions = 事务{ $slots ->
+    [unknown] {""}
+   *[other] （{ $slots } 个槽位）
 }
+analyze-pinned = 固定
+analyze-hashed = 哈希
+analyze-unavailable = { $broker }（不可用）
 analyze-no-file = 无文件
 analyze-unreadable = 无法读取
 
@@ -291,6 +293,7 @@ explain-served = 在 kaas 中，消费者组 { $group } 的协调器是 { $broke
 explain-unserved = 在 kaas 中，消费者组 { $group } 没有可用的协调器
 explain-problems = 该组有 { $errors } 个错误、{ $warnings } 个警告。
 explain-kafka = Apache Kafka 则不同：协调器是 __consumer_offsets-{ $partition } 的 leader（按默认的 50 个分区）。
+explain-no-volume = 这里假设 assignment.json 未固定该组。可用 --volume 核实。
 explain-lookup = kaas 如何选择协调器
 explain-changes = 哪些变更会使该组迁移
 explain-changes-none = 任何一项或两项变更都不会使其迁移。

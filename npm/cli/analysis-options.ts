@@ -1,0 +1,30 @@
+// The options with which `analyze` and `explain` are told what a volume does not store.
+import { Option } from "commander";
+
+import { core } from "../lib/core.js";
+import { sentence } from "../lib/messages.js";
+import { TRANSACTION_SLOTS_MAX } from "../lib/report.js";
+import type { AnalysisOptions } from "../types.d.ts";
+import { invalidValue, parseInteger } from "./usage.ts";
+
+export interface AnalysisFlags {
+  now?: string;
+  transactionSlots?: string;
+}
+
+export const nowOption = () => new Option("--now <time>", sentence("help-now"));
+export const slotsOption = () => new Option("--transaction-slots <n>", sentence("help-transaction-slots"));
+
+export function parseAnalysisOptions({ now, transactionSlots: slots }: AnalysisFlags): AnalysisOptions {
+  return {
+    now: now === undefined ? undefined : parseTime(now),
+    transactionSlots:
+      slots === undefined ? undefined : parseInteger(slots, "--transaction-slots", 1, TRANSACTION_SLOTS_MAX),
+  };
+}
+
+function parseTime(text: string): string | Date {
+  if (text.toLowerCase() === "now") return new Date();
+  if (core().isTimestamp(text)) return text;
+  throw invalidValue("--now", text, "2026-09-07T03:15:00Z, 2026-09-07T11:15:00+08:00, now");
+}

@@ -1,0 +1,122 @@
+// Writes documents as text or Markdown, and results as JSON. All yield pieces, as the whole may not fit in memory.
+import { LazyList } from "../lib/lazy-list.js";
+import type { Block } from "./document.ts";
+import { paint, type Tone, wrap } from "./terminal.ts";
+import { safe, width } from "./words.js";
+
+type Table = Extract<Block, { kind: "table" }>;
+
+const TEXT_LENGTH_MAX = 2000;
+
+export function* asText(document: Iterable<Block>): Generator<string> {
+  for (const block of document) {
+    switch (block.kind) {
+      case "title":
+      case "heading":
+        yield `${block.kind === "heading" ? "\n" : ""}${paint(paint(displayed(block.text), block.tone), "strong")}\n`;
+        break;
+      case "line":
+        yield paragraph("  ", block.text, block.tone);
+        break;
+      case "items":
+        for (const [marker, text] of marked(block)) yield paragraph(`  ${marker} `, text);
+        break;
+      case "table":
+        yield* textTable(block);
+        break;
+      case "commands":
+        // Never wrapped or shortened, so that they can be pasted.
+        for (const line of block.lines) yield `    ${paint(safe(line), "command")}\n`;
+    }
+  }
+}
+
+export function* asMarkdown(document: Iterable<Block>): Generator<string> {
+  for (const block of document) {
+    if (block.kind !== "title") yield "\n";
+    switch (block.kind) {
+      case "title":
+      case "heading":
+        yield `${block.kind === "title" ? "#" : "##"} ${escapeInline(block.text)}\n`;
+        break;
+      case "line":
+        yield `${escapeBlock(block.text)}\n`;
+        break;
+      case "items":
+        for (const [marker, text] of marked(block)) yield `${marker} ${escapeBlock(text)}\n`;
+        break;
+      case "table":
+        yield `| ${columnNames(block).map(escapeInline).join(" | ")} |\n`;
+        yield `|${block.columns.map((column) => (column.startsWith(">") ? "---:" : "---")).join("|")}|\n`;
+        for (const row of block.rows) yield `| ${row.map(escapeInline).join(" | ")} |\n`;
+        break;
+      case "commands":
+        yield ["```sh", ...block.lines.map(safe), "```\n"].join("\n");
+    }
+  }
+}
+
+/** Writes each element of a top-level list on its own line. */
+export function* asJson(result: object): Generator<string> {
+  yield "{";
+  for (const [index, [key, value]] of Object.entries(result).entries()) {
+    yield `${index === 0 ? "" : ","}\n  ${JSON.stringify(key)}: `;
+    if ((value instanceof LazyList || Array.isArray(value)) && value.length > 0) yield* jsonList(value);
+    else yield JSON.stringify(value);
+  }
+  yield "\n}\n";
+}
+
+function* jsonList(list: LazyList<unknown> | unknown[]): Generator<string> {
+  const isLazy = list instanceof LazyList;
+  let separator = "[";
+  for (const item of isLazy ? list.jsonBatches() : list) {
+    yield `${separator}\n${isLazy ? item : JSON.stringify(item)}`.replaceAll("\n", "\n    ");
+    separator = ",";
+  }
+  yield "\n  ]";
+}
+
+function* textTable(table: Table): Generator<string> {
+  const widths = columnNames(table).map(width);
+  for (const row of table.rows) {
+    for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at], width(displayed(cell)));
+  }
+  const pad = (cell: string, at: number) => {
+    const padding = " ".repeat(widths[at] - width(cell));
+    return table.columns[at].startsWith(">") ? padding + cell : cell + padding;
+  };
+  const format = (row: string[]) => row.map(displayed).map(pad).join("  ").trimEnd();
+  yield `  ${paint(format(columnNames(table)), "dim")}\n`;
+  for (const row of table.rows) yield `  ${format(row)}\n`;
+}
+
+function columnNames({ columns }: Table): string[] {
+  return columns.map((column) => column.replace(/^>/, ""));
+}
+
+function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Generator<[string, string]> {
+  let number = 0;
+  for (const text of texts) yield [numbered ? `${++number}.` : "-", text];
+}
+
+function paragraph(prefix: string, text: string, tone?: Tone): string {
+  const lines = wrap(displayed(text), prefix.length);
+  return `${prefix}${paint(lines.join(`\n${" ".repeat(prefix.length)}`), tone)}\n`;
+}
+
+function displayed(text: string): string {
+  const clean = safe(text);
+  return clean.length <= TEXT_LENGTH_MAX ? clean : `${[...clean].slice(0, TEXT_LENGTH_MAX).join("")}…`;
+}
+
+function escapeInline(text: string): string {
+  return displayed(text).replace(/[\\`*_{}[\]<>|#~&$]/g, "\\$&");
+}
+
+/** Also escapes what would start a list, a rule or a code block. */
+function escapeBlock(text: string): string {
+  return escapeInline(text)
+    .replace(/^[-+=]|(?<=^\d+)[.)](?= |$)/, "\\$&")
+    .replace(/^ /, "&#32;");
+}

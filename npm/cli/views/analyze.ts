@@ -1,0 +1,107 @@
+import { sentence } from "../../lib/messages.js";
+import type { FindingKind, LazyReport } from "../../lib/report.js";
+import type { BrokerReport, GroupReport, TransactionReport } from "../../types.d.ts";
+import { type Block, columns, items, line, section, table, title } from "../document.ts";
+import { count, named } from "../words.js";
+import { findingSections } from "./findings.ts";
+
+const TONES = {
+  errors: "error",
+  warnings: "warning",
+  incomplete: "warning",
+  degraded: "warning",
+  healthy: "ok",
+} as const;
+
+/** The verdict, the errors and warnings, the notes, and then the tables. */
+export function* reportDocument(
+  report: LazyReport,
+  kinds: FindingKind[],
+  path: string,
+  all: boolean,
+): Generator<Block> {
+  const { status, headline, summary, unchecked } = report.verdict;
+  yield title(sentence("analyze-title", { verdict: headline, path }), TONES[status]);
+  yield* summary.map((text) => line(text));
+  yield* unchecked.map((text) => line(text, "warning"));
+
+  const inFull = kinds.filter(({ severity }) => all || severity !== "info");
+  yield* findingSections(
+    inFull.map(({ findings }) => findings),
+    all,
+  );
+  const notes = kinds.filter((kind) => !inFull.includes(kind) && !kind.isOverview).map(note);
+  if (notes.length > 0) yield* section(sentence("analyze-notes"), items(notes, true));
+
+  yield* section(sentence("analyze-brokers"), brokerTable(report, all));
+  yield* section(sentence("analyze-groups"), groupTable(report, all));
+  const slots = report.transactionSlots ?? "unknown";
+  yield* section(sentence("analyze-transactions", { slots }), transactionTable(report, all));
+}
+
+function note({ findings }: FindingKind): string {
+  const [{ message, code, file, groups }] = findings.slice(0, 1);
+  const subject = groups.length > 0 || !file.includes("/") ? "" : `${file}: `;
+  return sentence("analyze-note", { message: subject + message, code, count: count(findings.length) });
+}
+
+function brokerTable({ brokers }: LazyReport, all: boolean): Block[] {
+  const row = ({ id, health, slot, groups, explicit, transactions, partitions }: BrokerReport) => [
+    named(id, all),
+    sentence("show-state", { health }),
+    ...[slot, groups, explicit, transactions, partitions].map(count),
+  ];
+  return table(
+    columns("broker", "health", ">slot", ">groups", ">pinned", ">transactions", ">partitions"),
+    brokers,
+    row,
+    all,
+  );
+}
+
+function groupTable(report: LazyReport, all: boolean): Block[] {
+  const placement = { explicit: sentence("analyze-pinned"), hash: sentence("analyze-hashed"), none: "-" };
+  const [noFile, unknown, unreadable] = ["analyze-no-file", "show-unknown", "analyze-unreadable"].map((key) =>
+    sentence(key),
+  );
+  const offsets = ({ file, oddities }: GroupReport) => {
+    if (file === null) return oddities.includes("entry-without-offsets-file") ? noFile : unknown;
+    return file.loads ? count(file.reachableOffsets) : unreadable;
+  };
+  const row = (group: GroupReport) => {
+    const broker = coordinator(report, group.owner, all);
+    return [
+      named(group.groupId, all),
+      group.served || group.owner === null ? broker : sentence("analyze-unavailable", { broker }),
+      placement[group.tier],
+      named(group.hashAnswer, all),
+      named(group.homeBroker, all),
+      offsets(group),
+      group.oddities.join(", "),
+    ];
+  };
+  return table(
+    columns("group", "coordinator", "placement", "hash", "home", ">offsets", "findings"),
+    report.groups,
+    row,
+    all,
+  );
+}
+
+function transactionTable(report: LazyReport, all: boolean): Block[] {
+  const row = (transaction: TransactionReport) => [
+    named(transaction.transactionalId, all),
+    coordinator(report, transaction.coordinator, all),
+    transaction.slot,
+    transaction.state,
+    transaction.producerId,
+    transaction.epoch,
+    transaction.groups.map((id) => named(id, all)).join(", "),
+  ];
+  const names = columns("transaction", "coordinator", ">slot", "state", ">producer", ">epoch", "groups");
+  return table(names, report.transactions, row, all);
+}
+
+function coordinator({ assignmentAccepted }: LazyReport, id: string | null, all: boolean): string {
+  return assignmentAccepted ? named(id, all) : sentence("show-unknown");
+}

@@ -1,0 +1,42 @@
+import { sentence } from "../../lib/messages.js";
+import type { Explanation } from "../../types.d.ts";
+import { type Block, heading, items, line, steps, title } from "../document.ts";
+import { orrery } from "../library.ts";
+import { named } from "../words.js";
+import { findingSections } from "./findings.ts";
+
+export function* explanationDocument(explanation: Explanation, all: boolean): Generator<Block> {
+  const { groupId, findings, notes, unchecked, counterfactual, counterfactualSearched } = explanation;
+  yield* answer(explanation, all);
+  yield* unchecked.map((text) => line(text, "warning"));
+  const codes = new Set(findings.map(({ code }) => code));
+  yield* findingSections(
+    Array.from(codes, (code) => findings.filter((finding) => finding.code === code)),
+    all,
+  );
+  yield heading(sentence("analyze-notes"));
+  yield* items([...notes, sentence("explain-kafka", { partition: orrery.partitionFor(groupId) })], true);
+  yield heading(sentence("explain-lookup"));
+  yield steps(explanation.steps.map(({ text }) => text));
+  yield heading(sentence("explain-changes"));
+  if (counterfactual.length > 0)
+    yield* items(
+      counterfactual.map(({ text }) => text),
+      all,
+    );
+  else yield line(sentence(counterfactualSearched ? "explain-changes-none" : "explain-changes-skipped"));
+}
+
+function* answer({ groupId, coordinator, served, health, findings }: Explanation, all: boolean): Generator<Block> {
+  const [errors, warnings] = ["error", "warning"].map(
+    (level) => findings.filter(({ severity }) => severity === level).length,
+  );
+  const args = {
+    group: named(groupId, all),
+    broker: named(coordinator, all),
+    health: sentence("show-state", { health }),
+  };
+  yield served ? title(sentence("explain-served", args)) : title(sentence("explain-unserved", args), "error");
+  if (errors + warnings > 0)
+    yield line(sentence("explain-problems", { errors, warnings }), errors > 0 ? "error" : "warning");
+}

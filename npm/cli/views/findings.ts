@@ -1,0 +1,64 @@
+import { core } from "../../lib/core.js";
+import { sentence } from "../../lib/messages.js";
+import type { Finding } from "../../types.d.ts";
+import { type Block, commands, heading, type List, line, omitted } from "../document.ts";
+import { count, named } from "../words.js";
+
+const FINDINGS_PER_KIND_MAX = 3;
+const AFFECTED_GROUPS_MAX = 20;
+
+/** One section for each list of findings with the same code, then what the variables in their commands mean. */
+export function* findingSections(kinds: List<Finding>[], all: boolean): Generator<Block> {
+  let hasCommands = false;
+  for (const findings of kinds) {
+    for (const block of findingSection(findings, all)) {
+      hasCommands ||= block.kind === "commands";
+      yield block;
+    }
+  }
+  if (kinds.length === 0) return;
+  yield heading(sentence("analyze-reference"));
+  if (hasCommands) yield line(core().commandLegend());
+  yield line(sentence("analyze-details"));
+}
+
+function* findingSection(findings: List<Finding>, all: boolean): Generator<Block> {
+  const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
+  const [{ severity, code }] = sample;
+  const tone = severity === "info" ? undefined : severity;
+  yield heading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), tone);
+  yield* affectedGroups(sample, findings.length > sample.length, all);
+  const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
+  // Consecutive findings share their advice if it is the same.
+  let advice = sample[0].advice;
+  const pending = new Set<string>();
+  for (const finding of shown) {
+    if (finding.advice !== advice) {
+      yield* adviceBlocks(advice, pending);
+      advice = finding.advice;
+      pending.clear();
+    }
+    if (finding.command !== null) pending.add(finding.command);
+    yield { kind: "items", texts: [withLocation(finding)], numbered: false };
+  }
+  yield* omitted(findings.length - shown.length);
+  yield* adviceBlocks(advice, pending);
+}
+
+function affectedGroups(findings: Finding[], hasMore: boolean, all: boolean): Block[] {
+  const groups = [...new Set(findings.flatMap((finding) => finding.groups))];
+  if (groups.length === 0) return [];
+  const names = (all ? groups : groups.slice(0, AFFECTED_GROUPS_MAX)).map((id) => named(id, all));
+  if (hasMore || names.length < groups.length) names.push("…");
+  return [line(sentence("analyze-affected", { groups: names.join(", ") }))];
+}
+
+function* adviceBlocks(advice: string, lines: Set<string>): Generator<Block> {
+  yield line(sentence("analyze-advice", { advice }));
+  if (lines.size > 0) yield commands([...lines]);
+}
+
+function withLocation({ message, file, line, column }: Finding): string {
+  if (file === "") return message;
+  return `${message} (${line === null ? file : `${file}:${line}:${column}`})`;
+}

@@ -1,0 +1,103 @@
+// The order, language, colour and quoting of what the command prints.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, analyzeVolume, explain, readVolume } from "kaas-orrery";
+import { cli, folder, golden, json, tests } from "./support/project.mjs";
+
+const runs = join(tests, "cases/kaas-runs");
+const HEALTHY = "broker-frozen/snapshots/0-before.tar.gz";
+const FROZEN = "broker-frozen/volume.tar.gz";
+const OPEN_TRANSACTION = "transactions/snapshots/1-open.tar.gz";
+const ESCAPE = "\u001b";
+const run = (line, env) => cli(line.split(" "), { cwd: runs, env: { PATH: process.env.PATH, ...env } });
+
+for (const name of ["verdict-late", "unserved-hidden", "explain-hides-error", "md-list", "analyze-lone-file"]) {
+  test(`${name} is answered on stdout`, () => {
+    const { args, mustSay } = json("cases/inputs/cases.json").find((item) => item.name === name);
+    assert.match(cli(args, { cwd: join(tests, "cases/inputs") }).stdout, new RegExp(mustSay, "i"));
+  });
+}
+
+test("a healthy verdict takes at most five lines", () => {
+  const { status, stdout, stderr } = run(`analyze ${HEALTHY} --fail-on warning`);
+  assert.deepEqual([status, stderr], [0, ""]);
+  assert.match(stdout, /^Healthy: .*\n( {2}.*\n){1,4}\nBrokers\n/);
+});
+
+test("recorded incidents read the same in both languages", () => {
+  const lines = [
+    `analyze ${FROZEN}`,
+    "analyze marker-for-dead-broker/volume.tar.gz",
+    `analyze ${OPEN_TRANSACTION} --now 2026-12-25T00:24:00Z`,
+    "explain nightly-report --volume broker-killed/volume.tar.gz",
+    "diff broker-killed/snapshots/1-before.tar.gz broker-killed/volume.tar.gz",
+  ].flatMap((line) => [line, `${line} --lang zh`]);
+  golden("recorded.txt", lines.map((line) => `$ kaas-orrery ${line}\n${run(line).stdout}`).join("\n"));
+});
+
+test("--lang applies to help, errors and results, but not to JSON", () => {
+  for (const line of [
+    "--help",
+    "open --help",
+    "analyze --colour",
+    "diff a",
+    "explore --depth 2",
+    "run ../../scenarios/leader-assigns.json",
+  ]) {
+    const { stdout, stderr } = run(`${line} --lang zh`);
+    assert.match(stdout + stderr, /\p{Script=Han}/u, line);
+    assert.doesNotMatch(stdout + stderr, /\b(the|Usage|error:|failed)/, line);
+  }
+  assert.deepEqual(run(`analyze ${FROZEN} --format json --lang zh`), run(`analyze ${FROZEN} --format json`));
+  assert.equal(run(`analyze ${FROZEN} --lang fr`).status, 2);
+});
+
+test("a terminal gets colour, wrapped lines and progress", () => {
+  const terminal = join(folder(), "terminal.cjs");
+  writeFileSync(
+    terminal,
+    "for (const s of [process.stdout, process.stderr]) Object.assign(s, { isTTY: true, columns: 80 });",
+  );
+  const env = { NODE_OPTIONS: `--require ${terminal}` };
+  const coloured = run(`analyze ${FROZEN}`, env);
+  assert.ok(coloured.stdout.includes(`${ESCAPE}[33mWarning: broker-stopped-committing`));
+  assert.ok(coloured.stderr.includes("Analyzing") && coloured.stderr.endsWith(`\r${ESCAPE}[K`));
+  const plain = run(`analyze ${FROZEN}`, { ...env, NO_COLOR: "1" }).stdout;
+  assert.ok(!plain.includes(ESCAPE));
+  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /.{81}/);
+  assert.ok(!run(`analyze ${FROZEN} --format md`, env).stdout.includes(ESCAPE));
+});
+
+test("commands pass names to the shell unchanged", () => {
+  const names = ["plain", "two words", "it's", '"$HOME"', "`pwd`", "a\nb", "a\\b!", "订单", "\u202ex", "*"];
+  const cwd = folder();
+  for (const name of names) {
+    const path = `__consumer_offsets/${name}.json`;
+    const { command } = analyze([{ path, text: "{" }]).findings.find(({ code }) => code === "offsets-file-refused");
+    assert.doesNotMatch(command, /\p{C}/u);
+    const stub = `kubectl() { printf '%s\\0' "$@" > arguments; }; RELEASE=prod STATE=/cluster`;
+    execFileSync("bash", ["-c", `${stub}; ${command}`], { cwd });
+    const received = readFileSync(join(cwd, "arguments"), "utf8").split("\0");
+    assert.deepEqual(received, ["exec", "sts/prod-kaas", "-c", "broker", "--", "cat", `/cluster/${path}`, ""]);
+  }
+});
+
+test("the library takes the snapshot time and the slot count", async () => {
+  const path = join(runs, OPEN_TRANSACTION);
+  const files = await readVolume(path);
+  const options = { now: new Date("2026-12-25T00:24:00Z"), transactionSlots: 50 };
+  const report = analyze(files, options);
+  assert.deepEqual([report.verdict.status, report.snapshotTime], ["errors", "2026-12-25T00:24:00Z"]);
+  assert.deepEqual((await analyzeVolume(path, options)).findings, report.findings);
+  const codes = explain("ship", files, options).findings.map(({ code }) => code);
+  assert.deepEqual(codes, ["transaction-overdue", "transaction-group-elsewhere"]);
+  for (const wrong of [{ now: "yesterday" }, { now: new Date(Number.NaN) }, { transactionSlots: 0 }]) {
+    assert.throws(() => analyze(files, wrong), { name: "OrreryError" });
+  }
+  for (const flag of ["--now 03:15", "--transaction-slots 0"])
+    assert.equal(run(`analyze ${HEALTHY} ${flag}`).status, 2);
+});
