@@ -33,3 +33,31 @@ impl<T> Deref for Same<T> {
         &self.0
     }
 }
+//! Shared values of the core that are compared by pointer.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+/// Like [`super::same::Same`], for an `Arc`.
+#[derive(Debug)]
+pub struct SameArc<T>(pub Arc<T>);
+
+impl<T> Clone for SameArc<T> {
+    fn clone(&self) -> Self {
+        Self(self.0.clone())
+    }
+}
+
+impl<T> PartialEq for SameArc<T> {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl<T> Deref for SameArc<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
