@@ -2,6 +2,7 @@
 
 use std::ops::Deref;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// An `Rc` that is compared by pointer, for props that are too large to compare by value.
 #[derive(Debug)]
@@ -33,12 +34,8 @@ impl<T> Deref for Same<T> {
         &self.0
     }
 }
-//! Shared values of the core that are compared by pointer.
 
-use std::ops::Deref;
-use std::sync::Arc;
-
-/// Like [`super::same::Same`], for an `Arc`.
+/// Like [`Same`], for an `Arc`.
 #[derive(Debug)]
 pub struct SameArc<T>(pub Arc<T>);
 
