@@ -1,19 +1,158 @@
-//! The Cluster view.
+//! The Cluster view: which broker coordinates each group, why, and what an action changes.
 
+#[rustfmt::skip] pub mod drawer { use super::*; #[derive(PartialEq, Properties)] pub struct DrawerProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub tab: Option<DrawerTab>, pub on_tab: Callback<Option<DrawerTab>>, pub selection: Option<Selection>, pub on_select: Callback<Option<Selection>> } #[component] pub fn Drawer(_: &DrawerProps) -> Html { Html::default() } #[derive(Clone, Copy, Debug, PartialEq, Eq)] pub enum DrawerTab { Requests } impl DrawerTab { pub fn parse(_: &str) -> Option<Self> { None } pub fn as_str(self) -> &'static str { "requests" } } }
+#[rustfmt::skip] pub mod editors { use super::*; #[derive(PartialEq, Properties)] pub struct EditorPanelProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub editor: state::Editor, pub on_close: Callback<()>, pub selection: Option<Selection>, pub on_select: Callback<Option<Selection>> } #[component] pub fn EditorPanel(_: &EditorPanelProps) -> Html { Html::default() }  }
+mod filter;
+mod headline;
+#[rustfmt::skip] pub mod inspector { use super::*; #[derive(PartialEq, Properties)] pub struct InspectorProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub flavor: Flavor, pub on_sequence: Callback<()>, pub selection: Selection, pub on_select: Callback<Option<Selection>> } #[component] pub fn Inspector(_: &InspectorProps) -> Html { Html::default() } #[derive(PartialEq, Properties)] pub struct PinMenuProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub groups: Vec<std::sync::Arc<str>> } #[component] pub fn PinMenu(_: &PinMenuProps) -> Html { Html::default() }  }
+mod selection;
+mod shortcuts;
+mod stage;
+pub mod state;
+mod toolbar;
+mod tour;
+
+use std::rc::Rc;
+
+use orrery::scenario::Flavor;
+use orrery::session::Outcome;
 use yew::prelude::*;
 
+use self::drawer::{Drawer, DrawerTab};
+use self::editors::EditorPanel;
+use self::filter::{Filter, FilterBar};
+use self::headline::Headline;
+use self::inspector::Inspector;
+use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
+use self::shortcuts::{Shortcuts, use_shortcuts};
+use self::stage::{RunState, Stage};
+use self::state::{Selection, Setting, ViewOptions};
+use self::toolbar::Toolbar;
+use self::tour::Tour;
+use crate::app::document::{Document, DocumentAction};
+use crate::app::route::{Navigation, Options};
+use crate::app::{Open, Theme};
+
 #[derive(PartialEq, Properties)]
-pub struct ClusterProps {
-    pub document: crate::app::document::Document,
-    pub selection: Option<crate::app::route::Selection>,
-    pub theme: crate::app::Theme,
-    pub on_action: Callback<crate::app::document::DocumentAction>,
-    pub options: crate::app::route::Options,
-    pub on_navigate: Callback<crate::app::route::Navigation>,
-    pub on_open: Callback<crate::app::Open>,
+pub struct ClusterViewProps {
+    pub document: Document,
+    pub selection: Option<Selection>,
+    pub options: Options,
+    pub theme: Theme,
+    pub on_action: Callback<DocumentAction>,
+    pub on_navigate: Callback<Navigation>,
+    pub on_open: Callback<Open>,
 }
 
 #[component]
-pub fn ClusterView(_: &ClusterProps) -> Html {
-    html! { <h1>{ "Cluster" }</h1> }
+pub fn ClusterView(props: &ClusterViewProps) -> Html {
+    let ClusterViewProps {
+        document,
+        on_action,
+        on_navigate,
+        on_open,
+        ..
+    } = props;
+    let options = ViewOptions::new(&props.options, document);
+    let (selected, on_select) =
+        use_selection(props.selection.clone(), options.editor, on_navigate.clone());
+    let on_setting = use_callback(on_navigate.clone(), |setting: Setting, on_navigate| {
+        on_navigate.emit(setting.into())
+    });
+    let filter = use_state_eq(Filter::default);
+    let on_filter = use_callback(filter.setter(), |next: Filter, filter| filter.set(next));
+    let on_drawer_select = use_callback(on_navigate.clone(), |selection, on_navigate| {
+        on_navigate.emit(Navigation::Select(selection))
+    });
+    let on_tab = use_callback(on_setting.clone(), |tab, on_setting| {
+        on_setting.emit(Setting::Drawer(tab))
+    });
+    let primary = document.primary();
+    let flavor = selected
+        .flavor
+        .and_then(|flavor| document.run(flavor))
+        .unwrap_or(primary)
+        .flavor();
+    let on_change = use_callback(
+        (on_select.clone(), flavor),
+        |change, (on_select, flavor)| on_select.emit((*flavor, change)),
+    );
+    let outcomes = use_outcomes(document.clone());
+    let on_find = filter.opener(&on_filter);
+    use_shortcuts(Shortcuts {
+        document: document.clone(),
+        options,
+        selected: selected.clone(),
+        filter: (*filter).clone(),
+        on_action: on_action.clone(),
+        on_setting: on_setting.clone(),
+        on_select: on_change.clone(),
+        on_filter: on_filter.clone(),
+    });
+    let on_tour = on_open.reform(|()| tour::start());
+    let panel = side_panel(props, options, &selected, flavor, &on_change);
+    html! {
+        <div class={classes!("cluster", panel.is_some().then_some("with-panel"))}>
+            <div class="cluster-columns">
+                <div class="cluster-main">
+                    <Headline document={document.clone()} outcome={outcomes[0].clone()} {on_action} on_select={&on_change} on_tour={options.tour.is_none().then(|| on_tour.clone())} />
+                    if let Some(page) = options.tour {
+                        <Tour document={document.clone()} {page} {on_action} {on_navigate} on_restart={on_tour} />
+                    }
+                    <Toolbar document={document.clone()} {options} {on_action} on_setting={&on_setting} {on_find} />
+                    if filter.is_open || options.table || filter::is_crowded(primary.scene()) {
+                        <FilterBar run={RunState::new(primary)} filter={(*filter).clone()} {on_filter} on_select={&on_change} />
+                    }
+                    <Stage document={document.clone()} {outcomes} {options} {selected} filter={(*filter).clone()} theme={props.theme} {on_action} {on_select} />
+                </div>
+                { panel }
+            </div>
+            <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} />
+        </div>
+    }
+}
+
+/// The last action's outcome in each shown system. It is not recomputed for ticks that change nothing.
+#[hook]
+fn use_outcomes(document: Document) -> Rc<Vec<Option<Outcome>>> {
+    let runs: Vec<_> = document.runs().iter().map(RunState::new).collect();
+    let paused = (!document.is_playing()).then(|| document.clone());
+    use_memo((runs, document.actions_started(), paused), |(runs, ..)| {
+        runs.iter()
+            .map(|run| document.outcome(run.flavor()))
+            .collect()
+    })
+}
+
+/// The open editor, or else the details of the selection in the system `flavor`.
+fn side_panel(
+    props: &ClusterViewProps,
+    options: ViewOptions,
+    selected: &Selected,
+    flavor: Flavor,
+    on_change: &Callback<SelectionChange>,
+) -> Option<Html> {
+    let ClusterViewProps {
+        on_action,
+        on_navigate,
+        ..
+    } = props;
+    let document = props.document.clone();
+    let on_select = on_navigate.reform(Navigation::Select);
+    if let Some(editor) = options.editor {
+        let on_close = on_navigate.reform(|()| Setting::Editor(None).into());
+        return Some(
+            html! { <EditorPanel {document} {on_action} {editor} selection={props.selection.clone()} {on_select} {on_close} /> },
+        );
+    }
+    if selected.groups.len() > 1 {
+        return Some(
+            html! { <SelectedGroups {document} {flavor} groups={selected.groups.clone()} {on_action} on_select={on_change} /> },
+        );
+    }
+    let selection = props.selection.clone()?;
+    let on_sequence = on_navigate.reform(|()| Setting::Drawer(Some(DrawerTab::Requests)).into());
+    Some(
+        html! { <Inspector {document} {on_action} {selection} {flavor} {on_select} {on_sequence} /> },
+    )
 }

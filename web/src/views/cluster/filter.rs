@@ -1,0 +1,212 @@
+//! Search and filters over the groups.
+
+use std::collections::BTreeSet;
+
+use orrery::base::messages::grouped;
+use orrery::session::{Run, Scene, SceneGroup};
+use yew::prelude::*;
+
+use super::selection::SelectionChange;
+use super::stage::{Mark, RunState, SceneRef};
+use crate::app::messages::{Key, keys, say, t};
+use crate::platform::dom;
+use crate::widgets::same::Same;
+
+/// A group matches if its id contains the text and it meets any of the criteria.
+#[derive(Clone, Default, PartialEq)]
+pub struct Filter {
+    /// Whether the bar is shown even if all groups fit.
+    pub is_open: bool,
+    text: String,
+    criteria: BTreeSet<Criterion>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Criterion {
+    Moved,
+    OffHash,
+    Stale,
+    NotInMemory,
+}
+
+impl Criterion {
+    const ALL: [Self; 4] = [Self::Moved, Self::OffHash, Self::Stale, Self::NotInMemory];
+
+    pub fn label(self) -> Key {
+        match self {
+            Self::Moved => keys::CLUSTER_FILTER_MOVED,
+            Self::OffHash => keys::CLUSTER_FILTER_OFF_HASH,
+            Self::Stale => keys::CLUSTER_FILTER_STALE,
+            Self::NotInMemory => keys::CLUSTER_FILTER_NOT_IN_MEMORY,
+        }
+    }
+
+    fn matches(self, run: &Run, group: &SceneGroup) -> bool {
+        match self {
+            Self::Moved => group.moved_from.is_some(),
+            Self::OffHash => Mark::of_placement(group) == Mark::OffHash,
+            Self::Stale => !group.stale_on.is_empty(),
+            Self::NotInMemory => run.group_state(&group.id).is_none(),
+        }
+    }
+}
+
+impl Filter {
+    pub fn toggled(&self, criterion: Criterion) -> Self {
+        Self {
+            is_open: true,
+            text: self.text.clone(),
+            criteria: &self.criteria ^ &BTreeSet::from([criterion]),
+        }
+    }
+
+    /// A callback that shows the bar and focuses the search field.
+    pub fn opener(&self, on_filter: &Callback<Self>) -> Callback<()> {
+        let opened = Self {
+            is_open: true,
+            ..self.clone()
+        };
+        on_filter.reform(move |()| {
+            dom::focus(SEARCH_FIELD);
+            opened.clone()
+        })
+    }
+
+    fn is_active(&self) -> bool {
+        !self.text.is_empty() || !self.criteria.is_empty()
+    }
+
+    fn apply(&self, run: &Run) -> Vec<bool> {
+        let text = self.text.trim().to_lowercase();
+        let matches = |group: &SceneGroup| {
+            (text.is_empty() || group.id.to_lowercase().contains(&text))
+                && (self.criteria.is_empty()
+                    || self
+                        .criteria
+                        .iter()
+                        .any(|criterion| criterion.matches(run, group)))
+        };
+        run.scene().groups.iter().map(matches).collect()
+    }
+}
+
+/// Whether each group of the scene matches the filter.
+#[hook]
+pub fn use_matches(run: RunState, filter: Filter) -> Same<Vec<bool>> {
+    // Only this criterion can change while the scene stays the same.
+    let state = filter
+        .criteria
+        .contains(&Criterion::NotInMemory)
+        .then(|| run.clone());
+    Same(use_memo(
+        (SceneRef::new(&run), state, filter),
+        |(_, _, filter)| filter.apply(&run),
+    ))
+}
+
+/// Whether there are more groups than the cards show at 1280x720.
+pub fn is_crowded(scene: &Scene) -> bool {
+    scene.groups.len() > 30 || scene.brokers.iter().any(|broker| broker.groups.len() > 10)
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FilterBarProps {
+    pub run: RunState,
+    pub filter: Filter,
+    pub on_filter: Callback<Filter>,
+    pub on_select: Callback<SelectionChange>,
+}
+
+#[component]
+pub fn FilterBar(props: &FilterBarProps) -> Html {
+    let FilterBarProps {
+        run,
+        filter,
+        on_filter,
+        ..
+    } = props;
+    let matches = use_matches(run.clone(), filter.clone());
+    let count = matches.iter().filter(|matches| **matches).count();
+    // Memory changes with nearly every frame, so that criterion has no count.
+    let totals = use_memo(SceneRef::new(run), |scene| {
+        let total = |criterion: Criterion| {
+            scene
+                .groups
+                .iter()
+                .filter(|group| criterion.matches(run, group))
+                .count()
+        };
+        Criterion::ALL.map(|criterion| {
+            (
+                criterion,
+                (criterion != Criterion::NotInMemory).then(|| total(criterion)),
+            )
+        })
+    });
+    let was_requested = filter.is_open && !filter.is_active();
+    use_effect_with((), move |()| {
+        if was_requested {
+            dom::focus(SEARCH_FIELD);
+        }
+    });
+    let oninput = on_filter.reform({
+        let criteria = filter.criteria.clone();
+        move |event: InputEvent| Filter {
+            is_open: true,
+            text: dom::value(&event),
+            criteria: criteria.clone(),
+        }
+    });
+    let select_all = props.on_select.reform({
+        let scene = SceneRef::new(run);
+        move |()| {
+            let found = scene
+                .groups
+                .iter()
+                .zip(matches.iter())
+                .filter(|(_, matches)| **matches);
+            SelectionChange::Groups(found.map(|(group, _)| group.id.clone()).collect())
+        }
+    });
+    let clear = on_filter.reform(|()| {
+        dom::focus(".cluster-stage");
+        Filter::default()
+    });
+    let onkeydown = {
+        let (select_all, clear) = (select_all.clone(), clear.clone());
+        move |event: KeyboardEvent| match event.key().as_str() {
+            _ if event.is_composing() => {}
+            "Enter" => select_all.emit(()),
+            "Escape" => clear.emit(()),
+            _ => {}
+        }
+    };
+    html! {
+        <div class="row cluster-filters" role="search">
+            <input type="search" value={filter.text.clone()} placeholder={t(keys::CLUSTER_FIND)} aria-label={t(keys::CLUSTER_FIND)} {oninput} {onkeydown} />
+            { for totals.iter().map(|(criterion, total)| toggle(props, *criterion, *total)) }
+            <span role="status">
+                if filter.is_active() { { say(keys::CLUSTER_MATCHES).count("count", count).text() } }
+            </span>
+            if filter.is_active() {
+                <button type="button" class="btn small" disabled={count == 0} onclick={select_all.reform(|_| ())}>{ t(keys::CLUSTER_SELECT_MATCHES) }</button>
+                <button type="button" class="btn small" onclick={clear.reform(|_| ())}>{ t(keys::CLUSTER_CLEAR_FILTER) }</button>
+            }
+        </div>
+    }
+}
+
+fn toggle(props: &FilterBarProps, criterion: Criterion, total: Option<usize>) -> Html {
+    let is_on = props.filter.criteria.contains(&criterion);
+    let toggled = props.filter.toggled(criterion);
+    html! {
+        if is_on || total != Some(0) {
+            <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
+                { t(criterion.label()) }
+                if let Some(total) = total { { " " }<b>{ grouped(total as u64) }</b> }
+            </button>
+        }
+    }
+}
+
+const SEARCH_FIELD: &str = ".cluster-filters input";

@@ -1,0 +1,94 @@
+//! The headline: what the view is for, and after an action its total effect.
+
+mod text;
+
+use orrery::session::{Difference, Outcome, Systems};
+use yew::prelude::*;
+
+pub use self::text::{forecast, system_name, system_summary};
+use super::selection::SelectionChange;
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{keys, t};
+
+#[derive(PartialEq, Properties)]
+pub struct HeadlineProps {
+    pub document: Document,
+    /// Of the last action in the first shown system.
+    pub outcome: Option<Outcome>,
+    pub on_action: Callback<DocumentAction>,
+    pub on_select: Callback<SelectionChange>,
+    /// `None` during the tour.
+    pub on_tour: Option<Callback<()>>,
+}
+
+/// A live region. It is busy during playback, so that screen readers announce only the result.
+#[component]
+pub fn Headline(props: &HeadlineProps) -> Html {
+    let document = &props.document;
+    let (title, details) = match &props.outcome {
+        None => (t(keys::HEADLINE_QUESTION), introduction(props)),
+        Some(outcome) if document.systems() == Systems::Both => {
+            (text::action(outcome), comparison(props))
+        }
+        Some(outcome) => (text::title(outcome), explanation(props, outcome)),
+    };
+    html! {
+        <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={document.is_playing().to_string()}>
+            <h1>{ title }</h1>
+            <p class="lead">{ details }</p>
+        </div>
+    }
+}
+
+fn introduction(props: &HeadlineProps) -> Html {
+    let Some(on_tour) = &props.on_tour else {
+        return Html::default();
+    };
+    let has_groups = !props.document.primary().scene().groups.is_empty();
+    let hint = if has_groups {
+        keys::HEADLINE_HINT
+    } else {
+        keys::HEADLINE_HINT_EMPTY
+    };
+    html! { <>{ t(hint) }{ link(t(keys::TOUR_START), on_tour) }</> }
+}
+
+fn explanation(props: &HeadlineProps, outcome: &Outcome) -> Html {
+    let run = props.document.primary();
+    let scene = run.scene();
+    // A broker lists its moved groups first.
+    let first_groups = scene
+        .brokers
+        .iter()
+        .filter_map(|broker| broker.groups.first());
+    let moved = first_groups
+        .map(|index| &scene.groups[*index])
+        .find(|group| group.moved_from.is_some());
+    let moved = moved
+        .map(|group| group.id.clone())
+        .filter(|_| props.on_tour.is_some());
+    html! {
+        <>
+            { text::details(&props.document, run, outcome) }
+            if let Some(id) = moved { { link(t(keys::HEADLINE_WHY), &props.on_select.reform(move |()| SelectionChange::group(&id))) } }
+        </>
+    }
+}
+
+fn comparison(props: &HeadlineProps) -> Html {
+    let Some(difference) = props.document.first_difference() else {
+        return html! { { t(keys::HEADLINE_NO_DIFFERENCE) } };
+    };
+    let sentence = text::difference(&difference);
+    let Difference { at, .. } = difference;
+    html! {
+        <>
+            <b>{ t(keys::HEADLINE_FIRST_DIFFERENCE) }</b>{ " " }{ sentence }
+            { link(t(keys::HEADLINE_SHOW_DIFFERENCE), &props.on_action.reform(move |()| DocumentAction::SeekTime(at))) }
+        </>
+    }
+}
+
+fn link(label: String, on_click: &Callback<()>) -> Html {
+    html! { <>{ " " }<button type="button" class="link" onclick={on_click.reform(|_| ())}>{ label }</button></> }
+}

@@ -1,0 +1,312 @@
+//! The sentences that describe an action's outcome.
+
+use std::sync::Arc;
+
+use orrery::base::time::Millis;
+use orrery::protocol::event::RejectionReason;
+use orrery::protocol::rules::Rules;
+use orrery::scenario::Flavor;
+use orrery::session::{
+    ActionKind, ConsumerChange, Difference, Milestone, Outcome, Reason, Run, Scene,
+};
+
+use crate::app::document::{Document, action_label};
+use crate::app::messages::{Key, Locale, Say, keys, locale, say, t, tell};
+use crate::app::names;
+
+pub fn system_name(flavor: Flavor) -> &'static str {
+    match flavor {
+        Flavor::Kaas => "kaas",
+        Flavor::Kafka => "Apache Kafka",
+    }
+}
+
+/// For example "kaas-1 crashed: 4 of 10 groups moved to kaas-2".
+pub fn title(outcome: &Outcome) -> String {
+    match effect(outcome) {
+        Some(effect) => say(keys::HEADLINE_TITLE)
+            .arg("action", action(outcome))
+            .arg("effect", effect)
+            .text(),
+        None => action(outcome),
+    }
+}
+
+/// The outcome in one system, where both are shown.
+pub fn system_summary(run: &Run, outcome: &Outcome) -> String {
+    let effect =
+        effect(outcome).map(|effect| say(keys::HEADLINE_SENTENCE).arg("text", effect).text());
+    sentences([effect, cause(run, outcome), consumers(outcome)])
+}
+
+/// The outcome of an action that has not been taken yet.
+pub fn forecast(outcome: &Outcome) -> String {
+    if outcome.unavailable > 0 {
+        return say(keys::HEADLINE_WOULD_FAIL)
+            .count("count", outcome.unavailable)
+            .text();
+    }
+    say(keys::HEADLINE_WOULD_MOVE)
+        .count("count", outcome.moved)
+        .arg("brokers", destinations(outcome))
+        .text()
+}
+
+/// The action in the past tense.
+pub fn action(outcome: &Outcome) -> String {
+    let named = |key, id: &str| say(key).name("name", id);
+    let sentence = match &outcome.action {
+        action if outcome.skipped.is_some() => return action_label(action),
+        ActionKind::Kill(id) => named(keys::HEADLINE_KILL, id),
+        ActionKind::Stop(id) => named(keys::HEADLINE_STOP, id),
+        ActionKind::Start(id) => named(keys::HEADLINE_START, id),
+        ActionKind::Drain(id) => named(keys::HEADLINE_DRAIN, id),
+        ActionKind::MoveController(id) => named(keys::HEADLINE_CONTROLLER, id),
+        ActionKind::AddBrokers(_) | ActionKind::RemoveBrokers(_)
+            if outcome.brokers != outcome.brokers_before =>
+        {
+            say(keys::HEADLINE_SCALE)
+                .count("before", outcome.brokers_before)
+                .count("count", outcome.brokers)
+        }
+        ActionKind::AddGroups(count) => say(keys::HEADLINE_ADD_GROUPS).count("count", *count),
+        ActionKind::RemoveGroups(count) => say(keys::HEADLINE_REMOVE_GROUPS).count("count", *count),
+        ActionKind::AddConsumers { group, count } => {
+            named(keys::HEADLINE_ADD_CONSUMERS, group).count("count", *count)
+        }
+        ActionKind::Consumer { id, change } => named(consumer_change(change), id),
+        ActionKind::Pin {
+            groups,
+            broker: Some(id),
+        } => named(keys::HEADLINE_PIN, id).arg("groups", list(groups, keys::CLUSTER_GROUP_COUNT)),
+        ActionKind::Pin {
+            groups,
+            broker: None,
+        } => say(keys::HEADLINE_UNPIN).arg("groups", list(groups, keys::CLUSTER_GROUP_COUNT)),
+        ActionKind::WriteAssignment => with_file(keys::HEADLINE_WRITE, outcome),
+        ActionKind::Recompute => with_file(keys::HEADLINE_RECOMPUTE, outcome),
+        ActionKind::Read(Some(id)) => named(keys::HEADLINE_READ_ONE, id),
+        ActionKind::Read(None) => say(keys::HEADLINE_READ),
+        ActionKind::Sweep => say(keys::HEADLINE_SWEEP),
+        ActionKind::SetManual(true) => say(keys::HEADLINE_MANUAL),
+        ActionKind::SetManual(false) => say(keys::HEADLINE_AUTOMATIC),
+        other => return action_label(other),
+    };
+    sentence.text()
+}
+
+fn with_file(key: Key, outcome: &Outcome) -> Say {
+    let version = outcome
+        .version
+        .map(|version| format!(" v{version}"))
+        .unwrap_or_default();
+    say(key).arg("file", format!("assignment.json{version}"))
+}
+
+fn consumer_change(change: &ConsumerChange) -> Key {
+    match change {
+        ConsumerChange::Stall => keys::HEADLINE_STALL,
+        ConsumerChange::Freeze => keys::HEADLINE_FREEZE,
+        ConsumerChange::Resume => keys::HEADLINE_RESUME,
+        ConsumerChange::Crash => keys::HEADLINE_KILL,
+        ConsumerChange::Close => keys::HEADLINE_STOP,
+        ConsumerChange::Restart => keys::HEADLINE_RESTART,
+        ConsumerChange::Commit => keys::HEADLINE_COMMIT,
+        ConsumerChange::Subscribe => keys::HEADLINE_SUBSCRIBE,
+    }
+}
+
+fn effect(outcome: &Outcome) -> Option<String> {
+    let share = |key, count: usize| {
+        say(key)
+            .count("count", count)
+            .count("total", outcome.groups)
+    };
+    let effect = if outcome.skipped.is_some() {
+        say(keys::HEADLINE_SKIPPED)
+    } else if matches!(outcome.action, ActionKind::Sweep) {
+        say(keys::HEADLINE_STALE_REMAIN).count("count", outcome.stale_copies)
+    } else if !outcome.destinations.is_empty() {
+        share(keys::HEADLINE_MOVED, outcome.moved).arg("brokers", destinations(outcome))
+    } else if outcome.unavailable > 0 {
+        share(keys::HEADLINE_UNAVAILABLE, outcome.unavailable)
+    } else {
+        match outcome.no_move.as_ref()? {
+            Reason::Pending | Reason::AwaitsRecompute | Reason::AwaitsRead => {
+                say(keys::HEADLINE_NOT_MOVED_YET)
+            }
+            _ => say(keys::HEADLINE_NOT_MOVED),
+        }
+    };
+    Some(effect.text())
+}
+
+/// The line under the title.
+pub fn details(document: &Document, run: &Run, outcome: &Outcome) -> String {
+    let is_partial = !outcome.destinations.is_empty() && outcome.unavailable > 0;
+    let unavailable = is_partial.then(|| {
+        say(keys::HEADLINE_STILL_UNAVAILABLE)
+            .count("count", outcome.unavailable)
+            .text()
+    });
+    sentences([
+        cause(run, outcome),
+        unavailable,
+        consumers(outcome),
+        stale_copies(run.scene()),
+        remark(document, run.flavor(), outcome),
+    ])
+}
+
+/// Why the action was skipped, moved no group or left a broker empty.
+fn cause(run: &Run, outcome: &Outcome) -> Option<String> {
+    if let Some(message) = &outcome.skipped {
+        return Some(tell(message));
+    }
+    let empty = &outcome.empty_brokers;
+    match &outcome.empty_reason {
+        Some(why @ (Reason::Pinned(_) | Reason::SameHash | Reason::NoOffsetsPartitions)) => {
+            let brokers = say(keys::HEADLINE_STAY_EMPTY)
+                .arg("brokers", list(empty, keys::HEADLINE_BROKER_COUNT))
+                .count("count", empty.len());
+            Some(sentences([Some(brokers.text()), reason(run, why)]))
+        }
+        _ => reason(run, outcome.no_move.as_ref()?),
+    }
+}
+
+fn reason(run: &Run, reason: &Reason) -> Option<String> {
+    let scene = run.scene();
+    let sentence = match reason {
+        Reason::Pending => say(keys::HEADLINE_PENDING),
+        Reason::NoGroups => say(keys::HEADLINE_NO_GROUPS),
+        Reason::NoLiveBroker => say(keys::HEADLINE_NO_LIVE_BROKER),
+        Reason::BrokerHadNoGroups => say(keys::HEADLINE_HAD_NO_GROUPS),
+        Reason::Pinned(count) if *count > 1 && *count == scene.groups.len() => {
+            say(keys::HEADLINE_ALL_PINNED).count("count", *count)
+        }
+        Reason::Pinned(count) => say(keys::HEADLINE_PINNED).count("count", *count),
+        Reason::SameHash => say(keys::HEADLINE_SAME_HASH),
+        Reason::NoOffsetsPartitions => say(keys::HEADLINE_NO_OFFSETS_PARTITIONS),
+        Reason::AwaitsRecompute => say(keys::HEADLINE_AWAITS_RECOMPUTE),
+        Reason::AwaitsRead => say(keys::HEADLINE_AWAITS_READ).count("count", scene.pending_moves),
+        Reason::Ignored(RejectionReason::Missing | RejectionReason::Unreadable) => {
+            say(keys::HEADLINE_UNREADABLE)
+        }
+        Reason::Ignored(RejectionReason::StaleEpoch) => say(keys::HEADLINE_STALE_EPOCH),
+        Reason::Ignored(RejectionReason::NotNewer) => say(keys::HEADLINE_NOT_NEWER),
+        Reason::Unchanged if scene.stale_copies > 0 => return None,
+        Reason::Unchanged => say(keys::HEADLINE_UNCHANGED),
+    };
+    Some(sentence.text())
+}
+
+fn consumers(outcome: &Outcome) -> Option<String> {
+    let counts = &outcome.consumers;
+    let count = |key, count: usize| (count > 0).then(|| say(key).count("count", count).text());
+    let are_new = matches!(
+        outcome.action,
+        ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. }
+    );
+    let (joining, joined) = match are_new {
+        true => (keys::HEADLINE_JOINING, keys::HEADLINE_JOINED),
+        false => (keys::HEADLINE_REJOINING, keys::HEADLINE_REJOINED),
+    };
+    let text = sentences([
+        count(keys::HEADLINE_REMOVED, counts.removed),
+        count(joining, counts.rejoining).or_else(|| count(joined, counts.rejoined)),
+        count(keys::HEADLINE_CARRIED_ON, counts.carried_on).filter(|_| counts.rejoining == 0),
+    ]);
+    (!text.is_empty()).then_some(text)
+}
+
+fn stale_copies(scene: &Scene) -> Option<String> {
+    let holders = scene
+        .brokers
+        .iter()
+        .filter(|broker| !broker.stale.is_empty());
+    let holders: Vec<_> = holders.map(|broker| broker.id.clone()).collect();
+    (!holders.is_empty()).then(|| {
+        say(keys::HEADLINE_STALE)
+            .count("count", scene.stale_copies)
+            .arg("brokers", list(&holders, keys::HEADLINE_BROKER_COUNT))
+            .text()
+    })
+}
+
+/// What the user is likely to ask next.
+fn remark(document: &Document, flavor: Flavor, outcome: &Outcome) -> Option<String> {
+    let has_variants = document.rules() != Rules::default();
+    let key = match outcome.action {
+        ActionKind::AddGroups(_) => keys::HEADLINE_HINT,
+        ActionKind::SetManual(true) => keys::HEADLINE_MANUAL_HINT,
+        ActionKind::Sweep if outcome.stale_copies > 0 && has_variants => {
+            keys::HEADLINE_VARIANT_HINT
+        }
+        ActionKind::Kill(_) | ActionKind::Stop(_) if !outcome.destinations.is_empty() => {
+            match flavor {
+                Flavor::Kaas if has_variants => return None,
+                Flavor::Kaas => keys::HEADLINE_OFFSETS_KAAS,
+                Flavor::Kafka => keys::HEADLINE_OFFSETS_KAFKA,
+            }
+        }
+        _ => return None,
+    };
+    Some(t(key))
+}
+
+pub fn difference(difference: &Difference) -> String {
+    let event = match difference.milestone {
+        Milestone::GroupsMoved => t(keys::HEADLINE_MILESTONE_MOVED),
+        Milestone::Rebalance => t(keys::HEADLINE_MILESTONE_REBALANCE),
+        Milestone::MemberRemoved => t(keys::HEADLINE_MILESTONE_REMOVED),
+        Milestone::ConsumersReading => t(keys::HEADLINE_MILESTONE_READING),
+        Milestone::ErrorResponse(error) => say(keys::HEADLINE_MILESTONE_ERROR)
+            .arg("error", error)
+            .text(),
+    };
+    let seconds = |time: Millis| format!("{:.1}", time as f64 / 1000.0);
+    let only_in = |flavor: Flavor| {
+        say(keys::HEADLINE_ONLY_IN)
+            .arg("system", system_name(flavor))
+            .arg("other", system_name(flavor.other()))
+    };
+    let sentence = match (difference.kaas, difference.kafka) {
+        (Some(kaas), Some(kafka)) => say(keys::HEADLINE_TIMES)
+            .arg("kaas", seconds(kaas))
+            .arg("kafka", seconds(kafka)),
+        (Some(_), None) => only_in(Flavor::Kaas),
+        (None, _) => only_in(Flavor::Kafka),
+    };
+    sentence.arg("event", event).text()
+}
+
+fn destinations(outcome: &Outcome) -> String {
+    let brokers: Vec<_> = outcome
+        .destinations
+        .iter()
+        .map(|(id, _)| id.clone())
+        .collect();
+    list(&brokers, keys::HEADLINE_BROKER_COUNT)
+}
+
+/// Names one or two ids, and counts more with the message `counted`.
+fn list(ids: &[Arc<str>], counted: Key) -> String {
+    match ids {
+        [id] => names::shown(id),
+        [first, second] => say(keys::HEADLINE_PAIR)
+            .name("first", first)
+            .name("second", second)
+            .text(),
+        _ => say(counted).count("count", ids.len()).text(),
+    }
+}
+
+fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
+    let separator = if locale() == Locale::Chinese { "" } else { " " };
+    parts
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(separator)
+}

@@ -1,0 +1,140 @@
+//! The groups of one system as a sortable table.
+
+use orrery::scenario::Flavor;
+use orrery::session::{Run, SceneGroup};
+use yew::prelude::*;
+
+use super::{GroupDisplay, Mark, SceneRef, coordinator_name, marks};
+use crate::app::messages::{Key, keys, say, t};
+use crate::app::names;
+use crate::views::cluster::headline::system_name;
+use crate::views::cluster::selection::SelectionChange;
+use crate::widgets::rows::{Column, Rows, Sort};
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+#[component]
+pub fn GroupTable(props: &GroupDisplay) -> Html {
+    let run = &props.run;
+    let sort = use_state_eq(|| (0, false));
+    // Rows keep their order while only group states change.
+    let rows = Same(use_memo(
+        (SceneRef::new(run), props.matches.clone(), *sort),
+        |(_, matches, sort)| sorted(run, matches, *sort),
+    ));
+    let cells = use_callback((run.clone(), rows.clone()), |row: usize, (run, rows)| {
+        cells(run, &run.scene().groups[rows[row]])
+    });
+    let onselect = use_callback(
+        (SceneRef::new(run), rows.clone(), props.on_select.clone()),
+        |row: usize, (scene, rows, on_select)| {
+            on_select.emit(SelectionChange::group(&scene.groups[rows[row]].id));
+        },
+    );
+    let onsort = use_callback(sort.setter(), |next: Sort, sort| sort.set(next));
+    let selected = match props.selected.groups.as_slice() {
+        [id] => rows
+            .iter()
+            .position(|index| run.scene().groups[*index].id == *id),
+        _ => None,
+    };
+    let columns = if run.flavor() == Flavor::Kaas {
+        KAAS_COLUMNS
+    } else {
+        KAFKA_COLUMNS
+    };
+    let label = say(keys::CLUSTER_GROUPS_OF)
+        .arg("broker", system_name(run.flavor()))
+        .text();
+    html! {
+        if !rows.is_empty() { <Rows {label} {columns} count={rows.len()} {cells} sort={*sort} {onsort} {selected} {onselect} /> }
+    }
+}
+
+/// The indexes of the matching groups. Empty cells sort last.
+fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize> {
+    let mut rows: Vec<usize> = (0..matches.len()).filter(|index| matches[*index]).collect();
+    rows.sort_by_cached_key(|index| {
+        let group = &run.scene().groups[*index];
+        let (number, text) = match column {
+            0 => (0, None),
+            1 => (0, group.coordinator.as_deref()),
+            2 => (0, group.moved_from.as_deref()),
+            3 => (0, run.group_state(&group.id)),
+            4 => (run.consumers(&group.id).len(), None),
+            5 => (0, group.stale_on.first().map(|broker| &**broker)),
+            6 => (group.slot.map_or(usize::MAX, |slot| slot as usize), None),
+            7 => (usize::from(!group.pinned), None),
+            _ => (0, group.hash_broker.as_deref()),
+        };
+        (number, text.is_none(), text)
+    });
+    if descending {
+        rows.reverse();
+    }
+    rows
+}
+
+fn cells(run: &Run, group: &SceneGroup) -> Html {
+    let stale_on: Vec<_> = group
+        .stale_on
+        .iter()
+        .map(|broker| names::shown(broker))
+        .collect();
+    html! {
+        <>
+            <td title={group.id.to_string()}>{ ui::name(&group.id) }</td>
+            <td>{ coordinator_name(group.coordinator.as_deref()) }</td>
+            <td>{ group.moved_from.as_deref().map(ui::name) }</td>
+            <td>{ Mark::State(run.group_state(&group.id)).label() }</td>
+            <td>{ marks::consumer_totals(run.consumers(&group.id)) }</td>
+            <td>{ stale_on.join(", ") }</td>
+            <td>{ group.slot.map(|slot| slot.to_string()) }</td>
+            if run.flavor() == Flavor::Kaas {
+                <td>{ t(if group.pinned { keys::CLUSTER_BY_PIN } else { keys::CLUSTER_BY_HASH }) }</td>
+                <td>{ group.hash_broker.as_deref().map(ui::name) }</td>
+            }
+        </>
+    }
+}
+
+const fn narrow(name: Key) -> Column {
+    Column {
+        name,
+        class: "cluster-column-narrow",
+    }
+}
+
+const GROUP: Column = Column {
+    name: keys::CLUSTER_COLUMN_GROUP,
+    class: "",
+};
+const STATE: Column = Column {
+    name: keys::CLUSTER_COLUMN_STATE,
+    class: "cluster-column-wide",
+};
+
+const KAAS_COLUMNS: &[Column] = &[
+    GROUP,
+    narrow(keys::CLUSTER_COLUMN_COORDINATOR),
+    narrow(keys::CLUSTER_COLUMN_FROM),
+    STATE,
+    narrow(keys::CLUSTER_COLUMN_CONSUMERS),
+    narrow(keys::CLUSTER_COLUMN_STALE),
+    narrow(keys::CLUSTER_COLUMN_SLOT),
+    narrow(keys::CLUSTER_COLUMN_PLACEMENT),
+    narrow(keys::CLUSTER_COLUMN_HASH),
+];
+
+const KAFKA_COLUMNS: &[Column] = &[
+    GROUP,
+    narrow(keys::CLUSTER_COLUMN_COORDINATOR),
+    narrow(keys::CLUSTER_COLUMN_FROM),
+    STATE,
+    narrow(keys::CLUSTER_COLUMN_CONSUMERS),
+    narrow(keys::CLUSTER_COLUMN_STALE),
+    Column {
+        name: keys::CLUSTER_COLUMN_PARTITION,
+        class: "cluster-column-wide",
+    },
+];
