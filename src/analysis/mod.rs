@@ -4,7 +4,6 @@ pub mod arguments;
 pub mod comparison;
 pub mod explain;
 pub mod explore;
-pub mod group_history;
 pub mod inspect;
 pub mod invariant;
 pub mod plan;

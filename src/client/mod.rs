@@ -253,6 +253,11 @@ impl Clients {
         self.faults.push(fault);
     }
 
+    /// Iterates over the faults that can still affect a message.
+    pub fn active_faults(&self) -> impl Iterator<Item = &Fault> {
+        self.faults.iter().filter(|fault| fault.times != Some(0))
+    }
+
     /// Removes the faults with exactly this filter. An empty filter removes all faults.
     pub fn heal(&mut self, between: &TrafficFilter) {
         let is_all = *between == TrafficFilter::default();

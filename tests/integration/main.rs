@@ -28,6 +28,7 @@ mod engine;
 mod explore;
 mod findings;
 mod input;
+mod inspect;
 mod json;
 mod kaas;
 mod kaas_random;

@@ -5,9 +5,35 @@ use std::sync::Arc;
 
 use indexmap::IndexMap;
 
+use crate::base::messages::{Message, keys};
 use crate::kaas::cluster::Cluster;
-use crate::kaas::ownership::View;
-use crate::protocol::event::{Event, EventKind};
+use crate::protocol::event::{Event, EventKind, RejectionReason};
+use crate::sim::System;
+
+/// The number of names that a sentence lists.
+const NAMES_MAX: usize = 4;
+
+/// The broker to which the group's clients are routed now.
+pub(super) fn coordinator_of(system: &System, group: &str) -> Option<Arc<str>> {
+    match system {
+        System::Kaas(cluster) => cluster.coordinator(group).map(Arc::from),
+        System::Kafka(cluster) => cluster.leader(group).cloned(),
+    }
+}
+
+/// The group's coordinator, if its process is running.
+pub(super) fn live_coordinator(system: &System, group: &str) -> Option<Arc<str>> {
+    coordinator_of(system, group).filter(|broker| system.cluster().live_brokers().contains(broker))
+}
+
+/// The first few names, and the number of the others.
+pub(super) fn name_list(names: &[impl AsRef<str>]) -> String {
+    let shown: Vec<&str> = names.iter().take(NAMES_MAX).map(AsRef::as_ref).collect();
+    match names.len() - shown.len() {
+        0 => shown.join(", "),
+        more => format!("{} (+{more})", shown.join(", ")),
+    }
+}
 
 /// Running brokers that have loaded the same assignment version and name the same coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +44,23 @@ pub struct CoordinatorAnswer {
     pub version: Option<i64>,
     /// The brokers that give this answer.
     pub brokers: Vec<Arc<str>>,
+}
+
+impl CoordinatorAnswer {
+    /// The answer as a sentence.
+    #[must_use]
+    pub fn message(&self) -> Message {
+        let message = match (self.version, &self.coordinator) {
+            (None, _) => Message::new(keys::INSPECT_ANSWER_NOT_LOADED),
+            (Some(version), None) => {
+                Message::new(keys::INSPECT_ANSWER_NONE).with("version", version.to_string())
+            }
+            (Some(version), Some(broker)) => Message::new(keys::INSPECT_ANSWER)
+                .with("version", version.to_string())
+                .with("broker", &**broker),
+        };
+        message.with("brokers", name_list(&self.brokers))
+    }
 }
 
 /// What the running brokers answer to FindCoordinator for `group`.
@@ -44,16 +87,51 @@ pub fn coordinator_answers(cluster: &Cluster, group: &str) -> Vec<CoordinatorAns
         .collect()
 }
 
-/// The coordinator and assignment version once the brokers load the newest `assignment.json`.
-/// `None` if the coordinator stays the same.
+/// Whether brokers follow the `assignment.json` that is on the volume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileStatus {
+    /// This version routes clients.
+    Loaded(i64),
+    /// Brokers will accept this version when they read it.
+    Pending(i64),
+    /// Brokers ignore the file, because its version is not above this one, which they have loaded.
+    NotNewer(i64),
+    /// Brokers reject the file, because its controller epoch is below this one of the Lease.
+    StaleEpoch(i64),
+    /// The file is missing or invalid.
+    Unreadable,
+}
+
+impl FileStatus {
+    /// The status as a sentence.
+    #[must_use]
+    pub fn message(self) -> Message {
+        let (key, number) = match self {
+            Self::Loaded(version) => (keys::INSPECT_FILE_LOADED, version),
+            Self::Pending(version) => (keys::INSPECT_FILE_PENDING, version),
+            Self::NotNewer(version) => (keys::INSPECT_FILE_NOT_NEWER, version),
+            Self::StaleEpoch(epoch) => (keys::INSPECT_FILE_STALE_EPOCH, epoch),
+            Self::Unreadable => return Message::new(keys::INSPECT_FILE_UNREADABLE),
+        };
+        Message::new(key).with("number", number.to_string())
+    }
+}
+
+/// Compares the file on the volume with the assignment that routes clients.
 #[must_use]
-pub fn next_coordinator(cluster: &Cluster, group: &str) -> Option<(Option<String>, i64)> {
-    let file = cluster.reference()?;
-    let version = |view: &View| view.assignment().assignment_version;
-    let is_newer = version(file) > version(cluster.in_force()?);
-    let next = file.coordinator(group);
-    (is_newer && next != cluster.coordinator(group))
-        .then(|| (next.map(ToOwned::to_owned), version(file)))
+pub fn file_status(cluster: &Cluster) -> FileStatus {
+    let (Some(file), Some(loaded)) = (cluster.file_view(), cluster.in_force()) else {
+        return FileStatus::Unreadable;
+    };
+    let (file, loaded) = (file.assignment(), loaded.assignment());
+    if Arc::ptr_eq(file, loaded) || file == loaded {
+        return FileStatus::Loaded(file.assignment_version);
+    }
+    match cluster.rejection_of(file) {
+        None => FileStatus::Pending(file.assignment_version),
+        Some(RejectionReason::StaleEpoch) => FileStatus::StaleEpoch(cluster.lease().1),
+        Some(_) => FileStatus::NotNewer(loaded.assignment_version),
+    }
 }
 
 /// Why a group has no entry in `assignment.json`.

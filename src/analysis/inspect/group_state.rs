@@ -1,9 +1,12 @@
 //! A group in the memory of brokers: its state transitions, and its stale copies.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::history::positioned_events;
 use crate::kaas::cluster::{Cluster, PendingLoad};
 use crate::protocol::event::{Cause, Event, EventKind};
+use crate::scenario::Playback;
 
 /// The state of a group in one broker's memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,6 +42,10 @@ impl ResidentState {
 pub struct StateTransition {
     /// Virtual time in milliseconds.
     pub at: u64,
+    /// The playback position after the transition.
+    pub position: u32,
+    /// The broker that holds the group.
+    pub broker: Arc<str>,
     /// The state before.
     pub from: ResidentState,
     /// The state after.
@@ -49,27 +56,24 @@ pub struct StateTransition {
     pub rule: &'static str,
 }
 
-/// The state transitions of `group` on `broker`, oldest first.
-pub fn state_transitions<'e>(
-    events: impl Iterator<Item = &'e Event>,
-    group: &str,
-    broker: &str,
-) -> Vec<StateTransition> {
-    let mut state = ResidentState::Absent;
-    let mut transitions = Vec::new();
-    for event in events.filter(|event| event.broker.as_deref() == Some(broker)) {
-        let Some(to) = next_state(event, group).filter(|to| *to != state) else {
-            continue;
-        };
-        transitions.push(StateTransition {
+/// The state transitions of `group` on all brokers over the whole playback, oldest first.
+#[must_use]
+pub fn state_transitions(playback: &Playback, group: &str) -> Vec<StateTransition> {
+    let mut states = BTreeMap::new();
+    let transitions = positioned_events(playback).filter_map(|(position, event)| {
+        let (broker, to) = (event.broker.as_ref()?, next_state(event, group)?);
+        let from = states.insert(broker, to).unwrap_or(ResidentState::Absent);
+        (from != to).then(|| StateTransition {
             at: event.at,
-            from: std::mem::replace(&mut state, to),
+            position,
+            broker: broker.clone(),
+            from,
             to,
             because: event.because.clone(),
             rule: event.rule.as_str(),
-        });
-    }
-    transitions
+        })
+    });
+    transitions.collect()
 }
 
 fn next_state(event: &Event, group: &str) -> Option<ResidentState> {
@@ -78,9 +82,12 @@ fn next_state(event: &Event, group: &str) -> Option<ResidentState> {
         EventKind::BrokerStopped => Some(ResidentState::Absent),
         _ if !is_own => None,
         EventKind::GroupCreated => Some(ResidentState::Empty),
-        EventKind::StateChanged { to, .. } => Some(ResidentState::of(Some(to))),
+        EventKind::StateChanged { to, .. } | EventKind::GroupLoaded { state: to, .. } => {
+            Some(ResidentState::of(Some(to)))
+        }
         EventKind::GroupLost { .. }
         | EventKind::GroupRelinquished { .. }
+        | EventKind::GroupUnloaded
         | EventKind::GroupRemoved => Some(ResidentState::Absent),
         _ => None,
     }

@@ -1,24 +1,36 @@
-//! Questions about one group, broker or design rule of a simulated kaas cluster.
+//! Questions about one group, broker or design rule of a simulated cluster of either system.
 
+mod assignment_text;
+mod consumers;
 mod coordinator;
+mod group_ids;
 mod group_state;
+mod history;
+mod members;
 mod offsets;
 mod partitions;
 mod pending;
+mod placement;
 mod rollout;
 mod rule_cost;
-#[cfg(test)]
-mod tests;
+mod waiting;
 mod what_if;
 
+pub use assignment_text::{PinLocation, insert_pin, pin_locations, replace_pinned_broker};
+pub use consumers::{Activity, ConsumerDetail, consumers, has_fault, ranges};
 pub use coordinator::{
-    CoordinatorAnswer, NoEntry, coordinator_answers, groups_pinned_to_running_brokers,
-    next_coordinator, no_entry,
+    CoordinatorAnswer, FileStatus, NoEntry, coordinator_answers, file_status,
+    groups_pinned_to_running_brokers, no_entry,
 };
+pub use group_ids::{NewGroupIds, parse_group_ids};
 pub use group_state::{ResidentState, StaleCopy, StateTransition, stale_copies, state_transitions};
-pub use offsets::{OffsetRow, offset_rows};
-pub use partitions::{OwnerReason, PartitionOwner, partition_owners, subscribed_topics};
+pub use history::{Term, is_isolated, position_with_broker, position_with_group, terms};
+pub use members::{GroupMember, Membership};
+pub use offsets::{OffsetRow, OffsetsDetail, offset_rows, offsets};
+pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
 pub use pending::{Pending, pending_for_broker, pending_for_group};
+pub use placement::{Placement, placement};
 pub use rollout::next_broker_id;
-pub use rule_cost::{CostError, CostMetric, REPLAY_MAX, rule_cost};
-pub use what_if::{Hypothesis, Outcomes, outcomes};
+pub use rule_cost::{CostError, CostMetric, rule_cost};
+pub use waiting::waiting_for;
+pub use what_if::{Hypothesis, Outcomes, what_if};

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::{Membership, ResidentState};
 use crate::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
-use crate::kaas::cluster::{Cluster, GroupState, MemberView};
+use crate::client::Topics;
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
 /// The owner of a partition.
@@ -27,15 +28,18 @@ pub enum OwnerReason {
     Unknown,
 }
 
-/// The leader's last assignment, by topic and partition.
+/// The leader's assignment, by topic and partition. Empty unless the group is Stable.
 #[must_use]
 pub fn partition_owners(
-    cluster: &Cluster,
-    group: &GroupState<'_>,
+    topics: &Topics,
+    group: &Membership<'_>,
 ) -> BTreeMap<(Arc<str>, i32), PartitionOwner> {
-    let computed = computed(cluster, group);
+    if group.state != ResidentState::Stable {
+        return BTreeMap::new();
+    }
+    let computed = computed(topics, group);
     let mut all: BTreeMap<(Arc<str>, i32), PartitionOwner> = BTreeMap::new();
-    for (member, bytes) in group.assignments() {
+    for (member, bytes) in &group.assignments {
         let given = Assignment::decode(bytes).map(|given| given.partitions);
         for (topic, partitions) in given.unwrap_or_default() {
             let topic: Arc<str> = Arc::from(topic);
@@ -69,34 +73,24 @@ pub fn partition_owners(
     all
 }
 
-/// The topics in a member's metadata for `protocol`; `None` if it cannot be decoded.
-#[must_use]
-pub fn subscribed_topics(member: &MemberView<'_>, protocol: &str) -> Option<Vec<String>> {
-    let chosen = member.protocols.iter().find(|own| *own.name == *protocol);
-    let metadata = &chosen.or(member.protocols.first())?.metadata;
-    Subscription::decode(metadata)
-        .ok()
-        .map(|subscription| subscription.topics)
-}
-
 /// Runs the selected protocol's assignor on the members in the leader's JoinGroup response.
-fn computed(cluster: &Cluster, group: &GroupState<'_>) -> BTreeMap<(Arc<str>, i32), Row> {
-    let assignor = Assignor::from_name(group.protocol_name());
+fn computed(topics: &Topics, group: &Membership<'_>) -> BTreeMap<(Arc<str>, i32), Row> {
+    let assignor = Assignor::from_name(group.protocol);
     // A classic group cannot select the server-side assignors of KIP-848.
     let is_classic =
         |assignor: &Assignor| !matches!(assignor, Assignor::Uniform | Assignor::ServerRange);
     let Some(assignor) = assignor.filter(is_classic) else {
         return BTreeMap::new();
     };
-    let members = group.joined_members().iter().filter_map(|member| {
+    let members = group.joined.iter().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
         let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());
         Some(Member::read(assignor, id, instance, &subscription))
     });
-    let topics = cluster.topics();
     let known = Group {
         topics: topics
-            .map(|(topic, partitions)| (topic.clone(), Topic::of(partitions)))
+            .iter()
+            .map(|(topic, partitions)| (topic.clone(), Topic::of(*partitions)))
             .collect(),
         members: members.collect(),
         generation_seen: None,

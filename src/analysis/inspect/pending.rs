@@ -1,8 +1,9 @@
 //! What will happen to a group or broker without further requests.
 
-use super::StaleCopy;
-use crate::kaas::cluster::{Cluster, PendingLoad};
+use super::stale_copies;
+use crate::kaas::cluster::PendingLoad;
 use crate::protocol::handler::Deadline;
+use crate::sim::System;
 
 /// A pending timer, assignment reload or sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,22 +27,37 @@ impl Pending {
 
 /// The timers of `group` and the removal of its stale copies, earliest first.
 #[must_use]
-pub fn pending_for_group(cluster: &Cluster, group: &str, copies: &[StaleCopy]) -> Vec<Pending> {
-    let timers = cluster
-        .deadlines()
-        .filter(|due| due.group.as_deref() == Some(group));
+pub fn pending_for_group(system: &System, group: &str) -> Vec<Pending> {
+    let timers = deadlines(system).into_iter();
+    let copies = system
+        .kaas()
+        .into_iter()
+        .flat_map(|cluster| stale_copies(cluster, group));
     by_time(
-        timers,
-        copies.iter().filter_map(|copy| copy.removal.clone()),
+        timers.filter(|timer| timer.group.as_deref() == Some(group)),
+        copies.filter_map(|copy| copy.removal),
     )
 }
 
 /// The timers, reloads and sweeps of `broker`, earliest first.
 #[must_use]
-pub fn pending_for_broker(cluster: &Cluster, broker: &str) -> Vec<Pending> {
-    let timers = cluster.deadlines().filter(|due| *due.broker == *broker);
-    let reloads = cluster.upcoming().into_iter();
-    by_time(timers, reloads.filter(|reload| *reload.broker == *broker))
+pub fn pending_for_broker(system: &System, broker: &str) -> Vec<Pending> {
+    let timers = deadlines(system).into_iter();
+    let reloads = system
+        .kaas()
+        .into_iter()
+        .flat_map(|cluster| cluster.upcoming());
+    by_time(
+        timers.filter(|timer| *timer.broker == *broker),
+        reloads.filter(|reload| *reload.broker == *broker),
+    )
+}
+
+pub(super) fn deadlines(system: &System) -> Vec<Deadline> {
+    match system {
+        System::Kaas(cluster) => cluster.deadlines().collect(),
+        System::Kafka(cluster) => cluster.deadlines().collect(),
+    }
 }
 
 /// Items without a time come last.

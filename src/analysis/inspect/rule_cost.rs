@@ -1,13 +1,16 @@
 //! The cost of a design rule's variant, measured by replaying a history under it.
 
 use crate::base::cast::usize_of;
+use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
-use crate::kaas::command::{Command, Setup};
+use crate::kaas::command::Command;
+use crate::kaas::movement;
+use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
-use crate::scenario::editing::EditHistory;
+use crate::scenario::Playback;
 
-/// The largest product of groups and steps that is replayed, so that a page stays responsive.
-pub const REPLAY_MAX: usize = 50_000;
+/// The most placements, events or deadlines that are replayed, so that a page stays responsive.
+const REPLAY_MAX: u32 = 50_000;
 
 /// What [`rule_cost`] counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,53 +23,120 @@ pub enum CostMetric {
     Dropped,
     /// Groups that brokers list but do not coordinate, between the reload and the sweep.
     Listed,
-    /// First joins that got an error response.
+    /// Joins that a broker rejected because it is not the coordinator.
     RejectedJoins,
 }
 
 /// Why [`rule_cost`] has no result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CostError {
-    /// Groups times steps exceeds [`REPLAY_MAX`].
+    /// The run has too many groups, events or deadlines.
     TooLarge,
     /// The variant is unknown, or a command of the history fails under it.
     ReplayFailed,
 }
 
-/// Replays the steps up to the cursor with `rule` set to `variant`, and counts `metric`.
+/// Replays a kaas run up to `now` with `rule` set to `variant`, and counts `metric`.
 ///
 /// # Errors
 /// See [`CostError`].
 pub fn rule_cost(
-    session: &EditHistory,
+    playback: &Playback,
+    now: Millis,
     rule: &str,
     variant: &str,
     metric: CostMetric,
 ) -> Result<usize, CostError> {
-    let steps = usize_of(session.cursor());
-    if session.cluster().group_ids().len() * steps > REPLAY_MAX {
+    let replay = replay(playback, now, rule, variant)?;
+    let count = match metric {
+        CostMetric::Moves => moves(&replay),
+        CostMetric::Dropped => dropped_during(&replay),
+        CostMetric::RejectedJoins => rejected_joins(replay.events()),
+        CostMetric::StaleCopies | CostMetric::Listed => 0,
+    };
+    let end = replay.state_at(replay.len());
+    let cluster = end.system().kaas().map_err(|_| CostError::ReplayFailed)?;
+    Ok(count + after_reload(cluster, metric))
+}
+
+fn replay(
+    playback: &Playback,
+    now: Millis,
+    rule: &str,
+    variant: &str,
+) -> Result<Playback, CostError> {
+    let groups = playback
+        .state_at(playback.len())
+        .cluster()
+        .all_groups()
+        .len();
+    let placements = groups.saturating_mul(playback.assignments().len());
+    if placements.max(playback.events().len()) > usize_of(REPLAY_MAX) {
         return Err(CostError::TooLarge);
     }
-    let mut setup: Setup = session.setup().clone();
-    setup
+    let mut scenario = playback.scenario().clone();
+    scenario
+        .head
+        .setup
         .rules
         .set(rule, variant)
         .ok_or(CostError::ReplayFailed)?;
-    let mut count = 0;
-    let mut replay = EditHistory::new(setup).map_err(|_| CostError::ReplayFailed)?;
-    for step in session.steps().iter().take(steps) {
-        replay
-            .push(step.edit.clone())
-            .map_err(|_| CostError::ReplayFailed)?;
-        let events = replay.last_step().map(|step| &*step.events);
-        count += match metric {
-            CostMetric::Moves => usize_of(replay.turnover().moved),
-            CostMetric::Dropped => dropped(replay.cluster(), events.unwrap_or_default()),
-            CostMetric::RejectedJoins => rejected_joins(events.unwrap_or_default()),
-            CostMetric::StaleCopies | CostMetric::Listed => 0,
-        };
+    let mut replay = Playback::start(scenario).map_err(|_| CostError::ReplayFailed)?;
+    if !matches!(replay.advance(now, REPLAY_MAX.into()), Ok(true)) {
+        return Err(CostError::TooLarge);
     }
-    Ok(count + after_reload(replay.cluster(), metric))
+    if replay.rejected_steps().len() > playback.rejected_steps().len() {
+        return Err(CostError::ReplayFailed);
+    }
+    Ok(replay)
+}
+
+fn moves(replay: &Playback) -> usize {
+    let changes = replay.assignments();
+    let moved = changes
+        .iter()
+        .zip(changes.iter().skip(1))
+        .map(|(before, after)| {
+            let mut groups = replay.state_at(after.frames).cluster().all_groups();
+            // A group that existed only in a killed broker's memory moves too.
+            for event in replay
+                .events()
+                .iter()
+                .take(replay.events_before(after.frames))
+            {
+                match (&event.what, &event.group) {
+                    (EventKind::GroupCreated, Some(group)) => groups.insert(group.clone()),
+                    (EventKind::GroupRemoved, Some(group)) => groups.remove(group),
+                    _ => continue,
+                };
+            }
+            movement::moves(
+                before.in_force.as_deref(),
+                after.in_force.as_deref(),
+                &groups,
+            )
+            .len()
+        });
+    moved.sum()
+}
+
+fn dropped_during(replay: &Playback) -> usize {
+    let sweeps = (0..replay.len()).filter(|frame| replay.events_of(*frame).iter().any(is_drop));
+    let counts = sweeps.map(|frame| {
+        let after = replay.state_at(frame + 1);
+        after
+            .system()
+            .kaas()
+            .map_or(0, |cluster| dropped(cluster, replay.events_of(frame)))
+    });
+    counts.sum()
+}
+
+const fn is_drop(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
+    )
 }
 
 /// The part of the cost that appears only once every broker has reloaded the assignment and swept.
@@ -96,25 +166,29 @@ fn after_reload(cluster: &Cluster, metric: CostMetric) -> usize {
 /// Groups dropped by the broker that they are pinned to or, without an entry, hashed to.
 fn dropped(cluster: &Cluster, events: &[Event]) -> usize {
     let wrongly = |event: &&Event| {
-        let left = matches!(
-            event.what,
-            EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
-        );
         let (Some(broker), Some(group)) = (&event.broker, &event.group) else {
             return false;
         };
         let coordinates = cluster.applied(broker).is_some_and(|view| {
             view.entry(group).or_else(|| view.hash_answer(group)) == Some(&**broker)
         });
-        left && coordinates
+        is_drop(event) && coordinates
     };
     events.iter().filter(wrongly).count()
 }
 
 fn rejected_joins(events: &[Event]) -> usize {
-    let rejected = events
-        .iter()
-        .filter(|event| matches!(event.what, EventKind::JoinRefused));
+    let rejected = events.iter().filter(|event| {
+        matches!(
+            event.what,
+            EventKind::JoinRefused
+                | EventKind::Answered {
+                    api: "JoinGroup",
+                    error: ErrorCode::NotCoordinator,
+                    ..
+                }
+        )
+    });
     rejected.count()
 }
 

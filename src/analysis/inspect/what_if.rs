@@ -1,9 +1,13 @@
-//! Summarizes the trials of [`crate::analysis::explain::trials`] by their outcome.
+//! The single changes to a cluster that would move a group, and those that would not.
 
 use indexmap::IndexMap;
 
-use crate::analysis::explain::{Change, Trial, TrialChange};
+use super::coordinator::{FileStatus, coordinator_of, file_status};
+use crate::analysis::explain::{self, Change, Trial, TrialChange};
 use crate::kaas::assignment::Health;
+use crate::kafka::cluster as kafka;
+use crate::protocol::Elections;
+use crate::sim::System;
 
 /// A change to the cluster, or several of one kind that have the same outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,11 +36,82 @@ pub struct Outcomes {
     pub stays: Vec<Hypothesis>,
 }
 
+/// Tries every single change on `group`. `newcomer` is the id of a broker to add.
+#[must_use]
+pub fn what_if(system: &System, group: &str, newcomer: &str) -> Outcomes {
+    let trials = match system {
+        System::Kaas(cluster) => {
+            let view = match file_status(cluster) {
+                FileStatus::Pending(_) => cluster.file_view(),
+                _ => cluster.in_force(),
+            };
+            view.map_or_else(Vec::new, |view| {
+                explain::trials(view, group, cluster.rules(), newcomer)
+            })
+        }
+        System::Kafka(cluster) => kafka_trials(cluster, group, newcomer),
+    };
+    outcomes(trials, coordinator_of(system, group).as_deref())
+}
+
+/// Stops each running broker, starts each dead one, and adds one.
+fn kafka_trials(cluster: &kafka::Cluster, group: &str, newcomer: &str) -> Vec<Trial> {
+    let trial = |what, commands: &[kafka::Command]| {
+        let mut cluster = cluster.clone();
+        cluster
+            .apply(&kafka::Command::Elections {
+                mode: Elections::Auto,
+            })
+            .ok()?;
+        for command in commands {
+            cluster.apply(command).ok()?;
+            let sessions = cluster
+                .deadlines()
+                .filter(|timer| timer.what == "broker-session");
+            if let Some(last) = sessions.last() {
+                cluster.advance_to(last.at).ok()?;
+            }
+        }
+        Some(Trial {
+            what,
+            coordinator: cluster.leader(group).map(ToString::to_string),
+        })
+    };
+    let toggled = cluster.broker_ids().map(|id| {
+        let broker = id.to_string();
+        let change = |health| {
+            TrialChange::Change(Change::Health {
+                broker: id.to_string(),
+                health,
+            })
+        };
+        if cluster.live().any(|live| live == id) {
+            return trial(change(Health::Dead), &[kafka::Command::Shutdown { broker }]);
+        }
+        let restart = kafka::Command::Restart {
+            broker,
+            load_ms: 0,
+            config: Vec::new(),
+        };
+        trial(
+            change(Health::Alive),
+            &[restart, kafka::Command::ElectPreferred],
+        )
+    });
+    let broker = newcomer.to_owned();
+    let added = trial(
+        TrialChange::Joined {
+            broker: broker.clone(),
+        },
+        &[kafka::Command::Add { broker }],
+    );
+    toggled.chain([added]).flatten().collect()
+}
+
 /// Merges trials with the same outcome for a group whose coordinator is `current`.
 ///
 /// An entry always moves the group to the broker it names, so all such trials become one, listed last.
-#[must_use]
-pub fn outcomes(trials: Vec<Trial>, current: Option<&str>) -> Outcomes {
+fn outcomes(trials: Vec<Trial>, current: Option<&str>) -> Outcomes {
     let mut changes: Vec<(Hypothesis, Option<String>)> = Vec::new();
     let mut entry = None;
     for Trial { what, coordinator } in trials {

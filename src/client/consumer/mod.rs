@@ -211,6 +211,12 @@ impl Consumer {
         }
     }
 
+    /// Returns what is paused, and the virtual time of the last poll.
+    #[must_use]
+    pub fn paused(&self) -> Option<(Pause, Millis)> {
+        self.pause.map(|pause| (pause, self.polls_since))
+    }
+
     /// Returns the consumer's configuration.
     #[must_use]
     pub const fn settings(&self) -> &Settings {

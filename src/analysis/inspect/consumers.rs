@@ -1,0 +1,122 @@
+//! The simulated consumers of one group.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::coordinator::live_coordinator;
+use crate::client::{Consumer, Pause, Settings, State, TrafficFilter};
+use crate::sim::Simulation;
+
+/// One simulated consumer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ConsumerDetail {
+    /// Its id in the simulation.
+    pub id: Arc<str>,
+    /// What it is doing.
+    pub activity: Activity,
+    /// The partitions that it owns, by topic.
+    pub partitions: BTreeMap<Arc<str>, Vec<i32>>,
+    /// Its configuration.
+    pub settings: Settings,
+    /// The filter that selects all of its traffic.
+    pub traffic: TrafficFilter,
+    /// Whether a network fault with that filter is active.
+    pub has_fault: bool,
+}
+
+/// What a consumer is doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    /// It consumes its partitions.
+    Reading,
+    /// It is a member without partitions.
+    Idle,
+    /// It has not noticed yet that its coordinator is down or has changed.
+    StaleCoordinator,
+    /// It is sending FindCoordinator.
+    FindingCoordinator,
+    /// It is joining or waiting for its assignment.
+    Joining,
+    /// It sends heartbeats but does not poll.
+    Stalled,
+    /// Its whole process is paused.
+    Frozen,
+    /// Another process took its instance id or transactional id.
+    Fenced,
+    /// It closed, crashed or failed.
+    Stopped,
+}
+
+/// The consumers of `group`, with `orders-2` before `orders-10`.
+#[must_use]
+pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
+    let coordinator = live_coordinator(simulation.system(), group);
+    let detail = |consumer: &Consumer| {
+        let mut partitions: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for owned in consumer.positions().partitions() {
+            partitions
+                .entry(owned.topic.clone())
+                .or_default()
+                .push(owned.partition);
+        }
+        let traffic = TrafficFilter {
+            client: Some(consumer.id().to_string()),
+            ..TrafficFilter::default()
+        };
+        ConsumerDetail {
+            id: consumer.id().clone(),
+            activity: activity(consumer, coordinator.as_ref()),
+            partitions,
+            settings: consumer.settings().clone(),
+            has_fault: has_fault(simulation, &traffic),
+            traffic,
+        }
+    };
+    let mut details: Vec<_> = of_group(simulation, group).map(detail).collect();
+    details.sort_by_key(|detail| detail.id.len());
+    details
+}
+
+/// Whether a network fault with exactly this filter is active, so that healing the filter ends it.
+#[must_use]
+pub fn has_fault(simulation: &Simulation, traffic: &TrafficFilter) -> bool {
+    simulation
+        .clients()
+        .active_faults()
+        .any(|fault| fault.between == *traffic)
+}
+
+/// Formats ascending partition numbers as `0–2, 5`.
+#[must_use]
+pub fn ranges<N: Copy + Into<i64>>(numbers: &[N]) -> String {
+    let numbers: Vec<i64> = numbers.iter().map(|number| (*number).into()).collect();
+    let runs = numbers
+        .chunk_by(|left, right| left + 1 == *right)
+        .filter_map(|run| match run {
+            [first, .., last] => Some(format!("{first}–{last}")),
+            single => single.first().map(i64::to_string),
+        });
+    runs.collect::<Vec<_>>().join(", ")
+}
+
+pub(super) fn of_group<'s>(
+    simulation: &'s Simulation,
+    group: &str,
+) -> impl Iterator<Item = &'s Consumer> {
+    let all = simulation.clients().iter().map(|(_, consumer)| consumer);
+    all.filter(move |consumer| *consumer.settings().group == *group)
+}
+
+fn activity(consumer: &Consumer, coordinator: Option<&Arc<str>>) -> Activity {
+    match consumer.state() {
+        State::Stable if consumer.coordinator() != coordinator => Activity::StaleCoordinator,
+        State::Stable if consumer.positions().partitions().next().is_none() => Activity::Idle,
+        State::Stable => Activity::Reading,
+        State::Rediscovering => Activity::FindingCoordinator,
+        State::Rebalancing => Activity::Joining,
+        State::Paused if matches!(consumer.paused(), Some((Pause::Poll, _))) => Activity::Stalled,
+        State::Paused => Activity::Frozen,
+        State::Fenced => Activity::Fenced,
+        State::Dead => Activity::Stopped,
+    }
+}
