@@ -28,8 +28,7 @@ export function linkedPage(template, script) {
  * @param {{ script: string, wasm: string, styles: Record<string, string>, licences: string }} contents
  */
 export function inlinedPage(template, { script, wasm, styles, licences }) {
-  // The HTML parser acts on these sequences even inside a JavaScript string.
-  const escaped = script.replace(/<(?=\/script|!--)/gi, "\\x3c");
+  const escaped = escapeScript(script);
   const styleHashes = Object.values(styles).map((css) => `'${hash(css)}'`);
   let page = replaceOnce(template, "script-src ", `script-src '${hash(escaped)}' `);
   page = replaceOnce(page, "style-src 'self'", `style-src ${styleHashes.join(" ")}`);
@@ -42,6 +41,36 @@ export function inlinedPage(template, { script, wasm, styles, licences }) {
   // The module stays outside the hashed script, which therefore still runs and can report a damaged file.
   page = replaceOnce(page, "  </body>", `<script type="text/plain" id="wasm">${wasm}</script>\n${comment}\n  </body>`);
   return replaceOnce(page, SCRIPT, `<script type="module">${escaped}</script>`);
+}
+
+/**
+ * Builds orrery.html, and the site's app.js, which can reproduce that file.
+ * The site may not fetch even its own files, so the bundle becomes a function whose source it can read.
+ * @param {string} template
+ * @param {Parameters<typeof inlinedPage>[1]} contents
+ */
+export function pageAndScript(template, contents) {
+  const start = `async function startPage() {\n${escapeScript(contents.script)}}`;
+  const script = `${start}\nawait startPage();\n`;
+  const page = inlinedPage(template, { ...contents, script });
+  const [head, middle, tail] = page
+    .split(start)
+    .flatMap((part) => part.split(contents.wasm))
+    .map((part) => JSON.stringify(part));
+  const app = [
+    `const WASM_GZIP_BASE64 = "${contents.wasm}";`,
+    `globalThis.standalonePage = () => ${head} + startPage + ${middle} + WASM_GZIP_BASE64 + ${tail};`,
+    script,
+  ];
+  return { page, app: app.join("\n") };
+}
+
+/**
+ * The HTML parser acts on these sequences even inside a JavaScript string.
+ * @param {string} script
+ */
+function escapeScript(script) {
+  return script.replace(/<(?=\/script|!--)/gi, "\\x3c");
 }
 
 /** @param {string} text */

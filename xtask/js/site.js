@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 
 import { build, transform } from "esbuild";
 
-import { inlinedPage, linkedPage, styleSheets } from "./html.js";
+import { linkedPage, pageAndScript, styleSheets } from "./html.js";
 import { notices } from "./notices.js";
 
 /** Writes both forms and returns the paths of the bundled source files. */
@@ -35,7 +35,7 @@ export async function buildSite() {
     styles[path] = (await transform(source, { loader: "css", minifyWhitespace: true, logLevel: "warning" })).code;
   }
 
-  const app = `const WASM_GZIP_BASE64 = "${wasm}";\n${script}`;
+  const { page, app } = pageAndScript(template, { script, wasm, styles, licences });
   const files = {
     "index.html": linkedPage(template, app),
     "app.js": app,
@@ -49,7 +49,7 @@ export async function buildSite() {
     writeFileSync(path, text);
   }
   cpSync("LICENSE", "dist/web/LICENSE.txt");
-  writeFileSync("dist/orrery.html", inlinedPage(template, { script, wasm, styles, licences }));
+  writeFileSync("dist/orrery.html", page);
   return inputs;
 }
 

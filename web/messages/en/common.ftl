@@ -7,3 +7,6 @@ common-download-chart = Download chart
 common-alive = alive
 common-draining = draining
 common-dead = dead
+common-browser-error = The browser refused the operation.
+common-privacy = Everything is computed in this browser. Nothing is uploaded.
+common-and-more = and { $count } more

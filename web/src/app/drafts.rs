@@ -39,4 +39,13 @@ pub fn get(draft: Draft) -> Option<String> {
 
 pub fn set(draft: Draft, text: Option<&str>) {
     CURRENT.with_borrow_mut(|drafts| *drafts.field(draft) = text.map(str::to_owned));
+    crate::app::storage::autosave::schedule();
+}
+
+pub(super) fn all() -> Drafts {
+    CURRENT.with_borrow(Drafts::clone)
+}
+
+pub(super) fn replace_all(drafts: Drafts) {
+    CURRENT.set(drafts);
 }

@@ -16,7 +16,7 @@ pub mod keys {
 }
 
 /// Identifies a message of the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
     /// The Fluent message id.
     pub id: &'static str,

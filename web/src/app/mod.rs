@@ -1,18 +1,26 @@
 //! The document, its links and storage, and the frame around the views.
 
 pub mod commands;
+pub mod diagnosis;
 pub mod document;
 pub mod drafts;
+pub mod examples;
+mod file_list;
+mod history;
+pub mod link;
 pub mod messages;
 pub mod names;
 pub mod notice;
+pub mod open;
 mod preferences;
 pub mod progress;
+mod record;
 pub mod route;
 pub mod share;
 pub mod shell;
 mod signal;
 mod state;
+mod storage;
 pub mod volume;
 
 pub use preferences::Theme;
@@ -35,4 +43,9 @@ impl Open {
             route: Route::default(),
         }
     }
+}
+
+/// Whether the URL asks for the page without its header, as `<kaas-orrery>` does.
+pub fn is_embedded() -> bool {
+    crate::platform::address::query("embed").is_some()
 }

@@ -109,6 +109,16 @@ impl Task {
         self.is_shown.get()
     }
 
+    /// Waits until the progress is on the screen, before a long step that cannot yield.
+    pub async fn show(&self) -> TaskResult<()> {
+        while !self.is_shown() {
+            browser::yield_now().await;
+            self.check()?;
+        }
+        browser::yield_now().await;
+        Ok(())
+    }
+
     /// Shows partial results below the progress bar.
     pub fn set_details(&self, lines: Vec<String>) {
         self.details.replace(lines);

@@ -5,13 +5,19 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
+use crate::app::history::Source;
+use crate::app::notice;
 use crate::app::preferences::Preferences;
 use crate::app::route::{Navigation, Route};
-use crate::app::{Open, notice};
+use crate::app::storage::{DocumentKey, Loaded};
 
 #[derive(Clone, PartialEq)]
 pub struct State {
     pub document: Document,
+    /// Names the document in history entries and in storage.
+    pub key: DocumentKey,
+    /// What the URL was opened with, for as long as it describes the document.
+    pub source: Option<Source>,
     pub route: Route,
     pub preferences: Preferences,
 }
@@ -19,7 +25,56 @@ pub struct State {
 pub enum Action {
     Document(DocumentAction),
     Navigate(Navigation),
-    Open(Open),
+    Show(Box<Loaded>),
+    SetPreferences(Preferences),
+}
+
+impl State {
+    pub fn new(loaded: Loaded, preferences: Preferences) -> Self {
+        let Loaded {
+            document,
+            key,
+            source,
+            route,
+            ..
+        } = loaded;
+        Self {
+            document,
+            key,
+            source,
+            route,
+            preferences,
+        }
+    }
+
+    fn apply(&mut self, action: DocumentAction) {
+        if !matches!(action, DocumentAction::Continue) {
+            self.source = None;
+        }
+        if matches!(
+            action,
+            DocumentAction::Edit(_) | DocumentAction::Undo | DocumentAction::Redo
+        ) {
+            notice::clear();
+        }
+        match self.document.apply(action) {
+            Ok(document) => self.document = document,
+            Err(message) => notice::error(message),
+        }
+    }
+
+    fn navigate(&mut self, navigation: Navigation) {
+        let route = self.route.after(navigation);
+        if route.view != self.route.view {
+            notice::clear();
+        }
+        if route != self.route {
+            // A link holds its own route.
+            self.source
+                .take_if(|source| matches!(source, Source::Link(_)));
+        }
+        self.route = route;
+    }
 }
 
 impl Reducible for State {
@@ -28,12 +83,10 @@ impl Reducible for State {
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut next = (*self).clone();
         match action {
-            Action::Document(action) => match self.document.apply(action) {
-                Ok(document) => next.document = document,
-                Err(message) => notice::error(message),
-            },
-            Action::Navigate(navigation) => next.route = self.route.after(navigation),
-            Action::Open(open) => (next.document, next.route) = (open.document, open.route),
+            Action::Document(action) => next.apply(action),
+            Action::Navigate(navigation) => next.navigate(navigation),
+            Action::Show(loaded) => next = Self::new(*loaded, self.preferences),
+            Action::SetPreferences(preferences) => next.preferences = preferences,
         }
         if next == *self { self } else { Rc::new(next) }
     }

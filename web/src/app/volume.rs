@@ -1,16 +1,29 @@
 //! A volume that the user opened: its files and their analysis.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use orrery::analysis::comparison::Side;
-use orrery::volume::{File, Volume, may_open};
+use orrery::volume::report::Options;
+use orrery::volume::{Content, File, Reader, Volume, may_open};
+
+use crate::app::diagnosis::{BATCH, Diagnosis};
+use crate::app::messages::keys;
+use crate::app::progress::{Task, TaskResult};
+use crate::widgets::same::Same;
 
 pub struct OpenedVolume {
     /// The name of the folder or file.
     pub name: String,
     pub files: Rc<Vec<File>>,
+    /// The total size of the files' texts.
+    pub bytes: usize,
+    /// A hash of the files, under which they are stored.
+    pub fingerprint: u64,
     pub volume: Volume,
+    /// The analysis with default options.
+    pub diagnosis: Same<Diagnosis>,
     /// The volume as one side of a comparison.
     pub side: Side,
     /// Groups whose offsets file is a directory. A simulated cluster starts without them.
@@ -18,6 +31,47 @@ pub struct OpenedVolume {
 }
 
 impl OpenedVolume {
+    /// Decodes and analyses the files.
+    pub async fn read(name: String, mut files: Vec<File>, task: &Task) -> TaskResult<Same<Self>> {
+        task.begin(keys::OPEN_ANALYSING);
+        let (mut hasher, mut bytes) = (DefaultHasher::new(), 0);
+        for file in &mut files {
+            // The files end up in links and storage, so only coordination state keeps its text.
+            file.text.take_if(|_| !may_open(&file.path));
+            (&file.path, &file.text, &file.problem, file.modified_ms).hash(&mut hasher);
+            bytes += file.text.as_ref().map_or(0, String::len);
+            task.pause().await?;
+        }
+        let volume = decode(&files, task).await?;
+        let diagnosis = Diagnosis::of(&volume, Options::default(), task).await?;
+        let mut groups = BTreeSet::new();
+        for batch in diagnosis.groups.chunks(BATCH) {
+            task.pause().await?;
+            groups.extend(
+                batch
+                    .iter()
+                    .map(|group| group.report.group_id.as_str().into()),
+            );
+        }
+        let directories = volume
+            .groups
+            .iter()
+            .filter(|file| matches!(file.content, Content::Directory));
+        Ok(Same::new(Self {
+            name,
+            files: Rc::new(files),
+            bytes,
+            fingerprint: hasher.finish(),
+            side: Side {
+                view: diagnosis.view.clone(),
+                groups,
+            },
+            directories: directories.map(|file| file.group_id.clone()).collect(),
+            diagnosis: Same::new(diagnosis),
+            volume,
+        }))
+    }
+
     /// The coordination files by their path below `__cluster`, as a simulated cluster starts from them.
     pub fn texts(&self) -> BTreeMap<String, String> {
         let entry = |file: &File| {
@@ -43,6 +97,21 @@ impl OpenedVolume {
             root => path.strip_prefix(root)?.strip_prefix('/'),
         }
     }
+}
+
+/// Decodes files as kaas would.
+pub async fn decode(files: &[File], task: &Task) -> TaskResult<Volume> {
+    let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
+    for file in files {
+        task.pause().await?;
+        reader.take(file.view());
+    }
+    task.pause().await?;
+    while reader.step() {
+        task.pause().await?;
+    }
+    task.pause().await?;
+    Ok(reader.finish())
 }
 
 impl std::fmt::Debug for OpenedVolume {

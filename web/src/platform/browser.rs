@@ -3,8 +3,8 @@
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 use js_sys::{Array, Promise};
-use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Storage, Url};
 
@@ -94,4 +94,17 @@ pub fn store(key: &str, text: &str) {
     if let Some(storage) = local_storage() {
         let _ = storage.set_item(key, text);
     }
+}
+
+/// Joins strings and blobs.
+pub fn blob(parts: &Array) -> Result<Blob, String> {
+    Blob::new_with_blob_sequence(parts).map_err(describe)
+}
+
+/// The message of a JavaScript error.
+pub fn describe(error: JsValue) -> String {
+    let message = super::dom::property(&error, "message").as_string();
+    message
+        .filter(|message| !message.is_empty())
+        .unwrap_or_else(|| t(keys::COMMON_BROWSER_ERROR))
 }

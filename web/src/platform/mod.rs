@@ -2,4 +2,7 @@
 
 pub mod address;
 pub mod browser;
+pub mod database;
 pub mod dom;
+pub mod files;
+pub mod raster;

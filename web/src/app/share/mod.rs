@@ -1,3 +1,131 @@
 //! Exports of the current document.
 
 pub mod csv;
+mod html;
+mod journal;
+pub mod markdown;
+mod mermaid;
+mod snippet;
+mod svg;
+mod tables;
+
+use orrery::cluster::ASSIGNMENT;
+use orrery::scenario::Flavor;
+use orrery::session::Systems;
+
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{keys, t};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::route::Route;
+use crate::app::{link, open};
+use crate::platform::{address, browser, raster};
+
+/// An item of the Share menu.
+#[derive(Clone, Copy)]
+pub enum Export {
+    Copy(Format),
+    Download(Format),
+    Png,
+    /// The page and the document in one file.
+    Html,
+}
+
+/// A text form of the document.
+#[derive(Clone, Copy)]
+pub enum Format {
+    Scenario,
+    Assignment,
+    Shell,
+    Node,
+    Markdown,
+    Mermaid,
+    Moves,
+    Events,
+    Svg,
+}
+
+/// A URL that restores the document and route, or `None` if they are too large for one.
+pub fn url(document: &Document, route: &Route) -> Option<String> {
+    link::write(document, route).map(|link| address::with_fragment(&link))
+}
+
+impl Export {
+    pub async fn run(self, document: Document, route: &Route, task: &Task) -> TaskResult<()> {
+        task.begin(keys::SHARE_EXPORTING);
+        let stem = document.file_name();
+        match self {
+            Self::Copy(format) => browser::copy(format.text(document, route, task).await?),
+            Self::Download(format) => {
+                let (name, mime) = format.file(&stem);
+                browser::download(&name, mime, &format.text(document, route, task).await?);
+            }
+            Self::Png => {
+                let image = raster::png(&Format::Svg.text(document, route, task).await?).await;
+                browser::download_blob(&format!("{stem}.png"), &image.map_err(browser::describe)?);
+            }
+            Self::Html => browser::download_blob(
+                &format!("{stem}.html"),
+                &html::page(&document, route, task).await?,
+            ),
+        }
+        Ok(())
+    }
+}
+
+impl Format {
+    async fn text(self, document: Document, route: &Route, task: &Task) -> TaskResult<String> {
+        let document = open::computed(document, task).await?;
+        let journal = journal::of(&document, task);
+        Ok(match self {
+            Self::Scenario => document.scenario_text()?,
+            Self::Assignment => assignment(&document, task).await?,
+            Self::Shell => snippet::command_line(&document.file_name(), &document.scenario_text()?),
+            Self::Node => snippet::node(&document.scenario_text()?),
+            Self::Markdown => markdown::report(&document, &journal.await?, url(&document, route)),
+            Self::Mermaid => mermaid::sequence(&document, &journal.await?),
+            Self::Moves => tables::moves(&journal.await?),
+            Self::Events => tables::events(&document, task).await?,
+            Self::Svg => svg::image(&document, &svg::page_colours()),
+        })
+    }
+
+    /// The file name and media type.
+    fn file(self, stem: &str) -> (String, &'static str) {
+        match self {
+            Self::Scenario => (format!("{stem}.json"), "application/json"),
+            Self::Assignment => (ASSIGNMENT.to_owned(), "application/json"),
+            Self::Moves => (format!("{stem}-moves.csv"), "text/csv"),
+            Self::Events => (format!("{stem}-events.csv"), "text/csv"),
+            Self::Svg => (format!("{stem}.svg"), "image/svg+xml"),
+            Self::Shell | Self::Node | Self::Markdown | Self::Mermaid => {
+                (format!("{stem}.txt"), "text/plain")
+            }
+        }
+    }
+}
+
+/// kaas' file at the position, whichever system is shown. A valid file is indented.
+async fn assignment(document: &Document, task: &Task) -> TaskResult<String> {
+    let document = match document.run(Flavor::Kaas) {
+        Some(_) => document.clone(),
+        None => open::computed(document.apply(DocumentAction::Show(Systems::Kaas))?, task).await?,
+    };
+    let text = document
+        .primary()
+        .simulation()
+        .system()
+        .kaas()
+        .ok()
+        .and_then(|cluster| match cluster.file_view() {
+            Some(view) => Some(view.assignment().to_pretty()),
+            None => cluster.file_text(ASSIGNMENT).map(|text| text.to_string()),
+        });
+    Ok(text.ok_or_else(|| t(keys::SHARE_NO_ASSIGNMENT))?)
+}
+
+fn system_name(flavor: Flavor) -> &'static str {
+    match flavor {
+        Flavor::Kaas => "kaas",
+        Flavor::Kafka => "Apache Kafka",
+    }
+}

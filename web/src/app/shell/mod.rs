@@ -1,83 +1,188 @@
-//! The frame of the page.
+//! The frame of the page: header, notices, the current view, and the browser's events.
 
+mod document_menu;
+mod header;
+mod help;
+mod matching;
+mod palette;
+pub mod pickers;
+mod settings;
+mod share_menu;
 mod views;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
+use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
+use yew::Renderer;
 use yew::prelude::*;
 
-use crate::app::document::{Document, DocumentAction};
-use crate::app::notice::NoticeBar;
+use self::header::Header;
+use self::palette::Palette;
+use self::pickers::Pickers;
+use crate::app::document::DocumentAction;
+use crate::app::notice::{self, NoticeBar};
+use crate::app::open::{self, Opener};
 use crate::app::preferences::Preferences;
-use crate::app::progress::Progress;
-use crate::app::route::{Navigation, Route, View};
+use crate::app::progress::{self, Progress, ProgressProps, TaskError};
+use crate::app::route::{Navigation, View};
 use crate::app::state::{Action, State};
-use crate::app::{Open, commands};
-use crate::platform::{address, browser};
+use crate::app::storage::{Loaded, autosave};
+use crate::app::{Open, commands, history, is_embedded};
+use crate::platform::{browser, dom};
 
+/// Loads the document that the URL names, then replaces the skeleton with the page.
+pub fn start() {
+    let preferences = Preferences::load();
+    preferences.apply();
+    let (Some(root), Some(loading)) = (dom::find("#app"), dom::find("#loading")) else {
+        return;
+    };
+    let progress =
+        Renderer::<Progress>::with_root_and_props(loading, ProgressProps { simulated_ms: None })
+            .render();
+    progress::spawn(async move |task| {
+        let loaded = async { open::activate(history::resolve(task).await?, task).await }.await;
+        let mut loaded = loaded.unwrap_or_else(|error| {
+            if let TaskError::Failed(message) = error {
+                notice::error(message);
+            }
+            let example = Loaded::example();
+            autosave::switch_to(&example);
+            example
+        });
+        history::claim(&mut loaded);
+        progress.destroy();
+        Renderer::<App>::with_root_and_props(
+            root,
+            AppProps {
+                initial: Some(State::new(loaded, preferences)).into(),
+            },
+        )
+        .render();
+        Ok(())
+    });
+}
+
+#[derive(PartialEq, Properties)]
+struct AppProps {
+    /// Taken by the first render, so that the props do not keep the first document in memory.
+    initial: std::cell::RefCell<Option<State>>,
+}
+
+/// The ways to change the state. They stay the same for the life of the page.
+#[derive(Clone, PartialEq)]
 struct Callbacks {
     on_action: Callback<DocumentAction>,
     on_navigate: Callback<Navigation>,
     on_open: Callback<Open>,
+    on_preferences: Callback<Preferences>,
+    opener: Opener,
+}
+
+impl Callbacks {
+    fn new(dispatcher: &UseReducerDispatcher<State>) -> Self {
+        let dispatcher = dispatcher.clone();
+        let dispatch = Callback::from(move |action| dispatcher.dispatch(action));
+        let opener = Opener(dispatch.reform(|loaded| Action::Show(Box::new(loaded))));
+        Self {
+            on_action: dispatch.reform(Action::Document),
+            on_navigate: dispatch.reform(Action::Navigate),
+            on_preferences: dispatch.reform(|preferences: Preferences| {
+                preferences.apply();
+                Action::SetPreferences(preferences)
+            }),
+            opener: opener.clone(),
+            on_open: Callback::from(move |open| opener.open(open)),
+        }
+    }
 }
 
 #[component]
-pub fn App() -> Html {
-    let state = use_reducer(|| {
-        let preferences = Preferences::load();
-        preferences.apply();
-        let mut route = Route::default();
-        for (name, value) in address::fragment_parameters() {
-            route.set_parameter(&name, &value);
-        }
-        State {
-            document: Document::example(),
-            route,
-            preferences,
-        }
+fn App(props: &AppProps) -> Html {
+    let state = use_reducer(|| props.initial.take().expect("the app is mounted once"));
+    let callbacks = use_memo(state.dispatcher(), Callbacks::new);
+    // These are not effects: a key press or a reload can come between a render and its effects.
+    use_memo(state.preferences.single_keys, |single_keys| {
+        listeners(*single_keys, callbacks.opener.clone())
     });
-    let callbacks = use_memo(state.dispatcher(), |dispatcher| {
-        let dispatcher = dispatcher.clone();
-        let dispatch = Callback::from(move |action| dispatcher.dispatch(action));
-        Callbacks {
-            on_action: dispatch.reform(Action::Document),
-            on_navigate: dispatch.reform(Action::Navigate),
-            on_open: dispatch.reform(Action::Open),
-        }
-    });
-    use_memo((), |()| {
-        let options = EventListenerOptions::enable_prevent_default();
-        EventListener::new_with_options(&gloo::utils::document(), "keydown", options, |event| {
-            commands::handle_key(event.unchecked_ref(), true)
-        })
-    });
-    use_effect_with(
-        (state.document.clone(), callbacks.on_action.clone()),
-        |(document, on_action)| {
-            let on_action = on_action.clone();
-            let timer = document.progress().map(|_| {
-                Timeout::new(browser::YIELD_MS, move || {
-                    on_action.emit(DocumentAction::Continue)
-                })
-            });
-            move || drop(timer)
+    use_memo(
+        (state.key.clone(), state.route.clone(), state.source.clone()),
+        |(key, route, source)| {
+            history::record(key, route, source.as_ref());
         },
     );
+    autosave::track(&state);
+    let simulated_ms = use_computation(&state, &callbacks.on_action);
+    let icons = use_memo((), |()| {
+        Html::from_html_unchecked(include_str!("../../../assets/icons.svg").into())
+    });
+    let is_embedded = use_memo((), |()| is_embedded());
+    use_focus_fallback(&state);
+    let locale = state.preferences.locale;
     html! {
-        <div class="app">
-            { Html::from_html_unchecked(AttrValue::Static(include_str!("../../../assets/icons.svg"))) }
-            <header class="header">
-                <span class="header-brand">{ "kaas-orrery" }</span>
-                <nav>
-                    for view in View::ALL {
-                        <a href="#" onclick={callbacks.on_navigate.reform(move |_| Navigation::Show(view))}>{ format!("{view:?}") }</a>
-                    }
-                </nav>
-            </header>
+        <div class={classes!("app", is_embedded.then_some("embed"))}>
+            { (*icons).clone() }
+            <Header state={(*state).clone()} callbacks={(*callbacks).clone()} />
             <NoticeBar />
-            <main id="main" tabindex="-1">{ views::current(&state, &callbacks) }</main>
-            <Progress simulated_ms={state.document.progress()} />
+            <main id="main" tabindex="-1">
+                <key={locale.tag()}>{ views::current(&state, &callbacks) }</>
+            </main>
+            <Progress {simulated_ms} />
+            <Pickers opener={callbacks.opener.clone()} />
+            <Palette document={state.document.clone()} on_navigate={&callbacks.on_navigate} />
         </div>
     }
+}
+
+/// Continues a large edit between the browser's tasks, and returns the virtual time reached.
+/// Diagnose shows only the files, so a volume's cluster is not simulated until another view needs it.
+#[hook]
+fn use_computation(state: &State, on_action: &Callback<DocumentAction>) -> Option<u64> {
+    let reached = state
+        .document
+        .progress()
+        .filter(|_| state.route.view != View::Diagnose);
+    let on_action = on_action.clone();
+    use_effect_with(reached.map(|_| state.document.clone()), |pending| {
+        let timer = pending.as_ref().map(|_| {
+            Timeout::new(browser::YIELD_MS, move || {
+                on_action.emit(DocumentAction::Continue)
+            })
+        });
+        move || drop(timer)
+    });
+    reached
+}
+
+/// Starts another view or document at its top, and focuses it if the focused control is gone.
+#[hook]
+fn use_focus_fallback(state: &State) {
+    use_effect_with((state.key.clone(), state.route.view), |_| {
+        || {
+            if let Some(main) = dom::find("main") {
+                main.set_scroll_top(0);
+            }
+            dom::restore_focus(None);
+        }
+    });
+}
+
+fn listeners(single_keys: bool, opener: Opener) -> [EventListener; 4] {
+    let active = EventListenerOptions::enable_prevent_default();
+    [
+        EventListener::new_with_options(&document(), "keydown", active, move |event| {
+            commands::handle_key(event.unchecked_ref(), single_keys);
+        }),
+        EventListener::new(&window(), "popstate", move |_| {
+            opener.load(async |task| {
+                let mut loaded = history::resolve(task).await?;
+                task.check()?;
+                history::claim(&mut loaded);
+                Ok(loaded)
+            });
+        }),
+        EventListener::new(&window(), "pagehide", |_| autosave::flush()),
+        EventListener::new(&document(), "visibilitychange", |_| autosave::flush()),
+    ]
 }

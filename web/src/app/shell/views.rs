@@ -29,7 +29,7 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     match route.view {
         View::Cluster => cluster,
         View::Diagnose => html! {
-            <DiagnoseView {key} />
+            <DiagnoseView {key} volume={document.volume().cloned()} selection={route.selection.clone()} {options} {on_navigate} {on_open} />
         },
         View::Plan => html! {
             <PlanView {key} {document} {options} {on_action} {on_navigate} {on_open} />

@@ -1,11 +1,140 @@
-//! The Diagnose view.
+//! The Diagnose view: what is wrong in the files of a volume.
 
+mod accepted;
+mod brokers;
+mod excerpt;
+mod export;
+mod finding;
+mod findings;
+mod group_panel;
+mod groups;
+mod snapshot;
+mod start;
+mod verdict;
+
+use orrery::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;
 
+use self::brokers::Brokers;
+use self::findings::Findings;
+use self::group_panel::GroupPanel;
+use self::groups::Groups;
+use self::snapshot::Snapshot;
+use crate::app::diagnosis::Diagnosis;
+use crate::app::messages::{Key, keys, t};
+use crate::app::route::{Navigation, Options, Selection, View};
+use crate::app::volume::OpenedVolume;
+use crate::app::{Open, progress};
+use crate::widgets::same::Same;
+use crate::widgets::tabs::Tabs;
+
 #[derive(PartialEq, Properties)]
-pub struct DiagnoseProps {}
+pub struct DiagnoseProps {
+    pub volume: Option<Same<OpenedVolume>>,
+    pub selection: Option<Selection>,
+    pub options: Options,
+    pub on_navigate: Callback<Navigation>,
+    pub on_open: Callback<Open>,
+}
 
 #[component]
-pub fn DiagnoseView(_: &DiagnoseProps) -> Html {
-    html! { <h1>{ "Diagnose" }</h1> }
+pub fn DiagnoseView(props: &DiagnoseProps) -> Html {
+    let DiagnoseProps {
+        options,
+        on_navigate,
+        ..
+    } = props;
+    let diagnosis = use_diagnosis(props.volume.clone(), snapshot::analysis_options(options));
+    let Some((volume, diagnosis)) = props.volume.clone().zip(diagnosis) else {
+        return start::start(props.on_open.clone());
+    };
+    let group = match &props.selection {
+        Some(Selection::Group(id)) => diagnosis.group_index(id),
+        _ => None,
+    };
+    let tab = TABS
+        .iter()
+        .position(|(name, _)| *name == options.get("tab"))
+        .unwrap_or_default();
+    let content = match TABS[tab].0 {
+        Some("groups") => {
+            html! { <Groups diagnosis={diagnosis.clone()} selected={group} {on_navigate} /> }
+        }
+        Some("brokers") => html! { <Brokers diagnosis={diagnosis.clone()} /> },
+        Some(_) => {
+            html! { <Snapshot volume={volume.clone()} diagnosis={diagnosis.clone()} options={options.clone()} {on_navigate} /> }
+        }
+        None => {
+            html! { <Findings volume={volume.clone()} diagnosis={diagnosis.clone()} options={options.clone()} {on_navigate} /> }
+        }
+    };
+    html! {
+        <div class="diagnose">
+            <div class="diagnose-main">
+                { verdict::verdict(&diagnosis, on_navigate) }
+                <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
+                    on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(&diagnosis, on_navigate)}>
+                    { content }
+                </Tabs>
+            </div>
+            if let Some(group) = group { <GroupPanel {volume} {diagnosis} {group} {on_navigate} /> }
+        </div>
+    }
 }
+
+fn next_steps(diagnosis: &Same<Diagnosis>, on_navigate: &Callback<Navigation>) -> Html {
+    let show = |view| on_navigate.reform(move |_| Navigation::Show(view));
+    html! {
+        <div class="row diagnose-actions">
+            <button type="button" class="btn" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
+            <button type="button" class="btn" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
+            { export::menu(diagnosis) }
+        </div>
+    }
+}
+
+/// The volume's diagnosis under the options. The previous one stays while it is computed.
+#[hook]
+fn use_diagnosis(
+    volume: Option<Same<OpenedVolume>>,
+    options: AnalysisOptions,
+) -> Option<Same<Diagnosis>> {
+    let custom = use_state(|| None);
+    let is_custom = options != AnalysisOptions::default();
+    use_effect_with(
+        (
+            volume.clone().filter(|_| is_custom),
+            options,
+            custom.setter(),
+        ),
+        |dependencies| {
+            let (volume, options, custom) = dependencies.clone();
+            let task = volume.map(|volume| {
+                progress::spawn(async move |task| {
+                    task.begin(keys::OPEN_ANALYSING);
+                    custom.set(Some(Same::new(
+                        Diagnosis::of(&volume.volume, options, task).await?,
+                    )));
+                    Ok(())
+                })
+            });
+            move || task.iter().for_each(|task| task.cancel())
+        },
+    );
+    (*custom)
+        .clone()
+        .filter(|_| is_custom)
+        .or_else(|| Some(volume?.diagnosis.clone()))
+}
+
+fn set_option(name: &'static str, value: Option<&str>) -> Navigation {
+    Navigation::SetOption(View::Diagnose, name, value.map(str::to_owned))
+}
+
+/// The value of the `tab` option, and the label.
+const TABS: [(Option<&str>, Key); 4] = [
+    (None, keys::DIAGNOSE_FINDINGS),
+    (Some("groups"), keys::DIAGNOSE_GROUPS),
+    (Some("brokers"), keys::DIAGNOSE_BROKERS),
+    (Some("snapshot"), keys::DIAGNOSE_SNAPSHOT),
+];

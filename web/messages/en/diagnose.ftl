@@ -1,0 +1,109 @@
+## Without a volume
+
+diagnose-start-title = What is wrong in my kaas cluster?
+diagnose-start-lead = Open a copy of its volume to find groups without a coordinator, damaged offsets and stuck transactions.
+diagnose-drop = Drop a volume here
+diagnose-formats = The __cluster folder, a tar or zip archive of it, or only assignment.json. Pasting works too.
+diagnose-sample = Try an example
+diagnose-secrets = Credentials and ACL files are never read.
+diagnose-copy-title = Copy the volume from a broker
+diagnose-copy-hint = RELEASE is the name of the Helm release. If the cluster state has a volume of its own, replace /data/__cluster with /cluster.
+
+## Tabs and actions
+
+diagnose-tabs = Report
+diagnose-findings = Findings
+diagnose-groups = Groups
+diagnose-brokers = Brokers
+diagnose-snapshot = Snapshot
+diagnose-simulate = Show the cluster
+diagnose-plan = Plan a restart
+diagnose-export = Export findings
+diagnose-set-time = Set the snapshot time
+
+## Findings
+
+diagnose-severity = Severity
+diagnose-all = All
+diagnose-errors = Errors
+diagnose-warnings = Warnings
+diagnose-notes = Notes
+diagnose-accepted = Accepted
+diagnose-resolved = Resolved since the previous snapshot
+diagnose-search = Search findings
+diagnose-no-findings = No findings to show.
+diagnose-show-more = Show more of this kind ({ $count })
+diagnose-next = Next finding
+diagnose-previous = Previous finding
+diagnose-advice = What to do:
+diagnose-why = Why it matters:
+diagnose-repaired = The repaired file:
+diagnose-empty-file = The file is empty.
+diagnose-show-group = Show { $group } in Cluster
+diagnose-show-offsets = Show offsets
+diagnose-copy-finding = Copy finding
+diagnose-accept = Accept as known
+diagnose-reopen = Reopen
+diagnose-accept-hint = This browser lists accepted findings last, in later snapshots too.
+
+## Groups
+
+diagnose-filter = Filter
+diagnose-search-groups = Search groups
+diagnose-group-count = { $shown } of { $total } { $total ->
+        [one] group
+       *[other] groups
+    }
+diagnose-group = Group
+diagnose-coordinator = Coordinator
+diagnose-placement = Placement
+diagnose-hash-broker = Hash selects
+diagnose-offsets = Offsets
+diagnose-fence = Fence
+diagnose-pinned = Pinned
+diagnose-by-hash = By hash
+diagnose-no-coordinator = No coordinator
+diagnose-differs = Pin differs from hash
+diagnose-unreadable = Unreadable
+diagnose-down = down
+diagnose-in-cluster = Show in Cluster
+diagnose-close-group = Close the selected group
+diagnose-committed = Committed offsets
+diagnose-partition = Partition
+diagnose-offset = Offset
+diagnose-no-file = This copy has no readable offsets file for the group.
+
+## Brokers
+
+diagnose-no-brokers = The brokers are unknown without a valid assignment.json.
+diagnose-broker = Broker
+diagnose-health = Health
+diagnose-transactions = Transactions
+diagnose-slot = Hash slot
+diagnose-controller = controller
+diagnose-unlisted = not in the broker list
+diagnose-next-recompute = The next recompute moves { $count } { $count ->
+        [one] group
+       *[other] groups
+    }
+diagnose-moves-to = { $count } to { $broker }
+diagnose-recompute-hint = This assumes that the brokers' health stays as listed and that the pinned groups are active.
+
+## Snapshot
+
+diagnose-settings = Analysis settings
+diagnose-time = Snapshot time
+diagnose-time-hint = When the copy was taken, such as 2026-09-07T03:15:00Z. It decides which transactions have timed out.
+diagnose-time-error = Enter a date, a time with seconds and a time zone, as in the example.
+diagnose-slots = Transaction slots
+diagnose-slots-hint = The brokers' KAAS_TXN_NUM_SLOTS. Leave a field empty to infer it from the files.
+diagnose-slots-error = Enter a whole number of at least 1.
+diagnose-inferred = { $value } (inferred)
+diagnose-unknown = Unknown
+diagnose-analyse = Analyse again
+diagnose-files = { $count } { $count ->
+        [one] file
+       *[other] files
+    } read, { $bytes } bytes.
+diagnose-epoch = Controller epoch { $epoch }.
+diagnose-empty-directories = The folder picker omits empty directories; drop the folder or open an archive to include them.

@@ -1,0 +1,29 @@
+## Files
+
+open-listing = Listing files…
+open-reading = Reading files…
+open-analysing = Analysing the volume…
+open-storing = Storing the volume in this browser…
+open-errors-so-far = Errors so far: { $count }
+open-volume-name = Volume snapshot
+open-pasted-name = Pasted text
+open-empty = The selection contains no files.
+open-file-too-large = { $file } does not fit in the page's memory (at most { $limit } MiB). Archive only the __cluster directory, or run: npx kaas-orrery open FILE
+open-not-a-volume = This file is a scenario. Choose a volume or an assignment.json.
+open-snapshot-omitted = The scenario starts from the folder { $folder }, which the page cannot read, so it runs without those files. To include them, run: npx kaas-orrery run FILE
+open-server-gone = The volume is no longer served. Run kaas-orrery open again and use the URL that it prints.
+open-server-copy = The volume is no longer served. This is the copy stored in this browser.
+
+## Links
+
+open-damaged = The link or saved document was cut or changed, and cannot be opened.
+open-link-newer = This link has format { $format }, but this page reads formats up to { $newest }. Open it with a newer kaas-orrery.
+open-link-too-long = This link has { $size } characters. The limit is { $limit }.
+open-record-too-large = This document decompresses to more than the limit of { $limit } bytes.
+open-unknown-fields = This page ignored fields from a newer version: { $fields }.
+
+## Storage
+
+open-restored = Your last document was restored. The menu with its title has the examples.
+open-not-stored = That document is no longer stored in this browser. Open its file or link again.
+open-storage-failed = This browser cannot store the document, so a reload would lose it. To keep it, choose Share, then Download HTML file.

@@ -1,0 +1,52 @@
+share-menu = Share
+share-link = Copy link
+share-link-hint = Holds the document and this view
+share-html = Download HTML file
+share-html-hint = The page with this document; opens offline
+share-download-scenario = Download scenario
+share-download-assignment = Download assignment.json
+share-download-moves = Download moves (CSV)
+share-download-events = Download events (CSV)
+share-download-svg = Download image (SVG)
+share-download-png = Download image (PNG)
+share-copy-scenario = Copy as scenario
+share-copy-shell = Copy as shell commands
+share-copy-node = Copy as Node.js script
+share-copy-markdown = Copy as Markdown
+share-copy-mermaid = Copy as Mermaid diagram
+
+## Results
+
+share-exporting = Exporting…
+share-link-copied = Link copied.
+share-has-volume = It contains the volume's group ids and offsets.
+share-link-local = It points to this computer; for other people, choose Download HTML file.
+share-too-large = This document is too large for a link
+share-too-large-text = A link holds at most { $limit } characters. Send one HTML file instead: it contains this page, the document and the current view, and opens from disk.
+share-no-clipboard = The browser denied access to the clipboard. Copy the link from here:
+share-no-assignment = The cluster has no assignment.json at this time.
+
+## Text in exports
+
+share-group = Group
+share-from = From
+share-to = To
+share-reason = Reason
+share-clients = Clients
+share-moves = { $count } { $count ->
+        [one] move
+       *[other] moves
+    }
+share-groups = { $count } { $count ->
+        [one] group
+       *[other] groups
+    }
+share-new-leader = The leader of __consumer_offsets-{ $partition } changed.
+share-open-link = Open in kaas-orrery
+share-caption = { $system }: { $groups } { $groups ->
+        [one] group
+       *[other] groups
+    }, { $moved } moved
+share-stale = stale copy
+share-pinned = pinned
+share-moved-from = from { $broker }

@@ -1,0 +1,100 @@
+## Without a volume
+
+diagnose-start-title = 我的 kaas 集群出了什么问题？
+diagnose-start-lead = 打开卷的副本，查找没有协调器的消费者组、损坏的偏移量和卡住的事务。
+diagnose-drop = 将卷拖放到这里
+diagnose-formats = 可以是 __cluster 文件夹、它的 tar 或 zip 归档，或单独的 assignment.json。也可以直接粘贴。
+diagnose-sample = 试用示例
+diagnose-secrets = 不会读取凭据和 ACL 文件。
+diagnose-copy-title = 从 broker 复制卷
+diagnose-copy-hint = RELEASE 是 Helm release 的名称。如果集群状态使用独立的卷，请将 /data/__cluster 换成 /cluster。
+
+## Tabs and actions
+
+diagnose-tabs = 报告
+diagnose-findings = 诊断结果
+diagnose-groups = 消费者组
+diagnose-brokers = Broker
+diagnose-snapshot = 快照
+diagnose-simulate = 查看集群
+diagnose-plan = 规划重启
+diagnose-export = 导出诊断结果
+diagnose-set-time = 设置快照时间
+
+## Findings
+
+diagnose-severity = 严重程度
+diagnose-all = 全部
+diagnose-errors = 错误
+diagnose-warnings = 警告
+diagnose-notes = 提示
+diagnose-accepted = 已接受
+diagnose-resolved = 自上一个快照以来已解决
+diagnose-search = 搜索诊断结果
+diagnose-no-findings = 没有可显示的诊断结果。
+diagnose-show-more = 显示更多同类结果（{ $count }）
+diagnose-next = 下一条诊断结果
+diagnose-previous = 上一条诊断结果
+diagnose-advice = 处理建议：
+diagnose-why = 影响：
+diagnose-repaired = 修复后的文件：
+diagnose-empty-file = 文件为空。
+diagnose-show-group = 在集群中查看 { $group }
+diagnose-show-offsets = 查看偏移量
+diagnose-copy-finding = 复制此结果
+diagnose-accept = 接受为已知问题
+diagnose-reopen = 取消接受
+diagnose-accept-hint = 本浏览器会把已接受的结果列在最后，之后的快照也是如此。
+
+## Groups
+
+diagnose-filter = 筛选
+diagnose-search-groups = 搜索消费者组
+diagnose-group-count = 共 { $total } 个组，显示 { $shown } 个
+diagnose-group = 组
+diagnose-coordinator = 协调器
+diagnose-placement = 放置方式
+diagnose-hash-broker = 哈希结果
+diagnose-offsets = 偏移量数
+diagnose-fence = 写入版本
+diagnose-pinned = 已固定
+diagnose-by-hash = 按哈希
+diagnose-no-coordinator = 无协调器
+diagnose-differs = 固定与哈希不一致
+diagnose-unreadable = 无法读取
+diagnose-down = 不可用
+diagnose-in-cluster = 在集群中查看
+diagnose-close-group = 关闭所选的组
+diagnose-committed = 已提交的偏移量
+diagnose-partition = 分区
+diagnose-offset = 偏移量
+diagnose-no-file = 此副本中没有该组可读取的偏移量文件。
+
+## Brokers
+
+diagnose-no-brokers = 没有有效的 assignment.json，无法得知有哪些 broker。
+diagnose-broker = Broker
+diagnose-health = 状态
+diagnose-transactions = 事务
+diagnose-slot = 哈希槽位
+diagnose-controller = 控制器
+diagnose-unlisted = 不在 broker 列表中
+diagnose-next-recompute = 下次重新计算将迁移 { $count } 个组
+diagnose-moves-to = { $count } 个迁往 { $broker }
+diagnose-recompute-hint = 前提是各 broker 的状态不变，且已固定的组处于活跃状态。
+
+## Snapshot
+
+diagnose-settings = 分析设置
+diagnose-time = 快照时间
+diagnose-time-hint = 复制卷的时间，例如 2026-09-07T03:15:00Z。用于判断哪些事务已超时。
+diagnose-time-error = 请按示例输入日期、精确到秒的时间和时区。
+diagnose-slots = 事务槽位数
+diagnose-slots-hint = 即 broker 的 KAAS_TXN_NUM_SLOTS。留空则根据文件推断。
+diagnose-slots-error = 请输入不小于 1 的整数。
+diagnose-inferred = { $value }（推断）
+diagnose-unknown = 未知
+diagnose-analyse = 重新分析
+diagnose-files = 已读取 { $count } 个文件，共 { $bytes } 字节。
+diagnose-epoch = 控制器 epoch 为 { $epoch }。
+diagnose-empty-directories = 文件夹选择器会忽略空目录；如需包含，请拖放文件夹或打开归档。

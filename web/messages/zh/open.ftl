@@ -1,0 +1,29 @@
+## Files
+
+open-listing = 正在列出文件…
+open-reading = 正在读取文件…
+open-analysing = 正在分析卷…
+open-storing = 正在将卷存入本浏览器…
+open-errors-so-far = 目前发现的错误：{ $count }
+open-volume-name = 卷快照
+open-pasted-name = 粘贴的文本
+open-empty = 所选内容中没有文件。
+open-file-too-large = { $file } 超出页面的内存容量（最多 { $limit } MiB）。请只打包 __cluster 目录，或运行：npx kaas-orrery open FILE
+open-not-a-volume = 该文件是场景文件。请选择卷或 assignment.json。
+open-snapshot-omitted = 该场景从文件夹 { $folder } 启动，但页面无法读取它，因此运行时不含这些文件。如需包含，请运行：npx kaas-orrery run FILE
+open-server-gone = 该卷已不再提供。请重新运行 kaas-orrery open，并使用它输出的 URL。
+open-server-copy = 该卷已不再提供。当前显示的是本浏览器中保存的副本。
+
+## Links
+
+open-damaged = 链接或已保存的文档被截断或改动，无法打开。
+open-link-newer = 此链接的格式为 { $format }，本页面最高支持格式 { $newest }。请用更新版本的 kaas-orrery 打开。
+open-link-too-long = 此链接有 { $size } 个字符，上限为 { $limit }。
+open-record-too-large = 此文档解压后超过 { $limit } 字节的上限。
+open-unknown-fields = 本页面忽略了来自更新版本的字段：{ $fields }。
+
+## Storage
+
+open-restored = 已恢复上次的文档。示例位于文档标题的菜单中。
+open-not-stored = 本浏览器中已没有该文档。请重新打开它的文件或链接。
+open-storage-failed = 本浏览器无法保存该文档，刷新后会丢失。如需保留，请选择“分享”中的“下载 HTML 文件”。

@@ -1,0 +1,43 @@
+share-menu = 分享
+share-link = 复制链接
+share-link-hint = 包含文档和当前视图
+share-html = 下载 HTML 文件
+share-html-hint = 包含页面和此文档，可离线打开
+share-download-scenario = 下载场景
+share-download-assignment = 下载 assignment.json
+share-download-moves = 下载迁移记录（CSV）
+share-download-events = 下载事件（CSV）
+share-download-svg = 下载图片（SVG）
+share-download-png = 下载图片（PNG）
+share-copy-scenario = 复制为场景
+share-copy-shell = 复制为 shell 命令
+share-copy-node = 复制为 Node.js 脚本
+share-copy-markdown = 复制为 Markdown
+share-copy-mermaid = 复制为 Mermaid 图
+
+## Results
+
+share-exporting = 正在导出…
+share-link-copied = 链接已复制。
+share-has-volume = 其中包含该卷的组 ID 和偏移量。
+share-link-local = 它指向本机；如需发给他人，请选择“下载 HTML 文件”。
+share-too-large = 文档过大，无法生成链接
+share-too-large-text = 链接最多容纳 { $limit } 个字符。请改为发送一个 HTML 文件：它包含本页面、文档和当前视图，可直接从磁盘打开。
+share-no-clipboard = 浏览器拒绝访问剪贴板。请从这里复制链接：
+share-no-assignment = 此时集群还没有 assignment.json。
+
+## Text in exports
+
+share-group = 组
+share-from = 原协调器
+share-to = 新协调器
+share-reason = 原因
+share-clients = 客户端
+share-moves = { $count } 次迁移
+share-groups = { $count } 个组
+share-new-leader = __consumer_offsets-{ $partition } 的 leader 已变更。
+share-open-link = 在 kaas-orrery 中打开
+share-caption = { $system }：{ $groups } 个组，{ $moved } 个已迁移
+share-stale = 过期副本
+share-pinned = 已固定
+share-moved-from = 来自 { $broker }

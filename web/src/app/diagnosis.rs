@@ -1,0 +1,116 @@
+//! The core's report on a volume, built in steps so that the page stays responsive.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery::kaas::movement::Move;
+use orrery::kaas::offsets::Fence;
+use orrery::ownership::View;
+use orrery::volume::report::{Analysis, GroupReport, LazyReport, Options, Report};
+use orrery::volume::{Finding, Severity, Volume, next_recompute};
+
+use crate::app::progress::{Task, TaskResult};
+
+/// Files, groups or findings that are processed between two pauses.
+pub const BATCH: usize = 200;
+
+pub struct Diagnosis {
+    /// The report without its groups and findings.
+    pub report: Report,
+    /// The assignment in effect.
+    pub view: Option<Arc<View>>,
+    /// Sorted by id.
+    pub groups: Vec<GroupRow>,
+    /// In file order.
+    pub findings: Vec<Finding>,
+    /// Indexes of the findings of each kind, worst kind first.
+    pub kinds: Vec<Vec<usize>>,
+    /// What the next recompute moves.
+    pub next_moves: Vec<Move>,
+}
+
+pub struct GroupRow {
+    pub report: GroupReport,
+    /// The fence in its offsets file.
+    pub fence: Option<Fence>,
+    /// Severity and code of its worst finding.
+    pub worst: Option<(Severity, &'static str)>,
+    pub finding_count: usize,
+}
+
+impl Diagnosis {
+    pub async fn of(volume: &Volume, options: Options, task: &Task) -> TaskResult<Self> {
+        let lazy = analyze(volume, options, task).await?;
+        let total = lazy.len() + lazy.finding_count();
+        let mut groups = Vec::with_capacity(lazy.len());
+        let mut next_moves = Vec::new();
+        for batch in batches(lazy.len()) {
+            task.advance(batch.start, total).await?;
+            next_moves.extend(next_recompute(volume, &lazy, batch.clone()));
+            for (report, index) in lazy.groups(volume, batch.clone()).zip(batch) {
+                let kinds = lazy.group_kinds(volume, index);
+                let offsets = volume
+                    .file_of(&report.group_id)
+                    .and_then(|file| file.content.loaded());
+                groups.push(GroupRow {
+                    report,
+                    fence: offsets
+                        .map(|file| file.fence)
+                        .filter(|fence| fence.is_set()),
+                    worst: kinds.iter().map(|kind| (kind.severity, kind.code())).min(),
+                    finding_count: kinds.len(),
+                });
+            }
+        }
+        let mut findings = Vec::with_capacity(lazy.finding_count());
+        for batch in batches(lazy.finding_count()) {
+            task.advance(groups.len() + batch.start, total).await?;
+            findings.extend(lazy.findings(volume, batch));
+        }
+        let kinds = lazy
+            .findings_by_kind(usize::MAX)
+            .into_iter()
+            .map(|kind| kind.indexes)
+            .collect();
+        Ok(Self {
+            report: lazy.report,
+            view: lazy.view,
+            groups,
+            findings,
+            kinds,
+            next_moves,
+        })
+    }
+
+    pub fn group_index(&self, id: &str) -> Option<usize> {
+        self.groups
+            .binary_search_by(|group| group.report.group_id.as_str().cmp(id))
+            .ok()
+    }
+
+    /// The findings with their indexes, worst first.
+    pub fn ranked(&self) -> impl Iterator<Item = (usize, &Finding)> {
+        self.kinds
+            .iter()
+            .flatten()
+            .map(|&index| (index, &self.findings[index]))
+    }
+}
+
+/// Runs the core's analysis.
+pub async fn analyze(volume: &Volume, options: Options, task: &Task) -> TaskResult<LazyReport> {
+    task.pause().await?;
+    let mut analysis = Analysis::with_options(volume, options);
+    task.pause().await?;
+    while analysis.step(volume) {
+        task.pause().await?;
+    }
+    task.pause().await?;
+    Ok(analysis.finish(volume))
+}
+
+fn batches(count: usize) -> impl Iterator<Item = Range<usize>> {
+    (0..count)
+        .step_by(BATCH)
+        .map(move |start| start..count.min(start + BATCH))
+}

@@ -1,0 +1,62 @@
+//! Documents that come with the page: served by `kaas-orrery open`, or embedded in its HTML file.
+
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::Response;
+
+use crate::app::messages::{keys, t};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::record::Record;
+use crate::app::storage::Loaded;
+use crate::app::{Open, file_list};
+use crate::platform::dom;
+
+/// The id of the element that holds a scenario, or the files of a volume.
+pub const INPUT_ELEMENT: &str = "given";
+/// The id of the element that holds a record.
+pub const RECORD_ELEMENT: &str = "record";
+
+/// Fetches the volume from the page's own server.
+pub async fn served(token: &str, task: &Task) -> TaskResult<Open> {
+    let json = fetch(&format!("./volume/{token}"))
+        .await
+        .map_err(|_| t(keys::OPEN_SERVER_GONE))?;
+    volume(&json, task).await
+}
+
+/// Reads the document that `kaas-orrery export` or the Share menu has embedded, if any.
+pub async fn embedded(task: &Task) -> TaskResult<Option<Loaded>> {
+    let text = |id| dom::find(&format!("script#{id}"))?.text_content();
+    Ok(Some(match (text(RECORD_ELEMENT), text(INPUT_ELEMENT)) {
+        (Some(record), files) => {
+            let mut record = Record::parse(&record)?;
+            if let Some(files) = files {
+                record.attach(file_list::read(&files, task).await?);
+            }
+            Loaded::restored(record.restore(task).await?)
+        }
+        (None, Some(files)) if files.starts_with('[') => Loaded::new(volume(&files, task).await?),
+        (None, Some(scenario)) => super::scenario(&scenario)?,
+        (None, None) => return Ok(None),
+    }))
+}
+
+async fn volume(json: &str, task: &Task) -> TaskResult<Open> {
+    task.begin(keys::OPEN_READING);
+    super::volume(
+        t(keys::OPEN_VOLUME_NAME),
+        file_list::read(json, task).await?,
+        task,
+    )
+    .await
+}
+
+async fn fetch(url: &str) -> Result<String, JsValue> {
+    let response: Response = JsFuture::from(gloo::utils::window().fetch_with_str(url))
+        .await?
+        .dyn_into()?;
+    if !response.ok() {
+        return Err(response.into());
+    }
+    JsFuture::from(response.text()?).await?.try_into()
+}

@@ -1,0 +1,102 @@
+//! Turns files, folders and pasted text into a scenario or the files of a volume.
+
+use js_sys::Uint8Array;
+use orrery::input::detect::{self, Format};
+use orrery::input::policy::is_secret;
+use orrery::input::{self, InputError, Opened};
+use orrery::volume::File;
+use wasm_bindgen_futures::JsFuture;
+
+use super::folder;
+use crate::app::messages::{keys, locale, say, t, tell};
+use crate::app::progress::{Task, TaskResult};
+use crate::platform::browser;
+use crate::platform::files::Item;
+
+pub enum Input {
+    Scenario(String),
+    Volume { name: String, files: Vec<File> },
+}
+
+impl Input {
+    /// Reads one file of any format, or several files and folders as a volume.
+    pub async fn of_items(items: Vec<Item>, task: &Task) -> TaskResult<Self> {
+        let path = items.first().ok_or_else(|| t(keys::OPEN_EMPTY))?.path();
+        let name = path.split('/').next().unwrap_or_default().to_owned();
+        if let [Item::File(file)] = items.as_slice()
+            && path == name
+        {
+            // The core refuses a credentials file by its name, so its content is never read.
+            let bytes = if is_secret(&name) {
+                Vec::new()
+            } else {
+                read_bytes(file, task).await?
+            };
+            return Self::of_bytes(&bytes, name, task).await;
+        }
+        let files = folder::read(items, task).await?;
+        if !files.iter().any(detect::may_belong_to_volume) {
+            return Err(tell(&InputError::NoVolume.message(&name)).into());
+        }
+        Ok(Self::Volume { name, files })
+    }
+
+    /// Lets the core detect the format.
+    pub async fn of_bytes(bytes: &[u8], name: String, task: &Task) -> TaskResult<Self> {
+        task.begin(keys::OPEN_READING);
+        if bytes.len() > SLOW_BYTES {
+            task.show().await?;
+        }
+        let describe = |error: InputError| tell(&error.message(&name));
+        let opened = input::open(bytes, &name).map_err(describe)?;
+        task.pause().await?;
+        let format = match &opened {
+            Opened::Text(text) => Some(text.format()),
+            _ => None,
+        };
+        task.pause().await?;
+        let files = match (opened, format) {
+            (Opened::Text(text), Some(Format::Scenario)) => return Ok(Self::Scenario(text.text)),
+            (Opened::Text(text), Some(Format::Offsets)) => {
+                let path = format!("{}.json", name.strip_suffix(".json").unwrap_or(&name));
+                vec![detect::with_volume_path(File {
+                    repairs: text.repairs,
+                    ..File::new(path, text.text)
+                })]
+            }
+            (opened, _) => opened.into_files(&name, locale()).map_err(describe)?,
+        };
+        Ok(Self::Volume { name, files })
+    }
+}
+
+/// Copies a file into memory in parts, each of which takes a few milliseconds.
+async fn read_bytes(file: &web_sys::File, task: &Task) -> TaskResult<Vec<u8>> {
+    let size = file.size() as usize;
+    let mut bytes = Vec::new();
+    if size > FILE_BYTES_MAX || bytes.try_reserve_exact(size).is_err() {
+        return Err(say(keys::OPEN_FILE_TOO_LARGE)
+            .name("file", &file.name())
+            .count("limit", FILE_BYTES_MAX >> 20)
+            .text()
+            .into());
+    }
+    let describe = |error| format!("{}: {}", file.name(), browser::describe(error));
+    for start in (0..size).step_by(PART_BYTES) {
+        let part = file
+            .slice_with_f64_and_f64(start as f64, (start + PART_BYTES) as f64)
+            .map_err(describe)?;
+        let buffer = JsFuture::from(part.array_buffer())
+            .await
+            .map_err(describe)?;
+        bytes.extend(Uint8Array::new(&buffer).to_vec());
+        task.advance(bytes.len(), size).await?;
+    }
+    Ok(bytes)
+}
+
+/// An archive and its volume must both fit in the 4 GiB of a Wasm module.
+const FILE_BYTES_MAX: usize = 2000 << 20;
+/// A compressed archive of this size can take a second to unpack.
+const SLOW_BYTES: usize = 1 << 20;
+const PART_BYTES: usize = 4 << 20;

@@ -1,0 +1,138 @@
+//! Opening a document. Only one opens at a time, and the current one stays until it has succeeded.
+
+mod folder;
+pub mod handover;
+pub mod input;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use orrery::volume::File;
+use web_sys::HtmlInputElement;
+use yew::Callback;
+
+use self::input::Input;
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{keys, say, t};
+use crate::app::progress::{self, Task, TaskResult};
+use crate::app::route::{Route, View};
+pub use crate::app::storage::autosave::previous_volume;
+use crate::app::storage::{self, Loaded, autosave};
+use crate::app::volume::OpenedVolume;
+use crate::app::{Open, link, notice};
+use crate::platform::files::{self, Item};
+use crate::widgets::same::Same;
+
+/// Loads documents and passes them to the reducer.
+#[derive(Clone, PartialEq)]
+pub struct Opener(pub Callback<Loaded>);
+
+thread_local! {
+    static OPENING: RefCell<Option<Rc<Task>>> = const { RefCell::new(None) };
+}
+
+impl Opener {
+    /// Runs `load` and shows its document. Cancels the previous load.
+    pub fn load(&self, load: impl AsyncFnOnce(&Task) -> TaskResult<Loaded> + 'static) {
+        let show = self.0.clone();
+        let task = progress::spawn(async move |task| {
+            let loaded = load(task).await?;
+            show.emit(activate(loaded, task).await?);
+            Ok(())
+        });
+        if let Some(previous) = OPENING.replace(Some(task)) {
+            previous.cancel();
+        }
+    }
+
+    pub fn open(&self, open: Open) {
+        self.load(async |_| Ok(Loaded::new(open)));
+    }
+
+    /// Opens picked, dropped or pasted files.
+    pub fn open_items(&self, items: Vec<Item>) {
+        self.load(async |task| load_input(Input::of_items(items, task).await?, task).await);
+    }
+
+    /// Opens a pasted link, or the pasted content of a file.
+    pub fn open_text(&self, text: String) {
+        self.load(async move |task| match text.trim().split_once('#') {
+            Some((page, fragment)) if !page.contains(['{', '\n']) && link::is_link(fragment) => {
+                Ok(Loaded::restored(link::read(fragment)?.restore(task).await?))
+            }
+            _ => {
+                load_input(
+                    Input::of_bytes(text.as_bytes(), t(keys::OPEN_PASTED_NAME), task).await?,
+                    task,
+                )
+                .await
+            }
+        });
+    }
+}
+
+/// Stores a loaded document and shows its notice, just before it is rendered.
+pub async fn activate(mut loaded: Loaded, task: &Task) -> TaskResult<Loaded> {
+    storage::save_volume(&mut loaded, task).await?;
+    task.check()?;
+    loaded
+        .notice
+        .take()
+        .map_or_else(notice::clear, notice::info);
+    autosave::switch_to(&loaded);
+    Ok(loaded)
+}
+
+/// Reads the volume that a file input holds, without making it the document.
+pub fn read_volume(input: &HtmlInputElement, on_read: Callback<Same<OpenedVolume>>) {
+    let items = files::picked(input);
+    progress::spawn(async move |task| {
+        let Input::Volume { name, files } = Input::of_items(items, task).await? else {
+            return Err(t(keys::OPEN_NOT_A_VOLUME).into());
+        };
+        on_read.emit(OpenedVolume::read(name, files, task).await?);
+        Ok(())
+    });
+}
+
+/// Analyses files and makes them a document, shown in the Diagnose view.
+pub async fn volume(name: String, files: Vec<File>, task: &Task) -> TaskResult<Open> {
+    let document = Document::of_volume(OpenedVolume::read(name, files, task).await?)?;
+    task.pause().await?;
+    Ok(Open {
+        document,
+        route: Route::of(View::Diagnose),
+    })
+}
+
+/// Finishes what the document has left to compute.
+pub async fn computed(mut document: Document, task: &Task) -> TaskResult<Document> {
+    while document.progress().is_some() {
+        task.pause().await?;
+        document = document.apply(DocumentAction::Continue)?;
+    }
+    Ok(document)
+}
+
+async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
+    Ok(match input {
+        Input::Scenario(text) => scenario(&text)?,
+        Input::Volume { name, files } => Loaded::new(volume(name, files, task).await?),
+    })
+}
+
+fn scenario(text: &str) -> Result<Loaded, String> {
+    let document = Document::of_text(text)?;
+    let snapshot = orrery::scenario::parse(text)
+        .ok()
+        .and_then(|scenario| scenario.head.snapshot);
+    let notice = snapshot.map(|folder| {
+        say(keys::OPEN_SNAPSHOT_OMITTED)
+            .name("folder", &folder)
+            .text()
+    });
+    Ok(Loaded {
+        notice,
+        ..Loaded::new(Open::new(document))
+    })
+}

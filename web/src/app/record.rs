@@ -1,0 +1,185 @@
+//! The JSON record of a document and its route, as links, storage and HTML files hold it.
+//! See docs/LINKS.md.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use orrery::volume::File;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+
+use crate::app::Open;
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{keys, t};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::route::Route;
+use crate::app::volume::OpenedVolume;
+
+/// The members of a JSON object. They stay text because the core's parser reports positions and
+/// keeps 64-bit numbers exact.
+pub type Fields = BTreeMap<String, Box<RawValue>>;
+
+/// A parsed record of any format.
+#[derive(Default)]
+pub struct Record {
+    /// The input of [`Document::of_record`].
+    document: String,
+    /// The route's parameters.
+    pub look: Fields,
+    /// The initial files of a document that has no opened volume.
+    pub files: Option<BTreeMap<String, String>>,
+    volume: Option<VolumeRecord<'static>>,
+    unknown: Vec<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct VolumeRecord<'a> {
+    name: Cow<'a, str>,
+    #[serde(default)]
+    files: Cow<'a, [File]>,
+}
+
+/// Whether a record holds the files of an opened volume.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum VolumeFiles {
+    Included,
+    Separate,
+}
+
+/// What a record opens as.
+pub struct Restored {
+    pub open: Open,
+    /// A format 1 record can hold two clusters. This is the one that was not shown.
+    pub second: Option<Document>,
+    /// Fields that a newer page has written.
+    pub unknown: Vec<String>,
+}
+
+/// Writes a record in the newest format.
+pub fn write(document: &Document, route: &Route, volume_files: VolumeFiles) -> String {
+    let mut fields = Fields::from([("look".to_owned(), raw(&look(route)))]);
+    let record = RawValue::from_string(document.record()).expect("a document's record is JSON");
+    fields.insert("document".to_owned(), record);
+    if let Some(volume) = document.volume() {
+        let files = match volume_files {
+            VolumeFiles::Included => volume.files.as_slice(),
+            VolumeFiles::Separate => &[],
+        };
+        let record = VolumeRecord {
+            name: Cow::Borrowed(&volume.name),
+            files: files.into(),
+        };
+        fields.insert("volume".to_owned(), raw(&record));
+    } else if !document.files().is_empty() {
+        fields.insert("files".to_owned(), raw(document.files()));
+    }
+    raw(&fields).to_string()
+}
+
+/// The `look` object of a route.
+pub fn look(route: &Route) -> Fields {
+    route
+        .parameters()
+        .into_iter()
+        .map(|(name, value)| (name, raw(&value)))
+        .collect()
+}
+
+impl Record {
+    /// Parses the newest format.
+    pub fn parse(json: &str) -> Result<Self, String> {
+        let mut fields: Fields = parse(json)?;
+        Ok(Self {
+            document: fields.remove("document").ok_or_else(damaged)?.to_string(),
+            look: take(&mut fields, "look")?.unwrap_or_default(),
+            files: take(&mut fields, "files")?,
+            volume: take(&mut fields, "volume")?,
+            unknown: fields.into_keys().collect(),
+        })
+    }
+
+    /// Parses format 1, where the document's fields are at the top level.
+    pub fn parse_format_1(json: &str) -> Result<Self, String> {
+        let mut fields: Fields = parse(json)?;
+        fields.retain(|name, _| !["scenario", "undo", "at"].contains(&name.as_str()));
+        Ok(Self {
+            document: json.to_owned(),
+            look: take(&mut fields, "look")?.unwrap_or_default(),
+            unknown: fields.into_keys().collect(),
+            ..Self::default()
+        })
+    }
+
+    /// Adds the files that were written as [`VolumeFiles::Separate`].
+    pub fn attach(&mut self, files: Vec<File>) {
+        if let Some(volume) = &mut self.volume {
+            volume.files = files.into();
+        }
+    }
+
+    /// Analyses the volume, if there is one, and rebuilds the document.
+    pub async fn restore(self, task: &Task) -> TaskResult<Restored> {
+        let document = match self.volume {
+            Some(VolumeRecord { name, files }) => {
+                let volume =
+                    OpenedVolume::read(name.into_owned(), files.into_owned(), task).await?;
+                Document::of_record(&self.document, Some(volume.texts()))?.with_volume(volume)
+            }
+            None => Document::of_record(&self.document, self.files)?,
+        };
+        Ok(Restored::new(document, self.look, self.unknown)?)
+    }
+}
+
+impl Restored {
+    /// Combines a document with its `look`, and adds the look's unknown fields to `unknown`.
+    pub fn new(
+        mut document: Document,
+        mut look: Fields,
+        mut unknown: Vec<String>,
+    ) -> Result<Self, String> {
+        let mut second = None;
+        if let Some(scenario) = look.remove("story") {
+            let time = take(&mut look, "at")?.unwrap_or_default();
+            let shown = Document::of_text(scenario.get())?.apply(DocumentAction::SeekTime(time))?;
+            second = Some(std::mem::replace(&mut document, shown));
+            // The selection belongs to the other cluster.
+            look.retain(|name, _| name != "group" && name != "broker");
+        }
+        let mut route = Route::default();
+        for (name, value) in look {
+            let value = parse::<String>(value.get()).ok();
+            if value
+                .and_then(|value| route.set_parameter(&name, &value))
+                .is_none()
+            {
+                unknown.push(name);
+            }
+        }
+        Ok(Self {
+            open: Open { document, route },
+            second,
+            unknown,
+        })
+    }
+}
+
+/// The error for a record that cannot be decoded.
+pub fn damaged() -> String {
+    t(keys::OPEN_DAMAGED)
+}
+
+pub fn parse<T: DeserializeOwned>(json: &str) -> Result<T, String> {
+    serde_json::from_str(json).map_err(|_| damaged())
+}
+
+fn take<T: DeserializeOwned>(fields: &mut Fields, name: &str) -> Result<Option<T>, String> {
+    fields
+        .remove(name)
+        .map_or(Ok(None), |value| parse(value.get()))
+}
+
+fn raw(value: &impl Serialize) -> Box<RawValue> {
+    serde_json::value::to_raw_value(value).expect("all keys are strings")
+}

@@ -1,0 +1,42 @@
+//! One HTML file with the page and a document. It has no size limit and opens from disk.
+
+use js_sys::Array;
+use wasm_bindgen::prelude::wasm_bindgen;
+use web_sys::Blob;
+
+use crate::app::document::Document;
+use crate::app::file_list;
+use crate::app::open::handover::{INPUT_ELEMENT, RECORD_ELEMENT};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::record::{self, VolumeFiles};
+use crate::app::route::Route;
+use crate::platform::browser;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The text of `orrery.html`. See web/standalone.js.
+    #[wasm_bindgen(js_name = standalonePage)]
+    fn standalone_page() -> String;
+}
+
+/// The document goes into data elements, which leave the hashes of the content security policy valid.
+pub async fn page(document: &Document, route: &Route, task: &Task) -> TaskResult<Blob> {
+    let record = file_list::script_safe(&record::write(document, route, VolumeFiles::Separate));
+    let mut elements = vec![(RECORD_ELEMENT, record.into())];
+    if let Some(volume) = document.volume() {
+        elements.push((
+            INPUT_ELEMENT,
+            file_list::write(&volume.files, task).await?.into(),
+        ));
+    }
+    let page = standalone_page();
+    let (before, after) = page.split_at(page.rfind("</body>").unwrap_or(page.len()));
+    let parts = Array::of1(&before.into());
+    for (id, json) in elements {
+        parts.push(&format!(r#"<script type="application/json" id="{id}">"#).into());
+        parts.push(&json);
+        parts.push(&"</script>".into());
+    }
+    parts.push(&after.into());
+    Ok(browser::blob(&parts)?)
+}

@@ -1,0 +1,123 @@
+//! A Markdown summary for a ticket or a chat.
+
+use super::journal::{GroupMove, JournalEntry};
+use super::system_name;
+use crate::app::document::{Document, action_label};
+use crate::app::messages::{keys, say, t, tell};
+use crate::app::names;
+
+/// A volume's verdict, the latest actions, the moves of the last one, and a link if there is one.
+pub(super) fn report(document: &Document, journal: &[JournalEntry], url: Option<String>) -> String {
+    let mut out = format!("## {}\n\n", escape(&document.title()));
+    if let Some(volume) = document.volume() {
+        let verdict = &volume.diagnosis.report.verdict;
+        for line in [&verdict.headline].into_iter().chain(&verdict.summary) {
+            out.push_str(&format!("{}\n\n", escape(&tell(line))));
+        }
+    }
+    for (number, entry) in (1..)
+        .zip(journal)
+        .skip(journal.len().saturating_sub(ACTIONS_MAX))
+    {
+        out.push_str(&format!(
+            "{number}. {}",
+            escape(&action_label(&entry.action.kind))
+        ));
+        if !entry.moves.is_empty() {
+            out.push_str(&format!(
+                " ({})",
+                say(keys::SHARE_MOVES)
+                    .count("count", entry.moves.len())
+                    .text()
+            ));
+        }
+        out.push('\n');
+    }
+    let last_moves = journal
+        .last()
+        .map(|entry| entry.moves.as_slice())
+        .unwrap_or_default();
+    out.extend(last_moves.chunk_by(|a, b| a.system == b.system).map(table));
+    if let Some(url) = url {
+        out.push_str(&format!("\n[{}](<{url}>)\n", t(keys::SHARE_OPEN_LINK)));
+    }
+    out
+}
+
+/// The moves in one system.
+fn table(moves: &[GroupMove]) -> String {
+    let headings = [
+        keys::SHARE_GROUP,
+        keys::SHARE_FROM,
+        keys::SHARE_TO,
+        keys::SHARE_REASON,
+    ]
+    .map(t)
+    .join(" | ");
+    let mut out = format!(
+        "\n### {}\n\n| {headings} |\n|---|---|---|---|\n",
+        system_name(moves[0].system)
+    );
+    for moved in moves.iter().take(MOVES_MAX) {
+        let [from, to] = [&moved.from, &moved.to].map(|id| id.as_deref().unwrap_or("–"));
+        out.push_str(&format!(
+            "| {} |\n",
+            [&names::shown(&moved.group), from, to, &moved.reason]
+                .map(escape)
+                .join(" | ")
+        ));
+    }
+    if moves.len() > MOVES_MAX {
+        out.push_str(&format!(
+            "| {} | | | |\n",
+            say(keys::COMMON_AND_MORE)
+                .count("count", moves.len() - MOVES_MAX)
+                .text()
+        ));
+    }
+    out
+}
+
+/// Escapes markup, mentions and line breaks.
+pub fn escape(text: &str) -> String {
+    let mut out = String::new();
+    for c in names::visible(text).chars() {
+        match c {
+            '@' => out.push_str("&#64;"),
+            '<' => out.push_str("&lt;"),
+            '&' => out.push_str("&amp;"),
+            '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '~' | '#' | '!' | '$' => {
+                out.extend(['\\', c])
+            }
+            _ => out.push(c),
+        }
+    }
+    out
+}
+
+/// Inline code, with as many backticks as its text requires.
+pub fn code(text: &str) -> String {
+    let mut ticks = "`".to_owned();
+    while text.contains(&ticks) {
+        ticks.push('`');
+    }
+    let padding = if text.contains('`') { " " } else { "" };
+    format!("{ticks}{padding}{}{padding}{ticks}", names::visible(text))
+}
+
+const ACTIONS_MAX: usize = 30;
+const MOVES_MAX: usize = 50;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_not_markup() {
+        assert_eq!(
+            escape("<b>@all</b>|`x`\n[a](b)"),
+            "&lt;b>&#64;all&lt;/b>\\|\\`x\\`⟨U+000A⟩\\[a\\](b)"
+        );
+        assert_eq!(code("`a`\n"), "`` `a`⟨U+000A⟩ ``");
+    }
+}

@@ -1,0 +1,170 @@
+//! The entries in `localStorage`.
+//!
+//! Each page load writes to slots of its own, so two tabs never overwrite each other.
+//! `sessionStorage` maps a document to its latest slot in this tab.
+
+use std::cmp::Reverse;
+
+use js_sys::{Date, Math};
+use serde::{Deserialize, Serialize};
+use web_sys::Storage;
+
+use super::DocumentKey;
+use crate::app::drafts::Drafts;
+use crate::app::record::Fields;
+use crate::platform::{browser, database};
+
+/// A stored document.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Entry {
+    /// Its key in `localStorage`.
+    #[serde(skip)]
+    pub(super) slot: String,
+    pub title: String,
+    /// When it was written, in Unix milliseconds.
+    #[serde(default)]
+    pub saved: u64,
+    /// The packed record. Older pages omit it for their unchanged example.
+    pub(super) session: Option<String>,
+    pub(super) look: Fields,
+    /// The IndexedDB key of its volume's files.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) volume: Option<String>,
+    /// Whether it has neither edits nor a volume.
+    #[serde(default)]
+    pub(super) unedited: bool,
+    #[serde(flatten)]
+    pub(super) drafts: Drafts,
+}
+
+impl Entry {
+    pub(super) fn has_content(&self) -> bool {
+        self.session.is_some() || self.has_draft() || self.look.contains_key("story")
+    }
+
+    fn has_draft(&self) -> bool {
+        self.drafts != Drafts::default()
+    }
+
+    fn is_copy_of(&self, other: &Self) -> bool {
+        self.session == other.session && self.volume == other.volume && self.drafts == other.drafts
+    }
+}
+
+thread_local! {
+    static PAGE_ID: String = unique_id();
+}
+
+pub fn unique_id() -> String {
+    format!(
+        "{:x}-{:x}",
+        Date::now() as u64,
+        (Math::random() * 1e9) as u64
+    )
+}
+
+/// All entries, newest first.
+pub fn all() -> Vec<Entry> {
+    let slots = browser::local_storage().map(|storage| keys(&storage, SLOT_PREFIX));
+    let mut entries: Vec<Entry> = slots.into_iter().flatten().filter_map(read).collect();
+    entries.sort_by_key(|entry| Reverse(entry.saved));
+    entries
+}
+
+/// The slot to which this tab last wrote the document.
+pub fn slot_of(key: &DocumentKey) -> Option<String> {
+    session_storage()?
+        .get_item(&format!("{POINTER_PREFIX}{}", key.0))
+        .ok()?
+}
+
+pub fn find(key: &DocumentKey) -> Option<Entry> {
+    read(slot_of(key)?)
+}
+
+/// Writes an entry and removes its copies. Returns `false` if it does not fit.
+pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
+    entry.saved = Date::now() as u64;
+    entry.slot = PAGE_ID.with(|page| format!("{SLOT_PREFIX}{}.{page}", key.0));
+    let text = serde_json::to_string(&entry)
+        .ok()
+        .filter(|text| text.len() <= ENTRY_BYTES_MAX);
+    let (Some(storage), Some(text)) = (browser::local_storage(), text) else {
+        return false;
+    };
+    let mut others = all();
+    others.retain(|other| other.slot != entry.slot);
+    // The last is evicted first.
+    others.sort_by_key(|other| (other.is_copy_of(&entry), !other.has_draft(), other.unedited));
+    let mut evicted = Vec::new();
+    while others.len() >= ENTRIES_MAX
+        || others.last().is_some_and(|other| other.is_copy_of(&entry))
+        || storage.set_item(&entry.slot, &text).is_err()
+    {
+        let Some(other) = others.pop() else {
+            put_back(&evicted);
+            return false;
+        };
+        let _ = storage.remove_item(&other.slot);
+        evicted.push(other);
+    }
+    update_pointers(key, &entry, &evicted);
+    evicted.iter().for_each(remove);
+    true
+}
+
+/// Deletes an entry, and its volume unless another entry uses it.
+pub fn remove(entry: &Entry) {
+    if let Some(storage) = browser::local_storage() {
+        let _ = storage.remove_item(&entry.slot);
+    }
+    if let Some(id) = entry.volume.clone()
+        && all().iter().all(|other| other.volume != entry.volume)
+    {
+        wasm_bindgen_futures::spawn_local(async move { drop(database::delete(&id).await) });
+    }
+}
+
+/// Restores entries whose eviction did not free enough room.
+fn put_back(evicted: &[Entry]) {
+    for entry in evicted {
+        if let Ok(text) = serde_json::to_string(entry) {
+            browser::store(&entry.slot, &text);
+        }
+    }
+}
+
+/// Points the document, and those whose entries were copies of it, at the new entry.
+fn update_pointers(key: &DocumentKey, entry: &Entry, evicted: &[Entry]) {
+    let Some(tab) = session_storage() else { return };
+    let _ = tab.set_item(&format!("{POINTER_PREFIX}{}", key.0), &entry.slot);
+    for pointer in keys(&tab, POINTER_PREFIX) {
+        let slot = tab.get_item(&pointer).ok().flatten();
+        let _ = match evicted.iter().find(|old| Some(&old.slot) == slot.as_ref()) {
+            Some(old) if old.is_copy_of(entry) => tab.set_item(&pointer, &entry.slot),
+            Some(_) => tab.remove_item(&pointer),
+            None => continue,
+        };
+    }
+}
+
+fn read(slot: String) -> Option<Entry> {
+    let entry = serde_json::from_str(&browser::stored(&slot)?).ok()?;
+    Some(Entry { slot, ..entry })
+}
+
+fn keys(storage: &Storage, prefix: &str) -> Vec<String> {
+    let keys =
+        (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok()?);
+    keys.filter(|key| key.starts_with(prefix)).collect()
+}
+
+fn session_storage() -> Option<Storage> {
+    gloo::utils::window().session_storage().ok()?
+}
+
+const SLOT_PREFIX: &str = "orrery.session.";
+const POINTER_PREFIX: &str = "orrery.slot.";
+const ENTRIES_MAX: usize = 16;
+/// Keeps one entry from evicting all others.
+const ENTRY_BYTES_MAX: usize = 2_000_000;

@@ -1,0 +1,221 @@
+//! Documents in the browser's storage. See docs/LINKS.md.
+//!
+//! Records go to `localStorage`, which can still be written while a tab closes. The files of a
+//! large volume go to IndexedDB once, before the volume is shown.
+
+pub mod autosave;
+mod entries;
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+pub use self::entries::Entry;
+use crate::app::document::Document;
+use crate::app::drafts::Drafts;
+use crate::app::history::Source;
+use crate::app::messages::{keys, say, t};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::record::{self, Restored, VolumeFiles};
+use crate::app::route::{Navigation, Route, View};
+use crate::app::{Open, examples, file_list, link};
+use crate::platform::database;
+
+/// Names an opened document across edits and reloads.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DocumentKey(Rc<str>);
+
+impl DocumentKey {
+    const EXAMPLE: &str = "example-";
+
+    fn new(prefix: &str) -> Self {
+        Self(format!("{prefix}{}", entries::unique_id()).into())
+    }
+
+    /// Whether the document began as the first example, which is not stored until it changes.
+    pub fn is_example(&self) -> bool {
+        self.0.starts_with(Self::EXAMPLE)
+    }
+}
+
+/// A document with everything that is needed to show it.
+#[derive(Clone)]
+pub struct Loaded {
+    pub key: DocumentKey,
+    pub document: Document,
+    pub route: Route,
+    pub drafts: Drafts,
+    pub source: Option<Source>,
+    /// Shown once, when the document opens.
+    pub notice: Option<String>,
+    /// Whether it is the first example, unchanged.
+    pub is_pristine: bool,
+}
+
+impl Loaded {
+    pub fn new(Open { document, route }: Open) -> Self {
+        Self {
+            key: DocumentKey::new(""),
+            document,
+            route,
+            drafts: Drafts::default(),
+            source: None,
+            notice: None,
+            is_pristine: false,
+        }
+    }
+
+    /// The document of a first visit.
+    pub fn example() -> Self {
+        Self {
+            key: DocumentKey::new(DocumentKey::EXAMPLE),
+            is_pristine: true,
+            ..Self::new(Open::new(Document::example()))
+        }
+    }
+
+    /// Takes over a record's document. Its second cluster, if any, is stored under Recent.
+    pub fn restored(
+        Restored {
+            open,
+            second,
+            unknown,
+        }: Restored,
+    ) -> Self {
+        if let Some(second) = second {
+            save(&Self::new(Open::new(second)));
+        }
+        let notice = (!unknown.is_empty()).then(|| {
+            say(keys::OPEN_UNKNOWN_FIELDS)
+                .name("fields", &unknown.join(", "))
+                .text()
+        });
+        Self {
+            notice,
+            ..Self::new(open)
+        }
+    }
+}
+
+/// The stored documents other than the current one, newest first.
+pub fn recent(current: &DocumentKey) -> Vec<Entry> {
+    let own = entries::slot_of(current);
+    let mut entries = entries::all();
+    entries.retain(|entry| Some(&entry.slot) != own.as_ref() && entry.has_content());
+    entries
+}
+
+/// Deletes all stored documents but the current one.
+pub fn clear_recent(current: &DocumentKey) {
+    recent(current).iter().for_each(entries::remove);
+    autosave::forget_previous();
+}
+
+/// Loads this tab's version of a document.
+pub async fn load(key: &DocumentKey, task: &Task) -> TaskResult<Option<Loaded>> {
+    match entries::find(key) {
+        Some(entry) => load_entry(entry, task).await.map(Some),
+        None => Ok(None),
+    }
+}
+
+/// The stored drafts of a document.
+pub fn drafts_of(key: &DocumentKey) -> Drafts {
+    entries::find(key)
+        .map(|entry| entry.drafts)
+        .unwrap_or_default()
+}
+
+/// Loads the document that was stored last, or else the first example.
+pub async fn load_latest(task: &Task) -> TaskResult<Loaded> {
+    let Some(entry) = entries::all().into_iter().find(Entry::has_content) else {
+        return Ok(Loaded::example());
+    };
+    Ok(Loaded {
+        notice: Some(t(keys::OPEN_RESTORED)),
+        ..load_entry(entry, task).await?
+    })
+}
+
+/// Loads an entry as a new document.
+pub async fn load_entry(entry: Entry, task: &Task) -> TaskResult<Loaded> {
+    let restored = match &entry.session {
+        Some(session) => {
+            let mut record = link::read_stored(session)?;
+            if let Some(id) = &entry.volume {
+                let json = database::get(id)
+                    .await
+                    .map_err(|_| t(keys::OPEN_NOT_STORED))?;
+                record.attach(file_list::read(&json, task).await?);
+            }
+            record.look = entry.look;
+            record.restore(task).await?
+        }
+        None => Restored::new(examples::rolling_restart()?, entry.look, Vec::new())?,
+    };
+    let mut loaded = Loaded {
+        drafts: entry.drafts,
+        ..Loaded::restored(restored)
+    };
+    if loaded.drafts.assignment.is_some() {
+        loaded.route = loaded.route.after(Navigation::SetOption(
+            View::Cluster,
+            "panel",
+            Some("assignment".to_owned()),
+        ));
+    }
+    Ok(loaded)
+}
+
+/// Stores the files of a large volume. If that fails, the document opens with a notice.
+pub async fn save_volume(loaded: &mut Loaded, task: &Task) -> TaskResult<()> {
+    if let Some((id, volume)) = volume_id(&loaded.document).zip(loaded.document.volume())
+        && !database::contains(&id).await
+    {
+        task.begin(keys::OPEN_STORING);
+        if database::put(&id, &file_list::write(&volume.files, task).await?)
+            .await
+            .is_err()
+        {
+            loaded.notice = Some(t(keys::OPEN_STORAGE_FAILED));
+        }
+    }
+    Ok(())
+}
+
+/// Stores a document. Returns `false` if storage is full or disabled.
+fn save(loaded: &Loaded) -> bool {
+    let Loaded {
+        document,
+        route,
+        drafts,
+        ..
+    } = loaded;
+    let volume = volume_id(document);
+    let files = if volume.is_some() {
+        VolumeFiles::Separate
+    } else {
+        VolumeFiles::Included
+    };
+    let entry = Entry {
+        title: document.title(),
+        session: link::write_stored(&record::write(document, &Route::default(), files)),
+        look: record::look(route),
+        unedited: !document.can_undo() && !document.can_redo() && document.volume().is_none(),
+        volume,
+        drafts: drafts.clone(),
+        ..Entry::default()
+    };
+    entry.session.is_some() && entries::write(&loaded.key, entry)
+}
+
+/// The IndexedDB key of the document's volume, if that is too large for its record.
+fn volume_id(document: &Document) -> Option<String> {
+    let volume = document.volume().filter(|volume| {
+        volume.bytes > INLINE_BYTES_MAX || volume.files.len() > INLINE_FILES_MAX
+    })?;
+    Some(format!("{:016x}", volume.fingerprint))
+}
+
+const INLINE_BYTES_MAX: usize = 200_000;
+const INLINE_FILES_MAX: usize = 1_000;

@@ -1,0 +1,133 @@
+//! One finding: its summary line and its details.
+
+use orrery::base::messages::{Catalogue, Message};
+use orrery::volume::{Finding, Severity, command_legend};
+use yew::prelude::*;
+
+use super::accepted;
+use super::excerpt::Excerpt;
+use crate::app::messages::{Key, keys, locale, say, t, tell};
+use crate::app::names;
+use crate::app::route::{Navigation, Selection};
+use crate::app::volume::OpenedVolume;
+use crate::platform::browser;
+use crate::widgets::ui;
+
+/// The severities with their headings, worst first.
+pub const SEVERITIES: [(Severity, Key); 3] = [
+    (Severity::Error, keys::DIAGNOSE_ERRORS),
+    (Severity::Warning, keys::DIAGNOSE_WARNINGS),
+    (Severity::Info, keys::DIAGNOSE_NOTES),
+];
+
+/// A message of the core, with the control characters of its names made visible.
+pub fn sentence(message: &Message) -> String {
+    names::visible(&tell(message)).into_owned()
+}
+
+pub fn severity_icon(severity: Severity) -> Html {
+    match severity {
+        Severity::Error => ui::icon_as("err", "diagnose-error"),
+        Severity::Warning => ui::icon_as("warn", "diagnose-warning"),
+        Severity::Info => ui::icon_as("info", "dim"),
+    }
+}
+
+/// `file:line:column $.path`, as far as they are known.
+pub fn location(finding: &Finding) -> String {
+    let position = finding.at.map(|at| format!(":{}:{}", at.line, at.column));
+    let path = finding.path.as_ref().map(|path| format!(" {path}"));
+    [
+        finding.file.clone(),
+        position.unwrap_or_default(),
+        path.unwrap_or_default(),
+    ]
+    .concat()
+}
+
+pub fn summary(finding: &Finding) -> Html {
+    html! {
+        <>
+            { severity_icon(finding.kind.severity) }
+            <span class="grow">{ sentence(&finding.message) }</span>
+            <small class="dim">{ ui::name(finding.file.strip_prefix("__consumer_offsets/").unwrap_or(&finding.file)) }</small>
+            { ui::icon_as("chev", "diagnose-chevron") }
+        </>
+    }
+}
+
+pub fn details(
+    finding: &Finding,
+    volume: &OpenedVolume,
+    is_accepted: bool,
+    on_accept: &Callback<String>,
+    on_navigate: &Callback<Navigation>,
+) -> Html {
+    let text = volume.text(&finding.file);
+    let (key, copied) = (accepted::key(finding), as_text(finding));
+    html! {
+        <div class="diagnose-details">
+            <div class="stack">
+                <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice_message()) }</p>
+                if let Some(command) = finding.command() {
+                    { ui::command(&command) }
+                    <p class="hint">{ tell(&command_legend()) }</p>
+                }
+                if let Some(repaired) = text.and_then(|text| finding.repair(text)) {
+                    <b>{ t(keys::DIAGNOSE_REPAIRED) }</b>
+                    { ui::command(&repaired) }
+                }
+            </div>
+            <div class="stack">
+                if let Some(why) = Catalogue::Findings.format(finding.code(), locale(), &[]) {
+                    <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ why }</p>
+                }
+                if let Some(text) = text { { Excerpt::new(text, finding.excerpt_start(), finding.at).figure(&location(finding)) } }
+            </div>
+            <div class="row">
+                { group_buttons(&finding.groups, on_navigate) }
+                <button type="button" class="btn" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
+                <button type="button" class="btn" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| key.clone())}>
+                    { t(if is_accepted { keys::DIAGNOSE_REOPEN } else { keys::DIAGNOSE_ACCEPT }) }
+                </button>
+                <code class="dim">{ finding.code() }</code>
+            </div>
+        </div>
+    }
+}
+
+fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html {
+    let go = |navigation: Navigation| on_navigate.reform(move |_: MouseEvent| navigation.clone());
+    let selection = |group: &str| Selection::Group(group.into());
+    html! {
+        <>
+            for (index, group) in groups.iter().take(GROUP_BUTTONS_MAX).enumerate() {
+                <button type="button" class={classes!("btn", (index == 0).then_some("primary"))} onclick={go(Navigation::Inspect(selection(group)))}>
+                    { say(keys::DIAGNOSE_SHOW_GROUP).arg("group", names::clipped(group, 24)).text() }
+                </button>
+            }
+            if let [group] = groups {
+                <button type="button" class="btn" onclick={go(Navigation::Select(Some(selection(group))))}>{ t(keys::DIAGNOSE_SHOW_OFFSETS) }</button>
+            } else if groups.len() > GROUP_BUTTONS_MAX {
+                { say(keys::COMMON_AND_MORE).count("count", groups.len() - GROUP_BUTTONS_MAX).text() }
+            }
+        </>
+    }
+}
+
+/// The finding as text for a ticket.
+fn as_text(finding: &Finding) -> String {
+    let lines = [
+        location(finding),
+        finding.code().to_owned(),
+        tell(&finding.message),
+        tell(&finding.advice_message()),
+    ];
+    lines
+        .into_iter()
+        .chain(finding.command())
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+const GROUP_BUTTONS_MAX: usize = 3;

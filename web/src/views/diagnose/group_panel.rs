@@ -1,0 +1,85 @@
+//! The selected group: its findings, its committed offsets and their file.
+
+use orrery::volume::report::OffsetReport;
+use yew::prelude::*;
+
+use super::excerpt::Excerpt;
+use super::finding::{sentence, severity_icon};
+use crate::app::commands::{Command, use_commands};
+use crate::app::diagnosis::Diagnosis;
+use crate::app::messages::{keys, say, t};
+use crate::app::names;
+use crate::app::route::{Navigation, View};
+use crate::app::volume::OpenedVolume;
+use crate::widgets::panel::Panel;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+#[derive(PartialEq, Properties)]
+pub struct GroupPanelProps {
+    pub volume: Same<OpenedVolume>,
+    pub diagnosis: Same<Diagnosis>,
+    /// An index into the diagnosis' groups.
+    pub group: usize,
+    pub on_navigate: Callback<Navigation>,
+}
+
+#[component]
+pub fn GroupPanel(
+    GroupPanelProps {
+        volume,
+        diagnosis,
+        group,
+        on_navigate,
+    }: &GroupPanelProps,
+) -> Html {
+    let group = &diagnosis.groups[*group].report;
+    let path = format!("__consumer_offsets/{}.json", group.group_id);
+    let findings = diagnosis
+        .ranked()
+        .filter(|(_, finding)| finding.groups.contains(&group.group_id));
+    let on_close = on_navigate.reform(|()| Navigation::Select(None));
+    let close = Command::new(t(keys::DIAGNOSE_CLOSE_GROUP), on_close.clone()).keys(&["Esc"]);
+    use_commands(keys::DIAGNOSE_GROUPS, move || vec![close.clone()]);
+    html! {
+        <Panel class="diagnose-group" title={names::shown(&group.group_id)} {on_close}>
+            <div class="row">
+                <button type="button" class="btn" onclick={on_navigate.reform(|_| Navigation::Show(View::Cluster))}>{ t(keys::DIAGNOSE_IN_CLUSTER) }</button>
+            </div>
+            for (_, finding) in findings.take(ROWS_MAX) {
+                <div>
+                    <p>{ severity_icon(finding.kind.severity) }{ " " }{ sentence(&finding.message) }</p>
+                    <p class="hint">{ sentence(&finding.advice_message()) }</p>
+                </div>
+            }
+            <h3>{ t(keys::DIAGNOSE_COMMITTED) }</h3>
+            if !group.offsets.is_empty() { { offsets(&group.offsets) } }
+            if let Some(text) = volume.text(&path) {
+                { Excerpt::new(text, None, None).figure(&path) }
+            } else {
+                <p class="hint">{ t(keys::DIAGNOSE_NO_FILE) }</p>
+            }
+        </Panel>
+    }
+}
+
+fn offsets(offsets: &[OffsetReport]) -> Html {
+    html! {
+        <table class="table">
+            <thead><tr><th>{ t(keys::DIAGNOSE_PARTITION) }</th><th class="number">{ t(keys::DIAGNOSE_OFFSET) }</th></tr></thead>
+            <tbody>
+                for offset in offsets.iter().take(ROWS_MAX) {
+                    <tr>
+                        <td>{ ui::name(&offset.topic) }{ "/" }{ offset.partition }</td>
+                        <td class="number">{ &offset.offset }if let Some(metadata) = &offset.metadata { <div class="hint">{ ui::name(metadata) }</div> }</td>
+                    </tr>
+                }
+                if offsets.len() > ROWS_MAX {
+                    <tr><td colspan="2">{ say(keys::COMMON_AND_MORE).count("count", offsets.len() - ROWS_MAX).text() }</td></tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+const ROWS_MAX: usize = 50;
