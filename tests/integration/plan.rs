@@ -88,7 +88,7 @@ fn draining_kaas_0_next_sends_12_groups_to_kaas_1_and_8_home_to_kaas_2() {
     for moved in &plan.steps[2].moved {
         assert_eq!(moved.from.as_deref(), Some("kaas-0"));
         let reason = moved.reason.text();
-        let picked = "Its broker is draining, so the entry is picked again; slot ";
+        let picked = "kaas-0 is draining; the group is pinned to its ";
         assert!(reason.starts_with(picked), "{reason}");
         to.entry(moved.to.as_deref().unwrap())
             .or_default()

@@ -23,6 +23,9 @@ fn each_snapshot_has_its_listed_findings() {
     for name in snapshots().keys() {
         let report = report(name);
         text += &format!("{name}: {:?}\n", report.verdict.status);
+        for line in &report.verdict.summary {
+            text += &format!("  {}\n", line.text());
+        }
         for finding in &report.findings {
             let (severity, message) = (finding.kind.severity, finding.message.text());
             text += &format!("  {severity:?} {}: {message}\n", finding.code());

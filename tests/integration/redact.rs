@@ -75,16 +75,14 @@ fn hides_names_in_rejected_files() {
     assert_eq!(
         redacted(&volume),
         [
-            "__consumer_offsets/group-2.json $ The file of group \"group-2\" loads as \"no offsets\".",
-            "__consumer_offsets/group-2.json $.metadata[\"topic-1/0\"] Metadata without an offset in the file of group \
-             \"group-2\": topic-1/0. It survives every rewrite and is served with offset -1.",
+            "__consumer_offsets/group-2.json $ The offsets file of group \"group-2\" contains no offsets.",
+            "__consumer_offsets/group-2.json $.metadata[\"topic-1/0\"] Group \"group-2\" has metadata but no offset for topic-1/0.",
             "__consumer_offsets/group-1.json $.offsets[\"…/0\"] kaas cannot load the offsets of group \"group-1\": Expected an \
-             integer from -9223372036854775808 to 9223372036854775807, found …. The error is swallowed, the group starts at -1 \
-             and its next commit replaces the file.",
-            "__consumer_offsets/file-1  Not a group's file: kaas takes only names in UTF-8 that end in \".json\".",
-            "assignment.json  There is no assignment.json: no broker coordinates anything before a controller writes one.",
-            "txn_state/slot-0.json $.… kaas cannot read slot 0: The required field \"pid\" is missing. Every transactional \
-             request for an id of this slot answers COORDINATOR_NOT_AVAILABLE, and the reaper skips the slot.",
+             integer from -9223372036854775808 to 9223372036854775807, found ….",
+            "__consumer_offsets/file-1  kaas ignores this file, because its name does not end in \".json\".",
+            "assignment.json  There is no assignment.json. Without it, a broker that starts coordinates no group.",
+            "txn_state/slot-0.json $.… kaas cannot parse transaction slot 0: The required field \"pid\" is missing. Requests \
+             for its transactional ids fail with COORDINATOR_NOT_AVAILABLE.",
         ]
     );
 }
@@ -180,6 +178,12 @@ fn contains_name(value: &Value, name: &str) -> bool {
         Value::Object(members) => members.values().any(|value| contains_name(value, name)),
         Value::Array(items) => items.iter().any(|value| contains_name(value, name)),
         Value::String(text) => text.match_indices(name).any(|(at, _)| {
+            // The sample has groups named "list" and "negative", which are also words in messages.
+            if text[..at + name.len()].ends_with("broker list")
+                || text[at..].starts_with("negative offsets")
+            {
+                return false;
+            }
             let part = |ch: Option<char>| ch.is_some_and(|ch| ch.is_alphanumeric() || ch == '_');
             !part(text[..at].chars().next_back()) && !part(text[at + name.len()..].chars().next())
         }),

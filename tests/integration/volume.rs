@@ -328,9 +328,7 @@ fn unreadable_assignment_is_an_error() {
         let found = report.findings.iter();
         assert_eq!(
             found.map(|found| found.message.text()).collect::<Vec<_>>(),
-            [
-                "assignment.json could not be read here: cut off. Who coordinates the groups is unknown."
-            ]
+            ["This tool could not read assignment.json: cut off."]
         );
         assert_eq!(
             line_of(&report.findings[0]),
@@ -365,10 +363,10 @@ fn unreadable_directory_is_an_error() {
     assert_eq!(
         messages,
         [
-            "__consumer_offsets could not be read here, or not all of it: a link. What it has is missing in this report.",
-            "Broker \"main\" has 2 rows: each counts in the divisor of the hash, and the last one decides its health.",
-            "The whole fence file of main is ignored, so its fences never apply: It is not UTF-8.",
-            "txn_state could not be read here, or not all of it: it is no directory. What it has is missing in this report.",
+            "This tool could not read all of __consumer_offsets: a link.",
+            "Broker \"main\" is listed 2 times. Each listing counts in the hash; the last one sets its health.",
+            "Brokers cannot parse the producer fences of main: It is not UTF-8. They ignore the file, and main cannot add to it.",
+            "This tool could not read all of txn_state: it is not a directory.",
         ]
     );
 }
@@ -461,13 +459,13 @@ fn diff_reports_moves_with_reasons() {
     assert_eq!(
         moved(&entry(three, "group-1=kaas-1"), &entry(down, "")),
         [
-            "group-1: kaas-1 > kaas-2 move-entry-retired (retire-entry) Its broker is dead and the entry is dropped; slot 1 is dead: alive[1 mod 2]."
+            "group-1: kaas-1 > kaas-2 move-entry-retired (retire-entry) kaas-1 is dead; the group is unpinned and goes to its fallback broker."
         ]
     );
     assert_eq!(
         moved(&entry(down, ""), &entry(three, "group-1=kaas-1")),
         [
-            "group-1: kaas-2 > kaas-1 move-home-back (divisor) kaas-1 in slot 1 is alive, and the hash points there."
+            "group-1: kaas-2 > kaas-1 move-home-back (divisor) Its preferred broker, kaas-1, is alive again."
         ]
     );
     assert_eq!(
@@ -476,7 +474,7 @@ fn diff_reports_moves_with_reasons() {
             &entry(&down.replace("dead", "draining"), "group-1=kaas-2")
         ),
         [
-            "group-1: kaas-1 > kaas-2 move-entry-repicked (first-entry) Its broker is draining, so the entry is picked again; slot 1 is draining: alive[1 mod 2]."
+            "group-1: kaas-1 > kaas-2 move-entry-repicked (first-entry) kaas-1 is draining; the group is pinned to its fallback broker."
         ]
     );
     assert_eq!(
@@ -485,7 +483,7 @@ fn diff_reports_moves_with_reasons() {
             &entry(three, "group-1=kaas-0")
         ),
         [
-            "group-1: kaas-1 > kaas-0 move-entry-changed (explicit-entry-wins) Its entry was changed from kaas-1 to kaas-0 although kaas-1 is alive."
+            "group-1: kaas-1 > kaas-0 move-entry-changed (explicit-entry-wins) The pin changed from kaas-1 to kaas-0, although kaas-1 is alive."
         ]
     );
     // Placement by hash: the group has an offsets file on both sides and no entry.
@@ -516,17 +514,15 @@ fn diff_reports_moves_with_reasons() {
     };
     assert_eq!(
         by_hash(three, down),
-        ["kaas-1 > kaas-2 alternate kaas-1 in slot 1 is dead: the hash falls to alive[1 mod 2]."]
+        ["kaas-1 > kaas-2 alternate kaas-1 is dead; the group goes to its fallback broker."]
     );
     assert_eq!(
         by_hash(down, three),
-        ["kaas-2 > kaas-1 divisor kaas-1 in slot 1 is alive, and the hash points there."]
+        ["kaas-2 > kaas-1 divisor Its preferred broker, kaas-1, is alive again."]
     );
     assert_eq!(
         by_hash(down, &down.replace("kaas-2 alive", "kaas-2 dead")),
-        [
-            "kaas-2 > kaas-0 alternate kaas-2, the alternate of slot 1, is dead: the hash falls to alive[1 mod 1]."
-        ]
+        ["kaas-2 > kaas-0 alternate Its fallback broker, kaas-2, is dead; another one takes over."]
     );
     assert_eq!(
         by_hash(
@@ -534,16 +530,16 @@ fn diff_reports_moves_with_reasons() {
             "kaas-0 alive, kaas-1 alive, kaas-2 alive, kaas-3 alive, kaas-4 alive |"
         ),
         [
-            "kaas-1 > kaas-0 divisor The set of broker rows changed (3 before, 5 now), and the hash is taken over all of them."
+            "kaas-1 > kaas-0 divisor The broker list changed (3 before, 5 now), which changes placement by hash."
         ]
     );
     assert_eq!(
         by_hash(three, "broken"),
-        ["kaas-1 > - acceptance There is no assignment that can be read any more."]
+        ["kaas-1 > - acceptance There is no valid assignment."]
     );
     assert_eq!(
         by_hash("broken", three),
-        ["- > kaas-1 acceptance There was no assignment that could be read; now there is."]
+        ["- > kaas-1 acceptance A valid assignment is available again."]
     );
 }
 

@@ -28,7 +28,7 @@ test("a healthy verdict takes at most five lines", () => {
   assert.match(stdout, /^Healthy: .*\n( {2}.*\n){1,4}\nBrokers\n/);
 });
 
-test("recorded incidents read the same in both languages", () => {
+test("recorded incidents match their golden output in both languages", () => {
   const lines = [
     `analyze ${FROZEN}`,
     "analyze marker-for-dead-broker/volume.tar.gz",

@@ -52,7 +52,11 @@ impl Finding {
             Action::Recompute => format!(
                 "kafka-topics.sh {BOOTSTRAP} --create --topic \"recompute-$(date +%s)\" --partitions 1"
             ),
-            Action::Backup => format!("{EXEC} cat {} > \"$(mktemp backup.XXXXXX)\"", file()),
+            Action::Backup => format!(
+                "{EXEC} cat {} > \"$(mktemp {}.XXXXXX)\"",
+                file(),
+                backup_name(&self.file)
+            ),
             Action::List => format!("{EXEC} ls -ld {}", file()),
             Action::Pods => {
                 "kubectl get pods -l \"app.kubernetes.io/instance=$RELEASE\"".to_owned()
@@ -119,6 +123,18 @@ pub fn shell_word(prefix: &str, text: &str) -> String {
     word + "'"
 }
 
+/// A local file name that resembles that of `path` and needs no quoting.
+fn backup_name(path: &str) -> String {
+    let name = path.rsplit('/').next().unwrap_or_default().chars();
+    let plain = name.filter(|ch| ch.is_ascii_alphanumeric() || "-_.".contains(*ch));
+    "backup-"
+        .chars()
+        .chain(plain)
+        .take(BACKUP_NAME_MAX)
+        .collect()
+}
+
+const BACKUP_NAME_MAX: usize = 60;
 /// Runs a command in any one broker pod.
 const EXEC: &str = "kubectl exec \"sts/$RELEASE-kaas\" -c broker --";
 const BOOTSTRAP: &str = "--bootstrap-server \"$BOOTSTRAP\"";

@@ -56,7 +56,8 @@ impl Verdict {
         if view.is_some() && !gaps.contains(&Gap::AssignmentOnly) {
             unchecked.extend(missing_times(clock));
         }
-        let outages = view.map(|view| outages(volume, view)).unwrap_or_default();
+        let (missing, removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
+        let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
         let (status, key) = if gaps.iter().any(Gap::is_damage) {
             (Status::Incomplete, keys::VERDICT_DAMAGED)
         } else if totals.errors > 0 {
@@ -74,6 +75,9 @@ impl Verdict {
         match view {
             Some(view) => summary.extend(overview(view, totals)),
             None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
+        }
+        if !removed.is_empty() {
+            summary.push(Message::new(keys::VERDICT_REMOVED).with("items", removed.join(", ")));
         }
         let time = |time| Message::new(keys::VERDICT_TIME).with("time", time);
         summary.extend(clock.snapshot_time().map(time));
@@ -121,25 +125,17 @@ fn overview(view: &View, totals: &Totals) -> [Message; 2] {
 }
 
 /// Names the brokers that are dead, draining or missing from the list.
-fn outages(volume: &Volume, view: &View) -> Vec<Message> {
+fn outages(view: &View, missing: &[&str]) -> Vec<Message> {
     let listed = distinct_brokers(view);
     let with = |health| {
         let ids = listed.iter().copied();
         ids.filter(|id| view.health(id) == Some(health))
             .collect::<Vec<_>>()
     };
-    // Every broker writes its producer id block at startup. A scale-down removes the highest
-    // ordinals, so a lower one that is not listed has no pod at present.
-    let ordinal = |id: &str| node_id(id).parse::<u32>().ok();
-    let highest = listed.iter().filter_map(|id| ordinal(id)).max();
-    let started = volume.producer_ids.iter().map(|file| file.broker.as_str());
-    let missing = started.filter(|id| {
-        view.health(id).is_none() && ordinal(id).is_some_and(|ordinal| Some(ordinal) < highest)
-    });
     let states = [
         ("dead", with(Health::Dead)),
         ("draining", with(Health::Draining)),
-        ("gone", missing.collect()),
+        ("gone", missing.to_vec()),
     ];
     let states = states.into_iter().filter(|(_, ids)| !ids.is_empty());
     states
@@ -149,6 +145,23 @@ fn outages(volume: &Volume, view: &View) -> Vec<Message> {
                 .with("items", ids.join(", "))
         })
         .collect()
+}
+
+/// The brokers that have run but are not listed: those that are missing, and those that a
+/// scale-down may have removed, as they have the highest ordinals.
+fn unlisted<'a>(volume: &'a Volume, view: &View) -> (Vec<&'a str>, Vec<&'a str>) {
+    let ordinal = |id: &str| node_id(id).parse::<u32>().ok();
+    let highest = view
+        .brokers()
+        .ids()
+        .iter()
+        .filter_map(|id| ordinal(id))
+        .max();
+    // Every broker writes its producer id block at startup.
+    let started = volume.producer_ids.iter().map(|file| file.broker.as_str());
+    started
+        .filter(|id| view.health(id).is_none() && ordinal(id).is_some())
+        .partition(|id| ordinal(id) < highest)
 }
 
 fn texts<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {

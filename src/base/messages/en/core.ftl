@@ -256,12 +256,12 @@ finding-assignment-leftover-advice = No action is needed. The next write replace
 finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
 finding-assignment-missing-advice = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. If it is missing there too, do not restart brokers: create a topic, which makes the controller write it.
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
-finding-assignment-refused-advice = Do not restart brokers. If a second copy shows the same error, have the file rewritten. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-assignment-refused-advice = Do not restart brokers. If a second copy shows the same error, have the file rewritten. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
 finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
-finding-broker-row-twice-advice = Choose a quiet time, because most groups placed by hash will move. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-broker-row-twice-advice = Choose a quiet time, because most groups placed by hash will move. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $age } s: { $items }.
 finding-broker-stopped-committing-advice = Check the pod. If it is not Ready and these groups should be consuming, delete the pod, without --force; they fail over when its process ends.
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $age } s of commits on other brokers. Last active: { $items }.
@@ -277,11 +277,11 @@ finding-entry-differs-from-hash-advice = No action is needed. The group moves wh
 finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
 finding-entry-for-empty-group-id-advice = Find the consumers with an empty group.id. A new id has no offsets, so commit the current positions under it before switching. List the members:
 finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is dead. Other brokers answer NOT_COORDINATOR.
-finding-entry-names-dead-broker-advice = Bring { $broker } back, or have its groups reassigned. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-names-dead-broker-advice = Bring { $broker } back, or have its groups reassigned. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
-finding-entry-names-draining-broker-advice = No action is needed if { $broker } is restarting. Otherwise have its groups reassigned. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-names-draining-broker-advice = No action is needed if { $broker } is restarting. Otherwise have its groups reassigned. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
-finding-entry-names-unknown-broker-advice = Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-entry-names-unknown-broker-advice = Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
 finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
 finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
@@ -297,12 +297,12 @@ finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still
 finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
 finding-fences-refused-advice = Correct the JSON at this position. Brokers reread the file every 2 s. Save the file first:
 finding-file-unreadable = This tool could not read the file: { $reason }.
-finding-file-unreadable-advice = Check its type and permissions on the volume, and copy the volume again. Brokers may be able to read it.
+finding-file-unreadable-advice = Copy the volume again. If that does not help, check this path's type and permissions on the volume.
 finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
 finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
-finding-group-has-two-entries-advice = Choose a quiet time, because the group may rebalance once. Creating a topic makes the controller write a new assignment; delete the topic afterwards.
+finding-group-has-two-entries-advice = Choose a quiet time, because the group may rebalance once. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
@@ -470,16 +470,17 @@ verdict-outage = { $state ->
     [draining] Draining
    *[gone] Missing from the broker list
 }: { $items }.
+verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->
     [one] 1 broker
    *[other] { $brokers } brokers
 } alive; { $groups ->
     [one] 1 group
    *[other] { $groups } groups
-}, { $unserved ->
-    [0] none
-   *[other] { $unserved }
-} without a coordinator.
+}{ $unserved ->
+    [0] {""}
+   *[other] , { $unserved } without a coordinator
+}.
 verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.

@@ -289,7 +289,7 @@ finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍
 finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
 finding-fences-refused-advice = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。请先保存该文件：
 finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
-finding-file-unreadable-advice = 检查它在卷上的类型和权限，然后重新复制卷。broker 可能可以读取它。
+finding-file-unreadable-advice = 请重新复制卷。如果仍不行，检查该路径在卷上的类型和权限。
 finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
 finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
 finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
@@ -443,6 +443,7 @@ verdict-outage = { $state ->
     [dead] 已宕机
    *[gone] 已不在列表中
 }：{ $items }。
+verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
 verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组，{ $unserved ->
     [0] 都有协调器
    *[other] 其中 { $unserved } 个没有协调器

@@ -1,0 +1,26 @@
+export default [
+  {
+    suite: "library",
+    reason: "A lone assignment.json does not show whether a group has an offsets file.",
+    correct(recorded) {
+      for (const name of ["analyze object", "analyze text"]) removeNotes(recorded[name], "entry-without-offsets-file");
+    },
+  },
+  {
+    suite: "library",
+    reason: "These brokers return to a fair share of the groups, so they do not stay light.",
+    correct(recorded) {
+      removeNotes(recorded["analyze object"], "returning-broker-stays-light");
+      const messy = recorded["analyzeVolume messy"];
+      delete messy.findings["returning-broker-stays-light"];
+      messy.totals.infos -= 2;
+    },
+  },
+];
+
+function removeNotes(report, code) {
+  const kept = report.findings.filter((finding) => finding.code !== code);
+  report.totals.infos -= report.findings.length - kept.length;
+  report.findings = kept;
+  for (const group of report.groups) group.oddities = group.oddities.filter((other) => other !== code);
+}
