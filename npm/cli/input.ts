@@ -19,7 +19,7 @@ const LONG_SCENARIO = { characters: 1 << 18, virtualMs: 86_400_000, clients: 500
 
 /** Reads a text file or stdin, in any Unicode encoding and possibly compressed. */
 export async function readText(path: string): Promise<string> {
-  const input = await openInput(path);
+  const input = await openInput(path, { expectsText: true });
   return ask(() => input.text());
 }
 
@@ -72,7 +72,7 @@ export async function loadPageFiles(path: string): Promise<VolumeFile[]> {
 export async function loadPageDocument(path: string): Promise<string> {
   const status = await stat(path).catch(() => undefined);
   if (path !== STDIN && !status?.isFile() && !status?.isFIFO()) return JSON.stringify(await loadPageFiles(path));
-  const input = await openInput(path, undefined, readingProgress(path));
+  const input = await openInput(path, { onProgress: readingProgress(path) });
   if (input.isScenario()) {
     const text = input.text();
     scenarios.refuseWrong(text);

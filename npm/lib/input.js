@@ -23,11 +23,13 @@ const PAUSE = new Int32Array(new SharedArrayBuffer(4));
 
 /**
  * @param {string} path
- * @param {import("./types.js").VolumeLimits} [limits]
- * @param {(bytes: number) => void} [onProgress] Receives the number of bytes read so far.
+ * @param {object} [options]
+ * @param {import("./types.js").VolumeLimits} [options.limits]
+ * @param {(bytes: number) => void} [options.onProgress] Receives the number of bytes read so far.
+ * @param {boolean} [options.expectsText] Selects the error for binary data.
  * @returns {Promise<Input>}
  */
-export async function openInput(path, limits = {}, onProgress) {
+export async function openInput(path, { limits = {}, onProgress, expectsText = false } = {}) {
   /** @param {NodeJS.ErrnoException} error */
   const unreadable = ({ code }) => /** @type {never} */ (refuse("usage-file", { path, reason: code }));
   // A link may have another name than its target.
@@ -35,7 +37,7 @@ export async function openInput(path, limits = {}, onProgress) {
   const file = path === STDIN ? undefined : await open(path).catch(unreadable);
   try {
     const source = await sourceOf(file?.fd ?? 0).catch(unreadable);
-    return ask(() => new Input(onProgress ? counting(source, onProgress) : source, path, limits));
+    return ask(() => new Input(onProgress ? counting(source, onProgress) : source, path, limits, expectsText));
   } finally {
     await file?.close();
   }

@@ -66,7 +66,7 @@ class Reader {
   async volume(path) {
     const named = path === STDIN ? undefined : await about(path);
     if (!named || named.isFile() || named.isFIFO()) {
-      const input = await openInput(path, this.#limits, this.#onProgress);
+      const input = await openInput(path, { limits: this.#limits, onProgress: this.#onProgress });
       return input.isArchive() ? { root: path, input } : { root: dirname(path), single: path, input };
     }
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });

@@ -34,13 +34,24 @@ pub struct Input {
 
 #[wasm_bindgen]
 impl Input {
-    /// Reads and decodes the bytes.
+    /// Reads and decodes the bytes. `expects_text` only selects the error for binary data.
     #[wasm_bindgen(constructor)]
-    pub fn new(bytes: &Bytes, name: String, limits: JsValue) -> Result<Self, JsValue> {
+    pub fn new(
+        bytes: &Bytes,
+        name: String,
+        limits: JsValue,
+        expects_text: bool,
+    ) -> Result<Self, JsValue> {
         let limits: Limits = from_value(limits)?;
         let opened = match bytes.length() {
             Some(length) => input::open_file(&Source(bytes), length as u64, &name, &limits),
             None => input::open_stream(&mut Source(bytes), &name, &limits),
+        };
+        let opened = match opened {
+            Err(InputError::NoArchive | InputError::NoVolume) if expects_text => {
+                Err(InputError::NotText)
+            }
+            other => other,
         };
         let opened = opened.map_err(thrown(&name))?;
         Ok(Self { opened, name })

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::Text;
 use crate::base::cast::u64_of;
-use crate::base::json::{self, Path, quoted};
+use crate::base::json::{self, Path, quoted, shortened};
 use crate::base::limits::LIST_IDS_MAX;
 use crate::base::messages::{Message, keys};
 
@@ -32,7 +32,8 @@ pub fn split_names(text: &str) -> Vec<&str> {
 /// Parses group ids: one per line, separated, a JSON array, or a table with a `GROUP` column.
 ///
 /// # Errors
-/// The text is JSON but no array of strings, or the list is too long.
+/// The text is JSON but no array of strings, is a table without a group column, is the error of a
+/// command, has an unclosed quote, or is too long.
 pub fn parse_ids(text: &str, is_known: &dyn Fn(&str) -> bool) -> Result<IdList, Message> {
     let text = Text::repaired(text.to_owned()).text;
     let items = text.split(|ch| matches!(ch, '\n' | '\r') || SEPARATORS.contains(&ch));
@@ -43,13 +44,34 @@ pub fn parse_ids(text: &str, is_known: &dyn Fn(&str) -> bool) -> Result<IdList, 
     let lines: Vec<&str> = text.split(['\n', '\r']).filter(is_data).collect();
     let mut list = if is_json(&text) && !lines.first().is_some_and(|line| is_known(line)) {
         from_json(&text)?
-    } else if let Some(header) = Header::find(&lines, is_known) {
-        header.read(&lines, is_known)
     } else {
-        without_header(&lines, is_known)
+        from_lines(&lines, is_known)?
     };
     let mut seen = BTreeSet::new();
     list.ids.retain(|id| seen.insert(id.clone()));
+    Ok(list)
+}
+
+fn from_lines(lines: &[&str], is_known: &dyn Fn(&str) -> bool) -> Result<IdList, Message> {
+    let error = |key, line: &str| Err(Message::new(key).with("line", quoted(&shortened(line))));
+    for line in lines.iter().filter(|line| !is_known(line)) {
+        if ERROR_STARTS.iter().any(|start| line.starts_with(start)) {
+            return error(keys::LIST_COMMAND_FAILED, line);
+        }
+        if line.matches('"').count() % 2 == 1 {
+            return error(keys::LIST_UNCLOSED_QUOTE, line);
+        }
+    }
+    let mut list = match (Header::find(lines, is_known), lines) {
+        (Some(header), _) => header.read(lines, is_known),
+        (None, [first, _, ..]) if has_other_heading(&split_line(first, is_known)) => {
+            return error(keys::LIST_NO_COLUMN, first);
+        }
+        _ => without_header(lines, is_known),
+    };
+    if list.ids.is_empty() {
+        list.notes.push(Message::new(keys::LIST_EMPTY));
+    }
     Ok(list)
 }
 
@@ -111,7 +133,7 @@ impl<'a> Header<'a> {
             let is_header = if names.len() == 1 {
                 line == 0
             } else {
-                lines.len() > 1 || delimiter.is_none()
+                lines.len() > 1 || has_other_heading(&names)
             };
             is_header.then_some(Self {
                 text,
@@ -139,6 +161,12 @@ impl<'a> Header<'a> {
                 );
             }
         }
+        // A spreadsheet's row of sums.
+        ids.pop_if(|id| {
+            self.delimiter.is_some()
+                && ["Total", "TOTAL", "合计"].contains(&id.as_str())
+                && !is_known(id)
+        });
         let name = self.names.get(self.column).map_or("", |name| name.trim());
         let notes = vec![Message::new(keys::LIST_HEADER).with("column", quoted(name))];
         IdList { ids, notes }
@@ -178,6 +206,14 @@ fn is_group_heading(name: &str) -> bool {
     let letters = letters.to_lowercase();
     let name = letters.strip_prefix("consumer").unwrap_or(&letters);
     GROUP_HEADINGS.contains(&name.strip_suffix('s').unwrap_or(name))
+}
+
+/// Whether the cells include a heading that Kafka's tools print beside the group.
+fn has_other_heading(cells: &[String]) -> bool {
+    let is_heading = |cell: &String| {
+        ["state", "type", "topic", "lag"].contains(&cell.trim().to_lowercase().as_str())
+    };
+    cells.len() > 1 && cells.iter().any(is_heading)
 }
 
 fn without_header(lines: &[&str], is_known: &dyn Fn(&str) -> bool) -> IdList {
@@ -269,6 +305,12 @@ fn cleaned(cell: &str, is_known: &dyn Fn(&str) -> bool) -> Option<String> {
 }
 
 const SEPARATORS: [char; 6] = [',', ';', '\t', '，', '、', '；'];
+const ERROR_STARTS: [&str; 4] = [
+    "Error: ",
+    "error: ",
+    "Error from server",
+    "Exception in thread ",
+];
 const GROUP_HEADINGS: [&str; 6] = ["group", "groupid", "groupname", "消费者组", "消费组", "组"];
 const ATTRIBUTES: [&str; 9] = [
     "Stable",

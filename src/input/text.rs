@@ -232,7 +232,7 @@ fn invalid_after(valid: &[u8]) -> InputError {
 
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// How the lines start that `2>&1`, a terminal or a pasted prompt adds to a command's output.
+/// How the lines start that `2>&1`, a pasted prompt or a Markdown fence adds to a command's output.
 const NOTICES: &[&str] = &[
     "Defaulted container ",
     "Defaulting container name ",
@@ -247,4 +247,5 @@ const NOTICES: &[&str] = &[
     "Warning: ",
     "tar: ",
     "$ ",
+    "```",
 ];

@@ -609,7 +609,7 @@ mod tests {
         );
         assert_eq!(
             PlacementError::LoneSurrogate { index: 2 }.message().text(),
-            "group id at index 2 holds a lone surrogate, so it has no UTF-8 form"
+            "group id at index 2 contains a lone surrogate, so it has no UTF-8 form"
         );
         assert_eq!(
             PlacementError::TooMany.message().text(),

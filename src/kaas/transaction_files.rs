@@ -389,7 +389,7 @@ mod tests {
             ),
             (
                 r#"{"a":{"pid":1,"epoch":1,"state":"Dead"}}"#,
-                "\"Dead\" is no transaction state (\"\", Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort). ($.a.state, line 1, column 33)",
+                "\"Dead\" is not a transaction state (\"\", Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort). ($.a.state, line 1, column 33)",
             ),
             ("[]", "Expected an object, found []. ($, line 1, column 1)"),
         ];

@@ -140,7 +140,7 @@ fn refused_assignments_say_what_and_where() {
         ),
         (
             "{\"controllerEpoch\":1,\n \"controllerEpoch\":1}",
-            "The field \"controllerEpoch\" is there twice. ($.controllerEpoch, line 2, column 2)",
+            "The field \"controllerEpoch\" occurs twice. ($.controllerEpoch, line 2, column 2)",
         ),
         (
             "[1,2,\"t\",\"c\",[[\"kaas-0\",\"alive\",\"t\"],[\"kaas-1\",\"asleep\",\"t\"]],[]]",

@@ -17,6 +17,8 @@ fn every_layout_gives_the_same_ids() {
         ("pay\nnightly report\n", None),
         ("\u{feff}pay \r\n\r\n\tnightly report\u{a0}\r\npay", None),
         ("pay\rnightly report", None),
+        ("```text\npay\nnightly report\n```", None),
+        ("group,lag\npay,1\nnightly report,2\nTotal,3", header),
         ("# active\n- pay\n- 'nightly report'", None),
         ("pay,\nnightly report,\n,", None),
         (r#"["pay", "nightly report"]"#, None),
@@ -74,6 +76,24 @@ fn broken_json_is_not_read_as_ids() {
             "list-json",
             "{text}"
         );
+    }
+}
+
+#[test]
+fn a_failed_export_is_not_read_as_ids() {
+    for (text, key) in [
+        (
+            "Error: Executing consumer group command failed",
+            "list-command-failed",
+        ),
+        ("group,lag\n\"a\nb\",1", "list-unclosed-quote"),
+        ("state,lag\nStable,1", "list-no-column"),
+    ] {
+        assert_eq!(parse_ids(text, &|_| false).unwrap_err().key.id, key);
+    }
+    for text in ["", "group,state\n"] {
+        let list = parse_ids(text, &|_| false).unwrap();
+        assert_eq!(list.notes.last().unwrap().key.id, "list-empty");
     }
 }
 

@@ -161,8 +161,8 @@ fn recording_rejects_duplicate_keys() {
     let refused = scenario::record(text, true, ParseOptions::default()).unwrap_err();
     assert_eq!(
         refused.to_string(),
-        "line 1, column 58: $.about: The field \"about\" is there twice.\n\
-         line 2, column 37: $.steps[0].broker: The field \"broker\" is there twice."
+        "line 1, column 58: $.about: The field \"about\" occurs twice.\n\
+         line 2, column 37: $.steps[0].broker: The field \"broker\" occurs twice."
     );
 }
 

@@ -63,8 +63,8 @@ test("what cannot be hashed is an error that names its index", () => {
   const many = Array.from({ length: 5000 }, (_, n) => `group-${n}`);
   const says = (keys, text, brokerSet = set) =>
     assert.throws(() => coordinatorsFor(keys, brokerSet), { name: "OrreryError", message: text });
-  says([...many, "\ud800"], "group id at index 5,000 holds a lone surrogate, so it has no UTF-8 form");
-  says(["\ud83d", "\ude00"], "group id at index 0 holds a lone surrogate, so it has no UTF-8 form");
+  says([...many, "\ud800"], "group id at index 5,000 contains a lone surrogate, so it has no UTF-8 form");
+  says(["\ud83d", "\ude00"], "group id at index 0 contains a lone surrogate, so it has no UTF-8 form");
   says([...many, null], "group id at index 5,000 is not a string");
   says([, "a"], "group id at index 0 is not a string");
   const bytes = Buffer.concat([Buffer.from(`${many.join("\n")}\n`), Buffer.from([0x61, 0xff])]);

@@ -444,7 +444,7 @@ mod tests {
                 "+eu-kaas-4 +eu-kaas-3 -eu-kaas-4 -eu-kaas-3 -eu-kaas-2",
                 "-k-10 -k-9 -k-8",
                 "",
-                "Broker \"spare\" has no number after a name that all share, as in kaas-0: add and remove brokers by name.",
+                "Broker \"spare\" is not numbered like kaas-0, so the cluster cannot be scaled. Add or remove brokers by name.",
             ]
         );
     }

@@ -638,13 +638,7 @@ mod tests {
                 1,
                 2,
             ),
-            (
-                "[1,]",
-                "A comma stands before the end; remove it or add a value.",
-                "$",
-                1,
-                3,
-            ),
+            ("[1,]", "JSON does not allow a trailing comma.", "$", 1, 3),
             (
                 "{} x",
                 "Expected the end of the text after its one JSON value, found \"x\".",
@@ -654,7 +648,7 @@ mod tests {
             ),
             (
                 "[\"a\nb\"]",
-                "The control character U+000A stands in a string; it must be escaped.",
+                "The control character U+000A must be escaped in a string.",
                 "$[0]",
                 1,
                 4,

@@ -9,7 +9,7 @@ place-path = { $message } ({ $path })
 
 argument-type = { $name } must be { $expected }; got { $found }
 argument-missing = { $name } is missing; it must be { $expected }
-argument-surrogate = { $name } holds a lone surrogate at index { $index }, so it has no UTF-8 form
+argument-surrogate = { $name } contains a lone surrogate at index { $index }, so it has no UTF-8 form
 argument-range = { $name } must be an integer from { $low } to { $high }; got { $found }
 argument-unsafe = { $name } holds { $found } at { $path }: beyond 2^53-1 a number is not exact, so pass the JSON text instead
 argument-value = { $name } holds { $found } at { $path }, which JSON cannot express
