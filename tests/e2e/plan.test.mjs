@@ -1,0 +1,200 @@
+// The Plan view: rollouts and comparisons.
+import assert from "node:assert/strict";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+
+import { cli, tests } from "../node/support/project.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  clipboard,
+  copyLink,
+  downloaded,
+  openFile,
+  openPage,
+  openScenario,
+  showView,
+  snapshot,
+} from "./support/page.mjs";
+
+const heading = (page, name) => page.getByRole("heading", { level: 1, name });
+const recording = (name) => join(tests, `cases/kaas-runs/broker-killed/snapshots/${name}.tar.gz`);
+const combobox = (scope, name) => scope.getByRole("combobox", { name, exact: true });
+const download = async (page, name) => (await downloaded(page, () => button(page, name).click())).text;
+const listed = (page) => page.locator(".virtual-rows tr[id] td:first-child").allInnerTexts();
+
+async function openPlan(t, file, options) {
+  const page = await openPage(t, options);
+  await (typeof file === "string" ? openFile : openScenario)(page, file);
+  await showView(page, "Plan");
+  return page;
+}
+
+/** A scenario in which kaas-1, the coordinator of billing and search, is killed. */
+function failover(groups = ["billing", "carts", "coupons", "orders", "search"]) {
+  const volume = Object.fromEntries(groups.map((id) => [`__consumer_offsets/${id}.json`, { offsets: { "t/0": 1 } }]));
+  const steps = [{ at: 1000, cluster: "kill", broker: "kaas-1" }, { cluster: "recompute" }];
+  return { scenario: 1, name: "failover", title: "Failover", flavor: "kaas", volume, steps };
+}
+
+async function assertMatchesCommand(page, args) {
+  await page.getByText(`kaas-orrery ${args}`, { exact: true }).waitFor();
+  const { stdout } = cli([...args.split(" "), "--format=json"], { cwd: dirname(snapshot("messy")) });
+  const { verdict, steps } = JSON.parse(stdout);
+  await heading(page, verdict.headline).waitFor();
+  await page.locator(".plan [aria-busy=false]").waitFor();
+  assert.deepEqual(await page.locator(".plan-list li").allInnerTexts(), [
+    ...verdict.effects,
+    ...verdict.warnings,
+    ...verdict.assumptions,
+  ]);
+  const rows = await page.locator(".plan-steps tbody tr").allInnerTexts();
+  assert.deepEqual(
+    rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 4).map(Number)),
+    steps.map(({ moved, bill }) => [
+      moved.length,
+      bill.rebalances,
+      bill.refusals.reduce((sum, { count }) => sum + count, 0),
+    ]),
+  );
+}
+
+test("the page and its command agree on messy, also after edits, a reload and in a link", async (t) => {
+  const page = await openPlan(t, snapshot("messy"));
+  await assertMatchesCommand(page, "plan messy.tar --restart all");
+  await assertInViewport(heading(page));
+  await assertInViewport(page.locator(".command"));
+
+  await combobox(page, "How brokers stop").selectOption("replace");
+  await page.getByLabel("Consumers per group").fill("5");
+  await button(page, "Add a change").click();
+  await combobox(page, "Action").last().selectOption("down");
+  await page.getByLabel("Brokers", { exact: true }).last().fill("my-kaas-kaas-0");
+  const args = "plan messy.tar --restart all --down my-kaas-kaas-0 --how replace --consumers 5";
+  await assertMatchesCommand(page, args);
+  const url = await copyLink(page);
+  await page.reload();
+  await assertMatchesCommand(page, args);
+  await assertMatchesCommand(await openPage(t, { url }), args);
+});
+
+test("the example has a plan, and mistakes are named with their place", async (t) => {
+  const page = await openPage(t, { path: "/#view=plan" });
+  await page.getByText(/^About \d+ partition-seconds unconsumed/).waitFor();
+  await button(page, "Add a change").click();
+  await page.getByLabel("Brokers", { exact: true }).last().fill("kaas-9");
+  await assertInViewport(page.getByRole("alert").getByText(/^Change 2: .*kaas-9/));
+  await button(page, "Remove this change").last().click();
+  await page.getByLabel("Consumers per group").fill("many");
+  await page
+    .getByRole("alert")
+    .getByText(/number of consumers .* "many"/)
+    .waitFor();
+  await page.getByLabel("Consumers per group").fill("");
+  await combobox(page, "Action").selectOption("add");
+  await page.getByLabel("Brokers", { exact: true }).fill("$(id)");
+  await page.getByText("kaas-orrery plan /data --add $'$(id)'").waitFor();
+});
+
+test("moves, charts and alternatives can be filtered, saved and adopted", async (t) => {
+  const page = await openPlan(t, recording("0-no-entries"));
+  await button(page, "All moves").click();
+  await combobox(page, "Step").selectOption({ label: "1. kaas-2 stops" });
+  await page.getByRole("searchbox").fill("CART");
+  await page.getByText("Moves: 1 of 12").waitFor();
+  assert.match(
+    await download(page, "Download CSV"),
+    /^step,action,groupId,from,to,rule,reason\r\n1,kaas-2 stops,carts,kaas-2,kaas-0,.*\r\n$/,
+  );
+
+  await button(page, "Charts").click();
+  await combobox(page, "Chart").selectOption("load");
+  assert.match(await download(page, /SVG/), /^<svg .*Groups per broker.*>kaas-2<\/text>/s);
+
+  await button(page, "Other orders and rules").click();
+  await page.getByText("No restart order needs fewer moves (all 6 tried).").waitFor();
+  await page.getByText(/^With divisor=alive-count: \d+ instead of 12 moves/).waitFor();
+  await assertAccessible(page);
+  await button(page, "SIGTERM, pod leaves the broker list").click();
+  await assertInViewport(heading(page, "in 15 moves"));
+});
+
+test("two versions are compared in a matrix that filters an exportable list", async (t) => {
+  const page = await openPlan(t, failover());
+  await page.getByRole("radio", { name: "Compare versions" }).click();
+  await heading(page, "2 of 5 groups moved").waitFor();
+  await page.getByText("2 groups left kaas-1, which is down.").waitFor();
+  await button(page, "From kaas-1 to kaas-2: 2").click();
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await page.getByRole("gridcell", { name: "carts" }).waitFor();
+  assert.deepEqual(await listed(page), ["carts", "orders"]);
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("/");
+  await page.keyboard.type("BILL");
+  await page.getByText("Groups: 1 of 5").waitFor();
+  assert.match(
+    await download(page, "Download CSV"),
+    /^groupId,from,to,.*\r\nbilling,kaas-1,kaas-2,hash,hash,,,alternate,.*\r\n$/,
+  );
+  assert.deepEqual(
+    JSON.parse(await download(page, "Download JSON")).moved.map(({ groupId, code }) => [groupId, code]),
+    [["billing", "move-home-down"]],
+  );
+  await button(page, "Copy Markdown").click();
+  const markdown = await download(page, "Download Markdown");
+  assert.match(markdown, /^## v1 .* → v2 .*\| billing \| kaas-1 → kaas-2 \| hash → hash \|/s);
+  assert.equal(await clipboard(page), markdown);
+  await assertAccessible(page);
+
+  await button(page, "Swap before and after").click();
+  await page.getByText("2 groups returned to kaas-1").waitFor();
+  await page.getByRole("gridcell", { name: "billing" }).click();
+  await page.waitForURL(/group=billing/);
+  await page.goBack();
+  await page.getByText("Groups: 1 of 5").waitFor();
+});
+
+test("other rules are replayed and can be adopted, on a phone", async (t) => {
+  const page = await openPlan(t, failover(), { context: { viewport: { width: 390, height: 844 } } });
+  const assertFits = async () =>
+    assert.ok(await page.getByRole("main").evaluate((main) => main.scrollWidth <= innerWidth));
+  await heading(page, "coordinator").waitFor();
+  await assertFits();
+  await page.getByRole("radio", { name: "Compare rules" }).click();
+  await heading(page, "of 5 groups moved").waitFor();
+  await page.getByText("Current rules: 2 moves since the start.").waitFor();
+  await assertFits();
+  await assertAccessible(page);
+  await button(page, "Use these rules in Cluster").click();
+  await showView(page, "Plan");
+  await page.getByText("Other rules: 2 moves since the start.").waitFor();
+  await combobox(page, "divisor").selectOption("alive-count");
+  await heading(page, "No group moved").waitFor();
+});
+
+test("snapshots are compared with each other and with the simulated cluster", async (t) => {
+  const page = await openPlan(t, failover());
+  await page.getByRole("radio", { name: "Compare snapshots" }).click();
+  await heading(page, "Add snapshots to compare").waitFor();
+  await page.getByLabel("Add a snapshot file").setInputFiles(recording("1-before"));
+  await button(page, "Only before: 1").click();
+  await page.getByRole("gridcell", { name: "nightly-report" }).waitFor();
+  await page.getByLabel("Add a snapshot file").setInputFiles(recording("2-kaas-1-dead"));
+  await heading(page, "2 of 6 groups moved").waitFor();
+  await button(page, "No longer pinned: 2").click();
+  assert.deepEqual(await listed(page), ["billing", "search"]);
+  await assertAccessible(page);
+});
+
+test("a long list renders only its visible rows, and names stay text", async (t) => {
+  const page = await openPlan(t, failover(Array.from({ length: 3000 }, (_, index) => `<img src=${index}>`)));
+  await page.getByRole("radio", { name: "Compare versions" }).click();
+  await heading(page, "of 3,000 groups moved").waitFor();
+  const first = await listed(page);
+  assert.ok(first.length > 10 && first.length < 100 && first.every((id) => id.startsWith("<img")));
+  await button(page, "Coordinator").click();
+  await page.getByRole("grid", { name: "Compared groups" }).press("End");
+  await page.locator("tr.active", { hasText: first[0] }).waitFor();
+});

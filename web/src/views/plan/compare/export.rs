@@ -1,0 +1,115 @@
+//! Exports the listed groups as CSV, JSON or Markdown.
+
+use std::rc::Rc;
+
+use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
+use serde_json::json;
+use yew::prelude::*;
+
+use super::list::COLUMNS;
+use super::summary::{Compared, describe};
+use crate::app::messages::{keys, t, tell};
+use crate::app::share::csv::Table;
+use crate::app::share::markdown::escape;
+use crate::platform::browser;
+use crate::views::plan::parts::download_button;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+pub fn buttons(compared: &Same<Compared>, rows: &Rc<Vec<GroupComparison>>) -> Html {
+    let writer = |write: fn(&Compared, &[GroupComparison]) -> String| {
+        let (compared, rows) = (compared.clone(), rows.clone());
+        move || write(&compared, &rows)
+    };
+    let copied = writer(markdown);
+    html! {
+        <>
+            { download_button("CSV", "moves.csv", "text/csv", writer(csv)) }
+            { download_button("JSON", "moves.json", "application/json", writer(json)) }
+            { download_button("Markdown", "moves.md", "text/markdown", writer(markdown)) }
+            <button type="button" class="btn small" onclick={move |_| browser::copy(copied())}>{ ui::icon("copy") }{ t(keys::PLAN_COPY_MARKDOWN) }</button>
+        </>
+    }
+}
+
+fn csv(compared: &Compared, rows: &[GroupComparison]) -> String {
+    let comparison = &compared.comparison;
+    let mut table = Table::new(&[
+        "groupId",
+        "from",
+        "to",
+        "tierBefore",
+        "tierAfter",
+        "epochBefore",
+        "epochAfter",
+        "rule",
+        "reason",
+    ]);
+    let epoch = |source: OwnershipSource| {
+        source
+            .epoch
+            .map_or_else(String::new, |epoch| epoch.to_string())
+    };
+    for group in rows {
+        let moved = comparison.move_of(group);
+        table.row(&[
+            &*group.id,
+            broker(comparison, group.from),
+            broker(comparison, group.to),
+            group.was.tier.as_str(),
+            group.is.tier.as_str(),
+            &epoch(group.was),
+            &epoch(group.is),
+            moved.map_or("", |moved| moved.rule.as_str()),
+            &moved.map_or_else(String::new, |moved| tell(&moved.reason)),
+        ]);
+    }
+    table.finish()
+}
+
+/// The moves with the names that `kaas-orrery diff --format json` gives them.
+fn json(compared: &Compared, rows: &[GroupComparison]) -> String {
+    let comparison = &compared.comparison;
+    let only = |end: fn(&GroupComparison) -> Location| -> Vec<&str> {
+        let groups = rows.iter().filter(|group| end(group) == Location::Unknown);
+        groups.map(|group| &*group.id).collect()
+    };
+    let moved = rows.iter().filter_map(|group| comparison.move_of(group));
+    let moved = moved.map(|moved| {
+        json!({
+            "groupId": moved.group_id,
+            "from": moved.from,
+            "to": moved.to,
+            "code": moved.reason.key.id,
+            "reason": tell(&moved.reason),
+            "rule": moved.rule.as_str(),
+        })
+    });
+    let report = json!({
+        "moved": moved.collect::<Vec<_>>(),
+        "onlyBefore": only(|group| group.to),
+        "onlyAfter": only(|group| group.from),
+    });
+    format!("{report:#}\n")
+}
+
+fn markdown(compared: &Compared, rows: &[GroupComparison]) -> String {
+    let [before, after] = &compared.names;
+    let title = escape(&format!("{before} → {after}: {}", compared.headline));
+    let summary = escape(&compared.sentences.join(" "));
+    let header = table_row(COLUMNS.iter().map(|column| t(column.name)));
+    let body: String = rows
+        .iter()
+        .map(|group| table_row(describe(&compared.comparison, group)))
+        .collect();
+    format!("## {title}\n\n{summary}\n\n{header}|---|---|---|---|\n{body}")
+}
+
+fn table_row(cells: impl IntoIterator<Item = String>) -> String {
+    let cells: Vec<_> = cells.into_iter().map(|cell| escape(&cell)).collect();
+    format!("| {} |\n", cells.join(" | "))
+}
+
+fn broker(comparison: &Comparison, location: Location) -> &str {
+    comparison.broker(location).map_or("", |broker| &broker.id)
+}

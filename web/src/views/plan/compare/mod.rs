@@ -1,0 +1,212 @@
+//! Compares two assignment versions, two sets of rules or two snapshots.
+
+mod export;
+mod filter;
+mod list;
+mod matrix;
+mod sources;
+mod summary;
+
+use std::sync::Arc;
+
+use orrery::protocol::rules::{RULES, Rules};
+use yew::prelude::*;
+
+use self::filter::Filter;
+use self::list::GroupList;
+use self::matrix::Matrix;
+use self::sources::{Source, Sources, other_rules};
+use self::summary::Compared;
+use super::PlanProps;
+use super::parts::{self, select, set_option, use_deferred};
+use crate::app::messages::{Key, keys, t};
+use crate::app::route::{Navigation, Options, Selection, View};
+use crate::app::volume::OpenedVolume;
+use crate::app::{names, open};
+use crate::widgets::fold::Fold;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Kind {
+    Versions,
+    Rules,
+    Snapshots,
+}
+
+/// Removes the options that refer to the chosen sources.
+pub fn reset(options: Options) -> Options {
+    options.without("before").without("after").without("filter")
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CompareProps {
+    pub kind: Kind,
+    pub view: PlanProps,
+}
+
+#[component]
+pub fn CompareView(CompareProps { kind, view }: &CompareProps) -> Html {
+    let volumes = use_state(|| {
+        let mut volumes: Vec<_> = open::previous_volume()
+            .into_iter()
+            .chain(view.document.volume().cloned())
+            .collect();
+        volumes.dedup();
+        volumes
+    });
+    let rules = other_rules(&view.document, &view.options);
+    let sources = use_memo(
+        (*kind, view.document.clone(), rules, (*volumes).clone()),
+        |(kind, document, rules, volumes)| match kind {
+            Kind::Versions => Sources::versions(document),
+            Kind::Rules => Sources::rules(document, *rules),
+            Kind::Snapshots => Some(Sources::snapshots(document, volumes)),
+        },
+    );
+    let Some(sources) = &*sources else {
+        return parts::kaas_only(&view.on_action);
+    };
+    let controls = match kind {
+        Kind::Versions => Html::default(),
+        Kind::Rules => rule_pickers(view, rules),
+        Kind::Snapshots => volume_inputs(view, volumes),
+    };
+    let Some(chosen) = sources.chosen(&view.options) else {
+        let (title, lead) = match kind {
+            Kind::Snapshots => (keys::PLAN_NO_SNAPSHOT, keys::PLAN_NO_SNAPSHOT_LEAD),
+            _ => (keys::PLAN_ONE_VERSION, keys::PLAN_ONE_VERSION_LEAD),
+        };
+        return html! { <><div><h1>{ t(title) }</h1><p class="lead">{ t(lead) }</p></div>{ controls }</> };
+    };
+    html! {
+        <Differences view={view.clone()} sides={chosen.map(|index| sources.all[index].clone())}>
+            <div class="card stack">{ pickers(view, sources, chosen) }{ controls }</div>
+        </Differences>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct DifferencesProps {
+    view: PlanProps,
+    sides: [(String, Source); 2],
+    /// The controls that choose the sides.
+    children: Html,
+}
+
+#[component]
+fn Differences(
+    DifferencesProps {
+        view,
+        sides,
+        children,
+    }: &DifferencesProps,
+) -> Html {
+    let (result, is_pending) = use_deferred(
+        (view.document.clone(), sides.clone()),
+        |(document, sides)| Compared::new(document, sides).map(Same::new),
+    );
+    let (headline, lead) = match result.as_deref() {
+        None => (t(keys::PLAN_WORKING), String::new()),
+        Some(Err(error)) => (t(keys::PLAN_NOT_COMPARABLE), error.clone()),
+        Some(Ok(compared)) => (compared.headline.clone(), compared.sentences.join(" ")),
+    };
+    let on_filter = use_callback(view.on_navigate.clone(), |filter: Filter, on_navigate| {
+        set_option(on_navigate, "filter").emit(filter.to_string())
+    });
+    let filter = Filter::parse(view.options.get("filter").unwrap_or_default());
+    html! {
+        <>
+            <div><h1 aria-live="polite">{ headline }</h1><p class="lead">{ lead }</p></div>
+            { children.clone() }
+            if let Some(Ok(compared)) = result.as_deref() {
+                <Matrix compared={compared.clone()} {filter} on_filter={&on_filter} />
+                <GroupList compared={compared.clone()} {filter} {on_filter} options={view.options.clone()}
+                    on_navigate={&view.on_navigate} on_select={inspect(view, &sides[1].1)} />
+            }
+            { parts::progress(is_pending) }
+        </>
+    }
+}
+
+/// Selects a group in the Cluster view, at the version that is compared.
+fn inspect(view: &PlanProps, after: &Source) -> Callback<Arc<str>> {
+    let navigate = match after {
+        Source::Frame(_) => show(view, after),
+        _ => view.on_navigate.clone(),
+    };
+    navigate.reform(|group| Navigation::Inspect(Selection::Group(group)))
+}
+
+/// Makes the document show a source, then navigates.
+fn show(view: &PlanProps, source: &Source) -> Callback<Navigation> {
+    let (actions, on_action) = (source.actions(&view.document), view.on_action.clone());
+    view.on_navigate.reform(move |navigation| {
+        actions
+            .iter()
+            .for_each(|action| on_action.emit(action.clone()));
+        navigation
+    })
+}
+
+fn pickers(view: &PlanProps, sources: &Sources, [before, after]: [usize; 2]) -> Html {
+    let options = reset(view.options.clone());
+    let choose = view
+        .on_navigate
+        .reform(move |[before, after]: [String; 2]| {
+            Navigation::Options(
+                View::Plan,
+                options.clone().with("before", before).with("after", after),
+            )
+        });
+    let picker = |label: Key, chosen: usize, onchange| {
+        let all = sources
+            .all
+            .iter()
+            .enumerate()
+            .map(|(index, (name, _))| (index.to_string(), names::shown(name)));
+        html! { <label class="plan-picker">{ t(label) }{ select(t(label), all, chosen, onchange) }</label> }
+    };
+    let source = &sources.all[after].1;
+    html! {
+        <div class="row">
+            { picker(keys::PLAN_BEFORE, before, choose.reform(move |before| [before, after.to_string()])) }
+            <button type="button" class="btn icon" aria-label={t(keys::PLAN_SWAP)} title={t(keys::PLAN_SWAP)}
+                onclick={choose.reform(move |_| [after.to_string(), before.to_string()])}>{ ui::icon("swap") }</button>
+            { picker(keys::PLAN_AFTER, after, choose.reform(move |after| [before.to_string(), after])) }
+            if !matches!(source, Source::Volume(_)) {
+                <button type="button" class="btn" onclick={show(view, source).reform(|_| Navigation::Show(View::Cluster))}>
+                    { t(if matches!(source, Source::Rules(_)) { keys::PLAN_APPLY_RULES } else { keys::PLAN_SHOW_IN_CLUSTER }) }
+                </button>
+            }
+        </div>
+    }
+}
+
+fn rule_pickers(view: &PlanProps, rules: Rules) -> Html {
+    let pickers = RULES.iter().map(|rule| {
+        let variants = rule.variants.iter().map(|variant| (variant.to_string(), variant.to_string()));
+        let chosen = rules.get(rule.id);
+        let differs = chosen != view.document.rules().get(rule.id);
+        let choice = select(rule.id.to_owned(), variants, chosen.unwrap_or_default(), set_option(&view.on_navigate, rule.id));
+        html! { <label class={classes!("field", differs.then_some("plan-differs"))}>{ rule.id }{ choice }</label> }
+    });
+    html! { <Fold title={t(keys::PLAN_OTHER_RULES)} open=true><div class="plan-rules">{ for pickers }</div></Fold> }
+}
+
+fn volume_inputs(view: &PlanProps, volumes: UseStateHandle<Vec<Same<OpenedVolume>>>) -> Html {
+    let options = reset(view.options.clone());
+    let on_read = view.on_navigate.reform(move |volume| {
+        volumes.set(volumes.iter().cloned().chain([volume]).collect());
+        Navigation::Options(View::Plan, options.clone())
+    });
+    let onchange = Callback::from(move |event: Event| {
+        open::read_volume(&event.target_unchecked_into(), on_read.clone())
+    });
+    html! {
+        <div class="row">
+            <label class="btn plan-file">{ t(keys::PLAN_ADD_FILE) }<input type="file" class="visually-hidden" onchange={&onchange} /></label>
+            <label class="btn plan-file">{ t(keys::PLAN_ADD_FOLDER) }<input type="file" class="visually-hidden" webkitdirectory=true {onchange} /></label>
+        </div>
+    }
+}

@@ -1,0 +1,98 @@
+//! The parts that rollouts and comparisons share.
+
+use gloo::timers::callback::Timeout;
+use orrery::session::Systems;
+use yew::prelude::*;
+
+use crate::app::document::DocumentAction;
+use crate::app::messages::{Key, keys, say, t};
+use crate::app::route::{Navigation, View};
+use crate::platform::{browser, dom};
+use crate::widgets::choice::Choice;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+/// Long enough to paint a frame before the work starts.
+const DELAY_MS: u32 = 40;
+
+/// Computes a value shortly after `inputs` change. Returns the latest value, and whether a newer
+/// one is pending.
+#[hook]
+pub fn use_deferred<I, T>(inputs: I, compute: fn(&I) -> T) -> (Option<Same<T>>, bool)
+where
+    I: Clone + PartialEq + 'static,
+    T: 'static,
+{
+    let latest = use_state(|| None::<(I, Same<T>)>);
+    let is_pending = latest.as_ref().is_none_or(|(used, _)| *used != inputs);
+    let setter = latest.setter();
+    use_effect_with(inputs, move |inputs| {
+        let inputs = inputs.clone();
+        let timer = Timeout::new(DELAY_MS, move || {
+            let value = Same::new(compute(&inputs));
+            setter.set(Some((inputs, value)));
+        });
+        move || drop(timer)
+    });
+    (latest.as_ref().map(|(_, value)| value.clone()), is_pending)
+}
+
+/// Sets an option of the view. An empty value removes it.
+pub fn set_option(on_navigate: &Callback<Navigation>, name: &'static str) -> Callback<String> {
+    on_navigate.reform(move |value: String| {
+        Navigation::SetOption(
+            View::Plan,
+            name,
+            Some(value).filter(|value| !value.is_empty()),
+        )
+    })
+}
+
+pub fn progress(is_pending: bool) -> Html {
+    html! { if is_pending { <progress class="plan-progress" aria-label={t(keys::PLAN_WORKING)} /> } }
+}
+
+/// A `<select>` of values and their texts.
+pub fn select(
+    label: String,
+    options: impl IntoIterator<Item = (String, String)>,
+    chosen: impl ToString,
+    onchange: Callback<String>,
+) -> Html {
+    let options = vec![(String::new(), options.into_iter().collect())];
+    html! { <Choice {label} {options} chosen={chosen.to_string()} {onchange} /> }
+}
+
+pub fn translated(options: &[(&str, Key)]) -> Vec<(String, String)> {
+    options
+        .iter()
+        .map(|(value, key)| ((*value).to_owned(), t(*key)))
+        .collect()
+}
+
+pub fn search_field(value: &str, on_input: &Callback<String>) -> Html {
+    let oninput = on_input.reform(|event: InputEvent| dom::value(&event));
+    html! { <input id="plan-search" type="search" aria-label={t(keys::PLAN_SEARCH)} placeholder={t(keys::PLAN_SEARCH)} value={value.to_owned()} {oninput} /> }
+}
+
+pub fn download_button(
+    format: &str,
+    file: &'static str,
+    mime: &'static str,
+    write: impl Fn() -> String + 'static,
+) -> Html {
+    let label = say(keys::PLAN_DOWNLOAD).arg("format", format).text();
+    let onclick = move |_| browser::download(file, mime, &write());
+    html! { <button type="button" class="btn small" aria-label={label} {onclick}>{ ui::icon("export") }{ format }</button> }
+}
+
+/// Shown instead of a result while the document shows only Apache Kafka.
+pub fn kaas_only(on_action: &Callback<DocumentAction>) -> Html {
+    let onclick = on_action.reform(|_| DocumentAction::Show(Systems::Kaas));
+    html! {
+        <>
+            <h1>{ t(keys::PLAN_KAAS_ONLY) }</h1>
+            <p><button type="button" class="btn primary" {onclick}>{ t(keys::PLAN_SHOW_KAAS) }</button></p>
+        </>
+    }
+}

@@ -1,0 +1,152 @@
+//! The form for a plan's steps and assumptions.
+
+use orrery::assignment::Assignment;
+use orrery::plan::Consumers;
+use orrery::protocol::rules::RULES;
+use yew::prelude::*;
+
+use super::request::{self, Request, STEP_KINDS, Step};
+use crate::app::messages::{Key, keys, say, t};
+use crate::app::route::{Navigation, View};
+use crate::platform::dom;
+use crate::views::plan::parts::{select, set_option, translated};
+use crate::widgets::fold::Fold;
+use crate::widgets::ui;
+
+const SHUTDOWNS: &[(&str, Key)] = &[
+    ("", keys::PLAN_HOW_SIGTERM),
+    ("replace", keys::PLAN_HOW_REPLACE),
+    ("kill", keys::PLAN_HOW_KILL),
+    ("drain", keys::PLAN_HOW_DRAIN),
+];
+const ACTIVE_GROUPS: &[(&str, Key)] = &[
+    ("", keys::PLAN_ACTIVE_INFERRED),
+    ("entries", keys::PLAN_ACTIVE_PINNED),
+    ("all", keys::PLAN_ACTIVE_ALL),
+];
+
+pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
+    let form = Form {
+        request,
+        on_navigate,
+    };
+    let steps = request::steps(&request.options);
+    let defaults = Consumers::default();
+    html! {
+        <section class="card stack plan-form" aria-label={t(keys::PLAN_CHANGES)}>
+            <h2>{ t(keys::PLAN_CHANGES) }</h2>
+            <div class="stack">for (index, step) in steps.iter().enumerate() { { form.step(index, step, steps.len() > 1) } }</div>
+            <button id="plan-add" type="button" class="btn" onclick={form.edit(|steps, _| steps.push(Step::restart("all")))}>
+                { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
+            </button>
+            if steps.iter().any(|step| step.kind == "restart") {
+                { form.choice("how", keys::PLAN_HOW, SHUTDOWNS) }
+                { form.number("batch", &t(keys::PLAN_BATCH), 1) }
+            }
+            { form.number("consumers", &t(keys::PLAN_CONSUMERS), defaults.count) }
+            <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
+                { form.choice("active", keys::PLAN_ACTIVE, ACTIVE_GROUPS) }
+                { form.number("heartbeat-interval-ms", "heartbeat.interval.ms", defaults.heartbeat_interval_ms) }
+                { form.number("session-timeout-ms", "session.timeout.ms", defaults.session_timeout_ms) }
+                { form.number("max-poll-interval-ms", "max.poll.interval.ms", defaults.max_poll_interval_ms) }
+                { form.number("partitions", &t(keys::PLAN_PARTITIONS), t(keys::PLAN_UNKNOWN)) }
+            </Fold>
+        </section>
+    }
+}
+
+struct Form<'a> {
+    request: &'a Request,
+    on_navigate: &'a Callback<Navigation>,
+}
+
+impl Form<'_> {
+    fn edit<T: 'static>(&self, change: impl Fn(&mut Vec<Step>, T) + 'static) -> Callback<T> {
+        let options = self.request.options.clone();
+        self.on_navigate.reform(move |input| {
+            let mut steps = request::steps(&options);
+            change(&mut steps, input);
+            Navigation::Options(View::Plan, request::with_steps(&options, &steps))
+        })
+    }
+
+    fn step(&self, index: usize, step: &Step, can_remove: bool) -> Html {
+        let start = self.request.start.clone();
+        let on_kind = self.edit(move |steps, kind: String| {
+            steps[index] = Step {
+                value: example_value(&kind, &start.assignment),
+                kind,
+            };
+        });
+        let on_value = self.edit(move |steps, value| steps[index].value = value);
+        let on_remove = self.edit(move |steps, _: MouseEvent| {
+            steps.remove(index);
+            dom::focus("#plan-add");
+        });
+        html! {
+            <div class="plan-step" role="group" aria-label={say(keys::PLAN_CHANGE).count("number", index + 1).text()}>
+                { select(t(keys::PLAN_ACTION), translated(STEP_KINDS), &step.kind, on_kind) }
+                if step.kind == "rule" {
+                    { select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }
+                } else {
+                    <input aria-label={t(keys::PLAN_BROKERS)} placeholder="kaas-2, kaas-1" spellcheck="false" value={step.value.clone()}
+                        oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
+                }
+                if can_remove {
+                    <button type="button" class="btn ghost icon small" aria-label={t(keys::PLAN_REMOVE_CHANGE)} onclick={on_remove}>{ ui::icon("x") }</button>
+                }
+            </div>
+        }
+    }
+
+    fn choice(&self, option: &'static str, label: Key, values: &[(&str, Key)]) -> Html {
+        let chosen = self.request.options.get(option).unwrap_or_default();
+        let choice = select(
+            t(label),
+            translated(values),
+            chosen,
+            set_option(self.on_navigate, option),
+        );
+        html! { <label class="field">{ t(label) }{ choice }</label> }
+    }
+
+    fn number(&self, option: &'static str, label: &str, default: impl ToString) -> Html {
+        let value = self
+            .request
+            .options
+            .get(option)
+            .unwrap_or_default()
+            .to_owned();
+        let oninput =
+            set_option(self.on_navigate, option).reform(|event: InputEvent| dom::value(&event));
+        html! { <label class="plan-number">{ label }<input inputmode="numeric" placeholder={default.to_string()} {value} {oninput} /></label> }
+    }
+}
+
+/// The value that a step starts with.
+fn example_value(kind: &str, assignment: &Assignment) -> String {
+    let brokers = &assignment.brokers;
+    match kind {
+        "restart" => "all".to_owned(),
+        "scale" => (brokers.len() + 1).to_string(),
+        "rule" => "divisor=alive-count".to_owned(),
+        "add" => {
+            let mut ids = (0..).map(|ordinal| format!("kaas-{ordinal}"));
+            ids.find(|id| brokers.iter().all(|broker| broker.id != *id))
+                .unwrap_or_default()
+        }
+        _ => brokers
+            .last()
+            .map(|broker| broker.id.clone())
+            .unwrap_or_default(),
+    }
+}
+
+fn variants() -> impl Iterator<Item = (String, String)> {
+    let all = RULES.iter().flat_map(|rule| {
+        rule.variants
+            .iter()
+            .map(|variant| format!("{}={variant}", rule.id))
+    });
+    all.map(|variant| (variant.clone(), variant))
+}

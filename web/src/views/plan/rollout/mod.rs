@@ -1,0 +1,146 @@
+//! The plan of a rollout: its verdict, its steps and the form that defines it.
+
+mod alternatives;
+mod form;
+mod moves;
+mod request;
+mod steps;
+
+use orrery::base::messages::Message;
+use orrery::plan::{Forecast, PlanStart};
+use orrery::protocol::rules::Rules;
+use orrery::scenario::Flavor;
+use yew::prelude::*;
+
+use self::alternatives::Alternatives;
+use self::moves::Moves;
+use self::request::Request;
+use super::PlanProps;
+use super::parts::{self, use_deferred};
+use crate::app::document::Document;
+use crate::app::messages::{keys, say, t, tell};
+use crate::app::route::Navigation;
+use crate::app::volume::OpenedVolume;
+use crate::widgets::fold::Fold;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+#[component]
+pub fn RolloutView(props: &PlanProps) -> Html {
+    let document = &props.document;
+    let (start, is_pending) = use_deferred(document.clone(), |document| {
+        start_of(document).map(Same::new)
+    });
+    match start.as_deref() {
+        Some(Some(start)) => {
+            let request = Request {
+                start: start.clone(),
+                rules: document.rules(),
+                options: props.options.clone(),
+            };
+            let path = unchanged_volume(document).map(|volume| volume.name.clone());
+            html! { <Planner {request} {path} title={document.title()} on_navigate={&props.on_navigate} /> }
+        }
+        _ if is_pending => {
+            html! { <><h1>{ t(keys::PLAN_WORKING) }</h1>{ parts::progress(true) }</> }
+        }
+        _ if document.run(Flavor::Kaas).is_none() => parts::kaas_only(&props.on_action),
+        _ => html! { <h1>{ t(keys::PLAN_NO_ASSIGNMENT) }</h1> },
+    }
+}
+
+fn unchanged_volume(document: &Document) -> Option<&Same<OpenedVolume>> {
+    let is_edited = document.actions().iter().any(|action| action.is_edit);
+    document
+        .volume()
+        .filter(|_| !is_edited && document.rules() == Rules::default())
+}
+
+fn start_of(document: &Document) -> Option<PlanStart> {
+    if let Some(opened) = unchanged_volume(document) {
+        return PlanStart::of_volume(&opened.volume);
+    }
+    let volume = document.volume().map(|opened| &opened.volume);
+    PlanStart::of_simulation(document.run(Flavor::Kaas)?.simulation(), volume)
+}
+
+#[derive(PartialEq, Properties)]
+struct PlannerProps {
+    request: Request,
+    title: String,
+    /// The name of the volume, if the plan starts from one as it was opened.
+    path: Option<String>,
+    on_navigate: Callback<Navigation>,
+}
+
+#[component]
+fn Planner(props: &PlannerProps) -> Html {
+    let request = &props.request;
+    let (result, is_pending) = use_deferred(request.clone(), Request::forecast);
+    let (headline, body) = match result.as_deref() {
+        None => (t(keys::PLAN_WORKING), Html::default()),
+        Some(Err(error)) => (
+            t(keys::PLAN_INVALID),
+            html! { <p class="callout err" role="alert">{ error }</p> },
+        ),
+        Some(Ok(forecast)) => (tell(&forecast.verdict.headline), details(props, forecast)),
+    };
+    let is_restart = request::steps(&request.options)
+        .iter()
+        .all(|step| step.kind == "restart");
+    let lead = say(if is_restart {
+        keys::PLAN_LEAD_RESTART
+    } else {
+        keys::PLAN_LEAD
+    })
+    .name("title", &props.title)
+    .count(
+        "version",
+        request.start.assignment.assignment_version.max(0),
+    );
+    html! {
+        <>
+            <div>
+                <h1 aria-live="polite">{ headline }</h1>
+                <p class="lead">{ lead.html() }</p>
+            </div>
+            <div class="plan-columns">
+                { form::form(request, &props.on_navigate) }
+                <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
+            </div>
+            { parts::progress(is_pending) }
+        </>
+    }
+}
+
+fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
+    let verdict = &forecast.verdict;
+    let command_hint = if props.path.is_some() {
+        keys::PLAN_COMMAND_SAME
+    } else {
+        keys::PLAN_COMMAND_OWN
+    };
+    html! {
+        <>
+            <section class="card stack" aria-label={t(keys::PLAN_IMPACT)}>
+                if !verdict.effects.is_empty() { { list(&verdict.effects) } }
+                if !verdict.warnings.is_empty() { <div class="callout warn">{ list(&verdict.warnings) }</div> }
+                <div class="field">
+                    <p class="hint">{ t(command_hint) }</p>
+                    { ui::command(&props.request.command(props.path.as_deref().unwrap_or("/data"))) }
+                </div>
+            </section>
+            { steps::table(&forecast.plan) }
+            <div class="card">
+                <Fold title={t(keys::PLAN_ASSUMPTIONS)} open=true>{ list(&verdict.assumptions) }</Fold>
+                <Fold title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Fold>
+                <Fold title={t(keys::PLAN_CHARTS)}><steps::Charts forecast={forecast.clone()} /></Fold>
+                <Fold title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} on_navigate={&props.on_navigate} /></Fold>
+            </div>
+        </>
+    }
+}
+
+fn list<'m>(messages: impl IntoIterator<Item = &'m Message>) -> Html {
+    html! { <ul class="plan-list">for message in messages { <li>{ tell(message) }</li> }</ul> }
+}
