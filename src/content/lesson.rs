@@ -145,5 +145,6 @@ const FILES: &[(&str, &str)] = embed!(
         "12-transactional-offsets-never-appear",
         "13-bootstrap-deadlock",
         "14-from-zookeeper-to-coordinators",
+        "15-shared-member-id",
     ]
 );

@@ -82,7 +82,7 @@ fn segments_separate_arguments_and_still_select_on_them() {
 }
 
 #[test]
-fn every_rule_has_a_description_that_falls_back_to_english() {
+fn every_rule_has_a_description() {
     let mut ids = BTreeSet::new();
     for rule in rules::ALL {
         let message = rules::sentence(rule).unwrap();
