@@ -1,7 +1,9 @@
 //! Questions about a cluster or a volume: explanations, findings, differences, plans and invariants.
 
+pub mod activity;
 pub mod arguments;
 pub mod comparison;
+pub mod compose;
 pub mod explain;
 pub mod explore;
 pub mod inspect;

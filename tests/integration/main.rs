@@ -16,11 +16,13 @@
 mod properties;
 mod support;
 
+mod activity;
 mod archives;
 mod assignors;
 mod assignors_random;
 mod bills;
 mod claims;
+mod compose;
 mod controller;
 mod corpus;
 mod elections;

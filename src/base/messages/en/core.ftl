@@ -97,6 +97,7 @@ error-broker-exists = Broker "{ $broker }" is already in the cluster.
 error-broker-down = Broker "{ $broker }" is down.
 error-no-controller = The assignment cannot be recomputed: no running broker holds the controller lease.
 error-unserved = Group "{ $group }" cannot join: no running broker coordinates it.
+error-no-members = Group "{ $group }" has no members.
 error-topic-exists = Topic "{ $topic }" already exists.
 error-topic-unknown = Topic "{ $topic }" does not exist.
 error-topic-shrinks = Topic "{ $topic }" has { $had ->

@@ -106,6 +106,7 @@ error-broker-exists = broker "{ $broker }" 已在集群中。
 error-broker-down = broker "{ $broker }" 已宕机。
 error-no-controller = 无法重新计算分配：没有运行中的 broker 持有控制器租约。
 error-unserved = 组 "{ $group }" 无法加入：没有运行中的 broker 协调它。
+error-no-members = 消费者组 "{ $group }" 没有成员。
 error-topic-exists = 主题 "{ $topic }" 已存在。
 error-topic-unknown = 主题 "{ $topic }" 不存在。
 error-topic-shrinks = 主题 "{ $topic }" 有 { $had } 个分区，不能改为 { $asked } 个：至少 1 个，且不能比原来少。

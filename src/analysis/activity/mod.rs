@@ -1,0 +1,57 @@
+//! Summaries of a recorded run of either system: states over time, traffic and impact.
+
+mod impact;
+mod lanes;
+mod listing;
+mod sequence;
+mod traffic;
+
+pub use impact::ImpactTotals;
+pub use lanes::{Band, Lane, LaneOwner, Mark, Phase, lanes};
+pub use listing::Listing;
+pub use sequence::SequenceRow;
+pub use traffic::{Exchange, Reply, ResponseSummary, Traffic};
+
+use crate::protocol::api::ErrorCode;
+use crate::protocol::event::{Event, EventKind};
+
+/// Whether an error name reports a failure. `MEMBER_ID_REQUIRED` is part of every normal join.
+#[must_use]
+pub fn is_failure(error: &str) -> bool {
+    error != ErrorCode::None.as_str() && error != ErrorCode::MemberIdRequired.as_str()
+}
+
+/// Whether an event is a failed request, read or write.
+#[must_use]
+pub fn is_error(event: &Event) -> bool {
+    match &event.what {
+        EventKind::Answered { api, error, .. } => api.is_empty() || is_failure(error.as_str()),
+        EventKind::ClientRefused { error, .. } => is_failure(error),
+        EventKind::JoinRefused
+        | EventKind::RequestForgotten { .. }
+        | EventKind::FileWriteFailed { .. }
+        | EventKind::AssignmentRefused { .. }
+        | EventKind::OffsetsIgnored
+        | EventKind::OffsetsUnstorable
+        | EventKind::ClientFenced => true,
+        _ => false,
+    }
+}
+
+/// Whether an event is about which broker coordinates a group.
+#[must_use]
+pub const fn is_placement(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::EntryMinted { .. }
+            | EventKind::EntryRepicked { .. }
+            | EventKind::EntryRetired { .. }
+            | EventKind::GroupCreated
+            | EventKind::GroupGained { .. }
+            | EventKind::GroupLost { .. }
+            | EventKind::GroupRelinquished { .. }
+            | EventKind::GroupLoaded { .. }
+            | EventKind::GroupUnloaded
+            | EventKind::OffsetsLeaderChanged { .. }
+    )
+}

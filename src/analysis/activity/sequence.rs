@@ -1,0 +1,157 @@
+//! The rows of a sequence diagram.
+
+use std::sync::Arc;
+
+use super::traffic::is_routine;
+use super::{Exchange, Traffic};
+use crate::base::time::Millis;
+use crate::scenario::Playback;
+
+/// One row. Unless stated otherwise, it holds an index into [`Traffic::exchanges`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SequenceRow {
+    /// A request.
+    Request(usize),
+    /// Its response.
+    Response(usize),
+    /// A request with its immediate response.
+    RoundTrip(usize),
+    /// A request that has no response yet.
+    Pending(usize),
+    /// The event with this index.
+    Note(usize),
+    /// The successful periodic requests between two other rows.
+    Routine {
+        /// The number of Heartbeat requests.
+        heartbeats: usize,
+        /// The number of OffsetCommit requests.
+        commits: usize,
+    },
+}
+
+impl SequenceRow {
+    /// The index of the row's exchange.
+    #[must_use]
+    pub const fn exchange(self) -> Option<usize> {
+        match self {
+            Self::Request(index)
+            | Self::Response(index)
+            | Self::RoundTrip(index)
+            | Self::Pending(index) => Some(index),
+            Self::Note(_) | Self::Routine { .. } => None,
+        }
+    }
+}
+
+impl Traffic {
+    /// The rows and their times up to a position at time `now`, for one group or for all.
+    #[must_use]
+    pub fn sequence(
+        &self,
+        playback: &Playback,
+        group: Option<&str>,
+        frames: u32,
+        now: Millis,
+    ) -> Vec<(Millis, SequenceRow)> {
+        let concerns = |groups: &[Arc<str>]| {
+            group.is_none_or(|id| groups.is_empty() || groups.iter().any(|own| **own == *id))
+        };
+        let shows = |exchange: &Exchange| concerns(&exchange.groups) && !is_folded(exchange);
+        let mut routine = self
+            .routine
+            .iter()
+            .filter(|(.., own)| concerns(own.as_slice()))
+            .peekable();
+        let mut rows = Vec::new();
+        for entry in self
+            .entries
+            .iter()
+            .take_while(|entry| entry.frames <= frames)
+        {
+            let is_shown = match entry.row {
+                SequenceRow::Note(event) => {
+                    !rows.is_empty()
+                        && playback
+                            .events()
+                            .get(event)
+                            .is_some_and(|event| concerns(event.group.as_slice()))
+                }
+                row => row
+                    .exchange()
+                    .and_then(|index| self.exchanges.get(index))
+                    .is_some_and(shows),
+            };
+            if is_shown {
+                while let Some((at, api, _)) = routine.next_if(|(at, ..)| *at < entry.at) {
+                    fold(&mut rows, *at, api);
+                }
+                append(&mut rows, entry.at, entry.row);
+            }
+        }
+        for (at, api, _) in routine.take_while(|(at, ..)| *at <= now) {
+            fold(&mut rows, *at, api);
+        }
+        for (index, exchange) in self
+            .exchanges
+            .iter()
+            .enumerate()
+            .take_while(|(_, exchange)| exchange.frames <= frames)
+        {
+            if shows(exchange)
+                && exchange
+                    .reply
+                    .as_ref()
+                    .is_none_or(|reply| reply.frames > frames)
+            {
+                rows.push((now, SequenceRow::Pending(index)));
+            }
+        }
+        rows
+    }
+}
+
+fn is_folded(exchange: &Exchange) -> bool {
+    exchange.step.is_none()
+        && is_routine(&exchange.api)
+        && exchange
+            .reply
+            .as_ref()
+            .is_some_and(|reply| !reply.summary.is_failure())
+}
+
+fn append(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, row: SequenceRow) {
+    match (rows.last_mut(), row) {
+        (Some(last), SequenceRow::Response(index))
+            if *last == (at, SequenceRow::Request(index)) =>
+        {
+            last.1 = SequenceRow::RoundTrip(index)
+        }
+        _ => rows.push((at, row)),
+    }
+}
+
+fn fold(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, api: &str) {
+    if !matches!(rows.last(), Some((_, SequenceRow::Routine { .. }))) {
+        rows.push((
+            at,
+            SequenceRow::Routine {
+                heartbeats: 0,
+                commits: 0,
+            },
+        ));
+    }
+    if let Some((
+        _,
+        SequenceRow::Routine {
+            heartbeats,
+            commits,
+        },
+    )) = rows.last_mut()
+    {
+        *(if api == "Heartbeat" {
+            heartbeats
+        } else {
+            commits
+        }) += 1;
+    }
+}

@@ -1,0 +1,456 @@
+//! Reconstructs requests and their responses from a run's events and its request log.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+use super::SequenceRow;
+use crate::base::cast::usize_of;
+use crate::base::time::Millis;
+use crate::protocol::api::{ErrorCode, Response};
+use crate::protocol::consumer_protocol::Assignment;
+use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::handler::ResponseEnvelope;
+use crate::scenario::{Action, Lost, Playback, Request};
+use crate::sim::{Replay, SentRequest, Simulation};
+
+/// The requests of a whole run, from simulated consumers and from `request` steps.
+#[derive(Clone, Debug, Default)]
+pub struct Traffic {
+    /// In the order sent.
+    pub exchanges: Vec<Exchange>,
+    pub(super) entries: Vec<Entry>,
+    /// Successful heartbeats and commits of simulated consumers, by time.
+    pub(super) routine: Vec<(Millis, &'static str, Option<Arc<str>>)>,
+}
+
+/// A row of the diagram and the first position that shows it.
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) frames: u32,
+    pub(super) at: Millis,
+    pub(super) row: SequenceRow,
+}
+
+/// A request and its response.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Exchange {
+    /// The request's name in traces.
+    pub name: Arc<str>,
+    /// The API name.
+    pub api: Arc<str>,
+    /// The sender.
+    pub client: Arc<str>,
+    /// The receiver.
+    pub broker: Arc<str>,
+    /// The groups that it is about.
+    pub groups: Vec<Arc<str>>,
+    /// The position after the request.
+    pub frames: u32,
+    /// The index of its scenario step. `None` for a simulated consumer's request.
+    pub step: Option<u32>,
+    /// Whether the network dropped the request.
+    pub is_lost: bool,
+    /// The response, if the run has one.
+    pub reply: Option<Reply>,
+    /// The sequence number of a step's request.
+    id: Option<u64>,
+}
+
+/// The response to an [`Exchange`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reply {
+    /// The position after the response.
+    pub frames: u32,
+    /// The result.
+    pub summary: ResponseSummary,
+    /// The index of its event. A successful heartbeat has none.
+    pub event: Option<usize>,
+}
+
+/// The main result of a response.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ResponseSummary {
+    /// An error code, or `NONE` if there is nothing else to report.
+    Code(ErrorCode),
+    /// The connection closed.
+    Disconnected,
+    /// The coordinator's broker id.
+    Coordinator(Arc<str>),
+    /// The coordinator's node id.
+    Node(i32),
+    /// The generation joined, and whether the member is its leader.
+    Joined(i32, bool),
+    /// The number of assigned partitions.
+    Partitions(usize),
+    /// The number of committed offsets.
+    Offsets(usize),
+    /// The number of listed groups.
+    Groups(usize),
+    /// The state of the described group.
+    State(&'static str),
+    /// A producer id and epoch.
+    Producer(i64, i16),
+}
+
+impl ResponseSummary {
+    /// Summarises a response.
+    #[must_use]
+    pub fn of(response: &Response) -> Self {
+        let code = Self::Code(response.error());
+        match response {
+            _ if response.error() != ErrorCode::None => code,
+            Response::Disconnected => Self::Disconnected,
+            Response::JoinGroup(joined) => {
+                Self::Joined(joined.generation_id, joined.leader == joined.member_id)
+            }
+            Response::SyncGroup(synced) => {
+                let topics = Assignment::decode(&synced.assignment)
+                    .into_iter()
+                    .flat_map(|decoded| decoded.partitions);
+                Self::Partitions(topics.map(|(_, partitions)| partitions.len()).sum())
+            }
+            Response::FindCoordinator(found) => match found.as_slice() {
+                [only] => Self::Node(only.node_id),
+                _ => code,
+            },
+            Response::DescribeGroups(groups) => match groups.as_slice() {
+                [only] => Self::State(only.group_state),
+                _ => code,
+            },
+            Response::OffsetFetch(groups) => {
+                let topics = groups.iter().flat_map(|group| &group.topics);
+                let offsets = topics.flat_map(|topic| &topic.partitions);
+                Self::Offsets(
+                    offsets
+                        .filter(|offset| offset.committed_offset >= 0)
+                        .count(),
+                )
+            }
+            Response::ListGroups(_, groups) => Self::Groups(groups.len()),
+            Response::InitProducerId(_, id, epoch) => Self::Producer(*id, *epoch),
+            _ => code,
+        }
+    }
+
+    /// Whether the request failed.
+    #[must_use]
+    pub fn is_failure(&self) -> bool {
+        match self {
+            Self::Code(error) => super::is_failure(error.as_str()),
+            other => *other == Self::Disconnected,
+        }
+    }
+}
+
+impl Exchange {
+    /// The complete response to a step's request, recovered by replaying its frame.
+    #[must_use]
+    pub fn response(&self, playback: &Playback) -> Option<ResponseEnvelope> {
+        let id = self.id?;
+        let before = self.reply.as_ref()?.frames.checked_sub(1)?;
+        let mut simulation = playback.state_at(before);
+        playback
+            .frames()
+            .get(usize_of(before))?
+            .replay(&mut simulation)
+            .ok()?;
+        simulation
+            .drain_responses()
+            .into_iter()
+            .find(|envelope| envelope.request == id)
+    }
+}
+
+impl Traffic {
+    /// Collects the traffic of all groups.
+    #[must_use]
+    pub fn of(playback: &Playback) -> Self {
+        let end = playback.state_at(playback.len());
+        let mut builder = Builder::new(&end);
+        for (index, frame) in (0..).zip(playback.frames()) {
+            (builder.frames, builder.at) = (index + 1, frame.at);
+            if let Some(step) = frame.step {
+                builder.add_step(playback, step);
+            }
+            for (number, event) in (playback.events_before(index)..).zip(playback.events_of(index))
+            {
+                builder.add_event(number, event);
+            }
+            builder.complete_heartbeats();
+        }
+        builder.traffic
+    }
+}
+
+struct Builder<'s> {
+    traffic: Traffic,
+    /// The final state, whose log has every request.
+    end: &'s Simulation,
+    frames: u32,
+    at: Millis,
+    /// The latest exchange of each name.
+    by_name: BTreeMap<Arc<str>, usize>,
+    client_groups: BTreeMap<Arc<str>, Arc<str>>,
+    /// The requests of the steps still to come.
+    scripted: VecDeque<&'s SentRequest>,
+    /// The APIs of each broker's closed connections, which events do not name.
+    disconnects: BTreeMap<Arc<str>, VecDeque<&'static str>>,
+    /// Heartbeat steps that will succeed, with their arrival times.
+    heartbeats: Vec<(Millis, usize)>,
+}
+
+impl<'s> Builder<'s> {
+    fn new(end: &'s Simulation) -> Self {
+        let mut builder = Self {
+            traffic: Traffic::default(),
+            end,
+            frames: 0,
+            at: 0,
+            by_name: BTreeMap::new(),
+            client_groups: BTreeMap::new(),
+            scripted: VecDeque::new(),
+            disconnects: BTreeMap::new(),
+            heartbeats: Vec::new(),
+        };
+        for sent in end.network().requests() {
+            if sent.is_scripted {
+                builder.scripted.push_back(sent);
+            } else if sent.is_disconnected {
+                builder
+                    .disconnects
+                    .entry(sent.broker.clone())
+                    .or_default()
+                    .push_back(sent.api);
+            } else if succeeded(sent) && is_routine(sent.api) {
+                builder
+                    .traffic
+                    .routine
+                    .push((sent.arrives_at, sent.api, sent.group.clone()));
+            }
+        }
+        builder.traffic.routine.sort_by_key(|(at, ..)| *at);
+        builder
+    }
+
+    fn push(&mut self, row: SequenceRow) {
+        self.traffic.entries.push(Entry {
+            frames: self.frames,
+            at: self.at,
+            row,
+        });
+    }
+
+    fn open(&mut self, exchange: Exchange) -> usize {
+        let index = self.traffic.exchanges.len();
+        self.by_name.insert(exchange.name.clone(), index);
+        self.traffic.exchanges.push(Exchange {
+            frames: self.frames,
+            ..exchange
+        });
+        self.push(SequenceRow::Request(index));
+        index
+    }
+
+    fn add_step(&mut self, playback: &Playback, step: u32) {
+        let action = playback
+            .scenario()
+            .steps
+            .get(usize_of(step))
+            .map(|step| &step.action);
+        let Some(Action::Request(request)) = action else {
+            return;
+        };
+        if playback
+            .rejected_steps()
+            .iter()
+            .any(|(rejected, _)| *rejected == step)
+        {
+            return;
+        }
+        let is_lost = request.lose == Some(Lost::Request);
+        // The steps of a touch run as one command and send nothing.
+        let sent = self
+            .scripted
+            .pop_front_if(|sent| !is_lost && is_sent_by(sent, request));
+        if sent.is_none() && !is_lost {
+            return;
+        }
+        let id = sent.map(|sent| sent.id);
+        let name = request.name.clone().or_else(|| id.map(|id| id.to_string()));
+        let index = self.open(Exchange {
+            name: name.unwrap_or_default().into(),
+            api: request.rpc.as_str().into(),
+            client: request.client_id.as_str().into(),
+            broker: request.broker.as_str().into(),
+            groups: request.groups().into_iter().map(Arc::from).collect(),
+            step: Some(step),
+            is_lost,
+            id,
+            ..Exchange::default()
+        });
+        if let Some(sent) = sent.filter(|sent| sent.api == "Heartbeat" && succeeded(sent)) {
+            self.heartbeats.push((sent.arrives_at, index));
+        }
+    }
+
+    /// Adds the responses that have no event.
+    fn complete_heartbeats(&mut self) {
+        let now = self.at;
+        let arrived: Vec<_> = self
+            .heartbeats
+            .extract_if(.., |(at, _)| *at <= now)
+            .collect();
+        for (_, index) in arrived {
+            self.reply(index, ResponseSummary::Code(ErrorCode::None), None);
+        }
+    }
+
+    fn add_event(&mut self, number: usize, event: &Event) {
+        if event.client.is_some() {
+            self.add_client_event(event);
+        } else if let Cause::Request { request } = &event.because {
+            self.arrive(request, event);
+        }
+        match &event.what {
+            EventKind::Parked { request, api } => self.set_api(request, api),
+            EventKind::Answered {
+                request,
+                api,
+                error,
+                ..
+            } => {
+                self.arrive(request, event);
+                self.add_response(number, request, api, *error);
+            }
+            EventKind::StateChanged { .. }
+            | EventKind::MemberRemoved { .. }
+            | EventKind::GroupLoaded { .. }
+            | EventKind::GroupUnloaded
+            | EventKind::GroupLost { .. }
+            | EventKind::BrokerStopped
+            | EventKind::BrokerStarted
+            | EventKind::BrokerDrains
+            | EventKind::BrokerIsolated
+            | EventKind::ClientPaused
+            | EventKind::ClientResumed
+            | EventKind::ClientEnded => self.push(SequenceRow::Note(number)),
+            _ => {}
+        }
+    }
+
+    /// Opens the exchange of a simulated consumer's request at the first event that names it.
+    fn arrive(&mut self, name: &Arc<str>, event: &Event) {
+        let frames = self.frames;
+        // A restarted consumer uses its request names again.
+        let is_current = |known: &mut Exchange| {
+            known
+                .reply
+                .as_ref()
+                .is_none_or(|reply| reply.frames == frames)
+        };
+        if !self.named(name).is_some_and(is_current)
+            && let (Some((client, _)), Some(broker)) = (name.rsplit_once('/'), &event.broker)
+        {
+            self.open(Exchange {
+                name: name.clone(),
+                client: client.into(),
+                broker: broker.clone(),
+                groups: self
+                    .client_groups
+                    .get(client)
+                    .cloned()
+                    .into_iter()
+                    .collect(),
+                ..Exchange::default()
+            });
+        }
+    }
+
+    fn named(&mut self, name: &str) -> Option<&mut Exchange> {
+        self.traffic.exchanges.get_mut(*self.by_name.get(name)?)
+    }
+
+    fn set_api(&mut self, name: &str, api: &str) {
+        if let Some(exchange) = self.named(name).filter(|exchange| exchange.api.is_empty()) {
+            exchange.api = api.into();
+        }
+    }
+
+    fn add_response(&mut self, number: usize, name: &str, api: &str, error: ErrorCode) {
+        let Some(&index) = self.by_name.get(name) else {
+            return;
+        };
+        let summary = if api.is_empty() {
+            let simulated = self
+                .traffic
+                .exchanges
+                .get(index)
+                .filter(|exchange| exchange.step.is_none());
+            let api = simulated
+                .and_then(|exchange| self.disconnects.get_mut(&exchange.broker)?.pop_front());
+            self.set_api(name, api.unwrap_or_default());
+            ResponseSummary::Disconnected
+        } else {
+            self.set_api(name, api);
+            let response = self
+                .end
+                .network()
+                .exchange(name)
+                .and_then(|named| named.response());
+            response.map_or(ResponseSummary::Code(error), ResponseSummary::of)
+        };
+        self.reply(index, summary, Some(number));
+    }
+
+    fn reply(&mut self, index: usize, summary: ResponseSummary, event: Option<usize>) {
+        if let Some(exchange) = self.traffic.exchanges.get_mut(index) {
+            exchange.reply = Some(Reply {
+                frames: self.frames,
+                summary,
+                event,
+            });
+            self.push(SequenceRow::Response(index));
+        }
+    }
+
+    /// Responses to simulated consumers are not kept, but their events tell what they received.
+    fn add_client_event(&mut self, event: &Event) {
+        let summary = match &event.what {
+            EventKind::ClientStarted => {
+                return self
+                    .client_groups
+                    .extend(event.client.clone().zip(event.group.clone()));
+            }
+            EventKind::CoordinatorFound { by } => ResponseSummary::Coordinator(by.clone()),
+            EventKind::ClientJoined { generation, leads } => {
+                ResponseSummary::Joined(*generation, *leads)
+            }
+            EventKind::ClientAssigned { partitions } => {
+                ResponseSummary::Partitions(partitions.len())
+            }
+            _ => return,
+        };
+        if let Cause::Request { request } = &event.because
+            && let Some(reply) = self
+                .named(request)
+                .and_then(|exchange| exchange.reply.as_mut())
+        {
+            reply.summary = summary;
+        }
+    }
+}
+
+/// Whether consumers send this request periodically.
+pub(super) fn is_routine(api: &str) -> bool {
+    matches!(api, "Heartbeat" | "OffsetCommit")
+}
+
+fn succeeded(sent: &SentRequest) -> bool {
+    sent.error == Some(ErrorCode::None) && !sent.is_disconnected
+}
+
+fn is_sent_by(sent: &SentRequest, request: &Request) -> bool {
+    sent.api == request.rpc
+        && *sent.client == *request.client_id
+        && sent.name.as_deref() == request.name.as_deref()
+}

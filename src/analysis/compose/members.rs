@@ -1,0 +1,76 @@
+//! The group members on whose behalf a request can be sent.
+
+use std::sync::Arc;
+
+use super::{Composer, ResidentGroup};
+use crate::protocol::api::{ErrorCode, Response};
+use crate::scenario::Request;
+
+/// A current, former or pending member.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Member {
+    /// The member id.
+    pub id: Arc<str>,
+    /// The hand-written JoinGroup that obtained the id, if any.
+    pub join: Option<Arc<Request>>,
+    /// Whether the receiving broker has it as a member.
+    pub is_present: bool,
+    /// Whether it got `MEMBER_ID_REQUIRED` and has not joined with its id yet.
+    pub(super) is_pending: bool,
+    pub(super) is_leader: bool,
+    pub(super) generation: i32,
+}
+
+impl Composer {
+    /// Present members first; among them, those of the latest hand-written requests first.
+    pub(super) fn members(&self, group: &str, broker: &str) -> Vec<Member> {
+        let resident =
+            ResidentGroup::of(self.simulation.system(), group, broker).unwrap_or_default();
+        let mut members: Vec<Member> = Vec::new();
+        for join in self
+            .sent
+            .iter()
+            .rev()
+            .filter(|request| request.groups().contains(&group))
+        {
+            if let Some(member) = self.member_of(join, &resident)
+                && members.iter().all(|known| known.id != member.id)
+            {
+                members.push(member);
+            }
+        }
+        let others = resident
+            .members
+            .iter()
+            .filter(|id| members.iter().all(|known| known.id != **id));
+        let others: Vec<Member> = others
+            .map(|id| Member {
+                id: id.clone(),
+                join: None,
+                is_present: true,
+                is_pending: false,
+                is_leader: false,
+                generation: resident.generation,
+            })
+            .collect();
+        members.extend(others);
+        members.sort_by_key(|member| !member.is_present);
+        members
+    }
+
+    fn member_of(&self, join: &Arc<Request>, resident: &ResidentGroup) -> Option<Member> {
+        let Response::JoinGroup(joined) = self.response_to(join)? else {
+            return None;
+        };
+        let needs_rejoin = joined.error_code == ErrorCode::MemberIdRequired;
+        let is_present = resident.members.contains(&joined.member_id);
+        (needs_rejoin || joined.error_code == ErrorCode::None).then(|| Member {
+            id: joined.member_id.clone(),
+            join: Some(join.clone()),
+            is_present,
+            is_pending: needs_rejoin && !is_present,
+            is_leader: joined.leader == joined.member_id,
+            generation: joined.generation_id,
+        })
+    }
+}

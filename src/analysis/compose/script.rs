@@ -1,0 +1,115 @@
+//! Common sequences of hand-written requests.
+
+use super::{Composer, Draft, Member, run_until_response, send};
+use crate::base::json::Json;
+use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
+use crate::scenario::value::{members, number, object};
+
+/// What a sequence does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Script {
+    /// A new member joins, earlier hand-written members rejoin, and all of them sync.
+    Join,
+    /// A member commits an offset.
+    Commit,
+    /// A member leaves.
+    Leave,
+}
+
+impl Composer {
+    /// The steps of a script. Their `at` counts from the current time.
+    ///
+    /// # Errors
+    /// The group has no member that could leave, or a request is invalid.
+    pub fn script(&self, script: Script, group: &str) -> Result<Vec<Json>, Message> {
+        let mut writer = Writer {
+            composer: self.clone(),
+            group,
+            start: self.simulation.now(),
+            steps: Vec::new(),
+            ids: Vec::new(),
+        };
+        match script {
+            Script::Join => writer.join()?,
+            Script::Commit => writer.send("OffsetCommit", None)?,
+            Script::Leave if writer.members().iter().any(|member| member.is_present) => {
+                writer.send("LeaveGroup", None)?
+            }
+            Script::Leave => return Err(Message::new(keys::ERROR_NO_MEMBERS).with("group", group)),
+        }
+        Ok(writer.steps)
+    }
+}
+
+struct Writer<'g> {
+    composer: Composer,
+    group: &'g str,
+    start: Millis,
+    steps: Vec<Json>,
+    ids: Vec<u64>,
+}
+
+impl Writer<'_> {
+    fn members(&self) -> Vec<Member> {
+        self.composer.members(
+            self.group,
+            &self.composer.default_broker("JoinGroup", self.group),
+        )
+    }
+
+    fn join(&mut self) -> Result<(), Message> {
+        let is_scripted = |member: &Member| member.is_present && member.join.is_some();
+        let earlier = self.members().into_iter().filter(is_scripted);
+        self.send("JoinGroup", Some(""))?;
+        let pending = self.members().into_iter().find(|member| member.is_pending);
+        for member in pending.into_iter().chain(earlier) {
+            self.send("JoinGroup", Some(&member.id))?;
+        }
+        for id in &self.ids {
+            run_until_response(&mut self.composer.simulation, *id)?;
+        }
+        self.settle()?;
+        let mut joined = self.members();
+        joined.retain(is_scripted);
+        joined.sort_by_key(|member| !member.is_leader);
+        joined
+            .iter()
+            .try_for_each(|member| self.send("SyncGroup", Some(&member.id)))
+    }
+
+    fn send(&mut self, api: &str, member: Option<&str>) -> Result<(), Message> {
+        let draft = Draft {
+            api: api.to_owned(),
+            group: Some(self.group.to_owned()),
+            member: member.map(str::to_owned),
+            ..Draft::default()
+        };
+        let unsupported = || Message::new(keys::REQUEST_COMMAND_LATER).with("command", api);
+        let form = self.composer.form(&draft).ok_or_else(unsupported)?;
+        let request = form.request.map_err(|errors| {
+            errors
+                .into_iter()
+                .next()
+                .map_or_else(unsupported, |error| error.message)
+        })?;
+        let at = ("at", number(self.composer.simulation.now() - self.start));
+        let fields = members(&form.step)
+            .iter()
+            .map(|field| (field.key.as_str(), field.value.clone()));
+        self.steps.push(object([at].into_iter().chain(fields)));
+        self.ids
+            .extend(send(&mut self.composer.simulation, &request)?);
+        self.composer.reserve_name(&request);
+        self.composer.remember(&request);
+        self.settle()
+    }
+
+    /// Runs whatever is due at the current time, as a scenario does before each step.
+    fn settle(&mut self) -> Result<(), Message> {
+        let simulation = &mut self.composer.simulation;
+        simulation
+            .advance_to(simulation.now())
+            .map_err(|error| error.message())
+    }
+}
