@@ -1,5 +1,6 @@
 //! Components and helpers that several views use.
 
+pub mod callback;
 pub mod chart;
 pub mod choice;
 pub mod fold;

@@ -1,6 +1,6 @@
 //! The Cluster view: which broker coordinates each group, why, and what an action changes.
 
-#[rustfmt::skip] pub mod drawer { use super::*; #[derive(PartialEq, Properties)] pub struct DrawerProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub tab: Option<DrawerTab>, pub on_tab: Callback<Option<DrawerTab>>, pub selection: Option<Selection>, pub on_select: Callback<Option<Selection>> } #[component] pub fn Drawer(_: &DrawerProps) -> Html { Html::default() } #[derive(Clone, Copy, Debug, PartialEq, Eq)] pub enum DrawerTab { Requests } impl DrawerTab { pub fn parse(_: &str) -> Option<Self> { None } pub fn as_str(self) -> &'static str { "requests" } } }
+pub mod drawer;
 #[rustfmt::skip] pub mod editors { use super::*; #[derive(PartialEq, Properties)] pub struct EditorPanelProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub editor: state::Editor, pub on_close: Callback<()>, pub selection: Option<Selection>, pub on_select: Callback<Option<Selection>> } #[component] pub fn EditorPanel(_: &EditorPanelProps) -> Html { Html::default() }  }
 mod filter;
 mod headline;

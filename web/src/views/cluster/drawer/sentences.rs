@@ -1,0 +1,184 @@
+//! Events, their causes and timers as text.
+
+use std::sync::Arc;
+
+use orrery::protocol::api::ErrorCode;
+use orrery::protocol::event::{Cause, Event, EventKind as Kind};
+
+use crate::app::messages::{Say, keys, say, t};
+use crate::widgets::ui;
+
+/// What happened, without the event's own broker, client and group.
+pub fn event_sentence(event: &Event) -> Say {
+    let broker = |id: &Option<Arc<str>>| {
+        id.as_deref()
+            .map_or_else(|| t(keys::EVENT_NO_BROKER), str::to_owned)
+    };
+    match &event.what {
+        Kind::BrokerStarted | Kind::ClientStarted => say(keys::EVENT_STARTED),
+        Kind::BrokerStopped | Kind::ClientEnded => say(keys::EVENT_STOPPED),
+        Kind::BrokerDrains => say(keys::EVENT_DRAINING),
+        Kind::BrokerDisconnected => say(keys::EVENT_DISCONNECTED),
+        Kind::BrokerConnected => say(keys::EVENT_CONNECTED),
+        Kind::BrokerIsolated => say(keys::EVENT_ISOLATED),
+        Kind::BrokerRejoined => say(keys::EVENT_REJOINED),
+        Kind::BrokerRegistered => say(keys::EVENT_REGISTERED),
+        Kind::BrokerDeregistered => say(keys::EVENT_DEREGISTERED),
+        Kind::ReportsQuiet { groups } => {
+            say(keys::EVENT_REPORTS_INCOMPLETE).count("count", groups.len())
+        }
+        Kind::ReportsTruthful => say(keys::EVENT_REPORTS_COMPLETE),
+        Kind::ControllerElected { epoch } => say(keys::EVENT_ELECTED).arg("epoch", epoch),
+        Kind::Recomputed { version } => {
+            say(keys::EVENT_RECOMPUTED).arg("version", format!("v{version}"))
+        }
+        Kind::EntryMinted { to, .. } => say(keys::EVENT_PINNED).name("to", to),
+        Kind::EntryRepicked { from, to, .. } => {
+            say(keys::EVENT_REPINNED).name("from", from).name("to", to)
+        }
+        Kind::EntryRetired { from } => say(keys::EVENT_UNPINNED).name("from", from),
+        Kind::FileWritten { path } => say(keys::EVENT_WRITTEN).name("path", path),
+        Kind::FileWriteFailed { path } => say(keys::EVENT_WRITE_FAILED).name("path", path),
+        Kind::FileRemoved { path } => say(keys::EVENT_FILE_REMOVED).name("path", path),
+        Kind::WritesFail { path } => say(keys::EVENT_WRITES_FAIL).name("path", path),
+        Kind::WritesWork { path } => say(keys::EVENT_WRITES_WORK).name("path", path),
+        Kind::AssignmentApplied { version, .. } => {
+            say(keys::EVENT_ASSIGNMENT_LOADED).arg("version", format!("v{version}"))
+        }
+        Kind::AssignmentRefused { reason } => {
+            say(keys::EVENT_ASSIGNMENT_IGNORED).arg("reason", reason.as_str())
+        }
+        Kind::SourceSwapped => say(keys::EVENT_BOOTSTRAP_ENDED),
+        Kind::GroupCreated => say(keys::EVENT_GROUP_CREATED),
+        Kind::GroupLost { to, .. } => say(keys::EVENT_GROUP_LOST).name("to", &broker(to)),
+        Kind::GroupRelinquished { .. } | Kind::GroupUnloaded => say(keys::EVENT_GROUP_DROPPED),
+        Kind::GroupGained { from, .. } => say(keys::EVENT_GROUP_GAINED).name("from", &broker(from)),
+        Kind::GroupRemoved => say(keys::EVENT_GROUP_DELETED),
+        Kind::GroupLoaded { state, generation } => say(keys::EVENT_GROUP_LOADED)
+            .arg("state", state)
+            .arg("generation", generation),
+        Kind::OffsetsLeaderChanged { partitions, to } => say(keys::EVENT_PARTITION_LEADER)
+            .count("count", partitions.len())
+            .name("to", &broker(to)),
+        Kind::TopicChanged { topic, partitions } => say(keys::EVENT_TOPIC)
+            .name("topic", topic)
+            .count("count", *partitions),
+
+        Kind::JoinRefused => response("JoinGroup", ErrorCode::NotCoordinator),
+        Kind::Answered { api, error, .. } => response(api, *error),
+        Kind::Parked { api, .. } => say(keys::EVENT_DEFERRED).arg("api", api),
+        Kind::RequestForgotten { api, .. } => say(keys::EVENT_REQUEST_DROPPED).arg("api", api),
+        Kind::StateChanged {
+            from,
+            to,
+            generation,
+        } => say(keys::EVENT_STATE)
+            .arg("from", from)
+            .arg("to", to)
+            .arg("generation", generation),
+        Kind::MemberIdGiven { member } => say(keys::EVENT_MEMBER_ID).name("member", member),
+        Kind::MemberAdded { member } => say(keys::EVENT_MEMBER_ADDED).name("member", member),
+        Kind::MemberReplaced { old, member } => say(keys::EVENT_MEMBER_REPLACED)
+            .name("old", old)
+            .name("member", member),
+        Kind::MemberRemoved { member } => say(keys::EVENT_MEMBER_REMOVED).name("member", member),
+        Kind::LeaderChosen { member } => say(keys::EVENT_LEADER).name("member", member),
+        Kind::ProtocolChosen { protocol } => say(keys::EVENT_PROTOCOL).name("protocol", protocol),
+        Kind::JoinPhaseEnds { by } => say(keys::EVENT_JOIN_DEADLINE).arg("time", ui::clock(*by)),
+        Kind::RoundWithoutTimer => say(keys::EVENT_NO_DEADLINE),
+        Kind::OffsetsStored {
+            offsets,
+            producer: None,
+        } => say(keys::EVENT_OFFSETS_STORED).count("count", offsets.len()),
+        Kind::OffsetsStored { offsets, .. } => {
+            say(keys::EVENT_OFFSETS_PENDING).count("count", offsets.len())
+        }
+        Kind::OffsetsRemoved { offsets } => {
+            say(keys::EVENT_OFFSETS_REMOVED).count("count", offsets.len())
+        }
+        Kind::OffsetsIgnored => say(keys::EVENT_OFFSETS_IGNORED),
+        Kind::OffsetsUnstorable => say(keys::EVENT_OFFSETS_UNSTORABLE),
+        Kind::TransactionEnded { commit: true, .. } => say(keys::EVENT_TRANSACTION_COMMITTED),
+        Kind::TransactionEnded { .. } => say(keys::EVENT_TRANSACTION_ABORTED),
+        Kind::TransactionChanged {
+            transaction,
+            from,
+            to,
+            ..
+        } => say(keys::EVENT_TRANSACTION)
+            .name("id", transaction)
+            .arg("from", from)
+            .arg("to", to),
+
+        Kind::ClientFenced => say(keys::EVENT_FENCED),
+        Kind::ClientPaused => say(keys::EVENT_STALLED),
+        Kind::ClientResumed => say(keys::EVENT_RESUMED),
+        Kind::ClientSubscribed => say(keys::EVENT_SUBSCRIBED),
+        Kind::TopicsSeen => say(keys::EVENT_METADATA),
+        Kind::CoordinatorFound { by } => say(keys::EVENT_COORDINATOR_FOUND).name("broker", by),
+        Kind::CoordinatorLost { by } => say(keys::EVENT_COORDINATOR_LOST).name("broker", by),
+        Kind::ClientCalled { by, .. } => say(keys::EVENT_MUST_REJOIN).name("broker", by),
+        Kind::ClientRefused { by, api, error } => say(keys::EVENT_ERROR_RECEIVED)
+            .name("broker", by)
+            .arg("api", api)
+            .arg("error", error),
+        Kind::ClientJoined { generation, leads } => {
+            let key = if *leads {
+                keys::EVENT_JOINED_AS_LEADER
+            } else {
+                keys::EVENT_JOINED
+            };
+            say(key).arg("generation", generation)
+        }
+        Kind::ClientLeft => say(keys::EVENT_LEFT),
+        Kind::ClientAssigned { partitions } => {
+            say(keys::EVENT_ASSIGNED).count("count", partitions.len())
+        }
+        Kind::PartitionsGivenUp { partitions } => {
+            say(keys::EVENT_REVOKED).count("count", partitions.len())
+        }
+    }
+}
+
+fn response(api: &str, error: ErrorCode) -> Say {
+    match error {
+        _ if api.is_empty() => say(keys::EVENT_CONNECTION_CLOSED),
+        ErrorCode::None => say(keys::EVENT_SUCCEEDED).arg("api", api),
+        _ => say(keys::EVENT_ERROR_RETURNED)
+            .arg("api", api)
+            .arg("error", error.as_str()),
+    }
+}
+
+/// What triggered an event.
+pub fn cause_text(cause: &Cause) -> String {
+    match cause {
+        Cause::Command => t(keys::EVENT_CAUSE_COMMAND),
+        Cause::Recompute { version } | Cause::Applied { version } => {
+            say(keys::EVENT_CAUSE_ASSIGNMENT)
+                .arg("version", format!("v{version}"))
+                .text()
+        }
+        Cause::AliveSetChanged => t(keys::EVENT_CAUSE_BROKERS),
+        Cause::BecameController => t(keys::EVENT_CAUSE_CONTROLLER),
+        Cause::TopicEvent => t(keys::EVENT_CAUSE_TOPIC),
+        Cause::FileRead => t(keys::EVENT_CAUSE_POLL),
+        Cause::Join => t(keys::EVENT_CAUSE_JOIN),
+        Cause::Request { request } => say(keys::EVENT_CAUSE_REQUEST)
+            .name("request", request)
+            .text(),
+        Cause::Timer { timer } => timer_name(timer),
+    }
+}
+
+/// The description of a timer id.
+pub fn timer_name(timer: &str) -> String {
+    say(keys::EVENT_TIMER).arg("timer", timer).text()
+}
+
+/// A duration in seconds, without trailing zeros.
+pub fn duration(ms: u64) -> String {
+    say(keys::DRAWER_SECONDS)
+        .arg("seconds", ms as f64 / 1000.0)
+        .text()
+}

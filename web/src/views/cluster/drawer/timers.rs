@@ -1,0 +1,121 @@
+//! The brokers' pending timers, reloads and sweeps.
+
+use std::sync::Arc;
+
+use orrery::Simulation;
+use orrery::cluster::PendingLoad;
+use orrery::protocol::handler::Deadline;
+use orrery::session::Edit;
+use orrery::sim::System;
+use yew::prelude::*;
+
+use super::list::List;
+use super::sentences::{duration, timer_name};
+use super::stepping::advance_to;
+use super::tabs::TabProps;
+use crate::app::messages::{keys, say, t};
+use crate::widgets::same::SameArc;
+use crate::widgets::ui;
+
+enum Pending {
+    Timer(Deadline),
+    Reload(PendingLoad),
+}
+
+impl Pending {
+    /// `None` if it waits for the user.
+    fn at(&self) -> Option<u64> {
+        match self {
+            Self::Timer(deadline) => Some(deadline.at),
+            Self::Reload(load) => load.at,
+        }
+    }
+}
+
+#[component]
+pub fn Timers(tab: &TabProps) -> Html {
+    let pending = use_memo(
+        (
+            SameArc(tab.run().simulation().clone()),
+            tab.group().cloned(),
+        ),
+        |(simulation, group)| pending(&simulation.0, group.as_ref()),
+    );
+    let count = pending.len();
+    let row = {
+        let tab = tab.clone();
+        Callback::from(move |index: usize| row(&tab, &pending[index]))
+    };
+    html! {
+        <>
+            <div class="drawer-tools">
+                { tab.group().map(|id| tab.scope(id)) }
+                <span class="hint">{ t(keys::DRAWER_TIMERS_HINT) }</span>
+            </div>
+            <List label={t(keys::DRAWER_PENDING_TIMERS)} {count} {row} empty={t(keys::DRAWER_NO_TIMERS)} />
+        </>
+    }
+}
+
+fn pending(simulation: &Simulation, group: Option<&Arc<str>>) -> Vec<Pending> {
+    let (mut timers, loads): (Vec<Deadline>, _) = match simulation.system() {
+        System::Kaas(cluster) => (cluster.deadlines().collect(), cluster.upcoming()),
+        System::Kafka(cluster) => (cluster.deadlines().collect(), Vec::new()),
+    };
+    timers.retain(|timer| {
+        timer
+            .group
+            .as_ref()
+            .zip(group)
+            .is_none_or(|(own, selected)| own == selected)
+    });
+    let mut pending: Vec<_> = loads
+        .into_iter()
+        .map(Pending::Reload)
+        .chain(timers.into_iter().map(Pending::Timer))
+        .collect();
+    pending.sort_by_key(Pending::at);
+    pending
+}
+
+fn row(tab: &TabProps, pending: &Pending) -> Html {
+    let (broker, text, action) = match pending {
+        Pending::Timer(timer) => {
+            let names = timer
+                .group
+                .iter()
+                .chain(&timer.member)
+                .map(|id| html! { <>{ " · " }{ ui::name(id) }</> });
+            (
+                &timer.broker,
+                html! { <>{ timer_name(timer.what) }{ for names }</> },
+                advance_to(&tab.document, timer.at),
+            )
+        }
+        Pending::Reload(load) => {
+            let (text, edit) = match load.version {
+                Some(version) => (
+                    say(keys::DRAWER_PENDING_LOAD).arg("version", version),
+                    Edit::Read(Some(load.broker.clone())),
+                ),
+                None => (say(keys::DRAWER_PENDING_SWEEP), Edit::Sweep),
+            };
+            (
+                &load.broker,
+                text.count("count", load.drops).text().into(),
+                load.at
+                    .map_or(edit.into(), |at| advance_to(&tab.document, at)),
+            )
+        }
+    };
+    let due = pending
+        .at()
+        .map(|at| format!("+{}", duration(at.saturating_sub(tab.document.now()))));
+    html! {
+        <button type="button" tabindex="-1" class="drawer-row" onclick={tab.on_click(action)}>
+            <span class="drawer-time">{ due.unwrap_or_else(|| t(keys::DRAWER_MANUAL)) }</span>
+            <span class="drawer-name">{ ui::name(broker) }</span>
+            <span class="grow">{ text }</span>
+        </button>
+    }
+}
