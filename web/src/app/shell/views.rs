@@ -35,7 +35,7 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
             <PlanView {key} {document} {options} {on_action} {on_navigate} />
         },
         View::Learn => html! {
-            <LearnView {document} lesson={route.lesson.clone()} {options} {cluster} {on_action} {on_navigate} {on_open} />
+            <LearnView {document} lesson={route.lesson.clone()} {cluster} {on_action} {on_navigate} {on_open} />
         },
         View::Verify => html! {
             <VerifyView {options} {on_navigate} {on_open} />

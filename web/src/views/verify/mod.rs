@@ -1,15 +1,95 @@
-//! The Verify view.
+//! The Verify view: invariants under each rule variant, and documented claims.
 
+mod claims;
+mod invariants;
+mod search;
+
+use std::cell::Cell;
+
+use gloo::utils::document_element;
+use web_sys::Element;
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
+use crate::app::document::Document;
+use crate::app::messages::{keys, t};
+use crate::app::route::{Navigation, Options, Route, View};
+use crate::app::{Open, notice};
+use crate::platform::dom;
+use crate::widgets::callback::filter_map;
+use crate::widgets::tabs::Segmented;
+
+thread_local! {
+    /// The scroll positions to restore when the user returns from a scenario.
+    static SCROLLED: Cell<[i32; 2]> = const { Cell::new([0; 2]) };
+}
+
+#[derive(Clone, PartialEq, Properties)]
 pub struct VerifyProps {
-    pub options: crate::app::route::Options,
-    pub on_navigate: Callback<crate::app::route::Navigation>,
-    pub on_open: Callback<crate::app::Open>,
+    pub options: Options,
+    pub on_navigate: Callback<Navigation>,
+    pub on_open: Callback<Open>,
+}
+
+impl VerifyProps {
+    /// Sets a URL parameter. An empty value removes it.
+    fn set(&self, name: &'static str) -> Callback<String> {
+        self.on_navigate.reform(move |value: String| {
+            Navigation::SetOption(
+                View::Verify,
+                name,
+                Some(value).filter(|value| !value.is_empty()),
+            )
+        })
+    }
+
+    /// Opens the text of a scenario in the Cluster view, with the brokers' memory shown.
+    fn open_scenario(&self) -> Callback<AttrValue> {
+        let options = self.options.clone();
+        filter_map(&self.on_open, move |text: AttrValue| {
+            let document = Document::of_text(&text).map_err(notice::error).ok()?;
+            SCROLLED.set(scrollers().map(|element| element.scroll_top()));
+            let route = Route::default().after(Navigation::Options(View::Verify, options.clone()));
+            Some(Open {
+                document,
+                route: route.after(Navigation::SetOption(
+                    View::Cluster,
+                    "memory",
+                    Some("1".to_owned()),
+                )),
+            })
+        })
+    }
+}
+
+/// The elements that scroll in the wide and in the narrow layout.
+fn scrollers() -> [Element; 2] {
+    [
+        dom::find("main").unwrap_or_else(document_element),
+        document_element(),
+    ]
 }
 
 #[component]
-pub fn VerifyView(_: &VerifyProps) -> Html {
-    html! { <h1>{ "Verify" }</h1> }
+pub fn VerifyView(props: &VerifyProps) -> Html {
+    use_effect_with((), |()| {
+        for (element, top) in scrollers().iter().zip(SCROLLED.take()) {
+            element.set_scroll_top(top);
+        }
+    });
+    let shows_claims = props.options.get("tab") == Some("claims");
+    let (title, lead) = if shows_claims {
+        (keys::VERIFY_CLAIMS_TITLE, keys::VERIFY_CLAIMS_LEAD)
+    } else {
+        (keys::VERIFY_TITLE, keys::VERIFY_LEAD)
+    };
+    html! {
+        <div class="page verify">
+            <div class="row">
+                <div class="verify-title"><h1>{ t(title) }</h1><p class="lead">{ t(lead) }</p></div>
+                <Segmented label={t(keys::VERIFY_SUBJECT)} options={vec![t(keys::VERIFY_INVARIANTS), t(keys::VERIFY_CLAIMS)]}
+                    selected={usize::from(shows_claims)} on_select={props.set("tab").reform(|index: usize| ["", "claims"][index].to_owned())} />
+            </div>
+            if shows_claims { <claims::Claims ..props.clone() /> } else { <invariants::Invariants ..props.clone() /> }
+        </div>
+    }
 }

@@ -1,0 +1,17 @@
+learn-title = How does it fail, and what do you check on call?
+learn-lead = Predict the outcome of an incident, then watch it on the cluster.
+learn-progress = { $correct } of { $count } answered correctly.
+learn-unknown = There is no lesson named { $name }.
+learn-number = Lesson { $number } of { $count }
+learn-all = All lessons
+learn-predict = Predict
+learn-correct = Correct
+learn-incorrect = Incorrect
+learn-actual = What happens
+learn-why-correct = Correct. The cause
+learn-why-incorrect = Incorrect. The cause
+learn-watch = Replay on the cluster
+learn-remedy = What to do
+learn-checks = How to confirm
+learn-restart = Restart lesson
+learn-next = Next lesson

@@ -1,0 +1,69 @@
+verify-subject = What to verify
+verify-invariants = Invariants
+verify-claims = Claims
+verify-title = Which guarantees does kaas keep?
+verify-lead = Tries every order of events in a small cluster, with kaas' rules and with each faulty variant.
+verify-brokers = Brokers
+verify-groups = Groups
+verify-depth = Steps
+verify-check = Check
+verify-stop = Stop
+verify-summary = With kaas' rules, { $hold } of { $count } invariants hold in { $states } states of up to { $depth } steps.
+verify-stopped-early = Stopped before kaas' rules were fully checked.
+verify-table = Invariants by rule variant
+verify-invariant = Invariant
+verify-kaas = kaas' rules
+verify-variant = { $id ->
+    [divisor-alive-count] Divide by alive brokers
+    [listedBrokers-alive-only] List only alive brokers
+    [firstEntry-rendezvous] Pin by another hash
+    [retireEntry-group-quiet] Unpin inactive groups
+    [ownershipCheck-explicit-only] Sweep ignores the hash
+    [ownershipCheck-explicit-everywhere] Serve only pinned groups
+    [sweep-owned] Sweep only own groups
+    [sweep-none] Never sweep
+    [readFilter-off] List stale copies
+   *[other] { $id }
+}
+verify-states = States explored
+verify-holds = holds
+verify-running = running
+verify-not-run = not run
+verify-stopped = stopped
+verify-steps = { $count ->
+    [one] 1 step
+   *[other] { $count } steps
+}
+verify-violated = Violated only with a faulty variant
+verify-violated-in-kaas = Violated even with kaas' rules
+verify-legend = A number of steps is a violation: select it to see the counterexample. A triangle marks one that occurs even with kaas' rules. Larger clusters are not covered.
+verify-counterexample = Counterexample
+verify-shortest = The shortest violation with “{ $rules }”:
+verify-known-window = This is a known window. It closes when every broker has loaded the new assignment.
+verify-no-scenario = This state exists only between a broker's load and its sweep. Use manual mode in Cluster to reproduce it.
+verify-open = Open in Cluster
+
+# Claims
+verify-claims-title = Which documented claims hold?
+verify-claims-lead = Statements from two documents about coordination, paraphrased and checked against the model.
+verify-verdict = Verdict
+verify-all = all
+verify-conditional = holds with conditions
+verify-false = false
+verify-not-modelled = not modelled
+verify-search = Search claims
+verify-shown = { $shown } of { $count } claims
+verify-paragraph = Paragraph { $numbers }
+verify-for = For
+verify-against = Against
+verify-rerun = Rerun the evidence
+verify-reproduced = { $reproduced } of { $count } reproduced.
+verify-holds-for = “{ $invariant }” holds for { $count ->
+    [one] 1 step
+   *[other] { $count } steps
+} with { $rules }.
+verify-violated-after = “{ $invariant }” is violated after { $count ->
+    [one] 1 step
+   *[other] { $count } steps
+} with { $rules }.
+verify-movement = { $moved } of { $count } groups move when the alive brokers go from { $before } to { $after }.

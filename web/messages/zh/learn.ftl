@@ -1,0 +1,17 @@
+learn-title = 故障如何发生，值班时该检查什么？
+learn-lead = 先预测一次故障的结果，再在集群上观看它的过程。
+learn-progress = 共 { $count } 课，已答对 { $correct } 课。
+learn-unknown = 没有名为 { $name } 的课程。
+learn-number = 第 { $number } 课，共 { $count } 课
+learn-all = 全部课程
+learn-predict = 预测
+learn-correct = 回答正确
+learn-incorrect = 回答错误
+learn-actual = 实际结果
+learn-why-correct = 回答正确。原因
+learn-why-incorrect = 回答错误。原因
+learn-watch = 在集群上重放
+learn-remedy = 处理方法
+learn-checks = 确认方法
+learn-restart = 重新开始
+learn-next = 下一课

@@ -1,0 +1,60 @@
+verify-subject = 验证内容
+verify-invariants = 不变量
+verify-claims = 论断
+verify-title = kaas 的哪些保证成立？
+verify-lead = 分别在 kaas 的规则和每种错误变体下，穷举小型集群中事件的所有顺序。
+verify-brokers = Broker 数
+verify-groups = 组数
+verify-depth = 步数
+verify-check = 开始检查
+verify-stop = 停止
+verify-summary = 在 kaas 的规则下，{ $count } 条不变量中有 { $hold } 条成立（{ $states } 个状态，最多 { $depth } 步）。
+verify-stopped-early = 已停止，kaas 的规则尚未检查完。
+verify-table = 各规则变体下的不变量
+verify-invariant = 不变量
+verify-kaas = kaas 的规则
+verify-variant = { $id ->
+    [divisor-alive-count] 按存活 broker 数取模
+    [listedBrokers-alive-only] 只列出存活的 broker
+    [firstEntry-rendezvous] 用另一种哈希固定
+    [retireEntry-group-quiet] 不活跃即取消固定
+    [ownershipCheck-explicit-only] 清理时忽略哈希
+    [ownershipCheck-explicit-everywhere] 只服务已固定的组
+    [sweep-owned] 只清理自己的组
+    [sweep-none] 从不清理
+    [readFilter-off] 列出过期副本
+   *[other] { $id }
+}
+verify-states = 已探索的状态
+verify-holds = 成立
+verify-running = 运行中
+verify-not-run = 未运行
+verify-stopped = 已停止
+verify-steps = { $count } 步
+verify-violated = 仅在错误变体下被违反
+verify-violated-in-kaas = 在 kaas 的规则下也被违反
+verify-legend = 步数表示不变量被违反，选择它即可查看反例。三角形表示在 kaas 的规则下也会发生。结论不涵盖更大的集群。
+verify-counterexample = 反例
+verify-shortest = “{ $rules }”下最短的违反过程：
+verify-known-window = 这是已知的时间窗口，所有 broker 加载新的分配后即结束。
+verify-no-scenario = 此状态只存在于 broker 加载分配与清理之间。可在“集群”的手动模式中复现。
+verify-open = 在集群中打开
+
+# Claims
+verify-claims-title = 文档中的哪些论断成立？
+verify-claims-lead = 转述两份文档中关于协调的论断，并用模型逐条验证。
+verify-verdict = 结论
+verify-all = 全部
+verify-conditional = 有条件成立
+verify-false = 不成立
+verify-not-modelled = 未建模
+verify-search = 搜索论断
+verify-shown = { $count } 条论断中的 { $shown } 条
+verify-paragraph = 第 { $numbers } 段
+verify-for = 支持
+verify-against = 反对
+verify-rerun = 重新验证依据
+verify-reproduced = { $count } 项依据中复现了 { $reproduced } 项。
+verify-holds-for = 在 { $rules } 下，“{ $invariant }”在 { $count } 步内成立。
+verify-violated-after = 在 { $rules } 下，“{ $invariant }”在 { $count } 步后被违反。
+verify-movement = 存活的 broker 从 { $before } 变为 { $after } 时，{ $count } 个组中有 { $moved } 个迁移。

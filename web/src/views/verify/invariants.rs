@@ -1,0 +1,184 @@
+//! The table of invariants by rule variant, and their counterexamples.
+
+use orrery::analysis::explore::{Bounds, Verdict, variants};
+use orrery::analysis::invariant::INVARIANTS;
+use orrery::base::messages::grouped;
+use yew::prelude::*;
+
+use super::VerifyProps;
+use super::search::{Search, use_search};
+use crate::app::messages::{Key, keys, say, t, tell};
+use crate::widgets::choice::Choice;
+use crate::widgets::panel::Dialog;
+use crate::widgets::ui;
+
+/// The URL parameter, label, default and maximum of each bound.
+const BOUNDS: [(&str, Key, u32, u32); 3] = [
+    ("brokers", keys::VERIFY_BROKERS, 3, 3),
+    ("groups", keys::VERIFY_GROUPS, 2, 2),
+    ("depth", keys::VERIFY_DEPTH, 6, 9),
+];
+/// Each state takes about 60 bytes.
+const STATES_MAX: u32 = 2_000_000;
+
+/// A column and a row of the table.
+type Cell = (usize, usize);
+
+#[component]
+pub fn Invariants(props: &VerifyProps) -> Html {
+    let search = use_search();
+    let opened = use_state(|| None::<Cell>);
+    let on_open = use_callback(opened.setter(), |cell, opened| opened.set(cell));
+    let values = BOUNDS
+        .map(|(name, _, default, max)| props.options.parse(name).unwrap_or(default).clamp(1, max));
+    let is_running = search.borrow().progress().is_some();
+    let toggle = {
+        let (search, [brokers, groups, depth]) = (search.clone(), values);
+        on_open.reform(move |_| {
+            if is_running {
+                search.borrow_mut().stop();
+            } else {
+                search.replace(Search::start(Bounds {
+                    brokers,
+                    groups,
+                    depth,
+                    states: STATES_MAX,
+                }));
+            }
+            None
+        })
+    };
+    let search = search.borrow();
+    html! {
+        <>
+            <div class="row">
+                for ((name, label, _, max), value) in BOUNDS.into_iter().zip(values) {
+                    <label class="row">{ t(label) }
+                        <Choice label={t(label)} chosen={value.to_string()} onchange={props.set(name)}
+                            options={vec![(String::new(), (1..=max).map(|number| (number.to_string(), number.to_string())).collect())]} />
+                    </label>
+                }
+                <button type="button" class="btn primary" onclick={toggle}>{ t(if is_running { keys::VERIFY_STOP } else { keys::VERIFY_CHECK }) }</button>
+                <p role="status">{ summary(&search) }</p>
+            </div>
+            <div class="card verify-table" tabindex="0" role="region" aria-label={t(keys::VERIFY_TABLE)}>{ table(&search, &on_open) }</div>
+            <p class="hint">{ t(keys::VERIFY_LEGEND) }</p>
+            if let Some((cell, verdict)) = opened.and_then(|cell| Some((cell, verdict(&search, cell)?))) {
+                <Dialog title={t(keys::VERIFY_COUNTEREXAMPLE)} on_close={on_open.reform(|()| None)}>{ counterexample(props, cell.0, verdict) }</Dialog>
+            }
+        </>
+    }
+}
+
+fn verdict(search: &Search, (column, row): Cell) -> Option<&Verdict> {
+    search.reports.get(column)?.verdicts.get(row)
+}
+
+fn summary(search: &Search) -> Option<String> {
+    let report = search.reports.first()?;
+    if search.is_stopped && search.reports.len() == 1 {
+        return Some(t(keys::VERIFY_STOPPED_EARLY));
+    }
+    let hold = report
+        .verdicts
+        .iter()
+        .filter(|verdict| verdict.steps.is_empty())
+        .count();
+    let text = say(keys::VERIFY_SUMMARY)
+        .count("hold", hold)
+        .count("count", report.verdicts.len());
+    Some(
+        text.count("states", report.states)
+            .count("depth", report.levels.len().saturating_sub(1))
+            .text(),
+    )
+}
+
+/// The heading of a column, and the setting that selects its variant in a scenario.
+fn column_name(column: usize) -> (String, Option<String>) {
+    match column
+        .checked_sub(1)
+        .and_then(|index| variants().nth(index))
+    {
+        Some((rule, variant)) => (
+            say(keys::VERIFY_VARIANT)
+                .arg("id", format!("{rule}-{variant}"))
+                .text(),
+            Some(format!("{rule}: {variant}")),
+        ),
+        None => (t(keys::VERIFY_KAAS), None),
+    }
+}
+
+fn table(search: &Search, on_open: &Callback<Option<Cell>>) -> Html {
+    let columns = 0..variants().count() + 1;
+    let states = search
+        .reports
+        .iter()
+        .map(|report| report.states)
+        .chain(search.progress());
+    html! {
+        <table class="table">
+            <thead><tr>
+                <th scope="col">{ t(keys::VERIFY_INVARIANT) }</th>
+                for (name, title) in columns.clone().map(column_name) { <th scope="col" {title}>{ name }</th> }
+            </tr></thead>
+            <tbody>
+                for (row, invariant) in INVARIANTS.iter().enumerate() {
+                    <tr>
+                        <th scope="row">{ tell(&invariant.sentence()) }</th>
+                        for column in columns.clone() { <td>{ cell(search, (column, row), on_open) }</td> }
+                    </tr>
+                }
+            </tbody>
+            <tfoot><tr>
+                <th scope="row">{ t(keys::VERIFY_STATES) }</th>
+                for column in columns { <td class="dim">{ states.clone().nth(column).map_or_else(|| "–".to_owned(), |count| grouped(count.into())) }</td> }
+            </tr></tfoot>
+        </table>
+    }
+}
+
+fn cell(search: &Search, (column, row): Cell, on_open: &Callback<Option<Cell>>) -> Html {
+    let steps = |column| verdict(search, (column, row)).map(|verdict| verdict.steps.len());
+    let undecided = |key| html! { <span class="dim">{ t(key) }</span> };
+    match steps(column) {
+        None if column == search.reports.len() && search.progress().is_some() => {
+            undecided(keys::VERIFY_RUNNING)
+        }
+        None => undecided(keys::VERIFY_NOT_RUN),
+        Some(0) if search.is_stopped && column + 1 == search.reports.len() => {
+            undecided(keys::VERIFY_STOPPED)
+        }
+        Some(0) => html! { <span class="verify-holds">{ t(keys::VERIFY_HOLDS) }</span> },
+        Some(count) => {
+            let (class, icon, title) = if steps(0) > Some(0) {
+                ("warn", "warn", keys::VERIFY_VIOLATED_IN_KAAS)
+            } else {
+                ("err", "x", keys::VERIFY_VIOLATED)
+            };
+            html! {
+                <button type="button" class={classes!("pill", class)} title={t(title)} onclick={on_open.reform(move |_| Some((column, row)))}>
+                    { ui::icon(icon) }{ say(keys::VERIFY_STEPS).count("count", count).text() }
+                </button>
+            }
+        }
+    }
+}
+
+fn counterexample(props: &VerifyProps, column: usize, verdict: &Verdict) -> Html {
+    let (name, setting) = column_name(column);
+    html! {
+        <>
+            <p><b>{ tell(&verdict.sentence) }</b></p>
+            <p>{ say(keys::VERIFY_SHORTEST).arg("rules", name).text() }{ " " }<code>{ setting }</code></p>
+            <ol class="verify-steps">for step in &verdict.steps { <li>{ tell(step) }</li> }</ol>
+            if verdict.invariant == "one-coordinator" { <p class="hint">{ t(keys::VERIFY_KNOWN_WINDOW) }</p> }
+            if let Some(text) = verdict.scenario.clone() {
+                <div><button type="button" class="btn primary" onclick={props.open_scenario().reform(move |_| text.clone().into())}>{ t(keys::VERIFY_OPEN) }</button></div>
+            } else {
+                <p class="hint">{ t(keys::VERIFY_NO_SCENARIO) }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,88 @@
+//! Explores kaas' rules and then each faulty variant, in slices that keep the page responsive.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::timers::callback::Timeout;
+use js_sys::Date;
+use orrery::analysis::explore::{Bounds, Explorer, Report, variants};
+use orrery::protocol::rules::Rules;
+use yew::prelude::*;
+
+use crate::platform::browser;
+
+/// States expanded between two readings of the clock.
+const BATCH: u32 = 200;
+const SLICE_MS: f64 = 20.0;
+
+#[derive(Default)]
+pub struct Search {
+    running: Option<(Bounds, Explorer)>,
+    /// kaas' rules first, then the variants in order.
+    pub reports: Vec<Report>,
+    /// Whether the last report is incomplete because the search was stopped.
+    pub is_stopped: bool,
+}
+
+impl Search {
+    pub fn start(bounds: Bounds) -> Self {
+        let mut search = Self::default();
+        search.running = search.next_explorer(bounds);
+        search
+    }
+
+    pub fn stop(&mut self) {
+        if let Some((_, explorer)) = self.running.take() {
+            self.reports.push(explorer.report());
+            self.is_stopped = true;
+        }
+    }
+
+    /// The number of states in the running exploration, if there is one.
+    pub fn progress(&self) -> Option<u32> {
+        self.running.as_ref().map(|(_, explorer)| explorer.states())
+    }
+
+    fn next_explorer(&self, bounds: Bounds) -> Option<(Bounds, Explorer)> {
+        let mut rules = Rules::default();
+        if let Some(index) = self.reports.len().checked_sub(1) {
+            let (rule, variant) = variants().nth(index)?;
+            rules.set(rule, variant)?;
+        }
+        Some((bounds, Explorer::new(bounds, rules).ok()?))
+    }
+
+    fn run_slice(&mut self) {
+        let deadline = Date::now() + SLICE_MS;
+        while let Some((bounds, explorer)) =
+            self.running.as_mut().filter(|_| Date::now() < deadline)
+        {
+            if !explorer.search(BATCH) {
+                let bounds = *bounds;
+                self.reports.push(explorer.report());
+                self.running = self.next_explorer(bounds);
+            }
+        }
+    }
+}
+
+/// The page's search. It runs one slice after each render, so it pauses while another view shows.
+#[hook]
+pub fn use_search() -> Rc<RefCell<Search>> {
+    thread_local! {
+        static SEARCH: Rc<RefCell<Search>> = Rc::default();
+    }
+    let update = use_force_update();
+    use_effect(move || {
+        let search = SEARCH.with(Rc::clone);
+        let is_running = search.borrow().running.is_some();
+        let timer = is_running.then(|| {
+            Timeout::new(browser::YIELD_MS, move || {
+                search.borrow_mut().run_slice();
+                update.force_update();
+            })
+        });
+        move || drop(timer)
+    });
+    SEARCH.with(Rc::clone)
+}
