@@ -4,25 +4,27 @@ import { json } from "@codemirror/lang-json";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { forEachDiagnostic, lintGutter, nextDiagnostic, previousDiagnostic, setDiagnostics } from "@codemirror/lint";
 import { SearchQuery, closeSearchPanel, findNext, findPrevious, openSearchPanel, search, setSearchQuery } from "@codemirror/search";
-import { Annotation, EditorState, Transaction } from "@codemirror/state";
-import { EditorView, keymap, lineNumbers } from "@codemirror/view";
+import { Annotation, EditorState } from "@codemirror/state";
+import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
 /** On changes that came from the page, not from a person. */
 const handedIn = Annotation.define();
 const severities = ["error", "warning", "info"];
 
-/** Opens an editor in an element. `told(what, number)` hears of "typed", "at" (a mark or -1), "left" and "apply". */
+/** Opens an editor in an element. `told(what, line, column)` hears of "typed", "at" (the cursor), "left" and "apply". */
 function open(host, text, [label, find], told) {
   // In a shadow root CodeMirror makes its style sheets in a way that the page's policy allows.
   const root = host.attachShadow({ mode: "open" });
-  let mark = -1;
 
   const listener = EditorView.updateListener.of((update) => {
     if (update.docChanged && !update.transactions.every((each) => each.annotation(handedIn))) told("typed", 0);
     if (update.focusChanged && !update.view.hasFocus) told("left", 0);
-    const now = update.view.hasFocus ? markAt(update.state) : -1;
-    if (now !== mark) told("at", (mark = now));
+    if (update.transactions.some((each) => each.selection && !each.docChanged && !each.annotation(handedIn))) {
+      const { head } = update.state.selection.main;
+      const line = update.state.doc.lineAt(head);
+      told("at", line.number, head - line.from + 1);
+    }
   });
   const announce = (command) => (view) => {
     const moved = command(view);
@@ -48,6 +50,7 @@ function open(host, text, [label, find], told) {
         json(),
         syntaxHighlighting(highlighting),
         lineNumbers(),
+        highlightActiveLine(),
         lintGutter(),
         commands.history(),
         search({ top: true, createPanel: (view) => findPanel(view, find) }),
@@ -63,19 +66,26 @@ function open(host, text, [label, find], told) {
   host.blur = () => view.contentDOM.blur();
   // Tab leaves the field until somebody presses Ctrl+M in it.
   view.setTabFocusMode(true);
+  view.focus();
 
   return {
     text: () => view.state.doc.toString(),
     length: () => view.state.doc.length,
     close: () => view.destroy(),
-    select(anchor, head) {
-      view.dispatch({ selection: { anchor, head }, scrollIntoView: true });
-      view.focus();
+    select(line, column, focus) {
+      const { from, to } = range(view.state.doc, line, column);
+      const quote = Number(to - from > 1 && view.state.sliceDoc(from, from + 1) === '"');
+      view.dispatch({
+        selection: { anchor: from + quote, head: to - quote },
+        effects: EditorView.scrollIntoView(from, { y: "center" }),
+        annotations: handedIn.of(true),
+      });
+      if (focus) view.focus();
     },
-    replace(next, undoable) {
+    replace(next) {
       view.dispatch({
         changes: difference(view.state.doc.toString(), next),
-        annotations: [handedIn.of(true), Transaction.addToHistory.of(undoable)],
+        annotations: [handedIn.of(true), commands.isolateHistory.of("full")],
       });
     },
     mark(places, messages) {
@@ -147,7 +157,8 @@ const highlighting = HighlightStyle.define([
 ]);
 
 const theme = EditorView.theme({
-  "&": { height: "100%", color: "var(--ink)", fontSize: "inherit" },
+  ".cm-activeLine": { backgroundColor: "var(--accent-soft)" },
+  "&.cm-editor": { position: "absolute !important", inset: "0", color: "var(--ink)", fontSize: "inherit" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "17px", scrollbarWidth: "thin" },
   ".cm-content": { padding: "6px 0", caretColor: "var(--ink)" },
@@ -167,11 +178,11 @@ const theme = EditorView.theme({
   ".cm-lintRange-error": { textDecoration: "underline wavy var(--err-line)" },
   ".cm-lintRange-warning, .cm-lintRange-info": { textDecoration: "underline dotted var(--diff-line)" },
   ".cm-tooltip": { maxWidth: "420px", color: "var(--ink)", backgroundColor: "var(--surface)", border: "1px solid var(--line-2)", borderRadius: "var(--r-2)" },
-  ".cm-diagnostic": { padding: "6px 8px", font: "var(--t-12)/1.4 var(--font-ui)", borderLeft: "3px solid var(--diff-line)" },
+  ".cm-diagnostic": { padding: "6px 8px", font: "var(--t-13)/1.4 var(--font-ui)", borderLeft: "3px solid var(--diff-line)" },
   ".cm-diagnostic-error": { borderLeftColor: "var(--err-line)" },
   ".cm-panels": { color: "var(--ink)", backgroundColor: "var(--surface)" },
   ".cm-panels-top": { borderBottom: "1px solid var(--line)" },
-  ".cm-panel input": { width: "100%", height: "28px", padding: "0 8px", border: "0", color: "var(--ink)", background: "none", font: "var(--t-12) var(--font-ui)" },
+  ".cm-panel input": { width: "100%", height: "28px", padding: "0 8px", border: "0", color: "var(--ink)", background: "none", font: "var(--t-13) var(--font-ui)" },
   ".cm-searchMatch": { backgroundColor: "var(--accent-soft)", outline: "1px solid var(--accent)" },
   ".cm-searchMatch-selected, .cm-searchMatch-selected span": { backgroundColor: "var(--accent)", color: "var(--on-accent)" },
 });

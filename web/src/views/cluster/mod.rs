@@ -1,10 +1,10 @@
 //! The Cluster view: which broker coordinates each group, why, and what an action changes.
 
 pub mod drawer;
-#[rustfmt::skip] pub mod editors { use super::*; #[derive(PartialEq, Properties)] pub struct EditorPanelProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub editor: state::Editor, pub on_close: Callback<()>, pub selection: Option<Selection>, pub on_select: Callback<Option<Selection>> } #[component] pub fn EditorPanel(_: &EditorPanelProps) -> Html { Html::default() }  }
+mod editors;
 mod filter;
 mod headline;
-#[rustfmt::skip] pub mod inspector { use super::*; #[derive(PartialEq, Properties)] pub struct InspectorProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub flavor: Flavor, pub on_sequence: Callback<()>, pub selection: Selection, pub on_select: Callback<Option<Selection>> } #[component] pub fn Inspector(_: &InspectorProps) -> Html { Html::default() } #[derive(PartialEq, Properties)] pub struct PinMenuProps { pub document: Document, pub on_action: Callback<DocumentAction>, pub groups: Vec<std::sync::Arc<str>> } #[component] pub fn PinMenu(_: &PinMenuProps) -> Html { Html::default() }  }
+mod inspector;
 mod selection;
 mod shortcuts;
 mod stage;

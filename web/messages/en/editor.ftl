@@ -1,0 +1,129 @@
+## Panel
+
+editor-add = Add
+editor-remove = Remove { $id }
+editor-kaas-only = This applies only to kaas. In Apache Kafka, the leader of a group's __consumer_offsets partition is its coordinator.
+editor-show-kaas = Show kaas
+
+## Brokers and topics
+
+editor-brokers = Brokers
+editor-broker-id = New broker id
+editor-slot = slot { $slot }
+editor-brokers-hint = In kaas, adding or removing a broker changes the number of hash slots. A killed broker keeps its slot.
+editor-topics = Topics
+editor-topic-name = New topic
+editor-partitions = Partitions
+editor-partitions-of = Partitions of { $topic }
+editor-topics-hint = A topic's partition count can only grow. In kaas, every topic change makes the controller write a new assignment.
+
+## Groups
+
+editor-groups = Add groups
+editor-group-ids = Group ids
+editor-group-ids-hint = Paste ids, one per line or separated by commas
+editor-kind = Each group starts with
+editor-two-consumers = 2 consumers
+editor-one-consumer = 1 consumer
+editor-empty = No consumers (Empty, in memory)
+editor-inactive = No consumers (inactive, in storage)
+editor-add-groups = { $count ->
+        [0] Add groups
+        [one] Add 1 group
+       *[other] Add { $count } groups
+    }
+editor-no-ids = Enter at least one group id.
+editor-added = Added { $count } { $count ->
+        [one] group
+       *[other] groups
+    }.
+editor-added-inactive = Added { $count } inactive { $count ->
+        [one] group
+       *[other] groups
+    }.
+editor-duplicates = Skipped { $count } that already { $count ->
+        [one] exists
+       *[other] exist
+    }.
+editor-unstorable = Skipped { $count } that kaas cannot use as the name of an offsets file.
+editor-generate = Generate numbered groups
+editor-prefix = Prefix
+editor-count = Count
+editor-generate-now = Generate
+editor-remove-groups = Remove groups
+editor-filter = Filter by id
+editor-remove-groups-hint = Removing a group closes its consumers and deletes its offsets and its pin.
+
+## Rule variants
+
+editor-rules = Rule variants
+editor-rules-hint = Replace a rule of kaas with a faulty one to see why it exists. The numbers show what each variant costs for your actions so far.
+editor-cost-too-large = This run is too large to replay for every variant. Select a variant to see its effect.
+editor-cost-failed = an action fails
+editor-cost-moves = { $count } { $count ->
+        [one] move
+       *[other] moves
+    }
+editor-cost-stale = { $count } stale { $count ->
+        [one] copy
+       *[other] copies
+    }
+editor-cost-dropped = { $count } wrongly dropped
+editor-cost-listed = { $count } wrongly listed
+editor-cost-rejected = { $count } rejected { $count ->
+        [one] join
+       *[other] joins
+    }
+editor-rule-divisor = The hash divisor counts
+editor-divisor-all = All brokers
+editor-divisor-alive = Alive brokers only
+editor-rule-first-entry = A group's first pin uses
+editor-first-entry-hash = The same hash
+editor-first-entry-rendezvous = Rendezvous hashing
+editor-rule-retire-entry = A pin is removed when
+editor-retire-entry-gone = Its broker is down
+editor-retire-entry-quiet = The group is inactive
+editor-rule-sweep = The sweep checks
+editor-sweep-resident = All groups in memory
+editor-sweep-owned = Owned groups only
+editor-sweep-none = Nothing (no sweep)
+editor-rule-ownership-check = The ownership check uses
+editor-ownership-both = Pins and hash
+editor-ownership-entries = Pins only, in the sweep
+editor-ownership-everywhere = Pins only, everywhere
+editor-rule-listed-brokers = assignment.json lists
+editor-listed-all = All brokers
+editor-listed-alive = Alive brokers only
+editor-rule-read-filter = ListGroups returns
+editor-read-filter-on = Owned groups
+editor-read-filter-off = All groups in memory
+editor-rule-bootstrap = Before its first assignment, a broker
+editor-bootstrap-all = Accepts all groups
+editor-bootstrap-none = Accepts no group
+
+## assignment.json
+
+editor-find = Find in the file
+editor-pin-group = Pin a group
+editor-notes = Notes
+editor-position = Line { $line }, column { $column }:
+editor-checking = Checking…
+editor-draft = Not applied yet. Apply writes version { $version } and moves { $count ->
+        [0] no group
+        [one] 1 group
+       *[other] { $count } groups
+    }.
+editor-draft-outdated = It overwrites version { $version }, which is newer than this text.
+editor-raised = Apply raised assignmentVersion to { $version }.
+editor-unknown-broker = { $group } is pinned to { $broker }, which is not a broker.
+editor-did-you-mean = Did you mean { $broker }?
+editor-apply = Apply
+editor-apply-as-typed = Apply as typed
+editor-discard = Discard changes
+editor-apply-hint = Apply raises the version and reloads the controller. A real controller overwrites manual edits unless it is restarted.
+editor-compare = Compare with
+editor-version = Version { $version }
+editor-back-to-text = Back to the text
+editor-diff = Lines changed since version { $version }: { $added } added, { $removed } removed
+editor-unchanged = { $count } unchanged lines
+editor-more-lines = Show more lines

@@ -1,0 +1,106 @@
+## Panel
+
+editor-add = 添加
+editor-remove = 移除 { $id }
+editor-kaas-only = 此项仅适用于 kaas。在 Apache Kafka 中，组所在的 __consumer_offsets 分区的 leader 就是它的协调器。
+editor-show-kaas = 显示 kaas
+
+## Brokers and topics
+
+editor-brokers = Broker
+editor-broker-id = 新 broker 的 ID
+editor-slot = 槽位 { $slot }
+editor-brokers-hint = 在 kaas 中，添加或移除 broker 会改变哈希槽位的数量。被终止的 broker 保留其槽位。
+editor-topics = 主题
+editor-topic-name = 新主题
+editor-partitions = 分区数
+editor-partitions-of = { $topic } 的分区数
+editor-topics-hint = 主题的分区数只能增加。在 kaas 中，每次主题变更都会让控制器写入新的 assignment。
+
+## Groups
+
+editor-groups = 添加消费者组
+editor-group-ids = 组 ID
+editor-group-ids-hint = 粘贴 ID，每行一个或用逗号分隔
+editor-kind = 每个组的初始状态
+editor-two-consumers = 2 个消费者
+editor-one-consumer = 1 个消费者
+editor-empty = 没有消费者（Empty，在内存中）
+editor-inactive = 没有消费者（不活跃，仅在存储中）
+editor-add-groups = { $count ->
+        [0] 添加消费者组
+       *[other] 添加 { $count } 个组
+    }
+editor-no-ids = 请至少输入一个组 ID。
+editor-added = 已添加 { $count } 个组。
+editor-added-inactive = 已添加 { $count } 个不活跃的组。
+editor-duplicates = 跳过了 { $count } 个已存在的组。
+editor-unstorable = 跳过了 { $count } 个无法用作 kaas 位移文件名的 ID。
+editor-generate = 生成带编号的组
+editor-prefix = 前缀
+editor-count = 数量
+editor-generate-now = 生成
+editor-remove-groups = 移除消费者组
+editor-filter = 按 ID 筛选
+editor-remove-groups-hint = 移除一个组会关闭其消费者，并删除其位移和固定条目。
+
+## Rule variants
+
+editor-rules = 规则变体
+editor-rules-hint = 把 kaas 的某条规则换成有缺陷的变体，看看它为何存在。数字表示各变体在迄今为止的操作中的代价。
+editor-cost-too-large = 本次运行规模太大，无法为每个变体重放。选择一个变体即可查看效果。
+editor-cost-failed = 有操作失败
+editor-cost-moves = { $count } 次迁移
+editor-cost-stale = { $count } 份过期副本
+editor-cost-dropped = 误丢弃 { $count } 个
+editor-cost-listed = 误列出 { $count } 个
+editor-cost-rejected = { $count } 次加入被拒
+editor-rule-divisor = 哈希除数计入
+editor-divisor-all = 所有 broker
+editor-divisor-alive = 仅存活的 broker
+editor-rule-first-entry = 组的首个固定条目使用
+editor-first-entry-hash = 相同的哈希
+editor-first-entry-rendezvous = Rendezvous 哈希
+editor-rule-retire-entry = 删除固定条目的时机
+editor-retire-entry-gone = 其 broker 下线
+editor-retire-entry-quiet = 组不再活跃
+editor-rule-sweep = 清扫检查
+editor-sweep-resident = 内存中的所有组
+editor-sweep-owned = 仅自己协调的组
+editor-sweep-none = 不清扫
+editor-rule-ownership-check = 归属检查依据
+editor-ownership-both = 固定条目和哈希
+editor-ownership-entries = 清扫时仅看固定条目
+editor-ownership-everywhere = 始终仅看固定条目
+editor-rule-listed-brokers = assignment.json 列出
+editor-listed-all = 所有 broker
+editor-listed-alive = 仅存活的 broker
+editor-rule-read-filter = ListGroups 返回
+editor-read-filter-on = 自己协调的组
+editor-read-filter-off = 内存中的所有组
+editor-rule-bootstrap = 加载首个 assignment 之前，broker
+editor-bootstrap-all = 接受所有组
+editor-bootstrap-none = 不接受任何组
+
+## assignment.json
+
+editor-find = 在文件中查找
+editor-pin-group = 固定一个组
+editor-notes = 提示
+editor-position = 第 { $line } 行，第 { $column } 列：
+editor-checking = 正在检查…
+editor-draft = 尚未应用。“应用”将写入版本 { $version }，并迁移 { $count } 个组。
+editor-draft-outdated = 这会覆盖比此文本更新的版本 { $version }。
+editor-raised = 已将 assignmentVersion 提高到 { $version }。
+editor-unknown-broker = { $group } 被固定到 { $broker }，但没有这个 broker。
+editor-did-you-mean = 是不是 { $broker }？
+editor-apply = 应用
+editor-apply-as-typed = 按原样应用
+editor-discard = 放弃修改
+editor-apply-hint = “应用”会提高版本并让控制器重新加载。真实的控制器若不重启，会覆盖手工修改。
+editor-compare = 与…比较
+editor-version = 版本 { $version }
+editor-back-to-text = 返回文本
+editor-diff = 自版本 { $version } 以来：新增 { $added } 行，删除 { $removed } 行
+editor-unchanged = { $count } 行未变
+editor-more-lines = 显示更多行

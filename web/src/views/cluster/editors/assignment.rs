@@ -1,0 +1,316 @@
+//! The editor of `assignment.json`. The cursor and the cluster's selection follow each other.
+
+use std::sync::Arc;
+
+use orrery::analysis::inspect::{self, FileStatus};
+use orrery::base::json::Pos;
+use orrery::session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
+use yew::prelude::*;
+
+use super::code::{Code, CodeEvent, Reveal};
+use super::diff::{Comparison, version_menu};
+use super::draft::{AssignmentText, Note, use_assignment_text};
+use super::{EditorProps, Submitter, use_submitter};
+use crate::app::messages::{keys, say, t, tell};
+use crate::app::names;
+use crate::app::route::Selection;
+use crate::platform::dom;
+use crate::widgets::menu::{Menu, MenuItem};
+use crate::widgets::same::Same;
+
+const MENU_ITEMS_MAX: usize = 30;
+
+/// The editor.
+#[component]
+pub fn AssignmentEditor(props: &EditorProps) -> Html {
+    let compared = use_state_eq(|| None);
+    let editor = Controls {
+        content: use_assignment_text(&props.document),
+        submitter: use_submitter(props),
+        selected: match &props.selection {
+            Some(Selection::Group(id)) => Some(id.clone()),
+            _ => None,
+        },
+        on_select: props.on_select.clone(),
+        cursor: use_state_eq(Pos::default),
+        reveal: use_state_eq(|| None),
+        is_typing: use_state_eq(|| false),
+        raised_to: use_state_eq(|| None),
+    };
+    use_effect_with(editor.content.file.clone(), {
+        let editor = editor.clone();
+        move |_| editor.follow(editor.last_pinned().or(editor.selected.as_ref()))
+    });
+    use_effect_with(editor.selected.clone(), {
+        let editor = editor.clone();
+        move |selected| editor.follow(selected.as_ref())
+    });
+    let content = &editor.content;
+    html! {
+        <>
+            <div class="row">
+                { editor.pin_menu() }
+                { version_menu(props.document.primary(), &compared) }
+                if content.check.is_ok() && !content.notes.is_empty() { { editor.notes_menu() } }
+            </div>
+            if let Some(before) = &*compared { <Comparison before={before.clone()} after={content.text.clone()} /> }
+            <Code text={content.text.clone()} notes={content.notes.clone()} reveal={(*editor.reveal).clone()}
+                hidden={compared.is_some()} on_event={editor.callback(Controls::handle)} />
+            <div class="editor-status" role="status">{ editor.status() }</div>
+            { editor.submitter.error() }
+            { editor.buttons() }
+            <p class="hint">{ t(keys::EDITOR_APPLY_HINT) }</p>
+        </>
+    }
+}
+
+/// The editor's state, and the controls around the text.
+#[derive(Clone)]
+struct Controls {
+    content: AssignmentText,
+    submitter: Submitter,
+    selected: Option<Arc<str>>,
+    on_select: Callback<Option<Selection>>,
+    cursor: UseStateHandle<Pos>,
+    reveal: UseStateHandle<Option<Same<Reveal>>>,
+    is_typing: UseStateHandle<bool>,
+    /// The version that the last Apply wrote in place of the typed one.
+    raised_to: UseStateHandle<Option<i64>>,
+}
+
+impl Controls {
+    fn callback<E>(&self, run: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let controls = self.clone();
+        Callback::from(move |event| run(&controls, event))
+    }
+
+    fn handle(&self, event: CodeEvent) {
+        match event {
+            CodeEvent::Typing => self.is_typing.set(true),
+            CodeEvent::Changed(text) => {
+                self.is_typing.set(false);
+                self.content.edit(text);
+            }
+            CodeEvent::Cursor(at) => {
+                self.cursor.set(at);
+                if let Some(pin) = self
+                    .content
+                    .pin_at(at)
+                    .filter(|pin| Some(&pin.group) != self.selected.as_ref())
+                {
+                    self.on_select
+                        .emit(Some(Selection::Group(pin.group.clone())));
+                }
+            }
+            CodeEvent::Apply(text) => self.apply(&text, true),
+        }
+    }
+
+    /// The group that the last action pinned, if it was a pin.
+    fn last_pinned(&self) -> Option<&Arc<str>> {
+        let document = &self.submitter.document;
+        match &document
+            .actions()
+            .get(document.actions_started().checked_sub(1)?)?
+            .kind
+        {
+            ActionKind::Pin { groups, .. } => groups.first(),
+            _ => None,
+        }
+    }
+
+    /// Scrolls to the group's pin, unless the cursor is already in it.
+    fn follow(&self, group: Option<&Arc<str>>) {
+        let at_cursor = self.content.pin_at(*self.cursor).map(|pin| &pin.group);
+        let elsewhere = group.filter(|_| group != at_cursor);
+        if let Some(pin) = elsewhere.and_then(|group| self.content.pin_of(group)) {
+            self.go_to(pin.broker, false);
+        }
+    }
+
+    fn go_to(&self, at: Pos, focus: bool) {
+        self.cursor.set(at);
+        self.reveal.set(Some(Same::new(Reveal { at, focus })));
+    }
+
+    fn apply(&self, text: &str, raise_version: bool) {
+        let check = self.submitter.document.check_assignment(text).ok();
+        if raise_version && check.is_none() {
+            return;
+        }
+        if self.submitter.submit(Edit::WriteAssignment {
+            text: text.to_owned(),
+            raise_version,
+        }) {
+            let raised =
+                check.filter(|check| raise_version && check.raised_version != check.version);
+            self.raised_to.set(raised.map(|check| check.raised_version));
+            self.discard();
+        }
+    }
+
+    /// The buttons are disabled without a draft, so the focus returns to the text.
+    fn discard(&self) {
+        self.content.discard();
+        dom::focus(".editor-code:not([hidden]), .editor-diff");
+    }
+
+    fn insert_pin(&self, group: &Arc<str>, broker: Arc<str>) {
+        let Ok(text) = inspect::insert_pin(&self.content.text, group.clone(), broker) else {
+            return;
+        };
+        if let Some(pin) = inspect::pin_locations(&text).last() {
+            self.go_to(pin.broker, true);
+        }
+        self.content.edit(Same::new(text));
+        self.on_select.emit(Some(Selection::Group(group.clone())));
+    }
+
+    /// Lists the selected group first. A group without a pin gets one for its current coordinator.
+    fn pin_menu(&self) -> Html {
+        let scene = self.submitter.document.primary().scene();
+        let selected = self.selected.as_ref().and_then(|id| scene.group(id));
+        let others = scene
+            .groups
+            .iter()
+            .filter(|group| Some(&group.id) != self.selected.as_ref());
+        let items = selected.into_iter().chain(others).take(MENU_ITEMS_MAX).map(|group| {
+            let (id, broker) = (group.id.clone(), group.coordinator.clone().unwrap_or_default());
+            let on_select = self.callback(move |controls, ()| match controls.content.pin_of(&id) {
+                Some(pin) => controls.go_to(pin.broker, true),
+                None => controls.insert_pin(&id, broker.clone()),
+            });
+            html! { <MenuItem label={names::shown(&group.id)} disabled={self.content.check.is_err()} {on_select} /> }
+        });
+        html! { if !scene.groups.is_empty() { <Menu label={t(keys::EDITOR_PIN_GROUP)} class="small">{ for items }</Menu> } }
+    }
+
+    fn notes_menu(&self) -> Html {
+        let items = self.content.notes.iter().take(MENU_ITEMS_MAX).map(|note| {
+            let at = note.at;
+            html! { <MenuItem label={located(note)} on_select={self.callback(move |controls, ()| controls.go_to(at, true))} /> }
+        });
+        html! { <Menu label={t(keys::EDITOR_NOTES)} class="small">{ for items }</Menu> }
+    }
+
+    fn file_status(&self) -> FileStatus {
+        let cluster = self
+            .submitter
+            .document
+            .primary()
+            .simulation()
+            .system()
+            .kaas();
+        cluster.map_or(FileStatus::Unreadable, |cluster| {
+            inspect::file_status(cluster)
+        })
+    }
+
+    fn status(&self) -> Html {
+        let content = &self.content;
+        if *self.is_typing {
+            return html! { <p class="callout">{ t(keys::EDITOR_CHECKING) }</p> };
+        }
+        let check = content.check.as_ref().as_ref().ok();
+        html! {
+            <>
+                if check.is_none() {
+                    for error in content.notes.iter() { <p class="callout err">{ located(error) }</p> }
+                } else if let Some(unknown) = check.and_then(|check| check.unknown_brokers.first()) {
+                    { self.unknown_broker(unknown) }
+                } else if let Some(note) = content.notes.iter().find(|note| note.at.line == self.cursor.line) {
+                    <p class="hint">{ located(note) }</p>
+                }
+                if !content.is_edited() {
+                    { self.applied_status() }
+                } else if let Some(check) = check {
+                    { self.draft_status(check) }
+                }
+            </>
+        }
+    }
+
+    fn applied_status(&self) -> Html {
+        let status = self.file_status();
+        let (FileStatus::Loaded(version) | FileStatus::Pending(version)) = status else {
+            return html! { <p class="callout warn">{ tell(&status.message()) }</p> };
+        };
+        html! {
+            <p class="callout ok">
+                if *self.raised_to == Some(version) { { say(keys::EDITOR_RAISED).name("version", &version.to_string()).text() }{ " " } }
+                { tell(&status.message()) }
+            </p>
+        }
+    }
+
+    fn draft_status(&self, check: &AssignmentCheck) -> Html {
+        let newer = self
+            .submitter
+            .document
+            .primary()
+            .scene()
+            .file_version
+            .filter(|version| *version > check.version);
+        html! {
+            <p class={classes!("callout", newer.map(|_| "warn"))}>
+                { say(keys::EDITOR_DRAFT).name("version", &check.raised_version.to_string()).count("count", check.moves).text() }
+                if let Some(version) = newer { { " " }{ say(keys::EDITOR_DRAFT_OUTDATED).name("version", &version.to_string()).text() } }
+            </p>
+        }
+    }
+
+    fn unknown_broker(&self, unknown: &UnknownBroker) -> Html {
+        let suggestion = unknown.likely.clone().map(|likely| {
+            let (typed, label) = (
+                unknown.broker.clone(),
+                say(keys::EDITOR_DID_YOU_MEAN)
+                    .name("broker", &likely)
+                    .text(),
+            );
+            let onclick = self.callback(move |controls, _: MouseEvent| {
+                if let Ok(text) =
+                    inspect::replace_pinned_broker(&controls.content.text, &typed, &likely)
+                {
+                    controls.content.edit(Same::new(text));
+                    dom::focus(".editor-code");
+                }
+            });
+            html! { <button type="button" class="link" {onclick}>{ label }</button> }
+        });
+        html! {
+            <p class="callout err">
+                { say(keys::EDITOR_UNKNOWN_BROKER).name("group", &unknown.group).name("broker", &unknown.broker).html() }{ " " }{ for suggestion }
+            </p>
+        }
+    }
+
+    fn buttons(&self) -> Html {
+        let is_edited = self.content.is_edited();
+        let is_ignored = || {
+            matches!(
+                self.file_status(),
+                FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)
+            )
+        };
+        let can_raise = self.content.check.is_ok() && (is_edited || is_ignored());
+        let apply = |raise| {
+            self.callback(move |controls, _: MouseEvent| {
+                controls.apply(&controls.content.text, raise)
+            })
+        };
+        html! {
+            <div class="row">
+                <button type="button" class="btn primary" disabled={!can_raise} aria-keyshortcuts="Control+Enter" onclick={apply(true)}>{ t(keys::EDITOR_APPLY) }</button>
+                <button type="button" class="btn" disabled={!is_edited} onclick={apply(false)}>{ t(keys::EDITOR_APPLY_AS_TYPED) }</button>
+                <button type="button" class="btn" disabled={!is_edited} onclick={self.callback(|controls, _: MouseEvent| controls.discard())}>{ t(keys::EDITOR_DISCARD) }</button>
+            </div>
+        }
+    }
+}
+
+fn located(note: &Note) -> String {
+    let place = say(keys::EDITOR_POSITION)
+        .count("line", note.at.line)
+        .count("column", note.at.column);
+    format!("{} {}", place.text(), note.text)
+}

@@ -1,0 +1,220 @@
+//! Adds groups from pasted or generated ids, and removes them.
+
+use std::sync::Arc;
+
+use orrery::analysis::inspect::{self, NewGroupIds};
+use orrery::session::{Edit, NewGroups};
+use yew::prelude::*;
+
+use super::{EditorProps, Submitter, use_field, use_submitter};
+use crate::app::drafts::{self, Draft};
+use crate::app::messages::{Key, keys, say, t};
+use crate::platform::dom;
+use crate::views::cluster::inspector::remainder;
+use crate::widgets::fold::Fold;
+use crate::widgets::same::SameArc;
+use crate::widgets::ui;
+
+/// Unless the user chooses, a larger batch gets no consumers.
+const ACTIVE_BY_DEFAULT_MAX: usize = 200;
+const GENERATED_MAX: u32 = 100_000;
+const LISTED_MAX: usize = 40;
+
+const KINDS: [(Key, NewGroups); 4] = [
+    (keys::EDITOR_TWO_CONSUMERS, NewGroups::Consumers(2)),
+    (keys::EDITOR_ONE_CONSUMER, NewGroups::Consumers(1)),
+    (keys::EDITOR_EMPTY, NewGroups::Empty),
+    (keys::EDITOR_INACTIVE, NewGroups::Inactive),
+];
+
+/// The editor.
+#[component]
+pub fn Groups(props: &EditorProps) -> Html {
+    let field = use_node_ref();
+    use_effect_with(field.clone(), dom::focus_node);
+    let text = use_state_eq(|| drafts::get(Draft::GroupIds).unwrap_or_default());
+    let set_text = use_callback(text.setter(), |typed: String, text| {
+        drafts::set(
+            Draft::GroupIds,
+            Some(typed.as_str()).filter(|typed| !typed.is_empty()),
+        );
+        text.set(typed);
+    });
+    let ids = use_memo((*text).clone(), |text| inspect::parse_group_ids(text));
+    let adder = Adder {
+        submitter: use_submitter(props),
+        chosen: use_state_eq(|| None),
+        report: use_state_eq(String::new),
+    };
+    let add = Callback::from({
+        let (adder, ids, set_text) = (adder.clone(), ids.clone(), set_text.clone());
+        move |()| {
+            if let Some(rejected) = adder.add(&ids) {
+                set_text.emit(rejected.join("\n"));
+            }
+        }
+    });
+    let onkeydown = {
+        let add = add.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+                add.emit(());
+            }
+        }
+    };
+    let on_generate = {
+        let adder = adder.clone();
+        move |ids: Vec<Arc<str>>| drop(adder.add(&ids))
+    };
+    html! {
+        <>
+            <label class="field">{ t(keys::EDITOR_GROUP_IDS) }
+                <textarea ref={field} rows="6" spellcheck="false" placeholder={t(keys::EDITOR_GROUP_IDS_HINT)} value={(*text).clone()}
+                    oninput={set_text.reform(|event: InputEvent| dom::value(&event))} {onkeydown} />
+            </label>
+            { adder.kind_field(ids.len()) }
+            <div>
+                <button type="button" class="btn primary" aria-keyshortcuts="Control+Enter" onclick={add.reform(|_| ())}>
+                    { say(keys::EDITOR_ADD_GROUPS).count("count", ids.len()).text() }
+                </button>
+            </div>
+            { adder.submitter.error() }
+            <p role="status">{ &*adder.report }</p>
+            <div>
+                <Fold title={t(keys::EDITOR_GENERATE)}><Generator {on_generate} /></Fold>
+                <Fold title={t(keys::EDITOR_REMOVE_GROUPS)}><GroupList ..props.clone() /></Fold>
+            </div>
+        </>
+    }
+}
+
+#[derive(Clone)]
+struct Adder {
+    submitter: Submitter,
+    /// The kind that the user selected, if any.
+    chosen: UseStateHandle<Option<NewGroups>>,
+    report: UseStateHandle<String>,
+}
+
+impl Adder {
+    fn kind(&self, count: usize) -> NewGroups {
+        self.chosen.unwrap_or(if count > ACTIVE_BY_DEFAULT_MAX {
+            NewGroups::Inactive
+        } else {
+            NewGroups::Consumers(2)
+        })
+    }
+
+    /// Returns the ids that cannot be added, or `None` if the whole edit was rejected.
+    fn add(&self, ids: &[Arc<str>]) -> Option<Vec<Arc<str>>> {
+        if ids.is_empty() {
+            self.report.set(t(keys::EDITOR_NO_IDS));
+            return None;
+        }
+        let (kind, scene) = (
+            self.kind(ids.len()),
+            self.submitter.document.primary().scene(),
+        );
+        let is_inactive = kind == NewGroups::Inactive;
+        let split = NewGroupIds::of(ids, |id| scene.group(id).is_some(), is_inactive);
+        let counts = [
+            (
+                if is_inactive {
+                    keys::EDITOR_ADDED_INACTIVE
+                } else {
+                    keys::EDITOR_ADDED
+                },
+                split.new.len(),
+            ),
+            (keys::EDITOR_DUPLICATES, split.duplicates),
+            (keys::EDITOR_UNSTORABLE, split.unstorable.len()),
+        ];
+        if !split.new.is_empty()
+            && !self.submitter.submit(Edit::AddGroups {
+                groups: split.new,
+                kind,
+            })
+        {
+            self.report.set(String::new());
+            return None;
+        }
+        let sentences = counts
+            .into_iter()
+            .filter(|(_, count)| *count > 0)
+            .map(|(key, count)| say(key).count("count", count).text());
+        self.report.set(sentences.collect::<Vec<_>>().join(" "));
+        Some(split.unstorable)
+    }
+
+    fn kind_field(&self, count: usize) -> Html {
+        let chosen = self.chosen.setter();
+        let onchange = move |event: Event| {
+            let selected = KINDS
+                .into_iter()
+                .find(|(label, _)| label.id == dom::value(&event));
+            chosen.set(selected.map(|(_, kind)| kind));
+        };
+        html! {
+            <label class="field">{ t(keys::EDITOR_KIND) }
+                <select {onchange}>
+                    for (label, kind) in KINDS { <option value={label.id} selected={kind == self.kind(count)}>{ t(label) }</option> }
+                </select>
+            </label>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct GeneratorProps {
+    on_generate: Callback<Vec<Arc<str>>>,
+}
+
+#[component]
+fn Generator(props: &GeneratorProps) -> Html {
+    let (prefix, on_prefix) = use_field("group-");
+    let (count, on_count) = use_field("20");
+    let onsubmit = props.on_generate.reform({
+        let (prefix, count) = ((*prefix).clone(), count.parse::<u32>().unwrap_or_default());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            (1..=count)
+                .map(|number| format!("{prefix}{number}").into())
+                .collect()
+        }
+    });
+    html! {
+        <form class="editor-form" {onsubmit}>
+            <label class="field grow">{ t(keys::EDITOR_PREFIX) }<input maxlength="200" spellcheck="false" value={(*prefix).clone()} oninput={on_prefix} /></label>
+            <label class="field">{ t(keys::EDITOR_COUNT) }
+                <input type="number" required=true min="1" max={GENERATED_MAX.to_string()} value={(*count).clone()} oninput={on_count} />
+            </label>
+            <button class="btn">{ t(keys::EDITOR_GENERATE_NOW) }</button>
+        </form>
+    }
+}
+
+#[component]
+fn GroupList(props: &EditorProps) -> Html {
+    let submitter = use_submitter(props);
+    let (filter, oninput) = use_field("");
+    let scene = SameArc(props.document.primary().scene().clone());
+    let matching = use_memo((scene, filter.to_lowercase()), |(scene, filter)| {
+        let ids = scene.groups.iter().map(|group| &group.id);
+        ids.filter(|id| id.to_lowercase().contains(filter))
+            .cloned()
+            .collect::<Vec<_>>()
+    });
+    html! {
+        <>
+            <input type="search" aria-label={t(keys::EDITOR_FILTER)} placeholder={t(keys::EDITOR_FILTER)} value={(*filter).clone()} {oninput} />
+            { submitter.error() }
+            <ul class="editor-list">
+                for id in matching.iter().take(LISTED_MAX) {
+                    <li key={&**id}><span class="grow">{ ui::name(id) }</span>{ submitter.remove_button(id, Edit::RemoveGroups(vec![id.clone()])) }</li>
+                }
+            </ul>
+            { remainder(matching.len(), LISTED_MAX) }
+            <p class="hint">{ t(keys::EDITOR_REMOVE_GROUPS_HINT) }</p>
+        </>
+    }
+}

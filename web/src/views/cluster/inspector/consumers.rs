@@ -1,0 +1,180 @@
+//! The group's simulated consumers, each with its partitions and a menu.
+
+use orrery::analysis::inspect::{self, Activity, ConsumerDetail};
+use orrery::client::{Command, Direction, Fault, NetworkFault, Pause};
+use orrery::session::Edit;
+use yew::prelude::*;
+
+use super::Subject;
+use super::consumer_settings::SettingsForm;
+use crate::app::document::DocumentAction;
+use crate::app::messages::{Key, keys, say, t};
+use crate::app::names;
+use crate::platform::dom;
+use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
+use crate::widgets::ui;
+
+const PAGE_SIZE: usize = 20;
+
+/// Each fault with its label and the number of messages that it affects.
+const FAULTS: [(Key, NetworkFault, Option<u32>); 4] = [
+    (keys::INSPECTOR_CUT, NetworkFault::Cut, None),
+    (
+        keys::INSPECTOR_DROP_REQUEST,
+        NetworkFault::Lost(Direction::Request),
+        Some(1),
+    ),
+    (
+        keys::INSPECTOR_DROP_RESPONSE,
+        NetworkFault::Lost(Direction::Response),
+        Some(1),
+    ),
+    (
+        keys::INSPECTOR_DELAY,
+        NetworkFault::Late(Direction::Response, 2_000),
+        None,
+    ),
+];
+
+/// The list.
+#[component]
+pub fn Consumers(subject: &Subject) -> Html {
+    let limit = use_state_eq(|| PAGE_SIZE);
+    let consumers = inspect::consumers(subject.run.simulation(), &subject.id);
+    if consumers.is_empty() {
+        return html! { <p class="dim">{ t(keys::INSPECTOR_NO_CONSUMERS) }</p> };
+    }
+    let (shown, hidden) = (*limit, consumers.len().saturating_sub(*limit));
+    html! {
+        <>
+            <ul class="inspector-consumers">
+                for consumer in consumers.iter().take(shown) {
+                    <Row key={&*consumer.id} consumer={consumer.clone()} on_action={&subject.on_action} />
+                }
+            </ul>
+            if hidden > 0 {
+                <button type="button" class="link" onclick={move |_| limit.set(shown * 2)}>
+                    { say(keys::INSPECTOR_SHOW_MORE).count("count", hidden).text() }
+                </button>
+            }
+        </>
+    }
+}
+
+/// The button that starts one more consumer.
+pub fn add_button(subject: &Subject) -> Html {
+    let add = Edit::AddConsumers {
+        group: subject.id.clone(),
+        count: 1,
+        settings: None,
+    };
+    html! { <button type="button" class="btn" onclick={subject.act(add)}>{ t(keys::INSPECTOR_ADD_CONSUMER) }</button> }
+}
+
+#[derive(PartialEq, Properties)]
+struct RowProps {
+    consumer: ConsumerDetail,
+    on_action: Callback<DocumentAction>,
+}
+
+#[component]
+fn Row(props: &RowProps) -> Html {
+    let (row, is_editing) = (use_node_ref(), use_state_eq(|| false));
+    let on_settings = use_callback(is_editing.setter(), |(), is_editing| is_editing.set(true));
+    let on_close = use_callback(
+        (row.clone(), is_editing.setter()),
+        |(), (row, is_editing)| {
+            let menu = row
+                .cast::<web_sys::Element>()
+                .and_then(|row| row.query_selector("button").ok()?);
+            menu.iter().for_each(dom::focus_element);
+            is_editing.set(false);
+        },
+    );
+    let consumer = &props.consumer;
+    let (mark, activity) = describe(consumer.activity);
+    let partitions = consumer
+        .partitions
+        .iter()
+        .map(|(topic, owned)| format!("{} {}", names::shown(topic), inspect::ranges(owned)));
+    html! {
+        <li ref={row}>
+            <div class="inspector-consumer">
+                <span class={classes!("inspector-mark", mark)}></span>
+                <span class="grow">
+                    { ui::name(&consumer.id) }{ " · " }{ t(activity) }{ " " }
+                    <span class="hint">{ partitions.collect::<Vec<_>>().join("; ") }</span>
+                    if consumer.has_fault { { " " }<span class="pill warn">{ t(keys::INSPECTOR_FAULT) }</span> }
+                </span>
+                { menu(props, on_settings) }
+            </div>
+            if *is_editing {
+                <SettingsForm id={consumer.id.clone()} settings={consumer.settings.clone()} on_action={&props.on_action} {on_close} />
+            }
+        </li>
+    }
+}
+
+fn menu(props: &RowProps, on_settings: Callback<()>) -> Html {
+    let ConsumerDetail {
+        id,
+        activity,
+        traffic,
+        has_fault,
+        ..
+    } = &props.consumer;
+    let item = |label: Key, hint: Option<Key>, edit: Edit| {
+        html! {
+            <MenuItem label={t(label)} hint={hint.map(|hint| AttrValue::from(t(hint)))} on_select={props.on_action.reform(move |()| edit.clone().into())} />
+        }
+    };
+    let command = |label, hint, command| {
+        item(
+            label,
+            hint,
+            Edit::Consumer {
+                id: id.clone(),
+                command: Box::new(command),
+            },
+        )
+    };
+    let is_running = !matches!(activity, Activity::Stopped | Activity::Fenced);
+    html! {
+        <Menu label={say(keys::INSPECTOR_CONSUMER_ACTIONS).name("id", id).text()} icon="more" class="small">
+            if matches!(activity, Activity::Stalled | Activity::Frozen) {
+                { command(keys::INSPECTOR_RESUME, None, Command::Resume) }
+            } else if is_running {
+                { command(keys::INSPECTOR_STALL, Some(keys::INSPECTOR_STALL_HINT), Command::Pause(Pause::Poll)) }
+                { command(keys::INSPECTOR_FREEZE, Some(keys::INSPECTOR_FREEZE_HINT), Command::Pause(Pause::Process)) }
+                { command(keys::INSPECTOR_COMMIT, None, Command::Commit(None)) }
+            }
+            if is_running {
+                { command(keys::INSPECTOR_CRASH, Some(keys::INSPECTOR_CRASH_HINT), Command::Crash) }
+                { command(keys::INSPECTOR_CLOSE, Some(keys::INSPECTOR_CLOSE_HINT), Command::Stop { leaves: None }) }
+            }
+            { item(keys::INSPECTOR_RESTART, None, Edit::RestartConsumer { id: id.clone(), settings: None }) }
+            <MenuItem label={t(keys::INSPECTOR_SETTINGS)} on_select={on_settings} />
+            <MenuGroup label={t(keys::INSPECTOR_NETWORK)}>
+                if *has_fault { { item(keys::INSPECTOR_HEAL, None, Edit::Heal(traffic.clone())) } }
+                for (label, kind, times) in FAULTS {
+                    { item(label, None, Edit::NetworkFault(Fault { kind, times, between: traffic.clone() })) }
+                }
+            </MenuGroup>
+        </Menu>
+    }
+}
+
+/// The class of the mark, and the words.
+const fn describe(activity: Activity) -> (&'static str, Key) {
+    match activity {
+        Activity::Reading => ("reading", keys::INSPECTOR_READING),
+        Activity::Idle => ("reading", keys::INSPECTOR_IDLE),
+        Activity::StaleCoordinator => ("rejoining", keys::INSPECTOR_STALE_COORDINATOR),
+        Activity::FindingCoordinator => ("rejoining", keys::INSPECTOR_FINDING_COORDINATOR),
+        Activity::Joining => ("rejoining", keys::INSPECTOR_JOINING),
+        Activity::Stalled => ("paused", keys::INSPECTOR_STALLED),
+        Activity::Frozen => ("paused", keys::INSPECTOR_FROZEN),
+        Activity::Fenced => ("stopped", keys::INSPECTOR_FENCED),
+        Activity::Stopped => ("stopped", keys::INSPECTOR_STOPPED),
+    }
+}

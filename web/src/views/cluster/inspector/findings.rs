@@ -1,0 +1,66 @@
+//! What the analysis of the opened volume found about the group.
+
+use std::sync::Arc;
+
+use orrery::volume::{Finding, Severity};
+use yew::prelude::*;
+
+use super::remainder;
+use crate::app::messages::{keys, t, tell};
+use crate::app::volume::OpenedVolume;
+use crate::widgets::fold::Fold;
+use crate::widgets::same::Same;
+use crate::widgets::ui;
+
+const FINDINGS_MAX: usize = 10;
+
+#[derive(PartialEq, Properties)]
+pub struct FindingsProps {
+    pub volume: Same<OpenedVolume>,
+    pub group: Arc<str>,
+}
+
+/// The findings, worst first. They describe the files as opened, not later edits.
+#[component]
+pub fn Findings(props: &FindingsProps) -> Html {
+    let ranked = props.volume.diagnosis.ranked().map(|(_, finding)| finding);
+    let findings: Vec<_> = ranked
+        .filter(|finding| {
+            !finding.kind.is_overview()
+                && finding.groups.iter().any(|group| **group == *props.group)
+        })
+        .collect();
+    html! {
+        if !findings.is_empty() {
+            <section class="inspector-section" aria-labelledby="inspector-findings">
+                <h3 id="inspector-findings">{ t(keys::INSPECTOR_FINDINGS) }</h3>
+                { for findings.iter().take(FINDINGS_MAX).copied().map(finding) }
+                { remainder(findings.len(), FINDINGS_MAX) }
+            </section>
+        }
+    }
+}
+
+fn finding(finding: &Finding) -> Html {
+    let (class, severity) = severity_style(finding.kind.severity);
+    html! {
+        <div class={classes!("callout", class)}>
+            <b>{ severity }</b>{ " " }{ tell(&finding.message) }
+            <Fold title={t(keys::INSPECTOR_ADVICE)}>
+                <p>{ tell(&finding.advice_message()) }</p>
+                if let Some(command) = finding.command() {
+                    { ui::command(&command) }
+                    <p>{ tell(&orrery::volume::command_legend()) }</p>
+                }
+            </Fold>
+        </div>
+    }
+}
+
+fn severity_style(severity: Severity) -> (Option<&'static str>, String) {
+    match severity {
+        Severity::Error => (Some("err"), t(keys::INSPECTOR_ERROR)),
+        Severity::Warning => (Some("warn"), t(keys::INSPECTOR_WARNING)),
+        Severity::Info => (None, t(keys::INSPECTOR_NOTE)),
+    }
+}

@@ -1,0 +1,109 @@
+//! The coordinator's view of the group: members, protocols, and the reason for each assignment.
+
+use orrery::analysis::inspect::{self, GroupMember, Membership, OwnerReason};
+use orrery::assignor::Why;
+use orrery::client::Topics;
+use yew::prelude::*;
+
+use super::{Subject, duration, remainder};
+use crate::app::messages::{keys, say, t};
+use crate::widgets::ui;
+
+const MEMBERS_MAX: usize = 50;
+const PARTITIONS_MAX: usize = 200;
+
+/// The members, including those that joined by a hand-written request.
+#[component]
+pub fn Members(subject: &Subject) -> Html {
+    let simulation = subject.up_to_date();
+    let Some(group) =
+        Membership::of(simulation.system(), &subject.id).filter(|group| !group.members.is_empty())
+    else {
+        return html! { <p class="hint">{ t(keys::INSPECTOR_NO_MEMBERS) }</p> };
+    };
+    html! {
+        <>
+            <table class="table" aria-label={t(keys::INSPECTOR_MEMBERS)}>
+                <thead><tr>
+                    <th scope="col">{ say(keys::INSPECTOR_GENERATION).name("generation", &group.generation.to_string()).text() }</th>
+                    <th scope="col" class="number">{ t(keys::INSPECTOR_SESSION_LEFT) }</th>
+                </tr></thead>
+                <tbody>for member in group.members.iter().take(MEMBERS_MAX) { { member_row(member, &group, simulation.now()) } }</tbody>
+            </table>
+            { remainder(group.members.len(), MEMBERS_MAX) }
+            <h4 id="inspector-protocols">{ t(keys::INSPECTOR_PROTOCOLS) }</h4>
+            <ul aria-labelledby="inspector-protocols">
+                for (protocol, count) in group.protocol_support() {
+                    <li>
+                        { say(keys::INSPECTOR_SUPPORT).name("protocol", protocol).count("count", count).count("total", group.members.len()).text() }
+                        if protocol == group.protocol { { " " }<span class="pill accent">{ t(keys::INSPECTOR_SELECTED) }</span> }
+                    </li>
+                }
+            </ul>
+            { assignment(simulation.cluster().partition_counts(), &group) }
+        </>
+    }
+}
+
+fn member_row(member: &GroupMember<'_>, group: &Membership<'_>, now: u64) -> Html {
+    html! {
+        <tr>
+            <td>
+                { ui::name(member.client_id) }
+                if member.id == group.leader { { " " }<span class="pill">{ t(keys::INSPECTOR_LEADER) }</span> }
+                if member.id != member.client_id { <p class="hint mono">{ ui::name(member.id) }</p> }
+                if let Some(instance) = member.instance { <p class="hint">{ "group.instance.id=" }{ ui::name(instance) }</p> }
+                if let Some(topics) = member.subscribed_topics(group.protocol) {
+                    <p class="hint">{ say(keys::INSPECTOR_SUBSCRIBED).name("topics", &topics.join(", ")).text() }</p>
+                }
+                if let Some(api) = member.pending_request { <p class="hint">{ say(keys::INSPECTOR_AWAITS).name("api", api).text() }</p> }
+            </td>
+            <td class="number">{ member.session_ends.map_or_else(|| "–".to_owned(), |end| duration(end.saturating_sub(now))) }</td>
+        </tr>
+    }
+}
+
+fn assignment(topics: &Topics, group: &Membership<'_>) -> Html {
+    let owners = inspect::partition_owners(topics, group);
+    let client = |id: &str| {
+        ui::name(
+            group
+                .members
+                .iter()
+                .find(|member| member.id == id)
+                .map_or(id, |member| member.client_id),
+        )
+    };
+    html! {
+        if !owners.is_empty() {
+            <h4 id="inspector-assignment">{ t(keys::INSPECTOR_ASSIGNMENT) }</h4>
+            <table class="table" aria-labelledby="inspector-assignment"><tbody>
+                for ((topic, partition), owner) in owners.iter().take(PARTITIONS_MAX) {
+                    <tr>
+                        <th scope="row">{ ui::name(topic) }{ format!("/{partition}") }</th>
+                        <td>{ for owner.member.as_deref().map(client) }<p class="hint">{ reason(&owner.reason) }</p></td>
+                    </tr>
+                }
+            </tbody></table>
+            { remainder(owners.len(), PARTITIONS_MAX) }
+        }
+    }
+}
+
+fn reason(reason: &OwnerReason) -> String {
+    match reason {
+        OwnerReason::Assignor(why) => t(match why {
+            Why::Kept => keys::INSPECTOR_OWNER_KEPT,
+            Why::Share => keys::INSPECTOR_OWNER_SHARE,
+            Why::Extra => keys::INSPECTOR_OWNER_EXTRA,
+            Why::Rack => keys::INSPECTOR_OWNER_RACK,
+            Why::Balanced => keys::INSPECTOR_OWNER_BALANCED,
+            Why::Moved => keys::INSPECTOR_OWNER_MOVED,
+            Why::Withheld => keys::INSPECTOR_OWNER_WITHHELD,
+        }),
+        OwnerReason::Overridden(member) => say(keys::INSPECTOR_OWNER_OVERRIDDEN)
+            .name("member", member)
+            .text(),
+        OwnerReason::Unknown => t(keys::INSPECTOR_OWNER_UNKNOWN),
+    }
+}

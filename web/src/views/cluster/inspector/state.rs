@@ -1,0 +1,89 @@
+//! The group's state, what it waits for, and its stale copies.
+
+use orrery::analysis::inspect::{self, ResidentState, StaleCopy, StateTransition};
+use yew::prelude::*;
+
+use super::Subject;
+use super::diagram::diagram;
+use crate::app::messages::{Key, keys, say, t, tell};
+use crate::widgets::ui;
+
+#[derive(PartialEq, Properties)]
+pub struct StateProps {
+    pub subject: Subject,
+    /// The virtual time, for countdowns.
+    pub now: u64,
+    pub on_sequence: Callback<()>,
+}
+
+/// The section.
+#[component]
+pub fn State(props: &StateProps) -> Html {
+    let subject = &props.subject;
+    let Subject { id, run, .. } = subject;
+    let transitions = use_memo((subject.playback(), id.clone()), |(playback, id)| {
+        inspect::state_transitions(playback, id)
+    });
+    let copies = use_memo(subject.clone(), |subject| {
+        let cluster = subject.system().kaas();
+        cluster.map_or_else(|_| Vec::new(), |cluster| inspect::stale_copies(cluster, id))
+    });
+    let (past, future) = transitions
+        .split_at(transitions.partition_point(|transition| transition.position <= run.position()));
+    let current = ResidentState::of(run.group_state(id));
+    let came_from = past
+        .last()
+        .filter(|last| last.to == current)
+        .map(|last| last.from);
+    let previous = past.last().and_then(|last| {
+        past.iter()
+            .rfind(|earlier| earlier.position < last.position)
+    });
+    html! {
+        <section class="inspector-section" aria-labelledby="inspector-state">
+            <div class="inspector-heading">
+                <h3 id="inspector-state">{ t(keys::INSPECTOR_STATE) }</h3>
+                { step_button(subject, previous, "stepb", keys::INSPECTOR_PREVIOUS_STATE) }
+                { step_button(subject, future.first(), "stepf", keys::INSPECTOR_NEXT_STATE) }
+                <button type="button" class="link" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::INSPECTOR_SEQUENCE) }</button>
+            </div>
+            { diagram(came_from, current) }
+            <p class="inspector-waiting" aria-live={if subject.paused_at.is_some() { "polite" } else { "off" }}>
+                { tell(&inspect::waiting_for(run.simulation(), id, props.now)) }
+            </p>
+            { for copies.iter().map(stale_copy) }
+        </section>
+    }
+}
+
+/// Uses `aria-disabled`, so that the button keeps the focus at the first and last state.
+fn step_button(
+    subject: &Subject,
+    target: Option<&StateTransition>,
+    icon: &'static str,
+    label: Key,
+) -> Html {
+    html! {
+        <button type="button" class="btn ghost icon small" aria-label={t(label)} title={t(label)}
+            aria-disabled={target.is_none().to_string()} onclick={target.map(|target| subject.seek(target.position))}>
+            { ui::icon(icon) }
+        </button>
+    }
+}
+
+fn stale_copy(copy: &StaleCopy) -> Html {
+    let held = say(keys::INSPECTOR_STALE_COPY)
+        .name("broker", &copy.broker)
+        .name("state", copy.state)
+        .name("generation", &copy.generation.to_string())
+        .count("count", copy.members);
+    let removal = copy.removal.as_ref().filter(|removal| removal.drops > 0);
+    let until = match removal.map(|removal| removal.version) {
+        Some(Some(version)) => {
+            say(keys::INSPECTOR_STALE_UNTIL_LOAD).name("version", &version.to_string())
+        }
+        Some(None) => say(keys::INSPECTOR_STALE_UNTIL_SWEEP),
+        None => say(keys::INSPECTOR_STALE_STAYS),
+    };
+    html! { <p class="callout warn">{ held.text() }{ " " }{ until.text() }</p> }
+}
