@@ -68,7 +68,8 @@ export function warnAboutCopy({ volume }: OpenedVolume, label: string, redact = 
 export function printProblems(error: OrreryError, file = error.file): void {
   for (const { message, path, line, column } of error.problems ?? [error]) {
     const position = line === undefined ? "" : `:${line}:${column}`;
-    const prefix = file === undefined ? "" : `${file}${position}: `;
+    // Errors from reading a file already start with its name.
+    const prefix = file === undefined || message.startsWith(`${file}: `) ? "" : `${file}${position}: `;
     const suffix = path === undefined || path === "$" ? "" : ` (${path})`;
     warn(prefix + message + suffix);
   }

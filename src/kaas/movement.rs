@@ -413,11 +413,11 @@ mod tests {
         let because = |text: &str| [(RuleId::OwnershipCheck, text.to_owned())];
         assert_eq!(
             reason(&real, &wrong),
-            because("It has no entry, and the hash is not asked.")
+            because("The group is not pinned, and placement by hash is off.")
         );
         assert_eq!(
             reason(&wrong, &real),
-            because("It has no entry, and the hash is asked again.")
+            because("The group is not pinned, and placement by hash is on again.")
         );
     }
 
