@@ -49,6 +49,7 @@ mod redact;
 mod rollout;
 mod rules;
 mod scenarios;
+mod session;
 mod tables;
 mod twins;
 mod vectors;

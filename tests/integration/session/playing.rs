@@ -1,0 +1,80 @@
+//! Pacing, and the caches that make playing incremental.
+
+use orrery::client::Pause;
+use orrery::scenario::Stride;
+use orrery::session::Progress;
+
+use super::*;
+
+const FRAME_MS: u32 = 16;
+
+#[test]
+fn an_action_plays_in_a_few_seconds_with_few_scenes() {
+    let stall = consumer("search-1", Command::Pause(Pause::Poll));
+    for (edit, expected_scenes) in [(kill("kaas-1"), 2), (stall, 1)] {
+        let mut session = begin(&example(), edit);
+        let mut scenes = Vec::new();
+        let mut played = 0;
+        while session.is_playing() {
+            let before = session.now();
+            scenes.push(session.primary().scene().clone());
+            session.tick(FRAME_MS);
+            played += FRAME_MS;
+            assert!(session.now() >= before);
+        }
+        scenes.dedup_by(|one, other| Arc::ptr_eq(one, other));
+        assert_eq!(scenes.len(), expected_scenes);
+        assert!(
+            session.is_at_end() && (1_000..=6_000 + FRAME_MS).contains(&played),
+            "{played}"
+        );
+    }
+}
+
+#[test]
+fn stepping_forward_shows_the_same_as_stepping_back() {
+    let edits = [
+        add_groups("search email", NewGroups::Consumers(2)),
+        add_groups("billing", NewGroups::Inactive),
+        Edit::Drain("kaas-1".into()),
+        Edit::Scale(5),
+        pin("email", Some("kaas-4")),
+        Edit::Stop("kaas-0".into()),
+        Edit::Drain("kaas-0".into()),
+        Edit::RemoveGroups(ids("search")),
+        Edit::Scale(3),
+    ];
+    let mut session = after(&shown(&Session::empty().unwrap(), Systems::Both), edits);
+    let view = |session: &Session| {
+        [0, 1]
+            .map(|run| &session.runs()[run])
+            .map(|run| (run.scene().clone(), run.simulation().snapshot()))
+    };
+    let mut views = Vec::new();
+    while session.actions_started() > 0 {
+        session.step_back(Stride::Frame);
+        views.push(view(&session));
+    }
+    while let Some(expected) = views.pop() {
+        assert!(view(&session) == expected, "at {} ms", session.now());
+        session.step(Stride::Frame);
+    }
+}
+
+#[test]
+fn slices_give_the_same_run() {
+    let mut job = example().edit(&kill("kaas-0")).unwrap();
+    let mut slices = 0;
+    let sliced = loop {
+        slices += 1;
+        match job.advance(50).unwrap() {
+            Progress::Pending(rest) => job = rest,
+            Progress::Done(session) => break session,
+        }
+    };
+    assert!(slices > 10);
+    assert_eq!(
+        sliced.primary().playback().events(),
+        after(&example(), [kill("kaas-0")]).primary().events()
+    );
+}
