@@ -17,7 +17,7 @@ use crate::base::time::Millis;
 use crate::scenario::value::without_duplicates;
 
 /// A session with its undo and redo steps and its position, but without files and kept branches.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Record {
     head: Verbatim,
     steps: Vec<Verbatim>,
@@ -29,7 +29,7 @@ pub struct Record {
     stop: usize,
 }
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum StoredChange {
     Insert(usize, Vec<StoredAction>),
@@ -37,14 +37,14 @@ enum StoredChange {
     Rule(String, String),
 }
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct StoredAction {
     at: Millis,
     steps: Vec<Verbatim>,
 }
 
 /// JSON that keeps the exact text of its numbers.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Verbatim(Json);
 
 impl Session {

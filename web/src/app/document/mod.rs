@@ -1,12 +1,11 @@
 //! The document that every view shows: the core's session, a title and the files that it came from.
 
 mod labels;
+mod pending;
 mod record;
 #[cfg(test)]
 mod tests;
 
-use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -14,15 +13,16 @@ use std::sync::atomic::{AtomicU32, Ordering};
 pub use labels::action_label;
 use orrery::base::time::Millis;
 use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride};
-use orrery::session::{Edit, Job, Progress, Session, SessionError, Systems};
+use orrery::session::{Edit, Job, Record, Session, SessionError, Systems};
 use serde::{Deserialize, Serialize};
 
+use self::pending::Pending;
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::volume::OpenedVolume;
 use crate::widgets::same::Same;
 
-/// The deadlines and events to simulate in one browser task.
-const SLICE: u64 = 8_000;
+/// A volume with more groups is simulated only once a view needs it.
+const EAGER_GROUPS_MAX: usize = 2_000;
 
 /// Cheap to clone, and compared by pointer.
 #[derive(Clone)]
@@ -34,8 +34,9 @@ struct State {
     title: Title,
     volume: Option<Same<OpenedVolume>>,
     session: Session,
-    /// Shared by the successive states of one computation, which is too large to copy.
-    pending: Rc<RefCell<Option<Pending>>>,
+    /// The next session, and the actions that wait for it.
+    pending: Option<Pending>,
+    queue: Vec<DocumentAction>,
 }
 
 /// The built-in titles follow the language.
@@ -45,12 +46,6 @@ enum Title {
     Example,
     New,
     Text(String),
-}
-
-/// The next session, and the actions that wait for it.
-struct Pending {
-    job: Job,
-    queue: VecDeque<DocumentAction>,
 }
 
 /// Each but `Rename` and `Continue` calls the [`Session`] method of a similar name.
@@ -102,8 +97,23 @@ impl Document {
     }
 
     pub fn of_volume(volume: Same<OpenedVolume>) -> Result<Self, String> {
-        let title = Title::Text(volume.name.clone());
-        Ok(Self::open(title, Session::of_volume(volume.texts()))?.with_volume(volume))
+        Self::open_volume(Title::Text(volume.name.clone()), volume, None)
+    }
+
+    fn open_volume(
+        title: Title,
+        volume: Same<OpenedVolume>,
+        record: Option<Record>,
+    ) -> Result<Self, String> {
+        if volume.side.groups.len() <= EAGER_GROUPS_MAX {
+            let job = pending::start(volume.texts(), record);
+            return Ok(Self::open(title, job)?.with_volume(volume));
+        }
+        Ok(Self(Rc::new(State {
+            pending: Some(Pending::of_volume(volume.clone(), record)),
+            volume: Some(volume),
+            ..State::new(title, Session::empty().map_err(describe)?)
+        })))
     }
 
     fn built_in(title: Title, session: Result<Session, SessionError>) -> Self {
@@ -114,7 +124,7 @@ impl Document {
     fn open(title: Title, job: Result<Job, SessionError>) -> Result<Self, String> {
         let job = job.map_err(describe)?;
         let mut state = State::new(title, job.preview().clone());
-        state.run(job, VecDeque::new()).map_err(describe)?;
+        state.run(Pending::of_job(job)).map_err(describe)?;
         Ok(Self(Rc::new(state)))
     }
 
@@ -162,12 +172,16 @@ impl Document {
 
     /// The virtual time that a long computation has reached. Meanwhile the previous state shows.
     pub fn progress(&self) -> Option<Millis> {
-        Some(self.0.pending.borrow().as_ref()?.job.reached())
+        self.0.pending.as_ref()?.progress()
     }
 
     /// The error that applying the edit would give.
     pub fn check(&self, edit: &Edit) -> Result<(), String> {
-        self.edit(edit).map(drop).map_err(describe)
+        // A waiting edit applies to a state that is not known yet.
+        match self.progress() {
+            Some(_) => Ok(()),
+            None => self.edit(edit).map(drop).map_err(describe),
+        }
     }
 
     pub fn apply(&self, action: DocumentAction) -> Result<Self, String> {
@@ -185,40 +199,44 @@ impl State {
             title,
             volume: None,
             session,
-            pending: Rc::default(),
+            pending: None,
+            queue: Vec::new(),
         }
+    }
+
+    /// The computation under way. A failed one has reported its error and no longer counts.
+    fn pending(&self) -> Option<Pending> {
+        self.pending
+            .clone()
+            .filter(|pending| pending.progress().is_some())
     }
 
     fn apply(&mut self, action: DocumentAction) -> Result<(), SessionError> {
-        let Some(mut pending) = self.pending.take() else {
-            return match self.start(action)? {
-                Some(job) => self.run(job, VecDeque::new()),
-                None => Ok(()),
-            };
-        };
-        match action {
-            DocumentAction::Continue => return self.run(pending.job, pending.queue),
-            DocumentAction::Tick(_) => {}
-            action => pending.queue.push_back(action),
+        match (self.pending(), action) {
+            (Some(pending), DocumentAction::Continue) => self.run(pending)?,
+            (Some(_), DocumentAction::Tick(_)) => {}
+            (None, action) | (_, action @ DocumentAction::Rename(_)) => {
+                if let Some(job) = self.start(action)? {
+                    self.queue.clear();
+                    self.run(Pending::of_job(job))?;
+                }
+            }
+            (Some(_), action) => self.queue.push(action),
         }
-        self.pending.replace(Some(pending));
         Ok(())
     }
 
-    /// Computes one slice, and applies the waiting actions once the job is done.
-    fn run(&mut self, job: Job, queue: VecDeque<DocumentAction>) -> Result<(), SessionError> {
-        match job.advance(SLICE)? {
-            Progress::Pending(job) => {
-                self.pending = Rc::new(RefCell::new(Some(Pending { job, queue })))
-            }
-            Progress::Done(session) => {
-                self.session = session;
-                for action in queue {
-                    // Returning the error would discard the finished job.
-                    if let Err(error) = self.apply(action) {
-                        crate::app::notice::error(describe(error));
-                    }
-                }
+    /// Computes one slice, and applies the waiting actions once the session is complete.
+    fn run(&mut self, pending: Pending) -> Result<(), SessionError> {
+        let Some(session) = pending.advance()? else {
+            self.pending = Some(pending);
+            return Ok(());
+        };
+        (self.session, self.pending) = (session, None);
+        for action in std::mem::take(&mut self.queue) {
+            // Returning the error would discard the completed session.
+            if let Err(error) = self.apply(action) {
+                crate::app::notice::error(describe(error));
             }
         }
         Ok(())

@@ -8,13 +8,16 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::{Document, Title, parse};
+use super::{Document, Title, parse, pending};
 use crate::app::messages::{keys, t};
+use crate::app::volume::OpenedVolume;
+use crate::widgets::same::Same;
 
 #[derive(Serialize, Deserialize)]
 struct Record {
     title: Title,
-    session: session::Record,
+    /// `None` for a volume that was never simulated.
+    session: Option<session::Record>,
 }
 
 /// The record of version 0.1.0.
@@ -50,18 +53,24 @@ impl Document {
     pub fn record(&self) -> String {
         let record = Record {
             title: self.0.title.clone(),
-            session: match &*self.0.pending.borrow() {
-                Some(pending) => pending.job.to_record(),
-                None => self.to_record(),
+            session: match self.0.pending() {
+                Some(pending) => pending.record(),
+                None => Some(self.to_record()),
             },
         };
         serde_json::to_string(&record).expect("a record holds only JSON values")
     }
 
+    /// Opens the record of a document that came from this volume.
+    pub fn of_volume_record(json: &str, volume: Same<OpenedVolume>) -> Result<Self, String> {
+        let record: Record = serde_json::from_str(json).map_err(|_| t(keys::DOCUMENT_DAMAGED))?;
+        Self::open_volume(record.title, volume, record.session)
+    }
+
     /// Opens a record of any version. Ignores fields that it does not know.
     pub fn of_record(json: &str, files: Option<Files>) -> Result<Self, String> {
         if let Ok(Record { title, session }) = serde_json::from_str(json) {
-            return Self::open(title, Session::restore(session, files.unwrap_or_default()));
+            return Self::open(title, pending::start(files.unwrap_or_default(), session));
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
         let record: ReleasedRecord = serde_json::from_str(json).map_err(|_| damaged())?;

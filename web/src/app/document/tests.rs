@@ -39,6 +39,7 @@ fn actions_wait_for_a_long_computation() {
     };
     let mut document = Document::empty().apply(add.into()).unwrap();
     assert!(document.progress().is_some());
+    let earlier = document.clone();
     document = document.apply(kill()).unwrap();
     while document.progress().is_some() {
         document = document.apply(DocumentAction::Continue).unwrap();
@@ -49,6 +50,8 @@ fn actions_wait_for_a_long_computation() {
         .map(|action| action_label(&action.kind))
         .collect();
     assert_eq!(labels, ["Add 600 groups", "Kill kaas-1"]);
+    let caught_up = earlier.apply(DocumentAction::Continue).unwrap();
+    assert_eq!((caught_up.progress(), caught_up.actions().len()), (None, 1));
 }
 
 fn released(undo: &str) -> Result<Document, String> {
