@@ -333,7 +333,11 @@ impl Cluster {
                 self.kill(&id);
             }
             Command::Shutdown { broker } => self.shut_down(&self.require_running(broker)?),
-            Command::Demote { broker } => self.demote(&self.require_running(broker)?),
+            Command::Demote { broker } => {
+                let id = self.require_running(broker)?;
+                self.emit_external(Some(&id), EventKind::BrokerDrains);
+                self.demote(&id);
+            }
             Command::Add { broker } => self.add(broker)?,
             Command::Remove { broker } => self.remove(&self.require_broker(broker)?),
             Command::Elections { mode } => self.set_elections(*mode),

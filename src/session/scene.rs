@@ -82,7 +82,9 @@ pub struct SceneGroup {
     pub hash_broker: Option<Arc<str>>,
     /// Its hash slot in kaas, or its offsets partition in Kafka.
     pub slot: Option<u32>,
-    /// Its previous coordinator, if the last action has moved it.
+    /// Whether the last action has given it a new coordinator.
+    pub moved: bool,
+    /// Its previous coordinator, if it has moved and had one.
     pub moved_from: Option<Arc<str>>,
     /// The brokers that hold a stale copy.
     pub stale_on: Vec<Arc<str>>,
@@ -187,10 +189,9 @@ impl Scene {
     fn mark_moves(&mut self, before: &System) {
         let mut names: BTreeMap<&str, Arc<str>> = BTreeMap::new();
         for group in &mut self.groups {
-            if let (Some(from), Some(to)) = (coordinator(before, &group.id), &group.coordinator)
-                && *from != **to
-                && self.brokers.iter().any(|broker| broker.id == *to)
-            {
+            let (from, to) = (coordinator(before, &group.id), group.coordinator.as_deref());
+            group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to);
+            if let Some(from) = from.filter(|_| group.moved) {
                 group.moved_from = Some(names.entry(from).or_insert_with(|| from.into()).clone());
             }
         }
@@ -205,7 +206,7 @@ impl Scene {
             .groups
             .iter()
             .enumerate()
-            .partition(|(_, group)| group.moved_from.is_some());
+            .partition(|(_, group)| group.moved);
         self.moved = moved.len();
         for (index, group) in moved.into_iter().chain(stayed) {
             match group
@@ -215,7 +216,7 @@ impl Scene {
             {
                 Some(broker) => {
                     broker.groups.push(index);
-                    broker.gained += usize::from(group.moved_from.is_some());
+                    broker.gained += usize::from(group.moved);
                 }
                 None => self.unplaced.push(index),
             }

@@ -88,7 +88,7 @@ fn every_broker_can_leave_and_return_in_both_systems() {
 #[test]
 fn kafka_consumers_carry_on_where_kaas_rebalances() {
     let add = add_groups(
-        "orders-svc billing-svc search email fraud-check",
+        "orders billing search email payments",
         NewGroups::Consumers(2),
     );
     let kaas = after(&Session::empty().unwrap(), [add, kill("kaas-1")]);
