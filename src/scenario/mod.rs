@@ -13,6 +13,7 @@ mod pattern;
 mod play;
 mod read;
 mod reference;
+mod request;
 mod step;
 mod step_parser;
 mod syntax;
@@ -29,6 +30,7 @@ pub use play::*;
 pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
 pub(crate) use read::{as_written, checked, read_json};
 pub use reference::reference;
+pub use request::answer;
 use serde::Deserialize;
 pub use step::{
     Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
@@ -39,7 +41,6 @@ pub(crate) use touch::{is_touch_step, touched_group};
 pub(crate) use value::for_javascript;
 pub(crate) use write::{head_json, rules_json, to_text, without_nulls};
 
-use self::value::{member, without_duplicates};
 use crate::base::json::Json;
 use crate::kaas::command::Setup;
 use crate::kafka::cluster as kafka;
@@ -118,14 +119,6 @@ impl Flavor {
 }
 
 impl Scenario {
-    /// Like [`parse`], for a JSON value.
-    ///
-    /// # Errors
-    /// Every problem found, each with its JSON path.
-    pub fn from_json(file: Json) -> Result<Self, ScenarioError> {
-        checked(&without_duplicates(file), ParseOptions::default())
-    }
-
     /// Builds a scenario from a head and steps. The result equals that of [`parse`] on its text.
     ///
     /// # Errors
@@ -135,53 +128,6 @@ impl Scenario {
             &write::head_json(head),
             steps.iter().map(|step| &step.source),
         ))
-    }
-
-    /// Removes the step at index `drop` and inserts `add` after the other steps of its time.
-    ///
-    /// # Errors
-    /// The edited scenario is invalid. Paths refer to the edited scenario.
-    pub fn edited(&self, drop: Option<usize>, add: Option<&str>) -> Result<Self, ScenarioError> {
-        self.edited_with_json(drop, add.map(read_json).transpose()?)
-    }
-
-    /// Like [`edited`](Self::edited), for a step that is a JSON value.
-    ///
-    /// # Errors
-    /// The edited scenario is invalid.
-    pub fn edited_with_json(
-        &self,
-        drop: Option<usize>,
-        add: Option<Json>,
-    ) -> Result<Self, ScenarioError> {
-        let steps = self.steps.iter().enumerate();
-        let kept = steps.filter(|(at, _)| Some(*at) != drop);
-        // Times may be left out in a file, and mean the one before.
-        let mut steps: Vec<Json> = kept
-            .map(|(_, step)| step.moved_to(step.at).source)
-            .collect();
-        if let Some(step) = add {
-            let at = member(&step, "at")
-                .and_then(value::unsigned)
-                .unwrap_or_default();
-            let later = |step: &Json| member(step, "at").and_then(value::unsigned) > Some(at);
-            let place = steps.iter().position(later).unwrap_or(steps.len());
-            steps.insert(place, step);
-        }
-        let source = self.head_source();
-        let head = value::members(&source).iter();
-        let head = head.map(|field| (field.key.clone(), field.value.clone()));
-        let file = value::object(head.chain([("steps".to_owned(), value::array(steps))]));
-        // The files of a snapshot are not in the text.
-        let files = self.head.setup.volume.iter();
-        let files: Vec<_> = files
-            .map(|(path, text)| (path.clone(), text.clone()))
-            .collect();
-        let options = ParseOptions {
-            snapshot: &files,
-            ..ParseOptions::default()
-        };
-        checked(&file, options)
     }
 
     /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.

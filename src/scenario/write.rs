@@ -1,4 +1,4 @@
-//! Writes heads and commands in the scenario format.
+//! Writes heads and steps in the scenario format.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -6,14 +6,12 @@ use std::fmt::Write as _;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::pattern::escaped;
-use super::step::{Action, Request, Step};
-use super::value::{self, OneLine, array, is_object, number, object, string, without_duplicates};
-use super::{Flavor, Head, ScenarioError, StepParser, TOUCH};
+use super::step::Step;
+use super::value::{self, OneLine, number, object, string, without_duplicates};
+use super::{Flavor, Head, ScenarioError, StepParser};
 use crate::base::json::{self, Json, Kind};
 use crate::base::time::Millis;
-use crate::kaas::cluster::ASSIGNMENT;
-use crate::kaas::command::{Apply, ApplyWord, Clock, Command, Config, Start};
+use crate::kaas::command::{Clock, Config, Start};
 use crate::protocol::Elections;
 use crate::protocol::rules::{RULES, Rules};
 
@@ -155,101 +153,6 @@ impl Step {
             source: with_at(at, &self.source),
         }
     }
-
-    /// Converts a command to steps. `number` makes the member id of a touch unique.
-    ///
-    /// Returns `None` for `read`, `sweep` and a touch without a broker, which files cannot express. An
-    /// assignment that is not a JSON object with unique keys becomes `putFile` and `apply` steps,
-    /// where `apply` defaults to all brokers.
-    #[must_use]
-    pub fn of(at: Millis, command: &Command, number: u64) -> Option<Vec<Self>> {
-        match command {
-            Command::Touch { group, broker } => {
-                Some(Self::touch(at, broker.as_deref()?, group, number).to_vec())
-            }
-            Command::Apply {
-                broker: Some(brokers),
-            } => {
-                let each = |id: &String| {
-                    Self::command(
-                        at,
-                        Command::Apply {
-                            broker: Some(vec![id.clone()]),
-                        },
-                    )
-                };
-                brokers.iter().map(each).collect()
-            }
-            Command::SetAssignment { text, apply } if !is_plain_object(text) => {
-                let put = Command::PutFile {
-                    path: ASSIGNMENT.to_owned(),
-                    text: text.clone(),
-                };
-                let mut steps = vec![Self::command(at, put)?];
-                let readers = match apply {
-                    None | Some(Apply::Word(ApplyWord::All)) => Some(None),
-                    Some(Apply::Word(ApplyWord::None)) => None,
-                    Some(Apply::Brokers(brokers)) => Some(Some(brokers.clone())),
-                };
-                if let Some(broker) = readers {
-                    steps.extend(Self::of(at, &Command::Apply { broker }, number)?);
-                }
-                Some(steps)
-            }
-            command => Some(vec![Self::command(at, command.clone())?]),
-        }
-    }
-
-    fn command(at: Millis, command: Command) -> Option<Self> {
-        let source = with_at(at, &command_json(&command)?);
-        Some(Self {
-            at,
-            action: Action::Cluster(command),
-            source,
-        })
-    }
-
-    fn touch(at: Millis, broker: &str, group: &str, number: u64) -> [Self; 2] {
-        let id = format!("{TOUCH}{number}");
-        let request = |rpc: &str, version: u64, body: Vec<(&str, Json)>| {
-            let body = object(body);
-            let fields = object([
-                ("request", string(rpc)),
-                ("broker", string(broker)),
-                ("body", body.clone()),
-            ]);
-            let request = Request {
-                rpc: rpc.to_owned(),
-                name: None,
-                version,
-                client_id: "client".to_owned(),
-                broker: broker.to_owned(),
-                body,
-                leader_assignor: None,
-                expected: None,
-                lose: None,
-                request_delay_ms: 0,
-                answer_delay_ms: 0,
-                negotiates_version: false,
-            };
-            Self {
-                at,
-                action: Action::Request(Box::new(request)),
-                source: with_at(at, &fields),
-            }
-        };
-        let leaver = object([("memberId", string(&*id))]);
-        let group = || ("groupId", escaped(&string(group)));
-        [
-            request("JoinGroup", 9, vec![group(), ("memberId", string(&*id))]),
-            request("LeaveGroup", 5, vec![group(), ("members", array([leaver]))]),
-        ]
-    }
-}
-
-/// Whether the text is a JSON object without duplicate keys.
-fn is_plain_object(text: &str) -> bool {
-    json::parse(text).is_ok_and(|file| is_object(&file) && has_no_duplicates(&file))
 }
 
 fn has_no_duplicates(value: &Json) -> bool {
@@ -263,23 +166,4 @@ pub(super) fn with_at(at: Millis, step: &Json) -> Json {
         .filter(|field| field.key != "at")
         .map(|field| (field.key.as_str(), field.value.clone()));
     object(std::iter::once(("at", number(at))).chain(others))
-}
-
-/// A command as a `cluster` step; `None` if files cannot express it.
-fn command_json(command: &Command) -> Option<Json> {
-    let mut step = without_nulls(json!(command));
-    match command {
-        Command::Touch { .. } | Command::Read | Command::Sweep => return None,
-        Command::Reconfigure { config, .. } => {
-            *step.get_mut("config")? =
-                object(config.iter().map(|(key, value)| (key, number(value))));
-        }
-        // `Step::of` writes one step for each broker.
-        Command::Apply { broker: Some(ids) } => *step.get_mut("broker")? = string(ids.first()?),
-        Command::SetAssignment { text, .. } => {
-            *step.get_mut("assignment")? = json::parse(text).ok()?
-        }
-        _ => {}
-    }
-    Some(step)
 }

@@ -3,12 +3,11 @@
 use std::path::PathBuf;
 
 use orrery::error::ModelError;
-use orrery::scenario::editing::EditHistory;
-use orrery::scenario::{self, Action, Flavor, Outcome, ParseOptions};
+use orrery::scenario::{self, Action, Outcome, ParseOptions};
 use orrery::sim::{Command, DeadlineSource, Setup};
 use orrery::{History, Simulation, client, command, kafka};
 
-use crate::support::{files, parse, read};
+use crate::support::{files, read};
 
 fn both_systems() -> [Simulation; 2] {
     let kafka = kafka::cluster::Setup {
@@ -181,36 +180,6 @@ fn the_recorder_uses_the_seed_of_the_file() {
         recordings.collect::<std::collections::BTreeSet<_>>().len(),
         2
     );
-}
-
-#[test]
-fn a_scenario_opened_for_editing_has_the_events_of_its_run() {
-    let mut compared = 0;
-    for file in scenario_files() {
-        let text = parse(&file).to_text().replacen('{', r#"{"seed":7,"#, 1);
-        let mut scenario = scenario::parse(&text).unwrap();
-        let has_clients = scenario
-            .steps
-            .iter()
-            .any(|step| matches!(step.action, Action::Client { .. }));
-        if scenario.head.flavor != Flavor::Kaas || has_clients {
-            continue;
-        }
-        scenario
-            .steps
-            .retain(|step| !matches!(step.action, Action::Expect(_) | Action::Answer(_)));
-        let mut edits = EditHistory::new(scenario.head.setup.clone()).unwrap();
-        assert_eq!(edits.import(&scenario, 0..scenario.steps.len()), Ok(0));
-        let run = scenario::run(&scenario, None).trace();
-        assert_eq!(
-            edits.trace(),
-            run.lines().collect::<Vec<_>>(),
-            "{}",
-            file.display()
-        );
-        compared += 1;
-    }
-    assert!(compared > 50, "{compared}");
 }
 
 #[test]

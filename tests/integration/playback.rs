@@ -1,7 +1,7 @@
 //! Playback: seeking, branching and translating give the same events as a fresh run.
 
-use orrery::protocol::event::{Event, EventKind};
-use orrery::scenario::{self, Playback, Scenario, Stride};
+use orrery::protocol::event::Event;
+use orrery::scenario::{self, Playback, Scenario};
 use orrery::sim::Snapshot;
 use support::{files, parse};
 
@@ -64,8 +64,7 @@ fn seeking_equals_running_up_to_that_time() {
 #[test]
 fn a_branch_equals_a_fresh_run() {
     let playback = Playback::new(crash("kaas"), MINUTES).unwrap();
-    let told =
-        |drop: Option<usize>, add: Option<&str>| playback.scenario().edited(drop, add).unwrap();
+    let told = |drop: Option<usize>, add: Option<&str>| edited(playback.scenario(), drop, add);
     let last = playback.scenario().steps.len() - 1;
     let versions = [
         told(Some(last), None),
@@ -99,7 +98,7 @@ fn the_first_difference_of_two_runs_is_found() {
     assert_eq!(playback.first_difference(&playback), None);
     let last = playback.scenario().steps.len() - 1;
     let drain = r#"{"at": 60000, "cluster": "drain", "broker": "kaas-1"}"#;
-    let drained = playback.scenario().edited(Some(last), Some(drain)).unwrap();
+    let drained = edited(playback.scenario(), Some(last), Some(drain));
     let mut drained = playback.branch(drained).unwrap();
     // Piece by piece comes to the same.
     while !drained.advance(MINUTES, 7).unwrap() {}
@@ -114,32 +113,12 @@ fn the_first_difference_of_two_runs_is_found() {
 }
 
 #[test]
-fn strides_go_from_one_thing_of_a_kind_to_the_next_and_back() {
-    let playback = Playback::new(crash("kafka"), MINUTES).unwrap();
-    let is_stable =
-        |event: &Event| matches!(event.what, EventKind::StateChanged { to: "Stable", .. });
-    let rounds = playback
-        .events()
-        .iter()
-        .filter(|event| is_stable(event))
-        .count();
-    let mut stops = vec![0];
-    while stops.last() != Some(&playback.len()) {
-        stops.push(playback.next(stops[stops.len() - 1], Stride::Rebalance));
-    }
-    assert_eq!(stops.len(), rounds + 2, "the start, each round, the end");
-    let mut back = vec![playback.len()];
-    while back.last() != Some(&0) {
-        back.push(playback.previous(back[back.len() - 1], Stride::Rebalance));
-    }
-    back.reverse();
-    assert_eq!(back, stops);
-}
-
-#[test]
 fn the_same_story_plays_in_the_other_system() {
-    let kaas = crash("kaas").edited(None, Some(r#"{"at": 90000, "cluster": "recompute"}"#));
-    let kaas = kaas.unwrap();
+    let kaas = edited(
+        &crash("kaas"),
+        None,
+        Some(r#"{"at": 90000, "cluster": "recompute"}"#),
+    );
     let kafka = scenario::translate(&kaas).unwrap();
     assert_eq!(kafka.left_out, [5]);
     let back = scenario::translate(&kafka.scenario).unwrap();
@@ -236,12 +215,24 @@ fn a_step_that_is_impossible_is_told_and_the_story_goes_on() {
 #[test]
 fn a_broker_that_had_handed_over_already_hands_over_nothing_when_it_dies() {
     let drained = r#"{"at": 3000, "cluster": "drain", "broker": "kaas-1"}"#;
-    let kaas = crash("kaas").edited(None, Some(drained)).unwrap();
+    let kaas = edited(&crash("kaas"), None, Some(drained));
     let kafka = scenario::translate(&kaas).unwrap().scenario;
     let steps = kafka.steps.iter().map(|step| step.source.to_text());
     let handed: Vec<String> = steps.filter(|step| step.contains("leader")).collect();
     assert_eq!(handed.len(), 1, "{handed:?}");
     assert!(handed[0].contains(r#""at":3000"#), "{handed:?}");
+}
+
+/// The scenario without the step at index `drop`, and with `add` at its time.
+fn edited(scenario: &Scenario, drop: Option<usize>, add: Option<&str>) -> Scenario {
+    let mut file: serde_json::Value = serde_json::from_str(&scenario.to_text()).unwrap();
+    let steps = file["steps"].as_array_mut().unwrap();
+    if let Some(index) = drop {
+        steps.remove(index);
+    }
+    steps.extend(add.map(|step| step.parse::<serde_json::Value>().unwrap()));
+    steps.sort_by_key(|step| step["at"].as_u64());
+    scenario::parse(&file.to_string()).unwrap()
 }
 
 /// Two groups of two consumers; after a minute a broker dies.

@@ -6,6 +6,7 @@ use orrery::client;
 use orrery::command::{Apply, ApplyWord, Command};
 use orrery::protocol::rules::{RULES, RuleId, Rules};
 use orrery::scenario::{self, Action, Flavor, Outcome, ParseOptions, Scenario, Step};
+use serde_json::json;
 use sha2::{Digest as _, Sha256};
 use support::{files, golden, parse, read, stem, tests, try_parse};
 
@@ -287,15 +288,19 @@ fn a_touch_reads_back_whatever_the_group_is_called() {
         "touch-1",
     ];
     let mut steps = Vec::new();
-    for (number, group) in (0..).zip(groups) {
-        let touch = Command::Touch {
-            group: group.to_owned(),
-            broker: Some("kaas-1".to_owned()),
+    for group in groups {
+        let id = if group.starts_with('$') {
+            format!("${group}")
+        } else {
+            group.to_owned()
         };
-        steps.extend(Step::of(5, &touch, number).unwrap());
+        steps.extend([
+            json!({"request": "JoinGroup", "body": {"groupId": id, "memberId": "touch-1"}}),
+            json!({"request": "LeaveGroup", "body": {"groupId": id, "members": [{"memberId": "touch-1"}]}}),
+        ]);
     }
-    let head = parse(&files("scenarios")[0]).head;
-    let scenario = Scenario::compose(&head, &steps).unwrap();
+    let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kaas", "steps": steps});
+    let scenario = scenario::parse(&file.to_string()).unwrap();
     let again = scenario::parse(&scenario.to_text()).unwrap();
     let read: Vec<_> = (0..steps.len())
         .step_by(2)
@@ -332,7 +337,7 @@ fn setups_read_back() {
                 r#"{"offsets":{"t/0":9007199254740993}}"#.to_owned(),
             ),
         ]);
-        let steps = Step::of(0, &Command::Recompute { apply: None }, 0).unwrap();
+        let steps = [Step::wait_until(0).unwrap()];
         let again = Scenario::compose(&head, &steps).unwrap();
         assert_eq!(again.head, head, "{}", file.display());
         assert!(
@@ -444,65 +449,25 @@ fn commands_read_back() {
         },
         Command::DeleteTopic { topic: text("u") },
     ];
-    let steps: Vec<_> = commands
-        .iter()
-        .flat_map(|command| Step::of(0, command, 0).unwrap())
-        .collect();
-    let head = parse(&files("scenarios")[0]).head;
-    let scenario = Scenario::compose(&head, &steps).unwrap();
-    let read = scenario.steps.iter().map(|step| match &step.action {
-        Action::Cluster(command) => command.clone(),
-        other => panic!("{other:?}"),
-    });
-    assert_eq!(read.collect::<Vec<_>>(), commands);
-    // Each step by itself, without its time, is a command of a session too.
-    let written = scenario.to_text();
-    let lines = written
-        .lines()
-        .filter_map(|line| line.strip_prefix("  {\"at\": 0, "));
-    let read =
-        lines.map(|line| scenario::command(&format!("{{{}", line.trim_end_matches(','))).unwrap());
-    assert_eq!(read.collect::<Vec<_>>(), commands);
-    let several = Step::of(
-        0,
-        &Command::Apply {
-            broker: Some(vec![text("kaas-0"), text("kaas-1")]),
-        },
-        0,
-    )
-    .unwrap();
-    assert_eq!(several.len(), 2);
-    let unsayable = [
-        Command::Read,
-        Command::Sweep,
-        Command::Touch {
-            group: text("g"),
-            broker: None,
-        },
-    ];
-    assert_eq!(
-        unsayable.map(|command| Step::of(0, &command, 0).is_some()),
-        [false, false, false]
-    );
-    for (torn, apply) in [("{torn", brokers()), (r#"{"a":1,"a":2}"#, None)] {
-        let readers = if apply.is_some() { 2 } else { 1 };
-        let steps = Step::of(
-            0,
-            &Command::SetAssignment {
-                text: text(torn),
-                apply,
-            },
-            0,
-        )
-        .unwrap();
-        let put = Command::PutFile {
-            path: text("assignment.json"),
-            text: text(torn),
-        };
-        assert_eq!(
-            (&steps[0].action, steps.len()),
-            (&Action::Cluster(put), 1 + readers)
-        );
+    for command in commands {
+        let mut step = json!(command);
+        step.as_object_mut()
+            .unwrap()
+            .retain(|_, field| !field.is_null());
+        let mut file = "";
+        match &command {
+            Command::Reconfigure { config, .. } => {
+                step["config"] = config.iter().cloned().collect()
+            }
+            Command::Apply { broker: Some(ids) } => step["broker"] = json!(ids[0]),
+            Command::SetAssignment { text, .. } => {
+                (step["assignment"], file) = (json!("FILE"), text)
+            }
+            _ => {}
+        }
+        // serde_json would rewrite the numbers in the file.
+        let step = step.to_string().replace(r#""FILE""#, file);
+        assert_eq!(scenario::command(&step), Ok(command));
     }
 }
 

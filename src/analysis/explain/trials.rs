@@ -78,38 +78,60 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kaas::command::Setup;
-    use crate::scenario::editing::{Edit, EditHistory};
+    use crate::kaas::cluster::Cluster;
+    use crate::kaas::command::{Command, Setup};
+
+    /// Applies the command and publishes a new assignment.
+    fn change(cluster: &mut Cluster, command: &Command) {
+        if let Command::Drain { broker } = command
+            && cluster.process(broker) == Some((false, false))
+        {
+            cluster
+                .apply(&Command::Restart {
+                    broker: broker.clone(),
+                })
+                .unwrap();
+        }
+        cluster.apply(command).unwrap();
+        cluster.apply(&cluster.refresh_command().unwrap()).unwrap();
+    }
 
     #[test]
     fn trials_match_the_simulation() {
         for group in ["search", "orders", "billing", "g"] {
             for is_known in [false, true] {
-                let mut session = EditHistory::new(Setup::default()).unwrap();
-                let dead = |broker: &str| Edit::SetHealth {
-                    broker: broker.to_owned(),
-                    health: Health::Dead,
-                };
+                let mut cluster = Cluster::new(&Setup::default()).unwrap();
                 if is_known {
-                    let groups = vec![group.to_owned()];
-                    session.push(Edit::Touch { groups }).unwrap();
+                    cluster
+                        .apply(&Command::Touch {
+                            group: group.into(),
+                            broker: None,
+                        })
+                        .unwrap();
                 }
-                session.push(dead("kaas-2")).unwrap();
-                let view = session.cluster().reference().cloned().unwrap();
+                change(
+                    &mut cluster,
+                    &Command::Kill {
+                        broker: "kaas-2".into(),
+                    },
+                );
+                let view = cluster.reference().cloned().unwrap();
                 let trials = trials(&view, group, &Rules::default(), "kaas-3");
                 let mut done = 0;
                 for trial in trials {
-                    let edit = match trial.what.clone() {
-                        TrialChange::Change(Change::Health { broker, health }) => {
-                            Edit::SetHealth { broker, health }
-                        }
-                        TrialChange::Removed { broker } => Edit::RemoveBroker { broker },
-                        TrialChange::Joined { broker } => Edit::AddBroker { broker },
+                    let command = match trial.what.clone() {
+                        TrialChange::Change(Change::Health { broker, health }) => match health {
+                            Health::Alive => Command::Restart { broker },
+                            Health::Draining => Command::Drain { broker },
+                            Health::Dead => Command::Kill { broker },
+                        },
+                        TrialChange::Removed { broker } => Command::Remove { broker },
+                        TrialChange::Joined { broker } => Command::Add { broker },
                         TrialChange::Change(_) => continue,
                     };
-                    let mut tried = session.clone();
-                    tried.push(edit).unwrap();
-                    let owner = tried.cluster().owner(group, None).broker;
+                    let mut tried = cluster.clone();
+                    change(&mut tried, &command);
+                    let owner = tried.owner(group, None).broker;
                     assert_eq!(
                         owner.as_deref(),
                         trial.coordinator.as_deref(),

@@ -18,7 +18,6 @@ use crate::kaas::command::{Command, Setup};
 use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
-use crate::scenario::editing::refresh;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.
@@ -251,7 +250,7 @@ impl StepAction {
         if let Some(rules) = self.rules {
             cluster.set_rules(rules);
         }
-        if let Some(command) = refresh(cluster) {
+        if let Some(command) = cluster.refresh_command() {
             cluster.apply(&command)?;
         }
         Ok(())

@@ -6,7 +6,6 @@
 mod apply;
 mod changes;
 mod compare;
-pub mod editing;
 mod event_log;
 mod interpreter;
 mod mismatch;
@@ -21,7 +20,6 @@ mod run;
 mod translate;
 
 pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
-pub use editing::{answer, request, request_edit};
 pub use interpreter::{Interpreter, RunError};
 pub use playback::{AssignmentChange, Divergence, Film, Frame, Playback, SETTLE_MS, Stride};
 pub use record::record;

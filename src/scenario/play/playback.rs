@@ -408,22 +408,7 @@ impl Playback {
         self.state_at(frames).impact()
     }
 
-    /// The position after the next matching frame, or the end.
-    #[must_use]
-    pub fn next(&self, frames: u32, stride: Stride) -> u32 {
-        let mut later = frames..self.len();
-        let found = later.find(|frame| self.shows(*frame, stride));
-        found.map_or_else(|| self.len(), |frame| frame + 1)
-    }
-
-    /// The position after the previous matching frame, or the start.
-    #[must_use]
-    pub fn previous(&self, frames: u32, stride: Stride) -> u32 {
-        let mut earlier = (0..frames.saturating_sub(1)).rev();
-        let found = earlier.find(|frame| self.shows(*frame, stride));
-        found.map_or(0, |frame| frame + 1)
-    }
-
+    /// Whether the frame at this index is a stop for the stride.
     pub(crate) fn shows(&self, frame: u32, stride: Stride) -> bool {
         let mut events = self.events_of(frame).iter();
         match stride {

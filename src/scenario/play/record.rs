@@ -6,8 +6,9 @@ use super::recorder::record_steps;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem, ScenarioError};
+use crate::scenario::value::without_duplicates;
 use crate::scenario::value::{list, members};
-use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text, without_duplicates};
+use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text};
 
 /// Replaces the `"?"` placeholders of a scenario with the observed values.
 ///

@@ -62,6 +62,26 @@ fn stepping_forward_shows_the_same_as_stepping_back() {
 }
 
 #[test]
+fn a_stride_stops_at_each_rebalance_in_both_directions() {
+    let mut session = after(&example(), [kill("kaas-1")]);
+    let mut stops = Vec::new();
+    while session.primary().position() > 0 {
+        session.step_back(Stride::Rebalance);
+        stops.push(session.primary().position());
+    }
+    assert_eq!(
+        stops.len(),
+        4 + 10 + 1,
+        "moved groups, initial groups, the start"
+    );
+    while let Some(stop) = stops.pop() {
+        assert_eq!(session.primary().position(), stop);
+        session.step(Stride::Rebalance);
+    }
+    assert!(session.is_at_end());
+}
+
+#[test]
 fn slices_give_the_same_run() {
     let mut job = example().edit(&kill("kaas-0")).unwrap();
     let mut slices = 0;
