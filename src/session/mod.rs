@@ -17,6 +17,7 @@
 
 mod action;
 mod assignment;
+mod census;
 mod consumers;
 mod difference;
 mod edit;

@@ -6,11 +6,10 @@ use super::action::is_mode_switch;
 use super::{ActionKind, Run, SceneBroker, Session};
 use crate::base::cast::usize_of;
 use crate::base::messages::Message;
-use crate::client::Consumer;
 use crate::kaas::assignment::Health;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::Clock;
-use crate::protocol::event::{EventKind, RejectionReason};
+use crate::protocol::event::RejectionReason;
 use crate::scenario::Flavor;
 use crate::sim::Simulation;
 
@@ -130,7 +129,7 @@ impl Session {
             no_move: (scene.moved == 0 && action.kind.may_move_groups()).then(reason),
             empty_reason: (!empty_brokers.is_empty()).then(reason),
             empty_brokers,
-            consumers: consumer_counts(run),
+            consumers: run.census().total(),
         })
     }
 }
@@ -227,27 +226,4 @@ fn obstacle(cluster: &Cluster, action: &ActionKind, run: &Run) -> Option<Reason>
         Some(reason) => (!action.changes_brokers()).then_some(Reason::Ignored(reason)),
         None => is_manual.then_some(Reason::AwaitsRead),
     }
-}
-
-fn consumer_counts(run: &Run) -> ConsumerCounts {
-    let events = run.recent_events().iter();
-    let mut counts = ConsumerCounts {
-        removed: events
-            .filter(|event| matches!(event.what, EventKind::MemberRemoved { .. }))
-            .count(),
-        ..ConsumerCounts::default()
-    };
-    let membership = |consumer: &Consumer| (consumer.member_id().clone(), consumer.rebalances());
-    for status in run.all_consumers().values().flatten() {
-        let [before, now] =
-            [run.before(), run.simulation()].map(|state| state.clients().get(&status.id));
-        if !status.reading {
-            counts.rejoining += usize::from(status.is_rejoining());
-        } else if before.map(membership) != now.map(membership) {
-            counts.rejoined += 1;
-        } else if before.map(Consumer::coordinator) != now.map(Consumer::coordinator) {
-            counts.carried_on += 1;
-        }
-    }
-    counts
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
+use super::census::Census;
 use super::origin::Origin;
 use super::projection::{Projection, project};
 use super::script::Script;
@@ -31,7 +32,7 @@ pub struct Run {
     baseline: u32,
     before: Arc<Simulation>,
     scene: Arc<OnceLock<Arc<Scene>>>,
-    consumers: Arc<OnceLock<status::ByGroup>>,
+    census: Arc<OnceLock<Census>>,
 }
 
 impl Run {
@@ -61,7 +62,7 @@ impl Run {
             baseline: 0,
             before: start,
             scene: Arc::default(),
-            consumers: Arc::default(),
+            census: Arc::default(),
         })
     }
 
@@ -71,21 +72,26 @@ impl Run {
         if baseline != self.baseline {
             self.before = Arc::new(self.playback.frame_state(baseline, None));
             self.baseline = baseline;
-            self.scene = Arc::default();
+            (self.scene, self.census) = Default::default();
         }
         if position == self.position {
             return;
         }
-        let passed = self.events_between(self.position, position);
-        let is_current =
-            |scene: &Arc<Scene>| !passed.iter().any(|event| scene.is_changed_by(event));
-        if position < self.position || !self.scene.get().is_some_and(is_current) {
-            self.scene = Arc::default();
-        }
         let known = Some((self.position, &*self.frame_state));
         self.frame_state = Arc::new(self.playback.frame_state(position, known));
         self.simulation = self.frame_state.clone();
-        self.consumers = Arc::default();
+        let passed = self.events_between(self.position, position);
+        let is_current =
+            |scene: &Arc<Scene>| !passed.iter().any(|event| scene.is_changed_by(event));
+        if position > self.position && self.scene.get().is_some_and(is_current) {
+            let census = self
+                .census
+                .get()
+                .and_then(|census| census.after(&self.before, &self.simulation, passed));
+            self.census = Arc::new(census.map(OnceLock::from).unwrap_or_default());
+        } else {
+            (self.scene, self.census) = Default::default();
+        }
         self.position = position;
     }
 
@@ -220,7 +226,11 @@ impl Run {
     /// All consumers, by group.
     #[must_use]
     pub fn all_consumers(&self) -> &BTreeMap<Arc<str>, Vec<ConsumerStatus>> {
-        self.consumers
-            .get_or_init(|| status::consumers(&self.simulation))
+        &self.census().statuses
+    }
+
+    pub(super) fn census(&self) -> &Census {
+        self.census
+            .get_or_init(|| Census::new(&self.before, &self.simulation, self.recent_events()))
     }
 }

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::client::State;
+use crate::base::collect::grouped;
+use crate::client::{Consumer, State};
 use crate::sim::{Simulation, System};
 
 pub(super) type ByGroup = BTreeMap<Arc<str>, Vec<ConsumerStatus>>;
@@ -32,29 +33,35 @@ impl ConsumerStatus {
 }
 
 pub(super) fn consumers(simulation: &Simulation) -> ByGroup {
-    let system = simulation.system();
-    let mut groups = BTreeMap::new();
-    for (id, consumer) in simulation.clients().iter() {
-        let group = &consumer.settings().group;
-        let (broker, members, statuses) = groups.entry(group).or_insert_with(|| {
-            (
-                coordinator(system, group),
-                members(system, group),
-                Vec::new(),
-            )
-        });
-        statuses.push(ConsumerStatus {
-            id: id.clone(),
-            state: consumer.state(),
-            reading: consumer.state() == State::Stable
-                && consumer.coordinator().map(|id| &**id) == *broker
-                && members.contains(consumer.member_id()),
-        });
-    }
-    let groups = groups.into_iter();
+    let consumers = simulation
+        .clients()
+        .iter()
+        .map(|(_, consumer)| (&consumer.settings().group, consumer));
+    let groups = grouped(consumers).into_iter();
     groups
-        .map(|(group, (.., statuses))| (group.clone(), statuses))
+        .map(|(group, consumers)| {
+            (
+                group.clone(),
+                of_group(simulation.system(), group, consumers),
+            )
+        })
         .collect()
+}
+
+pub(super) fn of_group<'c>(
+    system: &System,
+    group: &str,
+    consumers: impl IntoIterator<Item = &'c Consumer>,
+) -> Vec<ConsumerStatus> {
+    let (broker, members) = (coordinator(system, group), members(system, group));
+    let status = |consumer: &Consumer| ConsumerStatus {
+        id: consumer.id().clone(),
+        state: consumer.state(),
+        reading: consumer.state() == State::Stable
+            && consumer.coordinator().map(|id| &**id) == broker
+            && members.contains(consumer.member_id()),
+    };
+    consumers.into_iter().map(status).collect()
 }
 
 /// The broker to which the group's clients are routed. It may be down.

@@ -37,6 +37,9 @@ fn stepping_forward_shows_the_same_as_stepping_back() {
         add_groups("search email", NewGroups::Consumers(2)),
         add_groups("billing", NewGroups::Inactive),
         Edit::Drain("kaas-1".into()),
+        consumer("email-1", Command::Pause(Pause::Process)),
+        consumer("email-1", Command::Resume),
+        consumer("search-1", Command::Crash),
         Edit::Scale(5),
         pin("email", Some("kaas-4")),
         Edit::Stop("kaas-0".into()),
@@ -46,9 +49,14 @@ fn stepping_forward_shows_the_same_as_stepping_back() {
     ];
     let mut session = after(&shown(&Session::empty().unwrap(), Systems::Both), edits);
     let view = |session: &Session| {
-        [0, 1]
-            .map(|run| &session.runs()[run])
-            .map(|run| (run.scene().clone(), run.simulation().snapshot()))
+        [0, 1].map(|run| &session.runs()[run]).map(|run| {
+            (
+                run.scene().clone(),
+                run.simulation().snapshot(),
+                run.all_consumers().clone(),
+                session.outcome(run.flavor()),
+            )
+        })
     };
     let mut views = Vec::new();
     while session.actions_started() > 0 {

@@ -1,0 +1,99 @@
+//! The state of all consumers at the position, updated group by group while playing.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::status::{self, ByGroup};
+use super::{ConsumerCounts, ConsumerStatus};
+use crate::client::Consumer;
+use crate::protocol::event::{Event, EventKind};
+use crate::sim::Simulation;
+
+#[derive(Clone, Debug)]
+pub(super) struct Census {
+    pub(super) statuses: ByGroup,
+    /// The effect of the last action on each group's consumers.
+    effects: BTreeMap<Arc<str>, ConsumerCounts>,
+    removed: usize,
+}
+
+impl Census {
+    /// `events` are those between `before` and `now`.
+    pub(super) fn new(before: &Simulation, now: &Simulation, events: &[Event]) -> Self {
+        let statuses = status::consumers(now);
+        let effects = statuses
+            .iter()
+            .map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
+        Self {
+            effects: effects.collect(),
+            statuses,
+            removed: removed_members(events),
+        }
+    }
+
+    /// The census after further events that leave the coordinators as they are. `None` if one of
+    /// them starts a consumer.
+    pub(super) fn after(
+        &self,
+        before: &Simulation,
+        now: &Simulation,
+        events: &[Event],
+    ) -> Option<Self> {
+        if events
+            .iter()
+            .any(|event| event.what == EventKind::ClientStarted)
+        {
+            return None;
+        }
+        let mut next = self.clone();
+        next.removed += removed_members(events);
+        let groups: BTreeSet<_> = events
+            .iter()
+            .filter_map(|event| event.group.as_ref())
+            .collect();
+        for group in groups {
+            if let Some(statuses) = next.statuses.get_mut(group) {
+                let consumers = statuses
+                    .iter()
+                    .filter_map(|status| now.clients().get(&status.id));
+                *statuses = status::of_group(now.system(), group, consumers);
+                next.effects
+                    .insert(group.clone(), effect(statuses, before, now));
+            }
+        }
+        Some(next)
+    }
+
+    pub(super) fn total(&self) -> ConsumerCounts {
+        let sum = |count: fn(&ConsumerCounts) -> usize| self.effects.values().map(count).sum();
+        ConsumerCounts {
+            rejoining: sum(|effect| effect.rejoining),
+            rejoined: sum(|effect| effect.rejoined),
+            carried_on: sum(|effect| effect.carried_on),
+            removed: self.removed,
+        }
+    }
+}
+
+fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) -> ConsumerCounts {
+    let mut counts = ConsumerCounts::default();
+    let membership = |consumer: &Consumer| (consumer.member_id().clone(), consumer.rebalances());
+    for status in statuses {
+        let [before, now] = [before, now].map(|state| state.clients().get(&status.id));
+        if !status.reading {
+            counts.rejoining += usize::from(status.is_rejoining());
+        } else if before.map(membership) != now.map(membership) {
+            counts.rejoined += 1;
+        } else if before.map(Consumer::coordinator) != now.map(Consumer::coordinator) {
+            counts.carried_on += 1;
+        }
+    }
+    counts
+}
+
+fn removed_members(events: &[Event]) -> usize {
+    events
+        .iter()
+        .filter(|event| matches!(event.what, EventKind::MemberRemoved { .. }))
+        .count()
+}
