@@ -3,7 +3,7 @@
 use orrery::analysis::activity::{
     ImpactTotals, LaneOwner, Listing, Phase, SequenceRow, Traffic, is_error, lanes,
 };
-use orrery::scenario::{Playback, Scenario};
+use orrery::scenario::Playback;
 use serde_json::{Value, json};
 
 /// Runs steps on three brokers with automatic elections.
@@ -15,7 +15,7 @@ pub fn play(flavor: &str, steps: &Value, end: u64) -> Playback {
     if flavor == "kaas" {
         file["clock"] = json!("auto");
     }
-    Playback::new(Scenario::from_json(file.into()).unwrap(), end).unwrap()
+    Playback::new(orrery::scenario::parse(&file.to_string()).unwrap(), end).unwrap()
 }
 
 /// The coordinator of billing crashes at 10 s.
