@@ -104,6 +104,7 @@ impl Cluster {
         }
         for broker in self.brokers.values_mut().filter(|b| b.up) {
             broker.applied = Some(view.clone());
+            broker.first_read = false;
         }
         self.controller = Some(Controller {
             version: file.assignment_version,
