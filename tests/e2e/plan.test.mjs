@@ -66,7 +66,7 @@ test("the page and its command agree on messy, also after edits, a reload and in
   await assertInViewport(heading(page));
   await assertInViewport(page.locator(".command"));
 
-  await combobox(page, "How brokers stop").selectOption("replace");
+  await combobox(page, /^How brokers stop/).selectOption("replace");
   await page.getByLabel("Consumers per group").fill("5");
   await button(page, "Add a change").click();
   await combobox(page, "Action").last().selectOption("down");
@@ -110,7 +110,7 @@ test("moves, charts and alternatives can be filtered, saved and adopted", async 
 
   await button(page, "Charts").click();
   await combobox(page, "Chart").selectOption("load");
-  assert.match(await download(page, /SVG/), /^<svg .*Groups per broker.*>kaas-2<\/text>/s);
+  assert.match(await download(page, "Download chart"), /^<svg .*Groups per broker.*>kaas-2<\/text>/s);
 
   await button(page, "Other orders and rules").click();
   await page.getByText("No restart order needs fewer moves (all 6 tried).").waitFor();

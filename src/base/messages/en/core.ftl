@@ -747,7 +747,7 @@ plan-assume-replaced = Restarted pods get SIGTERM and leave the broker list, whi
 plan-assume-sigkill = Killed brokers get SIGKILL and stay down until their groups have moved.
 plan-assume-drain = Draining is hypothetical: kaas 44f5471 exits before it announces a drain.
 plan-assume-removed = A removed broker leaves the broker list at once. If kaas first lists it as dead, unpinned groups move again at the next assignment.
-plan-assume-settled = Consumers rejoin before the next step and can reach a broker as soon as it starts. The lowest running broker replaces a stopped controller.
+plan-assume-settled = Consumers rejoin before the next step and can reach a broker as soon as it starts. The lowest running broker replaces a stopped controller. Brokers that are already down stay down.
 plan-consumers-range = { $field ->
     [count] The number of consumers
     [heartbeatIntervalMs] heartbeat.interval.ms

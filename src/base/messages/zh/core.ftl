@@ -649,7 +649,7 @@ plan-assume-replaced = 重启的 Pod 收到 SIGTERM 并离开 broker 列表，�
 plan-assume-sigkill = 被终止的 broker 收到 SIGKILL，在其消费者组迁移完成前保持停止。
 plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就已退出。
 plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
-plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。
+plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
 plan-consumers-range = { $field ->
     [count] 消费者数
     [heartbeatIntervalMs] heartbeat.interval.ms

@@ -109,7 +109,7 @@ fn Differences(
     let (headline, lead) = match result.as_deref() {
         None => (t(keys::PLAN_WORKING), String::new()),
         Some(Err(error)) => (t(keys::PLAN_NOT_COMPARABLE), error.clone()),
-        Some(Ok(compared)) => (compared.headline.clone(), compared.sentences.join(" ")),
+        Some(Ok(compared)) => (compared.headline.clone(), compared.sentences.join("\n")),
     };
     let on_filter = use_callback(view.on_navigate.clone(), |filter: Filter, on_navigate| {
         set_option(on_navigate, "filter").emit(filter.to_string())

@@ -94,10 +94,7 @@ fn Planner(props: &PlannerProps) -> Html {
         keys::PLAN_LEAD
     })
     .name("title", &props.title)
-    .count(
-        "version",
-        request.start.assignment.assignment_version.max(0),
-    );
+    .arg("version", request.start.assignment.assignment_version);
     html! {
         <>
             <div>
