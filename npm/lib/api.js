@@ -3,6 +3,7 @@ import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
+import { collectFindings } from "./findings.js";
 import { translatablePlan } from "./plan.js";
 import { ANALYSIS_OPTIONS, explainGroup, openReport, withLoaded } from "./report.js";
 import { play, record } from "./scenarios.js";
@@ -51,7 +52,7 @@ export function recompute(previous, inputs, rules) {
 export function analyze(files, settings) {
   const options = check.options(settings, "options", ["redact", ...ANALYSIS_OPTIONS]);
   const { report, free } = withLoaded(check.volume(files, "files").files, (volume) => openReport(volume, options));
-  const whole = { ...report, groups: [...report.groups], findings: [...report.findings] };
+  const whole = { ...report, groups: [...report.groups], findings: collectFindings(report.findings) };
   free();
   return whole;
 }

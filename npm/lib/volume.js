@@ -9,6 +9,7 @@ import { integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
 import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
 import { ask, refuse } from "./error.js";
+import { collectFindings } from "./findings.js";
 import { openInput, STDIN } from "./input.js";
 import { sentence } from "./messages.js";
 import { ANALYSIS_OPTIONS, openReport } from "./report.js";
@@ -23,7 +24,7 @@ export async function readVolume(path, settings) {
 export async function analyzeVolume(path, settings) {
   const { limits, ...analysis } = options(settings, "options", ["limits", "redact", ...ANALYSIS_OPTIONS]);
   const { report } = openReport((await openTree(path, limits)).volume, analysis);
-  return { ...report, findings: [...report.findings] };
+  return { ...report, findings: collectFindings(report.findings) };
 }
 
 /** The files, and the folder that their paths start from; `single` is the file that was named in place of a folder. */

@@ -19,6 +19,9 @@ pub const ASSIGNMENT_ENTRIES_MAX: u32 = 3_000_000;
 /// Maximum number of JSON values in a file of a volume, not counting those entries.
 pub const VOLUME_FILE_VALUES_MAX: u32 = 2_000_000;
 
+/// Number of committed offsets in a volume after which no further offsets file is decoded.
+pub const VOLUME_OFFSETS_MAX: u64 = 6_000_000;
+
 /// Maximum number of values in any other JSON text.
 pub const JSON_VALUES_MAX: u32 = 8_000_000;
 

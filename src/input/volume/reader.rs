@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use super::decode::{content, group_file};
 use super::paths::{components, find_root};
 use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
+use crate::base::cast::u64_of;
+use crate::base::limits::VOLUME_OFFSETS_MAX;
+use crate::base::messages::{Message, keys};
 use crate::input::Repair;
 use crate::input::policy::{LAYOUT, ROOT_DIR};
 use crate::input::text::without_notices;
@@ -20,6 +23,8 @@ pub struct Reader {
     /// Every file except group offsets files, by relative path.
     others: BTreeMap<String, File>,
     entries: Decoder,
+    /// Committed offsets decoded so far.
+    offsets: u64,
     /// Why the input ended early, if it did.
     truncation: Option<String>,
 }
@@ -74,13 +79,27 @@ impl Reader {
         if let ["__consumer_offsets", name] = relative
             && let Some(group_id) = name.strip_suffix(".json")
         {
-            self.volume.groups.push(group_file(group_id, file));
+            self.add_group(group_id, file);
         } else if repaired.is_some() {
             self.others.insert(relative.join("/"), file.to_file());
         } else {
             return Some(relative.join("/"));
         }
         None
+    }
+
+    fn add_group(&mut self, group_id: &str, file: FileView<'_>) {
+        if self.offsets >= VOLUME_OFFSETS_MAX {
+            let reason = Message::new(keys::PROBLEM_OFFSETS).with("limit", VOLUME_OFFSETS_MAX);
+            self.truncation.get_or_insert_with(|| reason.text());
+            return;
+        }
+        let file = group_file(group_id, file);
+        self.offsets += file
+            .content
+            .loaded()
+            .map_or(0, |loaded| u64_of(loaded.offsets.len()));
+        self.volume.groups.push(file);
     }
 
     /// The components below the root. Records a path that is neither below nor above it.

@@ -15,10 +15,11 @@ use super::{
 };
 use crate::base::cast::u32_of;
 use crate::base::json::{Path, Pos};
+use crate::base::limits::VOLUME_FILE_VALUES_MAX;
 
 /// Returns `None` if the text, valid or not, needs the full parser.
 pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
-    if !is_compact_object(text) {
+    if !is_compact_object(text) || has_too_many_values(text) {
         return None;
     }
     let stored: StoredFile<'_> = serde_json::from_str(text).ok()?;
@@ -64,6 +65,12 @@ pub(super) fn parse(text: &str) -> Option<OffsetsFile> {
         ));
     }
     Some(file)
+}
+
+/// Whether the text may exceed the limit that the full parser enforces.
+fn has_too_many_values(text: &str) -> bool {
+    u32_of(text.len()) > VOLUME_FILE_VALUES_MAX
+        && u32_of(text.matches(':').count()) >= VOLUME_FILE_VALUES_MAX
 }
 
 /// Whether the text is an object on one line of ASCII, without escapes or padding.

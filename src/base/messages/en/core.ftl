@@ -66,6 +66,7 @@ problem-special = not a regular file or directory
 problem-size = the file has { $bytes } bytes; the limit is { $limit }
 problem-total = the input exceeds the limit of { $limit } bytes
 problem-count = only the first { $limit } files and directories are listed
+problem-offsets = the volume exceeds the limit of { $limit } committed offsets
 problem-sparse = sparse files are not unpacked
 problem-encrypted = the file is encrypted
 problem-method = zip compression method { $method } is not supported; use deflate

@@ -65,6 +65,7 @@ problem-special = 不是普通文件或目录
 problem-size = 文件有 { $bytes } 字节，上限为 { $limit }
 problem-total = 输入超过了 { $limit } 字节的上限
 problem-count = 只列出了前 { $limit } 个文件和目录
+problem-offsets = 卷中已提交的位移超过了 { $limit } 个的上限
 problem-sparse = 不解包稀疏文件
 problem-encrypted = 文件已加密
 problem-method = 不支持 zip 压缩方法 { $method }，请使用 deflate
