@@ -98,15 +98,16 @@ test("what is wrong with an archive as a whole is told", async () => {
   };
   for (const place of ["a/__cluster", "b/__cluster", "c"]) mkdirSync(join(work, place, "txn_state"), { recursive: true });
   const tar = (...names) => execFileSync("tar", ["-c", "-C", work, ...names]);
-  assert.equal(refused(tar("a", "b")), '-: several volumes in one archive ("a/__cluster", "b/__cluster"); pack the one that is meant\n');
-  assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: nothing in this archive belongs to a __cluster directory\n");
-  assert.equal(refused(""), "-: no bytes came\n");
+  assert.equal(refused(tar("a", "b")), '-: the archive has several volumes ("a/__cluster", "b/__cluster"). Pack only one.\n');
+  assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.\n");
+  assert.equal(refused(""), "-: the input is empty. Check that the command that produced it succeeded.\n");
   assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "error: only one of the two volumes can be read from stdin\nSee kaas-orrery diff --help\n");
   assert.equal(cli(["analyze", "-", "--fail-on", "none"], { input: tar("c") }).status, 0);
 
   // As after a lost connection: what came is read, and what did not is not passed over in silence.
   const cut = cli(["analyze", "-", "--format", "json"], { input: messy.subarray(0, messy.indexOf('{"offsets"') + 5) });
-  assert.match(cut.stderr, /^-: the archive is cut off or damaged after byte \d+; what follows is missing\n$/);
+  assert.match(cut.stderr, /^-: .*the archive is cut off or damaged after byte [\d,]+;/);
+  assert.equal(cut.status, 2);
   assert.ok(JSON.parse(cut.stdout).findings.some(({ code }) => code === "file-unreadable"));
   const assignment = readFileSync(join(snapshot("healthy"), "__cluster/assignment.json"));
   assert.equal(JSON.parse(cli(["analyze", "-", "--format", "json"], { input: assignment }).stdout).assignmentVersion, 1187);
@@ -133,16 +134,16 @@ test("what is no volume is refused", async () => {
   mkdirSync(join(home, "empty"));
   mkdirSync(join(home, "linked"));
   symlinkSync("../empty", join(home, "linked/__cluster"));
-  const archive = (name) => ["volume-no-archive", `/${name}: neither a .tar nor a .tar.gz nor a .zip, which are the archives that can be read`];
+  const archive = (name) => ["volume-no-archive", `/${name}: not a readable archive. Supported formats are .tar, .tar.gz, .tar.zst and .zip.`];
   assert.deepEqual(await Promise.all(["nothing", "a.tar", "a.tar.gz", "a.TGZ", "a.zip", "credentials.json", "empty", "linked"].map(refused)), [
-    ["volume-missing", "/nothing: there is nothing here (ENOENT)"],
+    ["volume-missing", "/nothing: no such file or directory (ENOENT)"],
     archive("a.tar"),
     archive("a.tar.gz"),
     archive("a.TGZ"),
     archive("a.zip"),
-    ["volume-secret", "/credentials.json: credentials and access rules are never read"],
-    ["volume-not-found", "/empty: no __cluster here: neither assignment.json nor __consumer_offsets, txn_state, producer_ids, producer_fences or marker_queue"],
-    ["volume-link", "/linked/__cluster: a link; name the folder that it leads to"],
+    ["volume-secret", "/credentials.json: credentials and ACLs are never read."],
+    ["volume-not-found", "/empty: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled."],
+    ["volume-link", "/linked/__cluster: links inside a volume are not followed. Pass the link's target."],
   ]);
   await assert.rejects(readVolume(7), { code: "argument-type" });
   await assert.rejects(readVolume(home, { limits: { bytes: 1 } }), { code: "argument-unknown" });
@@ -167,10 +168,10 @@ test("odd entries become problems, and secrets are not opened", async () => {
   execFileSync("mkfifo", [join(offsets, "pipe.json")]);
   const name = Buffer.concat([Buffer.from(`${offsets}/caf`), Buffer.from([0xe9]), Buffer.from(".json")]);
   writeFileSync(name, "{}");
-  const link = "a link: not followed, because it may lead out of the volume";
+  const link = "links are not followed, because they may lead out of the volume";
   const expected = [
     ["__consumer_offsets", "dir", null],
-    ["__consumer_offsets/big.json", "file", null, "1000 bytes, at most 100 are read"],
+    ["__consumer_offsets/big.json", "file", null, "the file has 1,000 bytes; the limit is 100"],
     ["__consumer_offsets/bom.json", "file", "\ufeff{}"],
     ["__consumer_offsets/caf\ufffd.json (636166e92e6a736f6e)", "file", null, "the name is not UTF-8; it is shown with replacement characters"],
     ["__consumer_offsets/fine.json", "file", '{"offsets":{"t/0":1}}'],
@@ -178,7 +179,7 @@ test("odd entries become problems, and secrets are not opened", async () => {
     ["__consumer_offsets/linked.json", "file", null, link],
     ["__consumer_offsets/loop", "file", null, link],
     ["__consumer_offsets/notes.txt", "file", null],
-    ["__consumer_offsets/pipe.json", "file", null, "neither a file nor a directory: not opened"],
+    ["__consumer_offsets/pipe.json", "file", null, "not a regular file or directory"],
     ["__consumer_offsets/team", "dir", null],
     ["__consumer_offsets/team/app.json", "file", "{}"],
     ["assignment.json", "file", "{}"],

@@ -39,11 +39,14 @@ export function zipped(path) {
     const head = Buffer.alloc(26);
     for (const [place, value] of [[0, 20], [2, 0x800], [4, at % 2 ? 8 : 0], [22, label.length]]) head.writeUInt16LE(value, place);
     for (const [place, value] of [[10, crc32(content)], [14, data.length], [18, content.length]]) head.writeUInt32LE(value, place);
+    const time = Buffer.from("UT\x05\0\x01\0\0\0\0");
+    time.writeUInt32LE(Math.floor(lstatSync(name).mtimeMs / 1000), 5);
+    head.writeUInt16LE(time.length, 24);
     const local = Buffer.alloc(4);
     local.writeUInt32LE(offset);
-    files.push(Buffer.from("PK\x03\x04"), head, label, data);
-    directory.push(Buffer.from("PK\x01\x02\x14\0"), head, Buffer.alloc(10), local, label);
-    offset += 30 + label.length + data.length;
+    files.push(Buffer.from("PK\x03\x04"), head, label, time, data);
+    directory.push(Buffer.from("PK\x01\x02\x14\0"), head, Buffer.alloc(10), local, label, time);
+    offset += 30 + label.length + time.length + data.length;
   }
   const index = Buffer.concat(directory);
   const end = Buffer.alloc(18);
