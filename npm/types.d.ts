@@ -95,7 +95,7 @@ export type Volume = readonly VolumeFile[] | string | Assignment | object;
  * `acls.json` never; links are not followed; nothing is written, archives are not unpacked to disk. What cannot be read is
  * an entry with a `problem`; one with the path `.` says why an archive was not read to its end.
  *
- * @param path A `__cluster` directory, the directory that holds one, a .tar, .tar.gz or .zip with one anywhere in it, or
+ * @param path A `__cluster` directory, the directory that holds one, a tar (also gzip or zstd) or zip with one anywhere in it, or
  *   one assignment.json; `-` reads such an archive or file from stdin.
  * @throws OrreryError where there is no volume at the path, or more than one in an archive.
  */
