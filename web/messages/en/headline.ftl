@@ -57,6 +57,7 @@ headline-unavailable = { $count ->
      [one] { $count } of { $total } groups has no live coordinator
     *[other] { $count } of { $total } groups have no live coordinator
     }
+headline-moved-there = { $count } of { $total } groups moved
 headline-not-moved = no group moved
 headline-not-moved-yet = no group has moved yet
 headline-skipped = not applied

@@ -42,6 +42,7 @@ headline-automatic = 重新计算、读取和清扫已恢复自动
 
 headline-moved = { $total } 个组中有 { $count } 个迁移到 { $brokers }
 headline-unavailable = { $total } 个组中有 { $count } 个没有可用的协调器
+headline-moved-there = { $total } 个组中有 { $count } 个迁移
 headline-not-moved = 没有组迁移
 headline-not-moved-yet = 尚无组迁移
 headline-skipped = 未执行

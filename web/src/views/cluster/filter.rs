@@ -7,7 +7,7 @@ use orrery::session::{Run, Scene, SceneGroup};
 use yew::prelude::*;
 
 use super::selection::SelectionChange;
-use super::stage::{Mark, RunState, SceneRef};
+use super::stage::{Mark, RunState};
 use crate::app::messages::{Key, keys, say, t};
 use crate::platform::dom;
 use crate::widgets::same::Same;
@@ -99,7 +99,7 @@ pub fn use_matches(run: RunState, filter: Filter) -> Same<Vec<bool>> {
         .contains(&Criterion::NotInMemory)
         .then(|| run.clone());
     Same(use_memo(
-        (SceneRef::new(&run), state, filter),
+        (run.shared_scene(), state, filter),
         |(_, _, filter)| filter.apply(&run),
     ))
 }
@@ -128,7 +128,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     let matches = use_matches(run.clone(), filter.clone());
     let count = matches.iter().filter(|matches| **matches).count();
     // Memory changes with nearly every frame, so that criterion has no count.
-    let totals = use_memo(SceneRef::new(run), |scene| {
+    let totals = use_memo(run.shared_scene(), |scene| {
         let total = |criterion: Criterion| {
             scene
                 .groups
@@ -158,7 +158,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
         }
     });
     let select_all = props.on_select.reform({
-        let scene = SceneRef::new(run);
+        let scene = run.shared_scene();
         move |()| {
             let found = scene
                 .groups

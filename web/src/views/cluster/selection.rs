@@ -8,14 +8,14 @@ use orrery::session::{Edit, Scene};
 use yew::prelude::*;
 
 use super::inspector::PinMenu;
-use super::stage::{SceneRef, coordinator_name};
+use super::stage::coordinator_name;
 use super::state::{Editor, Selection, Setting};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
 use crate::app::route::Navigation;
 use crate::widgets::panel::Panel;
 use crate::widgets::rows::{Column, Rows};
-use crate::widgets::same::Same;
+use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
 
 /// One broker, or any number of groups.
@@ -139,7 +139,13 @@ pub fn SelectedGroups(props: &SelectedGroupsProps) -> Html {
         on_select,
         ..
     } = props;
-    let scene = SceneRef::new(document.run(props.flavor).unwrap_or(document.primary()));
+    let scene = SameArc(
+        document
+            .run(props.flavor)
+            .unwrap_or(document.primary())
+            .scene()
+            .clone(),
+    );
     let counts = use_memo((scene.clone(), groups.clone()), |(scene, groups)| {
         count_by_coordinator(scene, groups)
     });

@@ -126,6 +126,15 @@ fn effect(outcome: &Outcome) -> Option<String> {
         say(keys::HEADLINE_SKIPPED)
     } else if matches!(outcome.action, ActionKind::Sweep) {
         say(keys::HEADLINE_STALE_REMAIN).count("count", outcome.stale_copies)
+    } else if matches!(
+        outcome.action,
+        ActionKind::Pin {
+            broker: Some(_),
+            ..
+        }
+    ) && outcome.destinations.len() == 1
+    {
+        share(keys::HEADLINE_MOVED_THERE, outcome.moved)
     } else if !outcome.destinations.is_empty() {
         share(keys::HEADLINE_MOVED, outcome.moved).arg("brokers", destinations(outcome))
     } else if outcome.unavailable > 0 {

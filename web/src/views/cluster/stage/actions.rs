@@ -3,10 +3,10 @@
 use gloo::timers::callback::Timeout;
 use orrery::assignment::Health;
 use orrery::scenario::Flavor;
-use orrery::session::Edit;
+use orrery::session::{Edit, Scene};
 use yew::prelude::*;
 
-use super::{SceneRef, is_behind};
+use super::is_behind;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::names;
@@ -14,10 +14,11 @@ use crate::platform::browser;
 use crate::views::cluster::headline;
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::menu::{Menu, MenuItem};
+use crate::widgets::same::SameArc;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct BrokerActionsProps {
-    pub scene: SceneRef,
+    pub scene: SameArc<Scene>,
     pub flavor: Flavor,
     pub index: usize,
     pub is_suggested: bool,

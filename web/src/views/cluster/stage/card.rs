@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::actions::BrokerActions;
 use super::chip::{self, Chips};
 use super::plot::Plot;
-use super::{GroupDisplay, GroupList, Mark, SceneRef, is_behind, marks};
+use super::{GroupDisplay, GroupList, Mark, is_behind, marks};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Say, keys, say, t};
 use crate::app::names;
@@ -103,7 +103,7 @@ fn header(props: &BrokerCardProps, broker: &SceneBroker, is_drop_target: bool) -
                     if broker.controller { { Mark::Controller.labelled() } }
                 </span>
             </div>
-            <BrokerActions scene={SceneRef::new(run)} flavor={run.flavor()} index={props.index} is_suggested={props.is_suggested}
+            <BrokerActions scene={run.shared_scene()} flavor={run.flavor()} index={props.index} is_suggested={props.is_suggested}
                 forecast={&props.forecast} on_action={&props.on_action} {on_select} />
             if is_drop_target { <p class="cluster-tooltip">{ say(keys::CLUSTER_DROP).name("broker", &broker.id).text() }</p> }
         </div>

@@ -7,7 +7,7 @@ use orrery::client::State;
 use orrery::session::{ConsumerStatus, Scene, SceneGroup};
 use yew::prelude::*;
 
-use super::{RunState, SceneRef};
+use super::RunState;
 use crate::app::messages::{keys, say, t};
 use crate::views::cluster::state::{Density, ViewOptions};
 use crate::widgets::ui;
@@ -166,7 +166,7 @@ pub struct LegendProps {
 /// Lists only the marks that the cards show.
 #[component]
 pub fn Legend(LegendProps { runs, options }: &LegendProps) -> Html {
-    let scenes: Vec<_> = runs.iter().map(|run| SceneRef::new(run)).collect();
+    let scenes: Vec<_> = runs.iter().map(RunState::shared_scene).collect();
     let of_scenes = use_memo((scenes, *options), |(scenes, options)| {
         scenes
             .iter()

@@ -31,7 +31,7 @@ use super::state::ViewOptions;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::{Theme, names};
-use crate::widgets::same::Same;
+use crate::widgets::same::{Same, SameArc};
 
 #[derive(PartialEq, Properties)]
 pub struct StageProps {
@@ -105,7 +105,7 @@ fn System(props: &SystemProps) -> Html {
         ..
     } = props;
     let scene = run.scene();
-    let cards = travel::use_travel(SceneRef::new(run));
+    let cards = travel::use_travel(run.shared_scene());
     let matches = use_matches(run.clone(), props.filter.clone());
     let on_select = use_callback(
         (props.on_select.clone(), run.flavor()),
@@ -198,6 +198,11 @@ impl RunState {
     pub fn new(run: &Run) -> Self {
         Self(run.clone())
     }
+
+    /// The scene alone, which changes less often.
+    pub fn shared_scene(&self) -> SameArc<Scene> {
+        SameArc(self.scene().clone())
+    }
 }
 
 impl PartialEq for RunState {
@@ -211,30 +216,6 @@ impl Deref for RunState {
     type Target = Run;
 
     fn deref(&self) -> &Run {
-        &self.0
-    }
-}
-
-/// A scene that is compared by pointer.
-#[derive(Clone)]
-pub struct SceneRef(Arc<Scene>);
-
-impl SceneRef {
-    pub fn new(run: &Run) -> Self {
-        Self(run.scene().clone())
-    }
-}
-
-impl PartialEq for SceneRef {
-    fn eq(&self, other: &Self) -> bool {
-        Arc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl Deref for SceneRef {
-    type Target = Scene;
-
-    fn deref(&self) -> &Scene {
         &self.0
     }
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::grid::Grid;
 use super::paint::{Cell, paint};
-use super::{GroupDisplay, GroupList, Mark, SceneRef, chip};
+use super::{GroupDisplay, GroupList, Mark, chip};
 use crate::platform::{browser, dom};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::ui;
@@ -43,7 +43,7 @@ pub fn Plot(props: &PlotProps) -> Html {
     let state = use_state_eq(Cursor::default);
     let cursor = state.within(grid);
     let selected_cells = use_memo(
-        (SceneRef::new(run), props.list, selected.groups.clone()),
+        (run.shared_scene(), props.list, selected.groups.clone()),
         |_| {
             let cells = (0..indexes.len())
                 .filter(|cell| selected.has_group(&scene.groups[indexes[*cell]].id));
@@ -113,7 +113,7 @@ fn use_canvas(props: PlotProps, grid: Option<Grid>) -> NodeRef {
     use_effect_with(
         (
             canvas.clone(),
-            SceneRef::new(&groups.run),
+            groups.run.shared_scene(),
             groups.matches,
             grid,
             list,

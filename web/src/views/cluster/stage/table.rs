@@ -4,7 +4,7 @@ use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
 
-use super::{GroupDisplay, Mark, SceneRef, coordinator_name, marks};
+use super::{GroupDisplay, Mark, coordinator_name, marks};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::names;
 use crate::views::cluster::headline::system_name;
@@ -19,14 +19,14 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
     let sort = use_state_eq(|| (0, false));
     // Rows keep their order while only group states change.
     let rows = Same(use_memo(
-        (SceneRef::new(run), props.matches.clone(), *sort),
+        (run.shared_scene(), props.matches.clone(), *sort),
         |(_, matches, sort)| sorted(run, matches, *sort),
     ));
     let cells = use_callback((run.clone(), rows.clone()), |row: usize, (run, rows)| {
         cells(run, &run.scene().groups[rows[row]])
     });
     let onselect = use_callback(
-        (SceneRef::new(run), rows.clone(), props.on_select.clone()),
+        (run.shared_scene(), rows.clone(), props.on_select.clone()),
         |row: usize, (scene, rows, on_select)| {
             on_select.emit(SelectionChange::group(&scene.groups[rows[row]].id));
         },

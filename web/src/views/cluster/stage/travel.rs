@@ -3,23 +3,26 @@
 use std::collections::BTreeMap;
 
 use js_sys::{Function, JSON};
+use orrery::session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use super::SceneRef;
 use crate::platform::{browser, dom};
+use crate::widgets::same::SameArc;
 
 /// Returns the reference for the element that holds the cards.
 #[hook]
-pub fn use_travel(scene: SceneRef) -> NodeRef {
+pub fn use_travel(scene: SameArc<Scene>) -> NodeRef {
     let cards = use_node_ref();
     // During a render, the document still shows the previous scene.
     let previous = use_memo(scene.clone(), |_| positions(&cards));
     use_effect_with((scene, cards.clone()), move |(_, cards)| {
+        let current = positions(cards);
+        keep_focus(&previous, &current);
         if !browser::prefers("(prefers-reduced-motion: reduce)") {
-            animate_changes(&previous, &positions(cards));
+            animate_changes(&previous, &current);
         }
     });
     cards
@@ -28,6 +31,7 @@ pub fn use_travel(scene: SceneRef) -> NodeRef {
 /// A group's element and its layout position, which running animations do not affect.
 struct Position {
     element: HtmlElement,
+    has_focus: bool,
     x: i32,
     y: i32,
 }
@@ -45,11 +49,20 @@ fn positions(cards: &NodeRef) -> BTreeMap<String, Position> {
             Position {
                 x: element.offset_left(),
                 y: element.offset_top(),
+                has_focus: element.matches(":focus") == Ok(true),
                 element,
             },
         ))
     };
     chips.into_iter().filter_map(position).collect()
+}
+
+/// The keyboard focus follows a group to its new card.
+fn keep_focus(previous: &BTreeMap<String, Position>, current: &BTreeMap<String, Position>) {
+    let focused = previous.iter().find(|(_, position)| position.has_focus);
+    if let Some(position) = focused.and_then(|(id, _)| current.get(id)) {
+        dom::restore_focus(Some(position.element.clone().into()));
+    }
 }
 
 fn animate_changes(previous: &BTreeMap<String, Position>, current: &BTreeMap<String, Position>) {
