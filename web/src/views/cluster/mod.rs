@@ -32,6 +32,7 @@ use self::tour::Tour;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options};
 use crate::app::{Open, Theme};
+use crate::platform::dom;
 
 #[derive(PartialEq, Properties)]
 pub struct ClusterViewProps {
@@ -89,10 +90,16 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         on_select: on_change.clone(),
         on_filter: on_filter.clone(),
     });
+    // On a narrow screen, the panel is below the cluster.
+    use_effect_with((props.selection.clone(), options.editor), |_| {
+        dom::find(".cluster .panel-header")
+            .iter()
+            .for_each(dom::bring_into_view);
+    });
     let on_tour = on_open.reform(|()| tour::start());
     let panel = side_panel(props, options, &selected, flavor, &on_change);
     html! {
-        <div class={classes!("cluster", panel.is_some().then_some("with-panel"))}>
+        <div class="cluster">
             <div class="cluster-columns">
                 <div class="cluster-main">
                     <Headline document={document.clone()} outcome={outcomes[0].clone()} {on_action} on_select={&on_change} on_tour={options.tour.is_none().then(|| on_tour.clone())} />
@@ -105,7 +112,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                     }
                     <Stage document={document.clone()} {outcomes} {options} {selected} filter={(*filter).clone()} theme={props.theme} {on_action} {on_select} />
                 </div>
-                { panel }
+                { panel.unwrap_or_default() }
             </div>
             <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} />
         </div>
