@@ -2,6 +2,7 @@
 
 headline-question = Which broker is the coordinator of each Kafka consumer group?
 headline-hint = Kill a broker and watch its groups move. Select a group to see why it is there.
+headline-hint-paused = This is the cluster before the first action. Press Play to continue.
 headline-hint-empty = Add your group ids with + Groups to see where they go.
 
 ## Composition
@@ -78,7 +79,8 @@ headline-would-fail = { $count ->
 
 ## Reasons
 
-headline-why = Why there?
+headline-why = Explain a move
+headline-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
 headline-stay-empty = { $count ->
      [one] { $brokers } stays empty.
     *[other] { $brokers } stay empty.
@@ -87,7 +89,7 @@ headline-pending = Waiting for the controller to react.
 headline-no-groups = The cluster has no groups. Add some with + Groups.
 headline-no-live-broker = No broker is available to take over.
 headline-had-no-groups = It coordinated no groups.
-headline-all-pinned = All { $count } groups are pinned in assignment.json: the controller keeps an active group on its broker while that broker is alive.
+headline-all-pinned = All { $count } groups are now pinned in assignment.json, and the controller keeps a pin while its broker is alive.
 headline-pinned = { $count ->
      [one] { $count } group is pinned in assignment.json, and a pin overrides the hash.
     *[other] { $count } groups are pinned in assignment.json, and a pin overrides the hash.

@@ -2,6 +2,7 @@
 
 headline-question = 每个 Kafka 消费者组的协调器是哪个 broker？
 headline-hint = 终止一个 broker，观察它的组如何迁移。选择一个组，查看它为何在那里。
+headline-hint-paused = 这是第一个操作之前的集群。点击“播放”继续。
 headline-hint-empty = 通过“+ 消费者组”添加组 ID，查看它们的位置。
 
 ## Composition
@@ -58,13 +59,14 @@ headline-would-fail = 将有 { $count } 个组没有协调器。
 
 ## Reasons
 
-headline-why = 为什么迁到那里？
+headline-why = 查看迁移原因
+headline-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
 headline-stay-empty = { $brokers } 没有分到组。
 headline-pending = 正在等待控制器响应。
 headline-no-groups = 集群中没有消费者组。请通过“+ 消费者组”添加。
 headline-no-live-broker = 没有可以接管的 broker。
 headline-had-no-groups = 它原本就没有协调任何组。
-headline-all-pinned = 全部 { $count } 个组都固定在 assignment.json 中：只要原 broker 存活，控制器就不会迁移活跃的组。
+headline-all-pinned = 全部 { $count } 个组现已固定在 assignment.json 中；只要所在 broker 存活，控制器就会保留固定。
 headline-pinned = 有 { $count } 个组固定在 assignment.json 中，固定优先于哈希。
 headline-same-hash = 哈希没有把其他组放到那里。
 headline-no-offsets-partitions = Kafka broker 要通过分区重分配或 leader 选举成为 __consumer_offsets 分区的 leader，才会协调消费者组。

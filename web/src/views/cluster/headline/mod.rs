@@ -45,12 +45,19 @@ fn introduction(props: &HeadlineProps) -> Html {
         return Html::default();
     };
     let has_groups = !props.document.primary().scene().groups.is_empty();
-    let hint = if has_groups {
+    let hint = if has_later_actions(&props.document) {
+        keys::HEADLINE_HINT_PAUSED
+    } else if has_groups {
         keys::HEADLINE_HINT
     } else {
         keys::HEADLINE_HINT_EMPTY
     };
     html! { <>{ t(hint) }{ link(t(keys::TOUR_START), on_tour) }</> }
+}
+
+/// Whether Play, rather than a new edit, is the natural next step.
+pub fn has_later_actions(document: &Document) -> bool {
+    document.actions_started() < document.actions().len()
 }
 
 fn explanation(props: &HeadlineProps, outcome: &Outcome) -> Html {

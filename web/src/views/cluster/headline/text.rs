@@ -158,7 +158,11 @@ pub fn details(document: &Document, run: &Run, outcome: &Outcome) -> String {
             .count("count", outcome.unavailable)
             .text()
     });
+    let is_rehash = run.flavor() == Flavor::Kaas
+        && outcome.moved > 0
+        && outcome.brokers > outcome.brokers_before;
     sentences([
+        is_rehash.then(|| t(keys::HEADLINE_REHASHED)),
         cause(run, outcome),
         unavailable,
         consumers(outcome),
@@ -247,7 +251,7 @@ fn stale_copies(scene: &Scene) -> Option<String> {
 fn remark(document: &Document, flavor: Flavor, outcome: &Outcome) -> Option<String> {
     let has_variants = document.rules() != Rules::default();
     let key = match outcome.action {
-        ActionKind::AddGroups(_) => keys::HEADLINE_HINT,
+        ActionKind::AddGroups(_) if !super::has_later_actions(document) => keys::HEADLINE_HINT,
         ActionKind::SetManual(true) => keys::HEADLINE_MANUAL_HINT,
         ActionKind::Sweep if outcome.stale_copies > 0 && has_variants => {
             keys::HEADLINE_VARIANT_HINT

@@ -118,7 +118,7 @@ fn chip_marks(groups: &GroupDisplay, group: &SceneGroup) -> Html {
                 <span class="cluster-chip-note">{ placement(run, group) }</span>
             }
             if group.pinned { { Mark::of_placement(group).symbol() } }
-            if groups.options.memory { { Mark::State(run.group_state(&group.id)).symbol() } }
+            if groups.options.memory { { Mark::of_state(run.group_state(&group.id)).map(Mark::symbol) } }
             { marks::consumers(run.consumers(&group.id)) }
         </>
     }

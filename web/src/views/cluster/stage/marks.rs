@@ -49,6 +49,11 @@ impl Mark {
         }
     }
 
+    /// Stable has no mark: it is the normal state, and its icon resembles a consumer.
+    pub fn of_state(state: Option<&'static str>) -> Option<Self> {
+        (state != Some("Stable")).then_some(Self::State(state))
+    }
+
     fn of_consumer(consumer: &ConsumerStatus) -> Self {
         match consumer.state {
             State::Stable if consumer.reading => Self::Reading,
@@ -187,7 +192,7 @@ pub fn Legend(LegendProps { runs, options }: &LegendProps) -> Html {
                 run.scene()
                     .groups
                     .iter()
-                    .map(|group| Mark::State(run.group_state(&group.id))),
+                    .filter_map(|group| Mark::of_state(run.group_state(&group.id))),
             );
         }
     }

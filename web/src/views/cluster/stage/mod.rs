@@ -25,7 +25,7 @@ use self::marks::Legend;
 pub use self::marks::Mark;
 use self::table::GroupTable;
 use super::filter::{Filter, use_matches};
-use super::headline::{system_name, system_summary};
+use super::headline::{has_later_actions, system_name, system_summary};
 use super::selection::{Selected, SelectionChange};
 use super::state::ViewOptions;
 use crate::app::document::{Document, DocumentAction};
@@ -59,7 +59,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let forecast = actions::use_forecast(document.clone());
     let runs: Vec<_> = document.runs().iter().map(RunState::new).collect();
     let is_both = runs.len() > 1;
-    let suggests_kill = !is_both && options.tour.is_none() && props.outcomes[0].is_none();
+    let suggests_kill = !is_both
+        && options.tour.is_none()
+        && props.outcomes[0].is_none()
+        && !has_later_actions(document);
     let system = |(run, outcome): (&RunState, &Option<Outcome>)| {
         let name = system_name(run.flavor());
         html! {
