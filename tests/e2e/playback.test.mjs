@@ -1,0 +1,77 @@
+// The bar below the cluster: undo, play, step and seek.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { kill, position, settled, showTab } from "./support/drawer.mjs";
+import { button, choose, idle, openPage } from "./support/page.mjs";
+
+test("an action plays to its settled state, and Pause stops inside it", async (t) => {
+  const page = await openPage(t, { context: { reducedMotion: "no-preference" } });
+  await showTab(page, "Steps");
+  await choose(page, "Speed 1×", "0.1×");
+  await button(page, "Kill kaas-1").click();
+  await page.getByRole("timer").filter({ hasNotText: "00:10.0" }).waitFor();
+  await button(page, "Pause").click();
+  const slider = page.getByRole("slider", { name: "Time" });
+  const [paused, end] = [await slider.inputValue(), await slider.getAttribute("max")];
+  assert.ok(Number(paused) > 10_000 && Number(paused) < Number(end), paused);
+  await choose(page, "Speed 0.1×", "10×");
+  assert.equal(await slider.inputValue(), paused);
+  await button(page, "Play").click();
+  await settled(page);
+  assert.equal(await slider.inputValue(), end);
+});
+
+test("with reduced motion an action jumps to its end, and Play replays it until the user seeks", async (t) => {
+  const page = await openPage(t);
+  await showTab(page, "Events");
+  await choose(page, "Speed 1×", "0.1×");
+  await kill(page, "kaas-1");
+  const end = await position(page);
+  await page.getByRole("slider", { name: "Time" }).press("Space");
+  await button(page, "Pause").waitFor();
+  assert.notEqual(await position(page), end);
+  await page.keyboard.press("End");
+  await settled(page);
+  assert.equal(await position(page), end);
+});
+
+test("the Step menu, the keys and the slider move through time", async (t) => {
+  const page = await openPage(t);
+  await kill(page, "kaas-1");
+  await choose(page, "Step", "Back to before this action");
+  assert.equal(await position(page), "00:10.000, Add 10 groups");
+  await button(page, "Kill kaas-1").waitFor();
+  await choose(page, "Step", "Next completed rebalance");
+  assert.equal(await position(page), "00:15.100, Kill kaas-1");
+  await button(page, "Step back").click();
+  assert.equal(await position(page), "00:03.000, Add 10 groups");
+  const slider = page.getByRole("slider", { name: "Time" });
+  for (const [key, expected] of [
+    [".", "00:15.100, Kill kaas-1"],
+    ["[", "00:12.000, Kill kaas-1"],
+    ["[", "00:00.000, Initial state"],
+    ["]", "00:12.000, Kill kaas-1"],
+    [",", "00:03.000, Add 10 groups"],
+  ]) {
+    await slider.press(key);
+    assert.equal(await position(page), expected, key);
+  }
+  await slider.fill("7500");
+  assert.equal(await page.getByRole("timer").innerText(), "00:07.5");
+  await slider.press("ArrowRight");
+  assert.equal(await position(page), "00:10.000, Kill kaas-1");
+});
+
+test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
+  const page = await openPage(t);
+  assert.ok(await button(page, "Undo").isDisabled());
+  await choose(page, "Step", "Wait 10 s");
+  await idle(page);
+  for (const [name, time] of [["Undo", "00:10.0"], ["Redo", "00:20.0"]]) {
+    await button(page, name).press("Enter");
+    await settled(page);
+    assert.equal(await page.getByRole("timer").innerText(), time);
+    assert.equal(await page.locator(":focus").innerText(), name);
+  }
+});

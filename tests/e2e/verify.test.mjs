@@ -1,0 +1,92 @@
+// Invariants by rule variant, and documented claims.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
+import { assertAccessible, assertInViewport, button, openPage, showView } from "./support/page.mjs";
+
+const claims = ["kaas", "kafka"].flatMap((name) => JSON.parse(readFileSync(new URL(`../../src/content/claims/${name}.json`, import.meta.url), "utf8")).claims);
+const CLAIMS = "/#view=verify&verify.tab=claims";
+
+const headings = (page) => page.getByRole("heading", { level: 3 }).allTextContents();
+const statements = (list, language = "en") => list.map(({ says }) => says[language].replaceAll("`", ""));
+
+/** One line per invariant: a dot where it holds, else the length of the counterexample. */
+function matrix(page) {
+  return page.locator("tbody tr").evaluateAll((rows) => rows.map((row) =>
+    [...row.querySelectorAll("td")].map(({ textContent }) => (textContent === "holds" ? "." : textContent[0])).join("")));
+}
+
+test("every invariant is checked under every variant, and a counterexample opens in Cluster", async (t) => {
+  const page = await openPage(t, { path: "/#view=verify" });
+  await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
+  await button(page, "Check").click();
+  await page.getByText("11 of 12 invariants hold").waitFor();
+  await button(page, "Check").waitFor();
+  const expected = ["..........", ".112......", "...2......", "...2......", ".......44.", ".....4....", "..........", "222222.222", "....3.....", "..........", "......1...", ".........3"];
+  assert.deepEqual(await matrix(page), expected);
+  await assertAccessible(page);
+  await button(page, "1 step").first().click();
+  const dialog = page.getByRole("dialog", { name: "Counterexample" });
+  assert.equal(await dialog.getByRole("listitem").count(), 1);
+  await button(dialog, "Open in Cluster").click();
+  await assertInViewport(page.locator("[data-group]").first());
+
+  await showView(page, "Verify");
+  assert.equal(await page.getByRole("combobox", { name: "Steps" }).inputValue(), "4");
+  assert.deepEqual(await matrix(page), expected);
+});
+
+test("a stopped search does not claim that an invariant holds", async (t) => {
+  const page = await openPage(t, { path: "/#view=verify&verify.depth=9", context: PHONE });
+  await button(page, "Check").click();
+  await button(page, "Stop").click();
+  const lines = await matrix(page);
+  const stopped = lines[0].indexOf("s");
+  for (const line of lines) assert.match(line.slice(stopped), /^[s\d]n*$/);
+  await assertNoHorizontalScroll(page);
+  await assertAccessible(page);
+});
+
+test("claims are filtered and searched, and the URL keeps both", async (t) => {
+  const page = await openPage(t, { path: "/#view=verify" });
+  await page.getByRole("radio", { name: "Invariants" }).press("ArrowRight");
+  assert.deepEqual(await headings(page), statements(claims));
+  const refuted = claims.filter((claim) => claim.against && !claim.for);
+  await page.getByRole("radio", { name: `false ${refuted.length}` }).click();
+  assert.deepEqual(await headings(page), statements(refuted));
+  await assertAccessible(page);
+  await page.getByRole("searchbox").fill("MEMORY `__consumer_offsets`");
+  await page.reload();
+  await page.getByText(`1 of ${claims.length} claims`).waitFor();
+  assert.deepEqual(await headings(page), ["Kafka, too, has the members of a group in memory only."]);
+});
+
+test("evidence is rerun, and returning from a scenario restores the place", async (t) => {
+  const page = await openPage(t, { path: CLAIMS });
+  // These rest on searches, on counts and on scenarios.
+  for (const id of ["any-shared-hash-works", "alive-count-reshuffles", "routing-is-deterministic"]) {
+    const { for: supporting = [], against = [] } = claims.find((claim) => claim.id === id);
+    const count = supporting.length + against.length;
+    await page.getByRole("searchbox").fill(id);
+    await button(page, "Rerun the evidence").click();
+    await page.getByText(`${count} of ${count} reproduced.`).waitFor();
+  }
+  await page.getByRole("searchbox").fill("");
+  const scenario = page.locator(".verify-evidence button").last();
+  const title = await scenario.innerText();
+  await scenario.press("Enter");
+  await button(page.getByRole("banner"), title).waitFor();
+  await page.locator("[data-broker]").first().waitFor();
+  await showView(page, "Verify");
+  await assertInViewport(scenario);
+  assert.equal(await page.getByText("reproduced.").count(), 3);
+});
+
+test("claims are translated and fit a phone", async (t) => {
+  const page = await openPage(t, { path: CLAIMS, context: { ...PHONE, locale: "zh-CN" } });
+  await page.getByRole("heading", { level: 3 }).last().waitFor();
+  assert.deepEqual(await headings(page), statements(claims, "zh"));
+  await assertNoHorizontalScroll(page);
+});
