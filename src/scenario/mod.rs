@@ -16,6 +16,7 @@ mod reference;
 mod request;
 mod step;
 mod step_parser;
+mod subjects;
 mod syntax;
 mod touch;
 pub(crate) mod value;

@@ -3,11 +3,22 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertNoHorizontalScroll, drawer, kill, PHONE, rows, scenario, settled, showTab } from "./support/drawer.mjs";
-import { assertAccessible, assertInViewport, button, choose, clipboard, copyLink, idle, openPage, openScenario } from "./support/page.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  choose,
+  clipboard,
+  copyLink,
+  idle,
+  openPage,
+  openScenario,
+} from "./support/page.mjs";
 
 const messages = (page) => page.locator(".sequence-sentence").allTextContents();
 const select = (page, name, value) => drawer(page).getByRole("combobox", { name, exact: true }).selectOption(value);
-const prediction = (page) => page.getByRole("status", { name: "Predicted response" }).and(page.locator("[aria-busy=false]"));
+const prediction = (page) =>
+  page.getByRole("status", { name: "Predicted response" }).and(page.locator("[aria-busy=false]"));
 
 /** Opens the form on a cluster whose only group, search, has no members. */
 async function openForm(t) {
@@ -40,7 +51,11 @@ test("the diagram shows the selected group's rejoin and folds its heartbeats", a
     "search-1 to kaas-2: OffsetFetch: OK",
   ]);
   await assertInViewport(drawer(page).getByText("kaas-2 CompletingRebalance → Stable"));
-  await assertInViewport(drawer(page).getByText(/^\d+ heartbeats$/).last());
+  await assertInViewport(
+    drawer(page)
+      .getByText(/^\d+ heartbeats$/)
+      .last(),
+  );
   await button(page, "Send a request").click();
   await prediction(page).waitFor();
   await assertAccessible(page);
@@ -60,7 +75,11 @@ test("a JoinGroup is predicted, sent and awaited, and its member syncs", async (
   await prediction(page).getByText("4 partitions").waitFor();
   await send(page);
   const joined = ["consumer-1 to kaas-1: JoinGroup r1", "kaas-1 to consumer-1: JoinGroup r1: generation 1, leader"];
-  assert.deepEqual(await messages(page), [...joined, "consumer-1 to kaas-1: SyncGroup r2", "kaas-1 to consumer-1: SyncGroup r2: 4 partitions"]);
+  assert.deepEqual(await messages(page), [
+    ...joined,
+    "consumer-1 to kaas-1: SyncGroup r2",
+    "kaas-1 to consumer-1: SyncGroup r2: 4 partitions",
+  ]);
   await button(page, "Undo").click();
   await settled(page);
   assert.deepEqual(await messages(page), joined);
@@ -83,19 +102,38 @@ test("a response shows the rule and the assignment that decided it", async (t) =
 
 test("Quick send joins, commits and leaves, and a link replays the requests", async (t) => {
   const page = await openForm(t);
-  for (const item of ["Join and sync a new member", "Join and sync a new member", "Commit an offset", "Leave the group"]) {
+  for (const item of [
+    "Join and sync a new member",
+    "Join and sync a new member",
+    "Commit an offset",
+    "Leave the group",
+  ]) {
     await choose(page, "Quick send", item);
     await settled(page);
   }
   const sent = await messages(page);
-  assert.deepEqual(sent.flatMap((message) => message.split(": ").slice(2)),
-    ["generation 1, leader", "4 partitions", "generation 2, leader", "generation 2", "2 partitions", "2 partitions", "OK", "OK"]);
+  assert.deepEqual(
+    sent.flatMap((message) => message.split(": ").slice(2)),
+    [
+      "generation 1, leader",
+      "4 partitions",
+      "generation 2, leader",
+      "generation 2",
+      "2 partitions",
+      "2 partitions",
+      "OK",
+      "OK",
+    ],
+  );
   const shared = await openPage(t, { url: await copyLink(page) });
   await idle(shared);
   assert.deepEqual(await messages(shared), sent);
 });
 
-for (const [system, count] of [["kaas", 16], ["Apache Kafka", 13]]) {
+for (const [system, count] of [
+  ["kaas", 16],
+  ["Apache Kafka", 13],
+]) {
   test(`every request of ${system} gets the predicted response`, async (t) => {
     const page = await openForm(t);
     await page.getByRole("radio", { name: system, exact: true }).click();
@@ -158,7 +196,13 @@ test("ids stay text in the page and in the Mermaid copy", async (t) => {
 
 test("of a thousand requests only those near the visible ones are mounted", async (t) => {
   const page = await openPage(t);
-  const heartbeat = (_, at) => ({ at, request: "Heartbeat", as: `h${at}`, broker: "kaas-1", body: { groupId: "search" } });
+  const heartbeat = (_, at) => ({
+    at,
+    request: "Heartbeat",
+    as: `h${at}`,
+    broker: "kaas-1",
+    body: { groupId: "search" },
+  });
   await openScenario(page, scenario(Array.from({ length: 1000 }, heartbeat)));
   await showTab(page, "Requests");
   const diagram = rows(page, "Sequence diagram");

@@ -2,8 +2,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertNoHorizontalScroll, drawer, kill, PHONE, position, rows, scenario, settled, showTab, texts } from "./support/drawer.mjs";
-import { assertAccessible, assertInViewport, button, choose, clipboard, idle, openPage, openScenario } from "./support/page.mjs";
+import {
+  assertNoHorizontalScroll,
+  drawer,
+  kill,
+  PHONE,
+  position,
+  rows,
+  scenario,
+  settled,
+  showTab,
+  texts,
+} from "./support/drawer.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  choose,
+  clipboard,
+  idle,
+  openPage,
+  openScenario,
+} from "./support/page.mjs";
 
 const cells = (page, name) => texts(drawer(page).getByRole("row", { name }).getByRole("cell"));
 const lane = (page, name) => drawer(page).getByRole("img", { name: new RegExp(`^${name}:`) });
@@ -26,8 +46,18 @@ test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
   await showTab(page, "Timeline");
   const states = async (name) => (await lane(page, name).getAttribute("aria-label")).split(", ").slice(1);
   assert.deepEqual(await states("kaas-1"), ["00:10.000 dead"]);
-  assert.deepEqual(await states("billing"), ["00:03.000 Stable · kaas-1", "00:10.000 not loaded", "00:12.100 PreparingRebalance", "00:15.100 Stable · kaas-2"]);
-  assert.deepEqual(await states("billing-1"), ["00:03.000 consuming", "00:12.000 finding coordinator", "00:12.100 joining", "00:15.100 consuming"]);
+  assert.deepEqual(await states("billing"), [
+    "00:03.000 Stable · kaas-1",
+    "00:10.000 not loaded",
+    "00:12.100 PreparingRebalance",
+    "00:15.100 Stable · kaas-2",
+  ]);
+  assert.deepEqual(await states("billing-1"), [
+    "00:03.000 consuming",
+    "00:12.000 finding coordinator",
+    "00:12.100 joining",
+    "00:15.100 consuming",
+  ]);
   await lane(page, "billing").getByText("not loaded", { exact: true }).click();
   assert.match(await position(page), /^00:1[01]\./);
   const width = async () => (await lane(page, "billing").boundingBox()).width;
@@ -77,7 +107,10 @@ test("events are filtered and searched, and lead to their time and group", async
   const search = page.getByRole("searchbox", { name: "Search events" });
   await page.getByRole("radio", { name: "Errors" }).click();
   await search.fill("billing-1 returned");
-  assert.match((await texts(rows(page, "Event log"))).join(), /^00:12.100 billing kaas-2 returned UNKNOWN_MEMBER_ID for Heartbeat Request billing-1\/\d+$/);
+  assert.match(
+    (await texts(rows(page, "Event log"))).join(),
+    /^00:12.100 billing kaas-2 returned UNKNOWN_MEMBER_ID for Heartbeat Request billing-1\/\d+$/,
+  );
   await page.getByRole("radio", { name: "All", exact: true }).click();
   await search.fill("BILLING StateChanged join phase");
   assert.deepEqual(await texts(rows(page, "Event log")), [
@@ -127,14 +160,21 @@ test("impact compares both systems, and the member id handshake is no cost", asy
 
 test("a broker that has not loaded the assignment lists a moved group until its pending load runs", async (t) => {
   const page = await openPage(t);
-  await openScenario(page, scenario([
-    { cluster: "addGroups", groups: ["email", "search", "billing"] },
-    { at: 1000, cluster: "drain", broker: "kaas-1" },
-    { cluster: "recompute", apply: ["kaas-0", "kaas-2"] },
-    { request: "JoinGroup", broker: "kaas-2", body: { groupId: "search" } },
-  ]));
+  await openScenario(
+    page,
+    scenario([
+      { cluster: "addGroups", groups: ["email", "search", "billing"] },
+      { at: 1000, cluster: "drain", broker: "kaas-1" },
+      { cluster: "recompute", apply: ["kaas-0", "kaas-2"] },
+      { request: "JoinGroup", broker: "kaas-2", body: { groupId: "search" } },
+    ]),
+  );
   await showTab(page, "Group list");
-  assert.deepEqual(await texts(rows(page, "Listed groups")), ["billing kaas-1", "email kaas-0", "search kaas-1, kaas-2 listed by 2 brokers"]);
+  assert.deepEqual(await texts(rows(page, "Listed groups")), [
+    "billing kaas-1",
+    "email kaas-0",
+    "search kaas-1, kaas-2 listed by 2 brokers",
+  ]);
   await page.getByRole("combobox", { name: "Broker" }).selectOption("kaas-1");
   await button(page, "Copy 2 lines").click();
   assert.equal(await clipboard(page), "billing\nsearch");

@@ -7,7 +7,9 @@ import { assertNoHorizontalScroll, PHONE, settled } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, idle, openPage } from "./support/page.mjs";
 
 const folder = new URL("../../src/content/lessons/", import.meta.url);
-const lessons = readdirSync(folder).toSorted().map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")));
+const lessons = readdirSync(folder)
+  .toSorted()
+  .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")));
 
 const groupOn = (page, broker, group) => page.locator(`[data-broker="${broker}"] [data-group="${group}"]`);
 const title = (page, lesson) => page.getByRole("heading", { name: lesson.title.en, exact: true, level: 2 });
@@ -62,6 +64,7 @@ test("an embedded lesson works on a phone", async (t) => {
   const page = await openPage(t, { path: "/?embed=1&lesson=five-minute-rebalance", context: PHONE });
   assert.equal(await page.getByRole("banner").isVisible(), false);
   await button(page, "At 310 s.").click();
+  await page.locator(".lesson-cause:focus").waitFor();
   await assertInViewport(page.getByRole("heading", { name: /^Correct/ }));
   await button(page, "Replay on the cluster").click();
   await settled(page);

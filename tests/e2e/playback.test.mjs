@@ -68,7 +68,10 @@ test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
   assert.ok(await button(page, "Undo").isDisabled());
   await choose(page, "Step", "Wait 10 s");
   await idle(page);
-  for (const [name, time] of [["Undo", "00:10.0"], ["Redo", "00:20.0"]]) {
+  for (const [name, time] of [
+    ["Undo", "00:10.0"],
+    ["Redo", "00:20.0"],
+  ]) {
     await button(page, name).press("Enter");
     await settled(page);
     assert.equal(await page.getByRole("timer").innerText(), time);

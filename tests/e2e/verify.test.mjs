@@ -6,7 +6,9 @@ import { test } from "node:test";
 import { assertNoHorizontalScroll, PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, openPage, showView } from "./support/page.mjs";
 
-const claims = ["kaas", "kafka"].flatMap((name) => JSON.parse(readFileSync(new URL(`../../src/content/claims/${name}.json`, import.meta.url), "utf8")).claims);
+const claims = ["kaas", "kafka"].flatMap(
+  (name) => JSON.parse(readFileSync(new URL(`../../src/content/claims/${name}.json`, import.meta.url), "utf8")).claims,
+);
 const CLAIMS = "/#view=verify&verify.tab=claims";
 
 const headings = (page) => page.getByRole("heading", { level: 3 }).allTextContents();
@@ -14,8 +16,15 @@ const statements = (list, language = "en") => list.map(({ says }) => says[langua
 
 /** One line per invariant: a dot where it holds, else the length of the counterexample. */
 function matrix(page) {
-  return page.locator("tbody tr").evaluateAll((rows) => rows.map((row) =>
-    [...row.querySelectorAll("td")].map(({ textContent }) => (textContent === "holds" ? "." : textContent[0])).join("")));
+  return page
+    .locator("tbody tr")
+    .evaluateAll((rows) =>
+      rows.map((row) =>
+        [...row.querySelectorAll("td")]
+          .map(({ textContent }) => (textContent === "holds" ? "." : textContent[0]))
+          .join(""),
+      ),
+    );
 }
 
 test("every invariant is checked under every variant, and a counterexample opens in Cluster", async (t) => {
@@ -24,7 +33,20 @@ test("every invariant is checked under every variant, and a counterexample opens
   await button(page, "Check").click();
   await page.getByText("11 of 12 invariants hold").waitFor();
   await button(page, "Check").waitFor();
-  const expected = ["..........", ".112......", "...2......", "...2......", ".......44.", ".....4....", "..........", "222222.222", "....3.....", "..........", "......1...", ".........3"];
+  const expected = [
+    "..........",
+    ".112......",
+    "...2......",
+    "...2......",
+    ".......44.",
+    ".....4....",
+    "..........",
+    "222222.222",
+    "....3.....",
+    "..........",
+    "......1...",
+    ".........3",
+  ];
   assert.deepEqual(await matrix(page), expected);
   await assertAccessible(page);
   await button(page, "1 step").first().click();
@@ -80,6 +102,7 @@ test("evidence is rerun, and returning from a scenario restores the place", asyn
   await button(page.getByRole("banner"), title).waitFor();
   await page.locator("[data-broker]").first().waitFor();
   await showView(page, "Verify");
+  await page.waitForFunction(() => document.querySelector("main").scrollTop > 0);
   await assertInViewport(scenario);
   assert.equal(await page.getByText("reproduced.").count(), 3);
 });

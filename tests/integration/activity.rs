@@ -74,11 +74,22 @@ fn the_sequence_shows_one_group_and_folds_its_heartbeats() {
             "StateChanged",
             "SyncGroup Partitions(4)",
             "OffsetFetch Code(None)",
-            "Routine { heartbeats: 2, commits: 0 }",
+            "Routine { heartbeats: 2, commits: 0, retries: 0 }",
             "BrokerStopped",
             "Heartbeat Disconnected",
         ]
     );
+}
+
+#[test]
+fn retries_during_a_kafka_failover_are_folded() {
+    let rows = sequence(&failover("kafka"), 15_000);
+    let crash = rows.iter().position(|row| row == "BrokerStopped").unwrap();
+    let kinds: Vec<_> = rows[crash + 1..]
+        .iter()
+        .map(|row| row.split(' ').next().unwrap())
+        .collect();
+    assert_eq!(kinds, ["Heartbeat", "FindCoordinator", "Routine"]);
 }
 
 #[test]

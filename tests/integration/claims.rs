@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use orrery::base::messages::Locale;
 use orrery::content::{Check, Document, Evidence, Translated, Verdict, claims, documents};
+use orrery::scenario::{self, Outcome};
+use orrery::session::Session;
 use serde_json::{Value, json};
 
 use crate::support::{files, golden, read, stem, tests};
@@ -15,6 +17,24 @@ fn the_model_reproduces_all_evidence() {
         .map(|claim| claim.id.as_str())
         .collect();
     assert_eq!(failed, Vec::<&str>::new());
+}
+
+#[test]
+fn every_cited_scenario_opens_with_its_groups_and_still_passes() {
+    for evidence in claims().flat_map(|claim| &claim.evidence) {
+        let Check::Scenario { scenario } = &evidence.check else {
+            continue;
+        };
+        let scenario = scenario::parse(scenario).unwrap().with_expected_groups();
+        let name = &scenario.head.name;
+        assert_eq!(
+            scenario::run(&scenario, None).outcome(),
+            Outcome::Passed,
+            "{name}"
+        );
+        let session = Session::open(&scenario, None).unwrap().finish().unwrap();
+        assert_eq!(session.primary().skipped(), [], "{name}");
+    }
 }
 
 #[test]

@@ -89,7 +89,9 @@ fn every_rule_has_a_description() {
         assert_ne!(message.text_in(Locale::Chinese), message.key.id);
         ids.insert(message.key.id.to_owned());
     }
-    assert_eq!(ids, variables_by_id("en", "rules").into_keys().collect());
+    for locale in ["en", "zh"] {
+        assert_eq!(ids, variables_by_id(locale, "rules").into_keys().collect());
+    }
     assert_eq!(Catalogue::Rules.format("none", Locale::Chinese, &[]), None);
 }
 

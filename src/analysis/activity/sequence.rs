@@ -1,5 +1,6 @@
 //! The rows of a sequence diagram.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::traffic::is_routine;
@@ -20,12 +21,14 @@ pub enum SequenceRow {
     Pending(usize),
     /// The event with this index.
     Note(usize),
-    /// The successful periodic requests between two other rows.
+    /// The successful periodic requests and the retries between two other rows.
     Routine {
         /// The number of Heartbeat requests.
         heartbeats: usize,
         /// The number of OffsetCommit requests.
         commits: usize,
+        /// The number of other requests that a consumer repeated with the same result.
+        retries: usize,
     },
 }
 
@@ -83,13 +86,13 @@ impl Traffic {
             };
             if is_shown {
                 while let Some((at, api, _)) = routine.next_if(|(at, ..)| *at < entry.at) {
-                    fold(&mut rows, *at, api);
+                    append(&mut rows, *at, periodic(api));
                 }
                 append(&mut rows, entry.at, entry.row);
             }
         }
         for (at, api, _) in routine.take_while(|(at, ..)| *at <= now) {
-            fold(&mut rows, *at, api);
+            append(&mut rows, *at, periodic(api));
         }
         for (index, exchange) in self
             .exchanges
@@ -106,7 +109,36 @@ impl Traffic {
                 rows.push((now, SequenceRow::Pending(index)));
             }
         }
-        rows
+        self.fold_retries(rows)
+    }
+
+    /// A consumer retries every 100 ms while it has no coordinator. Only its first attempt stays.
+    fn fold_retries(&self, rows: Vec<(Millis, SequenceRow)>) -> Vec<(Millis, SequenceRow)> {
+        let mut results = BTreeMap::new();
+        let mut folded = Vec::new();
+        for (at, mut row) in rows {
+            match (
+                row,
+                row.exchange().and_then(|index| self.exchanges.get(index)),
+            ) {
+                (SequenceRow::RoundTrip(_), Some(exchange)) if exchange.step.is_none() => {
+                    let result = exchange.reply.as_ref().map(|reply| &reply.summary);
+                    if results.insert((&exchange.client, &exchange.broker, &exchange.api), result)
+                        == Some(result)
+                    {
+                        row = SequenceRow::Routine {
+                            heartbeats: 0,
+                            commits: 0,
+                            retries: 1,
+                        };
+                    }
+                }
+                (SequenceRow::Note(_), _) => results.clear(),
+                _ => {}
+            }
+            append(&mut folded, at, row);
+        }
+        folded
     }
 }
 
@@ -126,32 +158,33 @@ fn append(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, row: SequenceRow) {
         {
             last.1 = SequenceRow::RoundTrip(index)
         }
+        (
+            Some((
+                _,
+                SequenceRow::Routine {
+                    heartbeats,
+                    commits,
+                    retries,
+                },
+            )),
+            SequenceRow::Routine {
+                heartbeats: more_heartbeats,
+                commits: more_commits,
+                retries: more_retries,
+            },
+        ) => {
+            *heartbeats += more_heartbeats;
+            *commits += more_commits;
+            *retries += more_retries;
+        }
         _ => rows.push((at, row)),
     }
 }
 
-fn fold(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, api: &str) {
-    if !matches!(rows.last(), Some((_, SequenceRow::Routine { .. }))) {
-        rows.push((
-            at,
-            SequenceRow::Routine {
-                heartbeats: 0,
-                commits: 0,
-            },
-        ));
-    }
-    if let Some((
-        _,
-        SequenceRow::Routine {
-            heartbeats,
-            commits,
-        },
-    )) = rows.last_mut()
-    {
-        *(if api == "Heartbeat" {
-            heartbeats
-        } else {
-            commits
-        }) += 1;
+fn periodic(api: &str) -> SequenceRow {
+    SequenceRow::Routine {
+        heartbeats: (api == "Heartbeat").into(),
+        commits: (api == "OffsetCommit").into(),
+        retries: 0,
     }
 }

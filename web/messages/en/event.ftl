@@ -63,11 +63,13 @@ event-protocol = selected the protocol { $protocol }
 event-join-deadline = waits for members until { $time }
 event-no-deadline = continues the rebalance without a timeout
 event-offsets-stored = stored { $count ->
-    [one] 1 offset
-   *[other] { $count } offsets
+    [0] no offsets
+    [one] offset { $first }
+   *[other] { $count } offsets, including { $first }
 }
 event-offsets-pending = added { $count ->
-    [one] 1 offset
+    [0] no offsets
+    [one] offset { $first }
    *[other] { $count } offsets
 } to a transaction
 event-offsets-removed = deleted { $count ->
@@ -124,5 +126,8 @@ event-timer = { $timer ->
     [controller-grace] Controller grace period
     [preferred-leader] Preferred leader election
     [reaper] Transaction timeout check
+    [metadata] Metadata refresh
+    [request-timeout] Request timeout
+    [max-poll-interval] max.poll.interval.ms exceeded
    *[other] Timer { $timer }
 }

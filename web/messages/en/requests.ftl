@@ -12,6 +12,10 @@ requests-commits = { $count ->
     [one] 1 offset commit
    *[other] { $count } offset commits
 }
+requests-retries = { $count ->
+    [one] 1 retry
+   *[other] { $count } retries
+} with the same result
 requests-copy = Copy as Mermaid
 requests-wait = Wait for the response
 requests-no-response-due = No timer completes this request soon. It may need another member's request.

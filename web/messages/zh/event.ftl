@@ -57,8 +57,15 @@ event-leader = 选出 leader { $member }
 event-protocol = 选定协议 { $protocol }
 event-join-deadline = 等待成员加入，最迟到 { $time }
 event-no-deadline = 继续重平衡，且不再有超时
-event-offsets-stored = 保存 { $count } 个位移
-event-offsets-pending = 向事务添加 { $count } 个位移
+event-offsets-stored = { $count ->
+    [0] 未保存位移
+    [1] 保存位移 { $first }
+   *[other] 保存 { $count } 个位移，包括 { $first }
+}
+event-offsets-pending = 向事务添加{ $count ->
+    [1] 位移 { $first }
+   *[other] 了 { $count } 个位移
+}
 event-offsets-removed = 删除 { $count } 个位移
 event-offsets-ignored = 忽略了无效的位移文件
 event-offsets-unstorable = 无法保存位移：组 ID 不是有效的文件名
@@ -104,5 +111,8 @@ event-timer = { $timer ->
     [controller-grace] 控制器宽限期
     [preferred-leader] 首选 leader 选举
     [reaper] 事务超时检查
+    [metadata] 元数据刷新
+    [request-timeout] 请求超时
+    [max-poll-interval] 超过 max.poll.interval.ms
    *[other] 定时器 { $timer }
 }

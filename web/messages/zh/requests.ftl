@@ -6,6 +6,7 @@ requests-brokers = { $count } 个 broker
 requests-message = { $from } 发给 { $to }：{ $label }
 requests-heartbeats = { $count } 次心跳
 requests-commits = { $count } 次位移提交
+requests-retries = { $count } 次重试，结果相同
 requests-copy = 复制为 Mermaid
 requests-wait = 等待响应
 requests-no-response-due = 近期没有定时器会完成此请求，可能需要其他成员先发送请求。

@@ -11,6 +11,7 @@ use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::{Navigation, Route, View};
 use crate::app::{Open, notice};
 use crate::platform::{browser, dom};
+use crate::views::cluster::drawer::DrawerTab;
 use crate::widgets::callback::filter_map;
 
 /// Steps within this time set the lesson up. The first later step starts the incident.
@@ -105,13 +106,13 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     }
 }
 
-/// Brings the explanation into view after an answer, and the title after a restart.
+/// Focuses the explanation once an answer has opened the drawer, and the title after a restart.
 #[hook]
 fn use_reveal(given: Option<usize>) {
     let previous = use_mut_ref(|| given);
     use_effect_with(given, move |given| {
         match (previous.replace(*given), given) {
-            (None, Some(_)) => dom::focus(".lesson-cause"),
+            (None, Some(_)) => browser::after_paint(|| dom::focus(".lesson-cause")),
             (Some(_), None) => dom::focus("#lesson-title"),
             _ => {}
         }
@@ -129,6 +130,18 @@ fn play(lesson: &Lesson, on_action: &Callback<DocumentAction>) {
     }
 }
 
+/// The tab of the drawer that shows the lesson's outcome.
+fn evidence_tab(lesson: &Lesson) -> DrawerTab {
+    match lesson.name.as_str() {
+        "stale-view-of-a-broker" | "shared-member-id" => DrawerTab::Impact,
+        "deleted-group-comes-back"
+        | "commit-of-an-old-generation"
+        | "transactional-offsets-never-appear" => DrawerTab::Events,
+        "bootstrap-deadlock" => DrawerTab::Requests,
+        _ => DrawerTab::Lanes,
+    }
+}
+
 /// The first answer counts until the lesson is restarted.
 fn answer(props: &LessonProps, lesson: &'static Lesson, index: usize) -> Html {
     let is_correct = props.given.is_some() && correct_answer(lesson) == Some(index);
@@ -136,6 +149,10 @@ fn answer(props: &LessonProps, lesson: &'static Lesson, index: usize) -> Html {
         let props = props.clone();
         move |_| {
             props.on_answer.emit(Some(index));
+            let tab = Some(evidence_tab(lesson).as_str().to_owned());
+            props
+                .on_navigate
+                .emit(Navigation::SetOption(View::Cluster, "drawer", tab));
             play(lesson, &props.on_action);
         }
     };

@@ -7,6 +7,7 @@ mod search;
 use std::cell::Cell;
 
 use gloo::utils::document_element;
+use orrery::scenario;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,7 +15,7 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, t};
 use crate::app::route::{Navigation, Options, Route, View};
 use crate::app::{Open, notice};
-use crate::platform::dom;
+use crate::platform::{browser, dom};
 use crate::widgets::callback::filter_map;
 use crate::widgets::tabs::Segmented;
 
@@ -46,7 +47,10 @@ impl VerifyProps {
     fn open_scenario(&self) -> Callback<AttrValue> {
         let options = self.options.clone();
         filter_map(&self.on_open, move |text: AttrValue| {
-            let document = Document::of_text(&text).map_err(notice::error).ok()?;
+            let scenario = scenario::parse(&text).map_err(|error| error.to_string());
+            let document = scenario
+                .and_then(|scenario| Document::of_scenario(&scenario.with_expected_groups()));
+            let document = document.map_err(notice::error).ok()?;
             SCROLLED.set(scrollers().map(|element| element.scroll_top()));
             let route = Route::default().after(Navigation::Options(View::Verify, options.clone()));
             Some(Open {
@@ -72,9 +76,16 @@ fn scrollers() -> [Element; 2] {
 #[component]
 pub fn VerifyView(props: &VerifyProps) -> Html {
     use_effect_with((), |()| {
-        for (element, top) in scrollers().iter().zip(SCROLLED.take()) {
-            element.set_scroll_top(top);
-        }
+        // The frame first scrolls a new view to its top.
+        browser::after_paint(|| {
+            for (element, top) in scrollers()
+                .iter()
+                .zip(SCROLLED.take())
+                .filter(|(_, top)| *top > 0)
+            {
+                element.set_scroll_top(top);
+            }
+        });
     });
     let shows_claims = props.options.get("tab") == Some("claims");
     let (title, lead) = if shows_claims {

@@ -10,6 +10,7 @@ use super::sentences::{cause_text, event_sentence};
 use super::tabs::TabProps;
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t};
+use crate::app::names;
 use crate::app::route::Selection;
 use crate::platform::dom;
 use crate::widgets::tabs::Segmented;
@@ -136,6 +137,6 @@ fn row(tab: &TabProps, (frames, index): (u32, usize)) -> Html {
 /// An event's sentence after the name of its broker or client.
 pub fn with_subject(event: &Event) -> String {
     let subject = event.client.as_ref().or(event.broker.as_ref());
-    let subject = subject.map(|id| format!("{} ", crate::app::names::clipped(id, 40)));
+    let subject = subject.map(|id| format!("{} ", names::clipped(id, 40)));
     subject.unwrap_or_default() + &event_sentence(event).text()
 }

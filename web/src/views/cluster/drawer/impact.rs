@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery::analysis::activity::ImpactTotals;
+use orrery::analysis::activity::{ImpactTotals, is_failure};
 use orrery::base::messages::grouped;
 use orrery::client::Impact;
+use orrery::protocol::api::ErrorCode;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Verdict;
 use orrery::scenario::{Playback, response_counts};
@@ -74,7 +75,7 @@ pub fn ImpactTab(tab: &TabProps) -> Html {
     });
     let comparisons = use_memo(runs.clone(), |runs| {
         let others = runs.iter().zip(at_end.iter()).skip(1);
-        others.map(|(other, impact)| html! { <>{ difference(&runs[0], other) }{ worse_groups(&at_end[0], impact, [&runs[0].0, &other.0]) }</> }).collect::<Html>()
+        others.map(|(other, impact)| html! { <>{ worse_groups(&at_end[0], impact, [&runs[0].0, &other.0]) }{ difference(&runs[0], other) }</> }).collect::<Html>()
     });
     let totals = |impact: &BTreeMap<Arc<str>, Impact>| match tab.group() {
         Some(group) => ImpactTotals::of(impact.get(group)),
@@ -171,6 +172,8 @@ fn difference(own: &NamedRun, other: &NamedRun) -> Html {
 }
 
 fn responses(names: [&str; 2], own: &Playback, other: &Playback) -> Html {
+    let mut rows = response_counts(own, other);
+    rows.retain(|counts| is_failure(counts.error) || counts.error == ErrorCode::None.as_str());
     let verdict = |differs| match differs {
         None => keys::DRAWER_SAME,
         Some(Verdict::ByDesign) => keys::REQUESTS_BY_DESIGN,
@@ -184,7 +187,7 @@ fn responses(names: [&str; 2], own: &Playback, other: &Playback) -> Html {
                 <th scope="col">{ t(keys::DRAWER_DIFFERENCE) }</th>
             </tr></thead>
             <tbody>
-                for counts in response_counts(own, other) {
+                for counts in rows {
                     <tr title={counts.rules.iter().map(|rule| rule.as_str()).collect::<Vec<_>>().join(", ")}>
                         <th scope="row">{ counts.request }{ " " }<code>{ counts.error }</code></th>
                         for count in counts.times { <td class="number">{ grouped(count.into()) }</td> }

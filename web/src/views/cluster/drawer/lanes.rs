@@ -24,6 +24,8 @@ use crate::widgets::ui;
 
 /// The most groups, and the most consumers, that get a lane.
 const LANES_MAX: usize = 12;
+/// Consumers get lanes if at most this many groups are shown.
+const DETAILED_GROUPS_MAX: usize = 2;
 const ZOOM_MAX: u32 = 4;
 /// The least width of the plot at zoom 0, which decides which labels fit.
 const PLOT_PX: f64 = 800.0;
@@ -36,11 +38,15 @@ struct Chart {
 }
 
 impl Chart {
-    fn new(runs: &[NamedRun], groups: &[Arc<str>], has_consumers: bool) -> Self {
+    fn new(runs: &[NamedRun], groups: &[Arc<str>]) -> Self {
         let mut instants = Vec::new();
         let runs = runs.iter().map(|(title, playback)| {
             let mut lanes = lanes(&playback.0, groups);
-            let mut consumers = 0..if has_consumers { LANES_MAX } else { 0 };
+            let mut consumers = 0..if groups.len() <= DETAILED_GROUPS_MAX {
+                LANES_MAX
+            } else {
+                0
+            };
             lanes.retain(|owner, _| {
                 !matches!(owner, LaneOwner::Consumer(_)) || consumers.next().is_some()
             });
@@ -77,10 +83,9 @@ pub fn Lanes(tab: &TabProps) -> Html {
             .map(|group| group.id.clone())
             .collect(),
     };
-    let chart = use_memo(
-        (compared_runs(&tab.document), groups, tab.group().is_some()),
-        |(runs, groups, has_consumers)| Chart::new(runs, groups, *has_consumers),
-    );
+    let chart = use_memo((compared_runs(&tab.document), groups), |(runs, groups)| {
+        Chart::new(runs, groups)
+    });
     let zoom = use_state_eq(|| 0_u32);
     let [zoom_out, zoom_in] = [zoom.saturating_sub(1), ZOOM_MAX.min(*zoom + 1)]
         .map(|level| setter(&zoom).reform(move |()| level));
@@ -232,14 +237,17 @@ impl Scale<'_> {
         let cell =
             |mark: &Mark| (self.axis.fraction(mark.event.at) * self.width_px / MARK_PX) as u32;
         let cells = marks.chunk_by(|left, right| cell(left) == cell(right)).map(|marks| {
-            let mut kinds: BTreeMap<&str, (&Mark, usize)> = BTreeMap::new();
+            let mut kinds: Vec<(&Mark, usize)> = Vec::new();
             for mark in marks {
-                kinds.entry(symbol(mark).0).or_insert((mark, 0)).1 += mark.count;
+                match kinds.iter_mut().find(|(first, _)| symbol(first).0 == symbol(mark).0) {
+                    Some((_, count)) => *count += mark.count,
+                    None => kinds.push((mark, mark.count)),
+                }
             }
             html! {
                 <svg x={percent(self.axis.fraction(marks[0].event.at))} y="11">
-                    for (index, (class, (mark, count))) in kinds.into_iter().enumerate() {
-                        <path class={classes!("lanes-mark", class)} d={symbol(mark).1} transform={format!("translate({})", -(index as f64) * MARK_PX)}>
+                    for (index, (mark, count)) in kinds.into_iter().enumerate() {
+                        <path class={classes!("lanes-mark", symbol(mark).0)} d={symbol(mark).1} transform={format!("translate({})", index as f64 * MARK_PX)}>
                             <title>{ format!("{} {} ×{count}", ui::clock(mark.event.at), with_subject(&mark.event)) }</title>
                         </path>
                     }

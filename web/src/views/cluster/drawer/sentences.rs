@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use orrery::protocol::api::ErrorCode;
-use orrery::protocol::event::{Cause, Event, EventKind as Kind};
+use orrery::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
 
-use crate::app::messages::{Say, keys, say, t};
+use crate::app::messages::{Key, Say, keys, say, t};
 use crate::widgets::ui;
 
 /// What happened, without the event's own broker, client and group.
@@ -89,10 +89,8 @@ pub fn event_sentence(event: &Event) -> Say {
         Kind::OffsetsStored {
             offsets,
             producer: None,
-        } => say(keys::EVENT_OFFSETS_STORED).count("count", offsets.len()),
-        Kind::OffsetsStored { offsets, .. } => {
-            say(keys::EVENT_OFFSETS_PENDING).count("count", offsets.len())
-        }
+        } => with_offsets(keys::EVENT_OFFSETS_STORED, offsets),
+        Kind::OffsetsStored { offsets, .. } => with_offsets(keys::EVENT_OFFSETS_PENDING, offsets),
         Kind::OffsetsRemoved { offsets } => {
             say(keys::EVENT_OFFSETS_REMOVED).count("count", offsets.len())
         }
@@ -138,6 +136,19 @@ pub fn event_sentence(event: &Event) -> Say {
             say(keys::EVENT_REVOKED).count("count", partitions.len())
         }
     }
+}
+
+/// Names the first offset and counts all of them.
+fn with_offsets(key: Key, offsets: &[PartitionOffset]) -> Say {
+    let first = offsets.first().and_then(|first| {
+        Some(format!(
+            "{}/{} = {}",
+            first.topic, first.partition, first.offset?
+        ))
+    });
+    say(key)
+        .count("count", offsets.len())
+        .name("first", &first.unwrap_or_default())
 }
 
 fn response(api: &str, error: ErrorCode) -> Say {

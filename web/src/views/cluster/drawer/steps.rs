@@ -77,7 +77,7 @@ fn row(
         .iter()
         .find(|(own, _)| Some(*own) == index)
         .map(|(_, reason)| reason.clone());
-    let button = |key: crate::app::messages::Key, onclick: Callback<MouseEvent>| {
+    let button = |key, onclick: Callback<MouseEvent>| {
         html! {
             <button type="button" class="btn small ghost" aria-label={format!("{}: {label}", t(key))} {onclick}>{ t(key) }</button>
         }

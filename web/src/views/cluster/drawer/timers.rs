@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery::Simulation;
-use orrery::cluster::PendingLoad;
+use orrery::analysis::inspect::Pending;
 use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
 use orrery::sim::System;
@@ -16,21 +16,6 @@ use super::tabs::TabProps;
 use crate::app::messages::{keys, say, t};
 use crate::widgets::same::SameArc;
 use crate::widgets::ui;
-
-enum Pending {
-    Timer(Deadline),
-    Reload(PendingLoad),
-}
-
-impl Pending {
-    /// `None` if it waits for the user.
-    fn at(&self) -> Option<u64> {
-        match self {
-            Self::Timer(deadline) => Some(deadline.at),
-            Self::Reload(load) => load.at,
-        }
-    }
-}
 
 #[component]
 pub fn Timers(tab: &TabProps) -> Html {

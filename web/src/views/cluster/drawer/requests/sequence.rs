@@ -151,10 +151,12 @@ impl Sequence {
             SequenceRow::Routine {
                 heartbeats,
                 commits,
+                retries,
             } => {
                 let counts = [
                     (heartbeats, keys::REQUESTS_HEARTBEATS),
                     (commits, keys::REQUESTS_COMMITS),
+                    (retries, keys::REQUESTS_RETRIES),
                 ]
                 .into_iter()
                 .filter(|(count, _)| *count > 0);

@@ -1,0 +1,51 @@
+//! Makes the groups that a scenario only asks about visible.
+
+use std::collections::BTreeSet;
+
+use serde_json::json;
+
+use super::{Action, Flavor, Scenario, StateQuery, Step};
+use crate::kaas::command::Command;
+
+impl Scenario {
+    /// Adds the groups that only `expectOwner` names to a kaas cluster, as inactive groups.
+    /// That does not affect their placement.
+    #[must_use]
+    pub fn with_expected_groups(mut self) -> Self {
+        let (mut expected, mut used) = (BTreeSet::new(), BTreeSet::new());
+        for step in &self.steps {
+            match &step.action {
+                Action::Expect(expectation) => {
+                    if let StateQuery::Owner { id, txn: false, .. } = &expectation.query {
+                        expected.insert(id.as_str());
+                    }
+                }
+                Action::Request(request) if request.rpc != "FindCoordinator" => {
+                    used.extend(request.groups())
+                }
+                _ => used.extend(super::value::text_of(&step.source, "group")),
+            }
+        }
+        let groups: Vec<String> = expected
+            .difference(&used)
+            .map(ToString::to_string)
+            .collect();
+        if self.head.flavor == Flavor::Kaas && !groups.is_empty() {
+            let source =
+                json!({"at": 0, "cluster": "addGroups", "groups": groups, "inactive": true}).into();
+            let action = Action::Cluster(Command::AddGroups {
+                groups,
+                inactive: true,
+            });
+            self.steps.insert(
+                0,
+                Step {
+                    at: 0,
+                    action,
+                    source,
+                },
+            );
+        }
+        self
+    }
+}
