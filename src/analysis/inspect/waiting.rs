@@ -69,12 +69,13 @@ impl Query<'_> {
     }
 
     fn join_phase(&self, membership: &Membership<'_>, broker: &str) -> Message {
-        let missing: Vec<_> = membership
+        let mut missing: Vec<_> = membership
             .members
             .iter()
             .filter(|member| member.pending_request != Some("JoinGroup"))
             .map(|member| member.client_id)
             .collect();
+        missing.sort_unstable();
         let timer = deadlines(self.simulation.system())
             .into_iter()
             .find(|timer| {

@@ -21,6 +21,7 @@ inspector-note = Note:
 
 inspector-why = Why { $broker }?
 inspector-why-none = Why no coordinator?
+inspector-pin-origin = The controller pins active groups at each recompute.
 inspector-lookup = Lookup details
 inspector-replicas = Replicas of partition { $partition }, preferred leader first: { $brokers }.
 inspector-unpinned-yet = The group is active, so the controller pins it at the next recompute.
@@ -66,6 +67,11 @@ inspector-consumers = Consumers
 inspector-no-consumers = No simulated consumers.
 inspector-add-consumer = + Consumer
 inspector-show-more = Show more ({ $count } hidden)
+inspector-owned = { $count ->
+        [one] partition
+       *[other] partitions
+    } { $partitions }
+inspector-owned-of-topic = { $topic }/{ $partitions }
 inspector-reading = reading
 inspector-idle = idle, no partitions
 inspector-stale-coordinator = coordinator lost
@@ -97,7 +103,7 @@ inspector-delay = Delay responses by 2 s
 inspector-heal = End its network faults
 inspector-settings-of = Settings of { $id }
 inspector-apply-settings = Apply and restart
-inspector-auto-commit = auto.commit.interval.ms (0: off)
+inspector-auto-commit = auto.commit.interval.ms (0 = off)
 inspector-rate = Records per second and partition
 inspector-topics = Topics (empty: all)
 inspector-assignor = Assignors

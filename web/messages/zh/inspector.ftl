@@ -21,6 +21,7 @@ inspector-note = 提示：
 
 inspector-why = 为什么是 { $broker }？
 inspector-why-none = 为什么没有协调器？
+inspector-pin-origin = 控制器在每次重算时固定活跃的组。
 inspector-lookup = 查找详情
 inspector-replicas = 分区 { $partition } 的副本（首选 leader 在前）：{ $brokers }。
 inspector-unpinned-yet = 该组处于活跃状态，控制器会在下次重算时固定它。
@@ -63,6 +64,10 @@ inspector-consumers = 消费者
 inspector-no-consumers = 没有模拟的消费者。
 inspector-add-consumer = + 消费者
 inspector-show-more = 显示更多（还有 { $count } 个）
+inspector-owned = { $count ->
+       *[other] 分区
+    } { $partitions }
+inspector-owned-of-topic = { $topic }/{ $partitions }
 inspector-reading = 消费中
 inspector-idle = 空闲，没有分区
 inspector-stale-coordinator = 协调器已失效

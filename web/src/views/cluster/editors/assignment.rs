@@ -49,9 +49,9 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
     html! {
         <>
             <div class="row">
-                { editor.pin_menu() }
+                if compared.is_none() { { editor.pin_menu() } }
                 { version_menu(props.document.primary(), &compared) }
-                if content.check.is_ok() && !content.notes.is_empty() { { editor.notes_menu() } }
+                if compared.is_none() && content.check.is_ok() && !content.notes.is_empty() { { editor.notes_menu() } }
             </div>
             if let Some(before) = &*compared { <Comparison before={before.clone()} after={content.text.clone()} /> }
             <Code text={content.text.clone()} notes={content.notes.clone()} reveal={(*editor.reveal).clone()}
@@ -163,7 +163,6 @@ impl Controls {
             self.go_to(pin.broker, true);
         }
         self.content.edit(Same::new(text));
-        self.on_select.emit(Some(Selection::Group(group.clone())));
     }
 
     /// Lists the selected group first. A group without a pin gets one for its current coordinator.
@@ -176,9 +175,12 @@ impl Controls {
             .filter(|group| Some(&group.id) != self.selected.as_ref());
         let items = selected.into_iter().chain(others).take(MENU_ITEMS_MAX).map(|group| {
             let (id, broker) = (group.id.clone(), group.coordinator.clone().unwrap_or_default());
-            let on_select = self.callback(move |controls, ()| match controls.content.pin_of(&id) {
-                Some(pin) => controls.go_to(pin.broker, true),
-                None => controls.insert_pin(&id, broker.clone()),
+            let on_select = self.callback(move |controls, ()| {
+                match controls.content.pin_of(&id) {
+                    Some(pin) => controls.go_to(pin.broker, true),
+                    None => controls.insert_pin(&id, broker.clone()),
+                }
+                controls.on_select.emit(Some(Selection::Group(id.clone())));
             });
             html! { <MenuItem label={names::shown(&group.id)} disabled={self.content.check.is_err()} {on_select} /> }
         });

@@ -9,8 +9,8 @@ use super::Subject;
 use super::consumer_settings::SettingsForm;
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names;
 use crate::platform::dom;
+use crate::views::cluster::stage::Mark;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::ui;
 
@@ -44,12 +44,13 @@ pub fn Consumers(subject: &Subject) -> Html {
     if consumers.is_empty() {
         return html! { <p class="dim">{ t(keys::INSPECTOR_NO_CONSUMERS) }</p> };
     }
+    let names_topics = subject.system().cluster().partition_counts().len() > 1;
     let (shown, hidden) = (*limit, consumers.len().saturating_sub(*limit));
     html! {
         <>
             <ul class="inspector-consumers">
                 for consumer in consumers.iter().take(shown) {
-                    <Row key={&*consumer.id} consumer={consumer.clone()} on_action={&subject.on_action} />
+                    <Row key={&*consumer.id} consumer={consumer.clone()} {names_topics} on_action={&subject.on_action} />
                 }
             </ul>
             if hidden > 0 {
@@ -74,6 +75,8 @@ pub fn add_button(subject: &Subject) -> Html {
 #[derive(PartialEq, Properties)]
 struct RowProps {
     consumer: ConsumerDetail,
+    /// Whether the cluster has several topics.
+    names_topics: bool,
     on_action: Callback<DocumentAction>,
 }
 
@@ -93,14 +96,22 @@ fn Row(props: &RowProps) -> Html {
     );
     let consumer = &props.consumer;
     let (mark, activity) = describe(consumer.activity);
-    let partitions = consumer
-        .partitions
-        .iter()
-        .map(|(topic, owned)| format!("{} {}", names::shown(topic), inspect::ranges(owned)));
+    let partitions = consumer.partitions.iter().map(|(topic, owned)| {
+        let key = if props.names_topics {
+            keys::INSPECTOR_OWNED_OF_TOPIC
+        } else {
+            keys::INSPECTOR_OWNED
+        };
+        say(key)
+            .name("topic", topic)
+            .count("count", owned.len())
+            .name("partitions", &inspect::ranges(owned))
+            .text()
+    });
     html! {
         <li ref={row}>
             <div class="inspector-consumer">
-                <span class={classes!("inspector-mark", mark)}></span>
+                { mark.symbol() }
                 <span class="grow">
                     { ui::name(&consumer.id) }{ " · " }{ t(activity) }{ " " }
                     <span class="hint">{ partitions.collect::<Vec<_>>().join("; ") }</span>
@@ -164,17 +175,16 @@ fn menu(props: &RowProps, on_settings: Callback<()>) -> Html {
     }
 }
 
-/// The class of the mark, and the words.
-const fn describe(activity: Activity) -> (&'static str, Key) {
+const fn describe(activity: Activity) -> (Mark, Key) {
     match activity {
-        Activity::Reading => ("reading", keys::INSPECTOR_READING),
-        Activity::Idle => ("reading", keys::INSPECTOR_IDLE),
-        Activity::StaleCoordinator => ("rejoining", keys::INSPECTOR_STALE_COORDINATOR),
-        Activity::FindingCoordinator => ("rejoining", keys::INSPECTOR_FINDING_COORDINATOR),
-        Activity::Joining => ("rejoining", keys::INSPECTOR_JOINING),
-        Activity::Stalled => ("paused", keys::INSPECTOR_STALLED),
-        Activity::Frozen => ("paused", keys::INSPECTOR_FROZEN),
-        Activity::Fenced => ("stopped", keys::INSPECTOR_FENCED),
-        Activity::Stopped => ("stopped", keys::INSPECTOR_STOPPED),
+        Activity::Reading => (Mark::Reading, keys::INSPECTOR_READING),
+        Activity::Idle => (Mark::Reading, keys::INSPECTOR_IDLE),
+        Activity::StaleCoordinator => (Mark::Reconnecting, keys::INSPECTOR_STALE_COORDINATOR),
+        Activity::FindingCoordinator => (Mark::Reconnecting, keys::INSPECTOR_FINDING_COORDINATOR),
+        Activity::Joining => (Mark::Rejoining, keys::INSPECTOR_JOINING),
+        Activity::Stalled => (Mark::Stalled, keys::INSPECTOR_STALLED),
+        Activity::Frozen => (Mark::Stalled, keys::INSPECTOR_FROZEN),
+        Activity::Fenced => (Mark::Stopped, keys::INSPECTOR_FENCED),
+        Activity::Stopped => (Mark::Stopped, keys::INSPECTOR_STOPPED),
     }
 }

@@ -73,7 +73,7 @@ fn transition_row(subject: &Subject, transition: &StateTransition) -> Html {
             <button type="button" class="link" onclick={subject.seek(transition.position)}>{ ui::clock(transition.at) }</button>
             <div>
                 <b>{ state_name(transition.to) }</b>
-                <p class="hint">{ ui::name(&transition.broker) }{ " · " }{ cause_text(&transition.because) }{ " · " }<code>{ transition.rule }</code></p>
+                <p class="hint" title={transition.rule}>{ ui::name(&transition.broker) }{ " · " }{ cause_text(&transition.because) }</p>
             </div>
         </li>
     }

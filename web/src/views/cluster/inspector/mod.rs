@@ -50,6 +50,11 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         let flavor = flavor.setter();
         move |(selected_in, _)| flavor.set(*selected_in)
     });
+    use_effect_with(props.selection.clone(), |_| {
+        if let Ok(Some(panel)) = gloo::utils::document().query_selector(".inspector") {
+            panel.set_scroll_top(0);
+        }
+    });
     let document = &props.document;
     let (Selection::Group(id) | Selection::Broker(id)) = &props.selection;
     let run = document.run(*flavor).unwrap_or_else(|| document.primary());

@@ -17,6 +17,9 @@ use crate::widgets::ui;
 pub fn Why(subject: &Subject) -> Html {
     let placement = inspect::placement(subject.system(), &subject.id);
     let coordinator = placement.coordinator.as_deref();
+    let group = subject.run.scene().group(&subject.id);
+    let is_pinned_at_hash =
+        group.is_some_and(|group| group.pinned && group.coordinator == group.hash_broker);
     let title = match coordinator {
         Some(broker) => say(keys::INSPECTOR_WHY).name("broker", broker).text(),
         None => t(keys::INSPECTOR_WHY_NONE),
@@ -27,6 +30,7 @@ pub fn Why(subject: &Subject) -> Html {
             <ol class="inspector-steps">
                 for step in &placement.steps { <li>{ emphasised(step, coordinator) }</li> }
             </ol>
+            if is_pinned_at_hash { <p class="hint">{ t(keys::INSPECTOR_PIN_ORIGIN) }</p> }
             for warning in &placement.warnings { <p class="callout warn">{ tell(warning) }</p> }
         </section>
     }

@@ -1,6 +1,7 @@
 //! Pending timers, assignment reloads and sweeps, with a button that runs the first one.
 
-use orrery::analysis::inspect::{self, Pending};
+use orrery::analysis::inspect::{self, Membership, Pending};
+use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
 use orrery::sim::System;
 use yew::prelude::*;
@@ -38,7 +39,7 @@ fn timers(subject: &Subject, query: fn(&System, &str) -> Vec<Pending>) -> Html {
                 for item in pending.iter().take(ROWS_MAX) {
                     <li>
                         <span class="dim">{ item.at().map_or_else(|| t(keys::INSPECTOR_MANUAL), |at| duration(at.saturating_sub(now))) }</span>
-                        <div>{ describe(item) }</div>
+                        <div>{ describe(simulation.system(), item) }</div>
                     </li>
                 }
             </ol>
@@ -72,12 +73,12 @@ fn run_first(first: &Pending, now: u64, end: u64) -> (String, DocumentAction) {
     }
 }
 
-fn describe(item: &Pending) -> Html {
+fn describe(system: &System, item: &Pending) -> Html {
     match item {
         Pending::Timer(timer) => html! {
             <>
                 { timer_name(timer.what) }
-                if let Some(owner) = timer.member.as_ref().or(timer.group.as_ref()) { <p class="hint">{ ui::name(owner) }</p> }
+                if let Some(owner) = owner(system, timer) { <p class="hint">{ ui::name(owner) }</p> }
             </>
         },
         Pending::Reload(load) => match load.version {
@@ -88,4 +89,20 @@ fn describe(item: &Pending) -> Html {
         .count("count", load.drops)
         .html(),
     }
+}
+
+/// The client id of the timer's member, or else its group. kaas' member ids do not name the client.
+fn owner<'a>(system: &'a System, timer: &'a Deadline) -> Option<&'a str> {
+    let group = timer.group.as_deref()?;
+    let Some(id) = timer.member.as_deref() else {
+        return Some(group);
+    };
+    let mut members = Membership::of(system, group)
+        .into_iter()
+        .flat_map(|group| group.members);
+    Some(
+        members
+            .find(|member| member.id == id)
+            .map_or(id, |member| member.client_id),
+    )
 }
