@@ -1,0 +1,212 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible, assertInViewport, button, choose, openPage, singleFile } from "./support/page.mjs";
+import { assertTexts, brokerCard, groupChip, openAssignment, paste, region, settled } from "./support/panels.mjs";
+
+const isInText = (page) => page.evaluate(() => document.activeElement.matches(".editor-code"));
+
+for (const [name, url] of [
+  ["the site", undefined],
+  ["the single file", singleFile],
+]) {
+  test(`${name} opens the editor without a request or a policy violation`, async (t) => {
+    const page = await openPage(t, { url });
+    const requests = [];
+    page.on("request", (request) => requests.push(request.url()));
+    const editor = await openAssignment(page);
+    await page.keyboard.type("typed at once");
+    await assertTexts(editor.locator(".cm-line").first(), ["typed at once{"]);
+    assert.equal(
+      await editor.getByRole("textbox").evaluate((text) => getComputedStyle(text).caretColor),
+      await page.evaluate(() => getComputedStyle(document.body).color),
+    );
+    assert.deepEqual([requests, page.violations], [[], []]);
+  });
+}
+
+test("notes are marked and reached with F8, Ctrl+Enter applies, and the text has its own undo", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await choose(editor, "Pin a group", "search");
+  await page.keyboard.type("kaas-0");
+  await editor.locator(".cm-lint-marker-info").waitFor();
+  await page.keyboard.press("Control+Home");
+  await page.keyboard.press("F8");
+  await assertInViewport(editor.getByRole("status").getByText(/^Line \d+, column \d+: .*kaas-1/));
+  await page.keyboard.press("Control+Enter");
+  await editor.getByText("Version 2 is in use.").waitFor();
+
+  await page.keyboard.press("Control+z");
+  await editor.getByText("Not applied yet.").waitFor();
+  await groupChip(brokerCard(page, "kaas-0"), "search").waitFor();
+  await button(editor, "Discard changes").click();
+  assert.ok(await isInText(page));
+  await button(page, "Undo").click();
+  await assertTexts(editor.getByRole("status"), ["Version 1 is in use."]);
+});
+
+test("invalid text is located, and Tab leaves the text unless Ctrl+M is on", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await paste(page, "{}");
+  await assertInViewport(editor.getByRole("status").getByText(/^Line 1, column 1: .*controllerEpoch/));
+  assert.ok(await button(editor, "Apply").isDisabled());
+  for (const [key, expected] of [
+    ["Tab", false],
+    ["Shift+Tab", true],
+    ["Control+m", true],
+    ["Tab", true],
+    ["Escape", false],
+  ]) {
+    await page.keyboard.press(key);
+    assert.equal(await isInText(page), expected, key);
+  }
+});
+
+test("a draft survives closing the panel, a failover and a reload", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await choose(editor, "Pin a group", "search");
+  await page.keyboard.type("my-draft");
+  await button(editor, "Close").click();
+  await button(page, "Kill kaas-1").click();
+  await openAssignment(page);
+  await editor.getByText("It overwrites version 2, which is newer than this text.").waitFor();
+  await page.reload();
+  await editor.getByText("search is pinned to my-draft").waitFor();
+});
+
+test("the text is compared with any earlier version", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await button(page, "Kill kaas-1").click();
+  await button(page, "Start kaas-1").click();
+  await settled(page);
+  const lines = editor.getByRole("region", { name: "Lines changed" });
+  for (const version of [2, 1]) {
+    await choose(editor, "Compare with", `Version ${version}`);
+    await lines.locator("del").getByText(`"assignmentVersion": ${version}`).waitFor();
+    await lines.locator("ins").getByText('"assignmentVersion": 3').waitFor();
+    await editor
+      .getByText(`${await lines.locator("ins").count()} added, ${await lines.locator("del").count()} removed`)
+      .waitFor();
+  }
+  await assertAccessible(page);
+  await button(editor, "Back to the text").click();
+  await editor.getByRole("textbox", { name: "assignment.json" }).waitFor();
+});
+
+test("a text of 100,000 pins is checked after a pause in typing", async (t) => {
+  const page = await openPage(t);
+  const status = (await openAssignment(page)).getByRole("status");
+  const consumerGroups = Array.from({ length: 100_000 }, (_, index) => ({
+    groupId: `service-${index}`,
+    broker: "kaas-0",
+    epoch: 1,
+  }));
+  const brokers = [{ id: "kaas-0", health: "alive", lastSeen: "" }];
+  const head = { controllerEpoch: 1, assignmentVersion: 99, generatedAt: "", controller: "kaas-0" };
+  await paste(page, JSON.stringify({ ...head, brokers, partitions: [], consumerGroups }, null, 1));
+  await status.getByText("Apply writes version 99").waitFor();
+  await status.evaluate((element) => {
+    new MutationObserver(() => {
+      element.dataset.first ??= element.textContent;
+    }).observe(element, { subtree: true, childList: true, characterData: true });
+  });
+  await page.keyboard.press("Control+Home");
+  await page.keyboard.type("x");
+  await status.getByText("Line 1, column 1:").waitFor();
+  assert.equal(await status.getAttribute("data-first"), "Checking…");
+});
+
+test("groups are pasted, generated and removed, and a rejected id stays in the field", async (t) => {
+  const page = await openPage(t);
+  await button(page, "+ Groups").click();
+  const editor = region(page, "Add groups");
+  await paste(page, "alpha, beta");
+  await button(editor, "Add 2 groups").click();
+  await assertInViewport(groupChip(page, "beta"));
+  await button(editor, "Generate numbered groups").click();
+  await editor.getByLabel("Count").fill("3");
+  await button(editor, "Generate").click();
+  await groupChip(page, "group-3").waitFor();
+  await button(editor, "Remove groups").click();
+  await button(editor, "Remove beta").click();
+  await groupChip(page, "beta").waitFor({ state: "detached" });
+  await assertAccessible(page);
+
+  const field = editor.getByRole("textbox", { name: "Group ids" });
+  await field.focus();
+  await paste(
+    page,
+    [...Array.from({ length: 2000 }, (_, index) => `bulk-${index}`), "bulk-7", "orders", "not/a/file"].join("\n"),
+  );
+  await button(editor, "Add 2,003 groups").click();
+  await assertTexts(editor.getByRole("status"), [
+    "Added 2,000 inactive groups. Skipped 2 that already exist. Skipped 1 that kaas cannot use as the name of an offsets file.",
+  ]);
+  assert.equal(await field.inputValue(), "not/a/file");
+  await editor.getByRole("searchbox").fill("bulk-1999");
+  await button(editor, "Remove bulk-1999").click();
+  await assertTexts(editor.getByRole("listitem"), []);
+});
+
+test("a broker is added by id and removed, and a rejected id stays in the field", async (t) => {
+  const page = await openPage(t);
+  await choose(page, "View", "Brokers…");
+  const editor = page.locator(".editor");
+  const field = editor.getByLabel("New broker id");
+  await field.fill("kaas-1");
+  await field.press("Enter");
+  await editor.getByRole("alert").getByText("kaas-1").waitFor();
+  assert.equal(await field.inputValue(), "kaas-1");
+  await assertAccessible(page);
+  await field.fill("kaas-10");
+  await field.press("Enter");
+  await brokerCard(page, "kaas-10").waitFor();
+  await button(editor, "Remove kaas-1").click();
+  await assertTexts(editor.getByRole("listitem"), [
+    "kaas-0 slot 0 alive",
+    "kaas-2 slot 2 alive",
+    "kaas-10 slot 1 alive",
+  ]);
+});
+
+test("a topic is created, grows, cannot shrink, and is deleted", async (t) => {
+  const page = await openPage(t);
+  await choose(page, "View", "Topics…");
+  const editor = region(page, "Topics");
+  await editor.getByLabel("New topic").fill("refunds");
+  await button(editor, "Add").click();
+  const partitions = editor.getByLabel("Partitions of refunds");
+  for (const count of ["6", "2"]) {
+    await partitions.fill(count);
+    await partitions.press("Enter");
+    await settled(page);
+  }
+  await editor.getByRole("alert").waitFor();
+  assert.equal(await partitions.inputValue(), "6");
+  await assertAccessible(page);
+  await button(editor, "Remove refunds").click();
+  await partitions.waitFor({ state: "detached" });
+});
+
+test("a rule variant costs what the editor predicted", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await choose(page, "View", "Rule variants…");
+  const rule = page.getByRole("group", { name: "The hash divisor counts" });
+  await rule.getByRole("radio", { name: "All brokers kaas 4 moves" }).waitFor();
+  const moves = Number.parseInt(
+    await rule
+      .getByText(/\d+ moves/)
+      .nth(1)
+      .innerText(),
+    10,
+  );
+  assert.ok(moves > 4, `${moves}`);
+  await assertAccessible(page);
+  await rule.getByRole("radio", { name: "Alive brokers only" }).click();
+  await assertInViewport(page.getByRole("heading", { level: 1, name: `${moves} of 10 groups moved` }));
+});

@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
+import { assertTexts, brokerCard, groupChip, inspect, openAssignment, region } from "./support/panels.mjs";
+
+const assertOn = (page, group, broker) => assertInViewport(groupChip(brokerCard(page, broker), group));
+
+test("journey 4: a group is pinned by menu, by dragging and in the JSON", async (t) => {
+  const page = await openPage(t);
+  const inspector = await inspect(page, "search");
+  await choose(inspector, "Pin to broker", "kaas-0");
+  await assertOn(page, "search", "kaas-0");
+  await assertTexts(region(inspector, "Why kaas-0?").getByRole("listitem"), [
+    "Pinned to kaas-0 in assignment.json.",
+    "The pin overrides the hash, which selects kaas-1.",
+  ]);
+
+  const editor = await openAssignment(page);
+  await assertInViewport(editor.getByText('"groupId": "search"'));
+  await groupChip(page, "email").dragTo(brokerCard(page, "kaas-2"));
+  await assertOn(page, "email", "kaas-2");
+  await assertInViewport(editor.getByText('"groupId": "email"'));
+  await assertInViewport(editor.getByText('"broker": "kaas-2"'));
+  await editor.getByText('"groupId": "email"').click();
+  assert.equal(await groupChip(page, "email").getAttribute("aria-pressed"), "true");
+
+  await choose(editor, "Pin a group", "orders");
+  await page.keyboard.type("kass-1");
+  await assertInViewport(editor.getByText("orders is pinned to kass-1, which is not a broker."));
+  await assertAccessible(page);
+  await button(editor, "Did you mean kaas-1?").click();
+  await assertInViewport(editor.getByText("Apply writes version 4 and moves 1 group."));
+  await button(editor, "Apply").click();
+  await assertOn(page, "orders", "kaas-1");
+  await assertInViewport(editor.getByText("Apply raised assignmentVersion to 4. Version 4 is in use."));
+});
+
+test("journey 4: a pin that is applied as typed is ignored, and both panels say why", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  await choose(editor, "Pin a group", "search");
+  await page.keyboard.type("kaas-0");
+  await button(editor, "Apply as typed").click();
+  const reason = "Brokers ignore the file: its assignmentVersion is not above 1, which they have loaded.";
+  await assertInViewport(editor.getByText(reason));
+  await assertOn(page, "search", "kaas-1");
+
+  await button(editor, "Close").click();
+  const why = region(page, "Why kaas-1?");
+  await assertInViewport(why.getByText("Not pinned in the assignment that brokers have loaded (version 1)."));
+  await assertInViewport(why.getByText(`The file on the volume places it on kaas-0. ${reason}`));
+
+  await button(await openAssignment(page), "Apply").click();
+  await assertOn(page, "search", "kaas-0");
+});

@@ -1,0 +1,60 @@
+// Helpers for the inspector and the editors of the Cluster view.
+import assert from "node:assert/strict";
+
+import { button, idle, rendered } from "./page.mjs";
+
+export function region(scope, name) {
+  return scope.getByRole("region", { name, exact: true });
+}
+
+export function brokerCard(page, broker) {
+  return page.getByRole("group", { name: broker, exact: true });
+}
+
+export function groupChip(scope, group) {
+  return scope.getByRole("button", { name: new RegExp(`^${group},(?!.*stale copy)`) }).first();
+}
+
+/** Selects a group and returns its inspector. */
+export async function inspect(page, group) {
+  await groupChip(page, group).click();
+  return region(page, group);
+}
+
+/** Waits until the last edit has been computed and has played to its end. */
+export async function settled(page) {
+  await idle(page);
+  await button(page, "Play").waitFor();
+  await rendered(page);
+}
+
+/** Asserts the visible text of all matching elements, ignoring line breaks. */
+export async function assertTexts(locator, expected) {
+  await settled(locator.page());
+  const texts = await locator.allInnerTexts();
+  assert.deepEqual(
+    texts.map((text) => text.replace(/\s+/g, " ").trim()),
+    expected,
+  );
+}
+
+/** Asserts that each consumer reads one of these shares. In kaas, random member ids decide which. */
+export async function assertReading(consumers, shares) {
+  await settled(consumers.page());
+  const texts = await consumers.allTextContents();
+  assert.deepEqual(texts.map((text) => text.split(" · reading ")[1]).toSorted(), shares.toSorted());
+}
+
+/** Opens the editor of assignment.json and returns its panel once the text has the focus. */
+export async function openAssignment(page) {
+  await button(page, "assignment.json").click();
+  await page.locator(".cm-content:focus").waitFor();
+  return region(page, "assignment.json");
+}
+
+/** Replaces the text of the focused field from the clipboard. */
+export async function paste(page, text) {
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.keyboard.press("Control+a");
+  await page.keyboard.press("Control+v");
+}
