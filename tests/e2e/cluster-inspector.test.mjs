@@ -166,6 +166,11 @@ test("a consumer can be ended, frozen, cut off and reconfigured", async (t) => {
   assert.ok(await isFocused(button(inspector, "Actions for b")));
   await choose(inspector, "Actions for b", "Settings…");
   assert.equal(await inspector.getByLabel("session.timeout.ms").inputValue(), "10000");
+
+  await button(inspector, "Offsets").click();
+  await inspector.getByText("To commit, select Commit offsets").waitFor();
+  await choose(inspector, "Actions for b", "Commit offsets");
+  await assertTexts(rows(inspector, "Offsets"), ["payments/0 0"]);
 });
 
 test("a broker's inspector shows its status, injects faults, leads to its groups and returns the focus", async (t) => {

@@ -138,6 +138,7 @@ inspector-partition = Partition
 inspector-committed = Committed offset
 inspector-pending = { $offset } pending, producer { $producer }
 inspector-pending-hint = OffsetFetch returns a pending offset only after its transaction commits.
+inspector-commit-hint = To commit, select Commit offsets in a consumer's menu, or set auto.commit.interval.ms in its settings.
 inspector-history = History
 inspector-coordinators = Coordinators
 inspector-version = version { $version }

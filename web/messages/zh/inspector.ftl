@@ -134,6 +134,7 @@ inspector-partition = 分区
 inspector-committed = 已提交位移
 inspector-pending = { $offset } 待提交，生产者 { $producer }
 inspector-pending-hint = 事务提交之后，OffsetFetch 才会返回待提交的位移。
+inspector-commit-hint = 要提交位移，请在消费者菜单中选择“提交位移”，或在其设置中填写 auto.commit.interval.ms。
 inspector-history = 历史
 inspector-coordinators = 历任协调器
 inspector-version = 版本 { $version }

@@ -29,6 +29,7 @@ pub fn Offsets(subject: &Subject) -> Html {
             { remainder(offsets.rows.len(), ROWS_MAX) }
             if offsets.rows.values().any(|row| !row.pending.is_empty()) { <p class="hint">{ t(keys::INSPECTOR_PENDING_HINT) }</p> }
             if let Some(note) = &offsets.note { <p class="hint">{ tell(note) }</p> }
+            if offsets.rows.is_empty() && !subject.run.consumers(&subject.id).is_empty() { <p class="hint">{ t(keys::INSPECTOR_COMMIT_HINT) }</p> }
         </>
     }
 }
