@@ -2,7 +2,9 @@
 // The Wasm module is embedded because the content security policy forbids every connection.
 import init from "orrery-web";
 
-import "./standalone.js";
+import { defineStandalonePage } from "./standalone.js";
+
+defineStandalonePage();
 
 // The editor is in the same bundle. The dynamic import defers its evaluation until the first edit.
 globalThis.codeEditor = async () => (await import("./editor.js")).default;
