@@ -47,7 +47,11 @@ impl Entry {
     }
 
     fn is_copy_of(&self, other: &Self) -> bool {
-        self.session == other.session && self.volume == other.volume && self.drafts == other.drafts
+        // In older entries, `look` can hold a second cluster.
+        let [story, other_story] =
+            [self, other].map(|entry| entry.look.get("story").map(|json| json.get()));
+        (&self.session, &self.volume, &self.drafts, story)
+            == (&other.session, &other.volume, &other.drafts, other_story)
     }
 }
 
@@ -71,6 +75,17 @@ pub fn all() -> Vec<Entry> {
     entries
 }
 
+/// The slots of the entries that are not copies of an earlier one.
+pub fn distinct_slots<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<String> {
+    let mut distinct: Vec<&Entry> = Vec::new();
+    for entry in entries {
+        if !distinct.iter().any(|earlier| entry.is_copy_of(earlier)) {
+            distinct.push(entry);
+        }
+    }
+    distinct.iter().map(|entry| entry.slot.clone()).collect()
+}
+
 /// The slot to which this tab last wrote the document.
 pub fn slot_of(key: &DocumentKey) -> Option<String> {
     session_storage()?
@@ -82,7 +97,7 @@ pub fn find(key: &DocumentKey) -> Option<Entry> {
     read(slot_of(key)?)
 }
 
-/// Writes an entry and removes its copies. Returns `false` if it does not fit.
+/// Writes an entry, evicting others if necessary. Returns `false` if it does not fit.
 pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     entry.saved = Date::now() as u64;
     entry.slot = PAGE_ID.with(|page| format!("{SLOT_PREFIX}{}.{page}", key.0));
@@ -94,11 +109,22 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     };
     let mut others = all();
     others.retain(|other| other.slot != entry.slot);
+    // Another tab still needs its copy, so only this tab's copies go while there is room.
+    let own: Vec<String> = pointers().into_iter().map(|(_, slot)| slot).collect();
+    let is_replaced = |other: &Entry| other.is_copy_of(&entry) && own.contains(&other.slot);
+    let originals = distinct_slots([&entry].into_iter().chain(&others));
     // The last is evicted first.
-    others.sort_by_key(|other| (other.is_copy_of(&entry), !other.has_draft(), other.unedited));
+    others.sort_by_key(|other| {
+        (
+            is_replaced(other),
+            !originals.contains(&other.slot),
+            !other.has_draft(),
+            other.unedited,
+        )
+    });
     let mut evicted = Vec::new();
     while others.len() >= ENTRIES_MAX
-        || others.last().is_some_and(|other| other.is_copy_of(&entry))
+        || others.last().is_some_and(is_replaced)
         || storage.set_item(&entry.slot, &text).is_err()
     {
         let Some(other) = others.pop() else {
@@ -138,14 +164,24 @@ fn put_back(evicted: &[Entry]) {
 fn update_pointers(key: &DocumentKey, entry: &Entry, evicted: &[Entry]) {
     let Some(tab) = session_storage() else { return };
     let _ = tab.set_item(&format!("{POINTER_PREFIX}{}", key.0), &entry.slot);
-    for pointer in keys(&tab, POINTER_PREFIX) {
-        let slot = tab.get_item(&pointer).ok().flatten();
-        let _ = match evicted.iter().find(|old| Some(&old.slot) == slot.as_ref()) {
+    for (pointer, slot) in pointers() {
+        let _ = match evicted.iter().find(|old| old.slot == slot) {
             Some(old) if old.is_copy_of(entry) => tab.set_item(&pointer, &entry.slot),
             Some(_) => tab.remove_item(&pointer),
             None => continue,
         };
     }
+}
+
+/// This tab's pointers, each with its slot.
+fn pointers() -> Vec<(String, String)> {
+    let Some(tab) = session_storage() else {
+        return Vec::new();
+    };
+    let pointers = keys(&tab, POINTER_PREFIX).into_iter();
+    pointers
+        .filter_map(|pointer| tab.get_item(&pointer).ok()?.map(|slot| (pointer, slot)))
+        .collect()
 }
 
 fn read(slot: String) -> Option<Entry> {

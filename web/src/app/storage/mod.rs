@@ -99,15 +99,22 @@ impl Loaded {
 
 /// The stored documents other than the current one, newest first.
 pub fn recent(current: &DocumentKey) -> Vec<Entry> {
+    let mut others = others(current);
+    let distinct = entries::distinct_slots(entries::find(current).iter().chain(&others));
+    others.retain(|entry| entry.has_content() && distinct.contains(&entry.slot));
+    others
+}
+
+fn others(current: &DocumentKey) -> Vec<Entry> {
     let own = entries::slot_of(current);
     let mut entries = entries::all();
-    entries.retain(|entry| Some(&entry.slot) != own.as_ref() && entry.has_content());
+    entries.retain(|entry| Some(&entry.slot) != own.as_ref());
     entries
 }
 
 /// Deletes all stored documents but the current one.
 pub fn clear_recent(current: &DocumentKey) {
-    recent(current).iter().for_each(entries::remove);
+    others(current).iter().for_each(entries::remove);
     autosave::forget_previous();
 }
 
