@@ -17,9 +17,17 @@ const RESULTS_MAX: usize = 60;
 
 /// Opens the palette. Its dialog is always mounted, so the very next key reaches its field.
 pub fn open() {
-    if let Some((dialog, field)) = dialog().zip(dom::find(".palette input")) {
-        field.unchecked_into::<HtmlInputElement>().set_value("");
+    if let Some((dialog, field)) = dialog().zip(field()) {
+        field.set_value("");
         let _ = dialog.show_modal();
+    }
+}
+
+fn close() {
+    if let Some((dialog, field)) = dialog().zip(field()) {
+        dialog.close();
+        // With no element to return the focus to, the hidden field would get keys until the next frame.
+        let _ = field.blur();
     }
 }
 
@@ -58,6 +66,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
                 key @ ("ArrowDown" | "ArrowUp") => {
                     active.set(dom::index_for_key(key, *active, results.len()).unwrap_or_default())
                 }
+                "Escape" => close(),
                 "Enter" => results.get(*active).into_iter().for_each(run),
                 _ => return,
             }
@@ -105,7 +114,7 @@ fn option(index: usize, command: Command, is_active: bool) -> Html {
 
 /// Closing first returns the focus, on which some commands act.
 fn run(command: &Command) {
-    dialog().iter().for_each(HtmlDialogElement::close);
+    close();
     if let Some(run) = &command.run {
         run.emit(());
     }
@@ -161,6 +170,10 @@ fn best<T>(items: impl Iterator<Item = T>, rank: impl Fn(&T) -> Option<usize>) -
         .take(RESULTS_MAX)
         .map(|(_, item)| item)
         .collect()
+}
+
+fn field() -> Option<HtmlInputElement> {
+    dom::find(".palette input")?.dyn_into().ok()
 }
 
 fn dialog() -> Option<HtmlDialogElement> {
