@@ -124,7 +124,7 @@ impl Record {
             Some(VolumeRecord { name, files }) => {
                 let volume =
                     OpenedVolume::read(name.into_owned(), files.into_owned(), task).await?;
-                Document::of_record(&self.document, Some(volume.texts()))?.with_volume(volume)
+                Document::of_volume_record(&self.document, volume)?
             }
             None => Document::of_record(&self.document, self.files)?,
         };

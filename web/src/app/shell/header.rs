@@ -66,10 +66,11 @@ pub(super) fn Header(HeaderProps { state, callbacks }: &HeaderProps) -> Html {
 }
 
 fn view_link(view: View, route: &Route, on_navigate: &Callback<Navigation>) -> Html {
-    let href = format!(
-        "#{}",
-        history::fragment(&route.after(Navigation::Show(view)), None)
-    );
+    let href = match history::fragment(&route.after(Navigation::Show(view)), None).as_str() {
+        // Without a route, a new tab would restore the stored one.
+        "" => format!("#view={}", view.name()),
+        fragment => format!("#{fragment}"),
+    };
     let on_navigate = on_navigate.clone();
     let onclick = move |event: MouseEvent| {
         // With a modifier, the browser opens the link in a new tab or window.
