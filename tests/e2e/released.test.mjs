@@ -1,14 +1,14 @@
 // What release f4fd655 wrote or documented keeps working: links, browser storage, scenario files, URL parameters and
 // the <kaas-orrery> element. The fixtures were written by that release and are never regenerated.
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { inflateSync } from "node:zlib";
-
-import { open, ready, serve } from "./support.mjs";
+import { coordinators, download, heading, temporaryFolder, titled } from "./support/documents.mjs";
+import { button, clipboard, copyLink, idle, openFile, ready, serve } from "./support/page.mjs";
+import { open } from "./support.mjs";
 
 const WIDE = { viewport: { width: 1600, height: 1000 }, permissions: ["clipboard-read", "clipboard-write"] };
 const LESSON = "A new consumer gets no partitions";
@@ -22,13 +22,25 @@ const { localStorage: stored, mustComeBack: session } = read("storage.json");
 for (const { description, fragment, visible } of links) {
   test(`a stored link opens whole: ${description}`, async (t) => {
     const page = await start(t, `/${fragment}`);
+    const record = unpack(fragment);
+    // Consumers are named in their group's inspector.
+    const consumer = record.look.story?.steps.find((step) => step.client === "start" && visible[0].startsWith(step.id));
+    if (consumer) await page.locator(`[data-group="${consumer.group}"]`).click();
     await shows(page, visible);
     await assertNoProblem(page);
-    const record = unpack(fragment);
-    if (record.look.group) assert.equal(await page.locator("#insp h2").innerText(), record.look.group);
-    // A new link holds the same steps, undo units, position and view. It may spell out defaults of the scenario.
-    const copied = await copiedRecord(page);
-    assert.deepEqual(copied, { ...record, scenario: { ...copied.scenario, ...record.scenario } });
+    if (record.look.group) await heading(page, record.look.group).waitFor();
+    await assertSteps(page, record.look.story ?? record.scenario);
+    const { changes, applied, now } = await copiedSession(page);
+    if (record.look.story) {
+      assert.equal(now, record.look.at);
+      // The link's other cluster is under Recent.
+      await button(page, record.look.story.title).click();
+      await page.getByRole("group", { name: "Recent" }).getByRole("menuitem").click();
+      await titled(page, record.scenario.title);
+      assert.equal((await copiedSession(page)).applied, record.at);
+    } else {
+      assert.deepEqual([changes.length, applied], [record.undo.length, record.at]);
+    }
   });
 }
 
@@ -40,24 +52,26 @@ test("a stored session comes back with its selection and its unapplied draft", a
   const page = await open(t, { url, context: { ...WIDE, locale: "zh-CN", storageState } });
   await ready(page);
   await assertSession(page);
-  assert.equal(await page.locator("#insp h2").innerText(), session.selectedGroup);
-  assert.equal(await page.locator("#assignment").inputValue(), session.draft);
-  await page.getByRole("button", { name: "Revert" }).click();
-  const applied = await page.locator("#assignment").inputValue();
-  assert.equal(applied.includes(session.draftContains), session.draftIsApplied);
-  await page.locator("#main").focus();
-  const record = await copiedRecord(page);
-  assert.deepEqual([record.undo.length, record.at], [session.steps, session.steps]);
-  assert.deepEqual(record.scenario.steps, scenario.steps);
+  await page.locator(".cm-content").click();
+  await page.keyboard.press("Control+a");
+  await page.keyboard.press("Control+c");
+  assert.equal(await clipboard(page), session.draft);
+  await button(page, "Discard changes").click();
+  assert.equal((await page.locator(".cm-content").innerText()).includes(session.draftContains), session.draftIsApplied);
+  await button(page, "Close").click();
+  await heading(page, session.selectedGroup).waitFor();
+  const { changes, applied } = await copiedSession(page);
+  assert.deepEqual([changes.length, applied], [session.steps, session.steps]);
+  await assertSteps(page, scenario);
   assert.deepEqual(page.problems, []);
 });
 
 test("a stored scenario file opens whole", async (t) => {
   const page = await start(t, "/");
-  await page.locator("#scenario").setInputFiles(fixture("new-scenario.json"));
+  await openFile(page, fixture("new-scenario.json"));
   await assertSession(page);
   await assertNoProblem(page);
-  assert.deepEqual((await copiedRecord(page)).scenario, scenario);
+  await assertSteps(page, scenario);
 });
 
 test("a link of format s opens whole", async (t) => {
@@ -68,18 +82,17 @@ test("a link of format s opens whole", async (t) => {
 
 test("?lang= wins over the browser's language and the stored one; ?embed=1 hides the top bar", async (t) => {
   const page = await start(t, "/?lang=zh");
-  await page.getByRole("button", { name: "证明" }).waitFor();
+  await page.getByRole("link", { name: "验证" }).waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
   await page.goto(new URL(`/?lang=en&embed=1${links[0].fragment}`, page.url()).href);
   await shows(page, links[0].visible);
-  await page.getByRole("button", { name: "Step back" }).waitFor();
-  assert.equal(await page.locator("header.top").isVisible(), false);
+  await button(page, "Play").waitFor();
+  assert.equal(await page.getByRole("banner").isVisible(), false);
   await assertNoProblem(page);
 });
 
 test("the element follows its attributes lesson, link, lang and site", async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "orrery-"));
-  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder(t);
   const copy = (from, to) =>
     cpSync(new URL(`../../npm/dist/${from}`, import.meta.url), join(folder, to), { recursive: true });
   copy("element.js", "element.js");
@@ -93,7 +106,7 @@ test("the element follows its attributes lesson, link, lang and site", async (t)
   const page = await open(t, { url: await serve(t, folder), context: WIDE });
   const frame = page.frameLocator("kaas-orrery iframe");
   await frame.getByRole("heading", { name: LESSON }).waitFor();
-  assert.equal(await frame.locator("header.top").isVisible(), false);
+  assert.equal(await frame.getByRole("banner").isVisible(), false);
 
   await page.locator("kaas-orrery").evaluate((element, fragment) => {
     element.removeAttribute("lesson");
@@ -110,6 +123,7 @@ test("the element follows its attributes lesson, link, lang and site", async (t)
 async function start(t, path) {
   const page = await open(t, { path, context: WIDE });
   await ready(page);
+  await idle(page);
   return page;
 }
 
@@ -119,27 +133,32 @@ async function shows(page, texts) {
 
 /** The cluster that both storage.json and new-scenario.json describe. */
 async function assertSession(page) {
-  await page.getByRole("button", { name: `Scenario ${session.title}`, exact: true }).waitFor();
+  await titled(page, session.title);
   await shows(page, session.visible);
-  assert.equal(await page.locator(".card").count(), session.brokers);
-  await page.locator(".say .ver", { hasText: `v${session.assignmentVersion}` }).waitFor();
-  for (const [group, broker] of Object.entries(session.coordinator)) {
-    await page.locator(`[data-broker="${broker}"] .chip.e[data-group="${group}"]`).waitFor();
-  }
+  assert.equal(await page.locator("[data-broker]").count(), session.brokers);
+  const assignment = JSON.parse((await download(page, "Download assignment.json")).text);
+  assert.equal(assignment.assignmentVersion, session.assignmentVersion);
+  const shown = await coordinators(page);
+  assert.deepEqual(shown, { ...shown, ...session.coordinator });
+}
+
+/** The downloaded scenario has the original's commands at their times. Added groups are checked on the screen. */
+async function assertSteps(page, original) {
+  const isCommand = (step) => step.client || (step.cluster && step.cluster !== "addGroups");
+  const commands = ({ steps }) => steps.filter(isCommand).map(({ note, ...command }) => ({ at: 0, ...command }));
+  assert.deepEqual(commands(JSON.parse((await download(page, "Download scenario")).text)), commands(original));
 }
 
 /** No notice about errors, unknown fields or omitted steps, and nothing in the console. */
 async function assertNoProblem(page) {
-  assert.deepEqual(await page.getByRole("alert").allInnerTexts(), []);
+  assert.deepEqual(await page.locator(".notice").allInnerTexts(), []);
   assert.deepEqual(page.problems, []);
 }
 
-async function copiedRecord(page) {
-  await page.keyboard.press("c");
-  await page.getByRole("alert").getByText("Link copied").waitFor();
-  return unpack(await page.evaluate(() => navigator.clipboard.readText()));
+async function copiedSession(page) {
+  return unpack(await copyLink(page)).document.session;
 }
 
 function unpack(link) {
-  return JSON.parse(inflateSync(Buffer.from(link.split("#1=")[1], "base64url")));
+  return JSON.parse(inflateSync(Buffer.from(link.split(/#\d=/)[1], "base64url")));
 }

@@ -1,0 +1,158 @@
+// The Diagnose view: findings, groups, settings and exports.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+import {
+  assignmentFile,
+  cli,
+  drop,
+  heading,
+  numberedGroups,
+  openFolder,
+  reload,
+  temporaryFolder,
+} from "./support/documents.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  choose,
+  downloaded,
+  openFile,
+  openPage,
+  snapshot,
+  unpacked,
+} from "./support/page.mjs";
+import { region } from "./support/panels.mjs";
+
+const REPORT = JSON.parse(readFileSync(new URL("../snapshots/messy.report.json", import.meta.url), "utf8"));
+
+const expanded = (page) => page.getByRole("tabpanel").getByRole("button", { expanded: true });
+const showTab = (page, name) => page.getByRole("tab", { name }).click();
+
+test("findings are searched, filtered, stepped through and exported", async (t) => {
+  const page = await openPage(t);
+  await openFile(page, snapshot("messy"));
+  await page.keyboard.press("/");
+  await page.keyboard.type("LEGACY-kiosk");
+  assert.equal(await page.locator("mark").innerText(), '"beans/0"');
+  await page.getByText('{"offsets":{"beans/0":881,"beans/1":902}}').waitFor();
+  await page.getByRole("searchbox").fill("");
+
+  await page.getByRole("radio", { name: `Warnings ${REPORT.totals.warnings}` }).click();
+  const more = page.getByRole("button", { name: "Show more of this kind" });
+  while (await more.count()) await more.first().click();
+  const titles = await page.getByRole("tabpanel").locator("[aria-expanded]").allInnerTexts();
+  assert.equal(titles.length, REPORT.totals.warnings);
+  for (const [key, index] of [
+    ["n", 1],
+    ["n", 2],
+    ["p", 1],
+  ]) {
+    await page.keyboard.press(key);
+    assert.equal(await expanded(page).and(page.locator(":focus")).innerText(), titles[index]);
+  }
+
+  const save = async (format) => (await downloaded(page, () => choose(page, "Export findings", format))).text;
+  const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
+  assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
+  assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
+  assert.equal((await save("Markdown")).match(/^- /gm).length, REPORT.findings.length);
+});
+
+test("an accepted finding stays last after a reload, and a repair is listed as resolved", async (t) => {
+  const folder = unpacked(t, "messy");
+  const page = await openPage(t);
+  await openFolder(page, folder);
+  const worst = await expanded(page).innerText();
+  await button(page, "Accept as known").click();
+  await reload(page);
+  assert.notEqual(await expanded(page).innerText(), worst);
+  await region(page, "Accepted").getByRole("button").click();
+  await button(page, "Reopen").click();
+  assert.equal(await region(page, "Errors").getByRole("button").first().innerText(), worst);
+
+  writeFileSync(join(folder, "__cluster/__consumer_offsets/legacy-kiosk.json"), '{"offsets":{"beans/0":881}}');
+  await openFolder(page, folder);
+  await button(page, "Resolved since the previous snapshot").click();
+  assert.match(await page.getByRole("list", { name: "Resolved" }).getByRole("listitem").innerText(), /legacy-kiosk/);
+});
+
+test("modification times, a snapshot time and a slot count give the command line's findings", async (t) => {
+  const folder = temporaryFolder(t);
+  execFileSync("tar", [
+    "-xf",
+    fileURLToPath(new URL("../cases/kaas-runs/transactions/volume.tar.gz", import.meta.url)),
+    "-C",
+    folder,
+  ]);
+  const page = await openPage(t);
+  async function assertVerdict(...flags) {
+    const { verdict } = JSON.parse(cli("analyze", folder, "--format", "json", ...flags));
+    assert.match(verdict.summary.join(" "), /State as of/);
+    await heading(page, verdict.headline).waitFor();
+    await page.getByText(verdict.summary.join(" ")).waitFor();
+    return verdict.headline;
+  }
+  await drop(page, folder);
+  const inferred = await assertVerdict();
+
+  await showTab(page, "Snapshot");
+  await page.getByLabel("Snapshot time").fill("yesterday");
+  await page.getByLabel("Transaction slots").fill("0");
+  await button(page, "Analyse again").click();
+  assert.equal(await page.getByRole("alert").count(), 2);
+  await page.getByLabel("Snapshot time").fill("2030-01-01T00:00:00Z");
+  await page.getByLabel("Transaction slots").fill("7");
+  await button(page, "Analyse again").click();
+  await reload(page);
+  assert.notEqual(await assertVerdict("--now", "2030-01-01T00:00:00Z", "--transaction-slots", "7"), inferred);
+});
+
+test("20,000 groups are sorted, filtered and selected with few rows in the DOM", async (t) => {
+  const page = await openPage(t);
+  await openFile(page, assignmentFile(numberedGroups(20_000)));
+  await showTab(page, "Groups");
+  const table = page.getByRole("grid", { name: "Groups" });
+  assert.equal(await table.getAttribute("aria-rowcount"), "20001");
+  assert.ok((await table.getByRole("row").count()) < 150);
+  await button(table, "Group").click();
+  for (const key of ["End", "ArrowUp", "Enter"]) await table.press(key);
+  await region(page, "g-19998").waitFor();
+  await button(table, "Group").click();
+  await assertInViewport(table.getByRole("row", { selected: true }).getByText("g-19998"));
+  await page.keyboard.press("Escape");
+  await region(page, "g-19998").waitFor({ state: "detached" });
+
+  await page.getByRole("radio", { name: "No coordinator 6,666" }).click();
+  await page.getByRole("searchbox").fill("0000");
+  await page.getByText("3 of 20,000 groups").waitFor();
+  assert.deepEqual(await table.getByRole("row").getByText(/^g-/).allInnerTexts(), ["g-00008", "g-00005", "g-00002"]);
+});
+
+for (const width of [390, 1280]) {
+  test(`every part of Diagnose fits ${width} pixels and is accessible`, async (t) => {
+    const page = await openPage(t, { path: "/#view=diagnose", context: { viewport: { width, height: 844 } } });
+    async function check() {
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+      await assertAccessible(page);
+    }
+    await check();
+    await button(page, "Try an example").click();
+    await button(page, "Show offsets").click();
+    await assertInViewport(heading(page, "roaster-ctl"));
+    await region(page, "roaster-ctl").getByText('"controller_epoch":31').waitFor();
+    await check();
+    await page.keyboard.press("Escape");
+    await button(page, "Show offsets").and(page.locator(":focus")).waitFor();
+    for (const tab of ["Groups", "Snapshot", "Brokers"]) {
+      await showTab(page, tab);
+      await check();
+    }
+    await heading(page, "The next recompute moves 4 groups").waitFor();
+  });
+}

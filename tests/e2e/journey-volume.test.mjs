@@ -1,0 +1,76 @@
+// Journey: from a dropped volume to a shared restart plan.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { assignmentFile, cli, drop, heading, numberedGroups } from "./support/documents.mjs";
+import {
+  assertInViewport,
+  button,
+  choose,
+  copyLink,
+  downloaded,
+  idle,
+  openFile,
+  openPage,
+  showView,
+  snapshot,
+} from "./support/page.mjs";
+import { brokerCard, groupChip } from "./support/panels.mjs";
+
+test("drop a volume, see the worst finding, go to its group, plan a restart and share it", async (t) => {
+  const volume = snapshot("messy");
+  const { verdict } = JSON.parse(cli("analyze", volume, "--format", "json"));
+  const plan = (...flags) =>
+    JSON.parse(cli("plan", volume, "--restart", "all", "--format", "json", ...flags)).verdict.headline;
+  const page = await openPage(t);
+  await drop(page, volume);
+  await assertInViewport(heading(page, verdict.headline));
+  await assertInViewport(page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: true }));
+  assert.equal(JSON.parse(await page.getByRole("figure").locator("pre").innerText()).groupId, "roaster-ctl");
+  const findings = await page.getByRole("main").innerText();
+
+  await assertInViewport(button(page, "Show roaster-ctl in Cluster"));
+  await button(page, "Show roaster-ctl in Cluster").click();
+  await assertInViewport(heading(page, "roaster-ctl"));
+  await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
+
+  await showView(page, "Plan");
+  await assertInViewport(heading(page, plan()));
+  await page.getByLabel("How brokers stop").selectOption({ label: "SIGTERM, pod leaves the broker list" });
+  const replaced = plan("--how", "replace");
+  await assertInViewport(heading(page, replaced));
+
+  const colleague = await openPage(t, { url: await copyLink(page) });
+  await assertInViewport(heading(colleague, replaced));
+  await showView(colleague, "Diagnose");
+  await button(colleague, "Close").click();
+  assert.equal(await colleague.getByRole("main").innerText(), findings);
+});
+
+test("a document too large for a link becomes one HTML file, which can be shared again", async (t) => {
+  // Hashes do not compress.
+  const groups = numberedGroups(3000).map((id) => createHash("sha256").update(id).digest("hex"));
+  let page = await openPage(t);
+  await openFile(page, assignmentFile(["a", "b", "</script><!--", ...groups]));
+  for (const tab of ["Groups", "Findings"]) {
+    await page.getByRole("tab", { name: tab }).click();
+    const shown = await page.getByRole("main").innerText();
+    await choose(page, "Share", "Copy link");
+    const offer = button(
+      page.getByRole("dialog", { name: "This document is too large for a link" }),
+      "Download HTML file",
+    );
+    await assertInViewport(offer);
+    const file = await downloaded(page, () => offer.click());
+    page = await openPage(t, { url: pathToFileURL(file.path).href });
+    await idle(page);
+    assert.equal(await page.getByRole("main").innerText(), shown);
+    assert.match(
+      await page.locator("meta[http-equiv]").getAttribute("content"),
+      /script-src 'sha256-.*connect-src 'none'/,
+    );
+  }
+  await page.getByRole("button", { name: '"</script><!--" has no coordinator' }).waitFor();
+});

@@ -1,0 +1,113 @@
+// The Share menu acts on the current document.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+import { CLI, coordinators, download, pasteOnPage, temporaryFolder } from "./support/documents.mjs";
+import { button, choose, clipboard, copyLink, openPage, openScenario } from "./support/page.mjs";
+import { settled } from "./support/panels.mjs";
+
+async function afterCrash(t) {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  return page;
+}
+
+async function copied(page, item) {
+  await choose(page, "Share", item);
+  await page.getByText("Copied to the clipboard").waitFor();
+  await button(page, "Dismiss").click();
+  return clipboard(page);
+}
+
+test("a link keeps undone edits, survives a chat program, and leaves the URL at the next edit", async (t) => {
+  const page = await afterCrash(t);
+  await button(page, "Kill kaas-2").click();
+  await settled(page);
+  await page.keyboard.press("Control+z");
+  const link = await copyLink(page);
+  const [address, text] = link.split("#2=");
+  const guest = await openPage(t, { url: `${address}#2%3D${text.slice(0, 50)}%0A${text.slice(50)}%3E.` });
+  assert.deepEqual(await coordinators(guest), await coordinators(page));
+  assert.match(guest.url(), /#2/);
+  await guest.keyboard.press("Control+Shift+z");
+  await button(guest, "Start kaas-2").waitFor();
+  await guest.waitForURL(address);
+
+  for (const [fragment, error] of [
+    [`2=${text.slice(0, 100)}`, "cut or changed"],
+    ["7=abc", "format 7"],
+  ]) {
+    await guest.goto(`${address}#${fragment}`);
+    await guest.getByRole("alert").getByText(error).waitFor();
+    await button(guest, "Start kaas-2").waitFor();
+  }
+  await pasteOnPage(guest, link);
+  await button(guest, "Kill kaas-2").waitFor();
+});
+
+test("without a clipboard the link is shown for copying", async (t) => {
+  const page = await openPage(t);
+  await page.evaluate(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
+  await page.keyboard.press("c");
+  assert.match(await page.getByLabel("Copy the link from here").inputValue(), /#2=[\w-]+A$/);
+});
+
+test("copied shell commands and scripts replay the document, with group ids as text", async (t) => {
+  const folder = temporaryFolder(t);
+  mkdirSync(join(folder, "node_modules/.bin"), { recursive: true });
+  symlinkSync(fileURLToPath(new URL("../../npm", import.meta.url)), join(folder, "node_modules/kaas-orrery"));
+  symlinkSync(CLI, join(folder, "node_modules/.bin/kaas-orrery"));
+  const page = await openPage(t);
+  const groups = [`\`\${x}\`\\`, "'; exit 1", "<img src=x>&", "__proto__"];
+  await openScenario(page, {
+    scenario: 1,
+    name: "ids",
+    title: "Ids",
+    flavor: "kaas",
+    steps: [{ cluster: "addGroups", groups }],
+  });
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  assert.deepEqual(Object.keys(await coordinators(page)).sort(), groups.toSorted());
+  async function run(program, file, item) {
+    writeFileSync(join(folder, file), await copied(page, item));
+    return execFileSync(program, [file], { cwd: folder, encoding: "utf8" });
+  }
+  const trace = await run(process.execPath, "play.mjs", "Copy as Node.js script");
+  assert.match(trace, /kaas-1 BrokerStopped/);
+  const output = await run("bash", "play.sh", "Copy as shell commands");
+  assert.deepEqual(
+    trace.split("\n").filter((line) => !output.includes(line)),
+    [],
+  );
+  assert.match((await download(page, "Download image (SVG)")).text, />&lt;img src=x&gt;&amp;</);
+});
+
+test("reports, tables and images show the edit", async (t) => {
+  const page = await afterCrash(t);
+  const report = await copied(page, "Copy as Markdown");
+  assert.match(report, /\d\. Kill kaas-1 \(4 moves\)\n.*\| search \| kaas-1 \| kaas-2 \| \w.*#2=[\w-]+>\)\n$/s);
+  assert.match(await copied(page, "Copy as Mermaid diagram"), /^sequenceDiagram\n.*B1-->>B2: 4 groups/s);
+  const scenario = await download(page, "Download scenario");
+  assert.equal(await copied(page, "Copy as scenario"), scenario.text);
+  assert.ok(JSON.parse(scenario.text).steps.some((step) => step.cluster === "kill"));
+  const { brokers } = JSON.parse((await download(page, "Download assignment.json")).text);
+  assert.deepEqual(
+    brokers.map(({ health }) => health),
+    ["alive", "dead", "alive"],
+  );
+  assert.equal((await download(page, "Download moves (CSV)")).text.match(/,kaas-1,kaas-2,/g).length, 4);
+  assert.match((await download(page, "Download events (CSV)")).text, /,10000,kaas-1,,BrokerStopped,/);
+  const svg = (await download(page, "Download image (SVG)")).text;
+  assert.deepEqual([svg.match(/class="group"/g).length, svg.match(/from kaas-1/g).length], [10, 4]);
+  assert.equal((await download(page, "Download image (PNG)")).text.slice(1, 4), "PNG");
+
+  await page.getByRole("radio", { name: "Apache Kafka" }).click();
+  await settled(page);
+  assert.match((await download(page, "Download moves (CSV)")).text, /__consumer_offsets-\d+ changed.,,Apache Kafka/);
+});
