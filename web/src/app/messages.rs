@@ -26,13 +26,6 @@ static MESSAGES: Translations = Translations::new(ENGLISH, CHINESE);
 const ENGLISH: &str = include_str!(concat!(env!("OUT_DIR"), "/en.ftl"));
 const CHINESE: &str = include_str!(concat!(env!("OUT_DIR"), "/zh.ftl"));
 
-/// Finds a message whose id is only known at run time.
-pub fn lookup(id: &str) -> Option<Key> {
-    let mut ids = ENGLISH.lines().filter_map(|line| line.split_once(" ="));
-    ids.find(|(found, _)| *found == id)
-        .map(|(id, _)| Key { id })
-}
-
 thread_local! {
     static LOCALE: Cell<Locale> = const { Cell::new(Locale::English) };
 }
