@@ -42,4 +42,4 @@ pub fn start(on_open: Callback<Open>) -> Html {
     }
 }
 
-const COPY_COMMAND: &str = r#"kubectl exec "$RELEASE-kaas-0" -- tar -C /data/__cluster --exclude='credentials*' --exclude='acls*' -cf - . > volume.tar"#;
+const COPY_COMMAND: &str = r#"kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data/__cluster --exclude=./credentials.json --exclude=./acls.json . > volume.tar"#;
