@@ -134,13 +134,16 @@ export interface VolumeVerdict {
   /**
    * `incomplete`: the copy is damaged, or nothing was found but some checks could not run.
    * `degraded`: a broker is not alive, but there is no error or warning.
+   * `inconclusive`: there is no error or warning, but a broker may be frozen or restarting.
    */
-  status: "healthy" | "degraded" | "incomplete" | "warnings" | "errors";
+  status: "healthy" | "inconclusive" | "degraded" | "incomplete" | "warnings" | "errors";
   headline: string;
   /** The state of brokers, groups and the assignment. */
   summary: string[];
   /** What this copy of the volume does not allow to be judged. */
   unchecked: string[];
+  /** The worst severity that the checks in `unchecked` can report; null if all checks ran. */
+  uncheckedSeverity: "error" | "warning" | null;
 }
 
 /**

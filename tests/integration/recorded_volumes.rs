@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::support::{golden, read, tests};
 
+const HEALTHY: &str = "broker-killed/snapshots/1-before.tar.gz";
 const FROZEN: &str = "broker-frozen/volume.tar.gz";
 const OPEN_TRANSACTION: &str = "transactions/snapshots/1-open.tar.gz";
 const EIGHT_SLOTS: &str = "cluster-volume-8-slots/snapshots/0-healthy.tar.gz";
@@ -92,11 +93,8 @@ fn groups_that_stopped_separately_or_long_ago_are_only_noted() {
         (&["search"][..], HOUR_MS),
         (&["search", "billing"], 25 * HOUR_MS),
     ] {
-        let report = analyze(&retimed(FROZEN, |path, time| {
-            let is_earlier = groups.iter().any(|group| path.contains(group));
-            Some(time - i64::from(is_earlier) * earlier_ms)
-        }));
-        assert_eq!(report.verdict.status, Status::Healthy);
+        let report = shifted(FROZEN, groups, -earlier_ms);
+        assert_eq!(report.verdict.status, Status::Inconclusive);
         assert_eq!(
             argument(&report, "broker-without-recent-commits", "broker"),
             "kaas-1"
@@ -114,10 +112,12 @@ fn a_copy_without_the_original_times_is_not_called_healthy() {
     ] {
         let report = analyze(&retimed(FROZEN, |_, _| time));
         assert_eq!(report.verdict.status, Status::Incomplete);
-        assert_eq!(report.verdict.unchecked[0].key.id, "verdict-no-times");
+        assert_eq!(report.verdict.unchecked[0].key.id, "verdict-no-file-times");
+        assert_eq!(report.verdict.unchecked_severity, Some(Severity::Warning));
         assert_eq!(report.snapshot_time, None);
         let report = analyze(&retimed(OPEN_TRANSACTION, |_, _| time));
         assert_eq!(argument(&report, "transaction-ongoing", "age"), "unknown");
+        assert_eq!(report.verdict.unchecked_severity, Some(Severity::Error));
     }
 }
 
@@ -178,6 +178,53 @@ fn slot_counts_are_inferred_despite_a_misplaced_entry() {
             ["assignment-missing", "transaction-in-wrong-slot"]
         );
     }
+}
+
+#[test]
+fn a_frozen_broker_is_found_if_its_groups_commit_at_different_rates() {
+    assert_eq!(
+        problems(&shifted(FROZEN, &["search"], -45_000)),
+        ["broker-stopped-committing"]
+    );
+}
+
+#[test]
+fn two_brokers_that_freeze_together_are_both_found() {
+    assert_eq!(
+        problems(&shifted(FROZEN, &["coupons"], -90_000)),
+        ["broker-stopped-committing"; 2]
+    );
+}
+
+#[test]
+fn late_commits_of_a_few_groups_are_no_evidence_of_a_freeze() {
+    for groups in [&["nightly-report"][..], &["nightly-report", "orders"]] {
+        assert_eq!(
+            shifted(HEALTHY, groups, 6 * HOUR_MS).verdict.status,
+            Status::Inconclusive
+        );
+    }
+}
+
+#[test]
+fn a_volume_without_recent_writes_is_not_called_healthy() {
+    let verdict = |now| report_at(HEALTHY, now).verdict;
+    assert_eq!(verdict("2026-12-25T00:23:00Z").status, Status::Healthy);
+    let stalled = verdict("2026-12-25T01:22:10.999Z");
+    assert_eq!(stalled.status, Status::Incomplete);
+    assert!(stalled.unchecked[0].text().contains("3,600 s"));
+}
+
+#[test]
+fn the_highest_broker_counts_as_removed_only_after_some_minutes() {
+    let name = "rolling-restart-pod-replaced/snapshots/1-kaas-2-down.tar.gz";
+    assert_eq!(report(name).verdict.status, Status::Inconclusive);
+    assert_eq!(
+        shifted(name, &["__consumer_offsets"], HOUR_MS)
+            .verdict
+            .status,
+        Status::Healthy
+    );
 }
 
 #[test]
@@ -256,6 +303,22 @@ fn retimed(name: &str, change: impl Fn(&str, i64) -> Option<i64>) -> Volume {
         file.modified_ms = file.modified_ms.and_then(|time| change(&file.path, time));
     }
     Volume::read(files)
+}
+
+/// The report after moving the last commit of some groups.
+fn shifted(name: &str, groups: &[&str], by_ms: i64) -> Report {
+    analyze(&retimed(name, |path, time| {
+        let is_shifted = groups.iter().any(|group| path.contains(group));
+        Some(time + i64::from(is_shifted) * by_ms)
+    }))
+}
+
+fn report_at(name: &str, now: &str) -> Report {
+    let options = Options {
+        now: WallTime::parse(now),
+        transaction_slots: None,
+    };
+    analyze_with(&Volume::read(files(name)), options)
 }
 
 fn report(name: &str) -> Report {

@@ -9,6 +9,7 @@ const TONES = {
   errors: "error",
   warnings: "warning",
   incomplete: "warning",
+  inconclusive: "warning",
   degraded: "warning",
   healthy: "ok",
 } as const;

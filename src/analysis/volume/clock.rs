@@ -15,6 +15,8 @@ pub(crate) struct Clock {
     pub snapshot_ms: Option<i64>,
     /// Whether the user's time was ignored because the volume was written after it.
     pub is_now_too_early: bool,
+    /// The time of the last write. `None` if modification times are lost.
+    last_write_ms: Option<i64>,
     /// How far modification times are ahead of the brokers' clock. `None` if they are lost.
     shift_ms: Option<i64>,
 }
@@ -35,6 +37,7 @@ impl Clock {
             assignment_ms,
             snapshot_ms: plausible.or(last_write),
             is_now_too_early: given != plausible,
+            last_write_ms: last_write,
             shift_ms,
         }
     }
@@ -54,6 +57,12 @@ impl Clock {
         let age = self.snapshot_ms.max(self.assignment_ms)?;
         let age = age.saturating_sub(since_ms);
         (age >= 0 || self.snapshot_ms.is_some()).then_some(age.max(0))
+    }
+
+    /// The time from the last write to the snapshot, if it is long enough to suggest a failure.
+    pub fn silence_ms(&self) -> Option<i64> {
+        let silence = self.snapshot_ms?.saturating_sub(self.last_write_ms?);
+        (silence >= SILENCE_MIN_MS).then_some(silence)
     }
 
     /// The snapshot's time in RFC 3339, in whole seconds.
@@ -77,6 +86,8 @@ fn shift_ms(volume: &Volume, written_ms: i64) -> Option<i64> {
     (is_spread && shift.saturating_abs() <= SKEW_MAX_MS).then_some(shift)
 }
 
+/// Longer than a controller failover, and than the default session timeout of 45 s.
+pub(super) const SILENCE_MIN_MS: i64 = 60_000;
 /// Archives round times to one or two seconds, and a write takes a moment.
 const PRECISION_MS: i64 = 3_000;
 /// The largest difference that is attributed to the file server's clock.

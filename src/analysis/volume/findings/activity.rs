@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::Finding;
 use super::assignment::broker_finding;
 use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
-use crate::analysis::volume::clock::Clock;
+use crate::analysis::volume::clock::{Clock, SILENCE_MIN_MS};
 use crate::input::volume::{Content, Volume};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::View;
@@ -30,6 +30,9 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
         .flatten()
         .map(|commit| commit.at_ms)
         .max();
+    let others = newest.map_or_else(Vec::new, |newest| {
+        times_on_writing_brokers(&by_broker, newest)
+    });
     let check = |(broker, commits): (&&str, &Vec<LastCommit<'_>>)| {
         let last = commits.iter().map(|commit| commit.at_ms).max()?;
         // Writing the assignment also shows that a broker runs.
@@ -45,11 +48,12 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
             .filter(|commit| last.saturating_sub(commit.at_ms) <= TOGETHER_MS);
         let active: Vec<&str> = active.map(|commit| commit.group).collect();
         // A single group that stops is usually a job that has finished.
-        let kind = if active.len() > 1 && silence_ms <= OUTAGE_MAX_MS {
-            BROKER_STOPPED_COMMITTING
-        } else {
-            BROKER_WITHOUT_RECENT_COMMITS
-        };
+        let kind =
+            if active.len() > 1 && silence_ms <= OUTAGE_MAX_MS && most_continued(&others, last) {
+                BROKER_STOPPED_COMMITTING
+            } else {
+                BROKER_WITHOUT_RECENT_COMMITS
+            };
         let finding =
             broker_finding(file, kind, broker).with("age", silence_ms.unsigned_abs() / 1_000);
         Some(finding.with_groups(active))
@@ -58,6 +62,31 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
         .iter()
         .filter(|(broker, _)| view.health(broker) == Some(Health::Alive));
     alive.filter_map(check).collect()
+}
+
+/// The sorted times of each group's last commit, on the brokers that still store commits.
+///
+/// Other brokers are left out, because several can freeze together when they share a node.
+fn times_on_writing_brokers(
+    by_broker: &BTreeMap<&str, Vec<LastCommit<'_>>>,
+    newest_ms: i64,
+) -> Vec<i64> {
+    let is_recent =
+        |commit: &LastCommit<'_>| newest_ms.saturating_sub(commit.at_ms) < SILENCE_MIN_MS;
+    let writing = by_broker
+        .values()
+        .filter(|commits| commits.iter().any(is_recent));
+    let mut times: Vec<i64> = writing.flatten().map(|commit| commit.at_ms).collect();
+    times.sort_unstable();
+    times
+}
+
+/// Whether several groups, and most of those active at `stop_ms`, kept committing.
+/// If not, the topics probably had no new records.
+fn most_continued(times: &[i64], stop_ms: i64) -> bool {
+    let since = |from_ms: i64| times.len() - times.partition_point(|time| *time < from_ms);
+    let continued = since(stop_ms.saturating_add(SILENCE_MIN_MS));
+    continued > 1 && continued * 2 > since(stop_ms.saturating_sub(TOGETHER_MS))
 }
 
 fn commits_by_broker<'a>(
@@ -80,9 +109,7 @@ fn commits_by_broker<'a>(
     by_broker
 }
 
-/// Longer than a controller failover, and than the default session timeout of 45 s.
-const SILENCE_MIN_MS: i64 = 60_000;
-/// Twice the default `auto.commit.interval.ms`.
-const TOGETHER_MS: i64 = 10_000;
+/// Well above `auto.commit.interval.ms`, because kaas does not write a commit of unchanged offsets.
+const TOGETHER_MS: i64 = 60_000;
 /// After a day, groups are more likely retired than stalled.
 const OUTAGE_MAX_MS: i64 = 86_400_000;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, TRANSACTION_ONGOING};
 use super::entries::EntryIssue;
 use super::{Finding, Kind};
 use crate::analysis::volume::groups::{Group, GroupRef};
@@ -106,6 +107,20 @@ impl FindingList {
             deferred,
             ..Self::default()
         }
+    }
+
+    /// Whether a broker has no recent commits, without enough evidence for a warning.
+    pub fn has_inactive_broker(&self) -> bool {
+        self.has_built(BROKER_WITHOUT_RECENT_COMMITS)
+    }
+
+    /// Whether a transaction is open and not known to be overdue.
+    pub fn has_ongoing_transaction(&self) -> bool {
+        self.has_built(TRANSACTION_ONGOING)
+    }
+
+    fn has_built(&self, kind: &Kind) -> bool {
+        self.built.iter().any(|finding| finding.kind.id == kind.id)
     }
 
     /// Indexes up to `batch` more findings, and returns whether any remain.

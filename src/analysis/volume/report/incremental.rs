@@ -112,7 +112,7 @@ impl Analysis {
         let totals = totals(self.counts.totals, &transactions, &self.findings);
         LazyReport {
             report: Report {
-                verdict: Verdict::new(volume, view, &self.clock, &totals),
+                verdict: Verdict::new(volume, view, &self.clock, &totals, &self.findings),
                 snapshot_time: self.clock.snapshot_time(),
                 transaction_slots: self.slots.is_known.then_some(self.slots.count.get()),
                 assignment_accepted: assignment.is_some(),

@@ -3,8 +3,10 @@
 use serde::{Serialize, Serializer};
 
 use super::Totals;
+use crate::analysis::volume::Severity;
 use crate::analysis::volume::clock::Clock;
 use crate::analysis::volume::counts::distinct_brokers;
+use crate::analysis::volume::findings::FindingList;
 use crate::base::cast::u32_of;
 use crate::base::messages::{Message, keys};
 use crate::input::volume::{Gap, Volume};
@@ -14,6 +16,7 @@ use crate::protocol::api::node_id;
 
 /// The overall result for a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Verdict {
     /// The result as a keyword.
     pub status: Status,
@@ -26,6 +29,8 @@ pub struct Verdict {
     /// What this copy of the volume does not allow to be judged.
     #[serde(serialize_with = "texts")]
     pub unchecked: Vec<Message>,
+    /// The worst severity that the checks in `unchecked` can report. `None` if all checks ran.
+    pub unchecked_severity: Option<Severity>,
 }
 
 /// The result of an analysis.
@@ -40,6 +45,8 @@ pub enum Status {
     Incomplete,
     /// A broker is not alive, but there is no error or warning.
     Degraded,
+    /// There is no error or warning, but a broker may be frozen or restarting.
+    Inconclusive,
     /// All checks ran and found no error or warning.
     Healthy,
 }
@@ -50,11 +57,16 @@ impl Verdict {
         view: Option<&View>,
         clock: &Clock,
         totals: &Totals,
+        findings: &FindingList,
     ) -> Self {
         let gaps = volume.gaps();
-        let mut unchecked: Vec<Message> = gaps.iter().map(Gap::message).collect();
+        let mut unchecked: Vec<_> = gaps
+            .iter()
+            .map(|gap| (Severity::Error, gap.message()))
+            .collect();
         if view.is_some() && !gaps.contains(&Gap::AssignmentOnly) {
-            unchecked.extend(missing_times(clock));
+            unchecked.extend(missing_times(clock, findings));
+            unchecked.extend(missing_writes(clock, totals));
         }
         let (missing, removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
         let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
@@ -66,6 +78,10 @@ impl Verdict {
             (Status::Warnings, keys::VERDICT_PROBLEMS)
         } else if !outages.is_empty() {
             (Status::Degraded, keys::VERDICT_DEGRADED)
+        } else if findings.has_inactive_broker() {
+            (Status::Inconclusive, keys::VERDICT_INACTIVE_BROKER)
+        } else if !removed.is_empty() && is_assignment_recent(clock) {
+            (Status::Inconclusive, keys::VERDICT_UNLISTED_BROKER)
         } else if !unchecked.is_empty() {
             (Status::Incomplete, keys::VERDICT_INCOMPLETE)
         } else {
@@ -93,17 +109,36 @@ impl Verdict {
                 .with("errors", totals.errors)
                 .with("warnings", totals.warnings),
             summary,
-            unchecked,
+            unchecked_severity: unchecked.iter().map(|(severity, _)| *severity).min(),
+            unchecked: unchecked.into_iter().map(|(_, message)| message).collect(),
         }
     }
 }
 
-fn missing_times(clock: &Clock) -> Option<Message> {
-    let key = match clock.snapshot_ms {
-        Some(_) => keys::VERDICT_NO_FILE_TIMES,
-        None => keys::VERDICT_NO_TIMES,
+fn missing_times(clock: &Clock, findings: &FindingList) -> Option<(Severity, Message)> {
+    let (severity, key) = if clock.snapshot_ms.is_none() && findings.has_ongoing_transaction() {
+        (Severity::Error, keys::VERDICT_NO_TIMES)
+    } else {
+        (Severity::Warning, keys::VERDICT_NO_FILE_TIMES)
     };
-    (!clock.has_file_times()).then(|| Message::new(key))
+    (!clock.has_file_times()).then(|| (severity, Message::new(key)))
+}
+
+/// A frozen broker is detected only by comparison with brokers that still store commits.
+fn missing_writes(clock: &Clock, totals: &Totals) -> Option<(Severity, Message)> {
+    let silence_ms = clock.silence_ms().filter(|_| totals.groups > 0)?;
+    let message =
+        Message::new(keys::VERDICT_NO_WRITES).with("age", silence_ms.unsigned_abs() / 1_000);
+    Some((Severity::Warning, message))
+}
+
+/// Whether a pod that the assignment does not list may still be starting.
+fn is_assignment_recent(clock: &Clock) -> bool {
+    const POD_REPLACEMENT_MAX_MS: i64 = 600_000;
+    let age_ms = clock
+        .assignment_ms
+        .and_then(|written| clock.age_ms(written));
+    age_ms.is_none_or(|age| age <= POD_REPLACEMENT_MAX_MS)
 }
 
 fn overview(view: &View, totals: &Totals) -> [Message; 2] {

@@ -456,6 +456,8 @@ advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broke
 # The verdict on a volume.
 verdict-healthy = Healthy: no errors or warnings
 verdict-degraded = Degraded: not all brokers are alive, but every group has a coordinator
+verdict-inactive-broker = Inconclusive: a broker has no recent commits; its groups are idle or it is frozen
+verdict-unlisted-broker = Inconclusive: a broker is not listed; it is restarting or was removed
 verdict-incomplete = No errors or warnings, but some checks could not run
 verdict-damaged = Incomplete copy: { $errors ->
     [one] 1 error
@@ -491,6 +493,7 @@ verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
+verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $age } s before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
 verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; tar keeps them.
 verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; tar keeps them.
 

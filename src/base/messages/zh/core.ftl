@@ -451,6 +451,8 @@ advice-variables = 命令中的 $RELEASE 是 Helm release 名称，$BOOTSTRAP �
 # The verdict on a volume.
 verdict-healthy = 健康：没有错误或警告
 verdict-degraded = 降级：并非所有 broker 都存活，但每个消费者组都有协调器
+verdict-inactive-broker = 无法确定：有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
+verdict-unlisted-broker = 无法确定：有 broker 不在列表中，可能正在重启，也可能已被移除
 verdict-incomplete = 没有错误或警告，但部分检查无法进行
 verdict-damaged = 副本不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由副本本身造成
 verdict-problems = { $errors } 个错误，{ $warnings } 个警告
@@ -468,6 +470,7 @@ verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入
 verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
 verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
+verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $age } 秒内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
 verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；用 tar 复制可以保留。
 verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；用 tar 复制可以保留。
 

@@ -15,7 +15,7 @@ pub fn verdict(diagnosis: &Diagnosis, on_navigate: &Callback<Navigation>) -> Htm
     let (icon, class) = match verdict.status {
         Status::Errors => ("err", "diagnose-error"),
         Status::Warnings | Status::Degraded => ("warn", "diagnose-warning"),
-        Status::Incomplete => ("info", "dim"),
+        Status::Incomplete | Status::Inconclusive => ("info", "dim"),
         Status::Healthy => ("check", "diagnose-ok"),
     };
     html! {
