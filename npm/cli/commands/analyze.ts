@@ -5,7 +5,7 @@ import { openReport } from "../../lib/report.js";
 import { type AnalysisFlags, nowOption, parseAnalysisOptions, slotsOption } from "../analysis-options.ts";
 import { sections } from "../findings.js";
 import { openVolume } from "../input.ts";
-import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, oneOf, redactOption, suggestion, UsageError } from "../usage.ts";
 import { reportDocument } from "../views/analyze.ts";
@@ -64,6 +64,10 @@ async function analyze(path: string | undefined, options: Options): Promise<void
 
   const failing = SEVERITIES.slice(0, SEVERITIES.indexOf(threshold) + 1);
   if (kinds.some(({ severity }) => failing.includes(severity))) process.exitCode = ExitCode.checkFailed;
+  else if (options.failOn !== undefined && failing.some((severity) => severity === report.verdict.uncheckedSeverity)) {
+    warn([sentence("analyze-gate-unknown", { severity: threshold }), ...report.verdict.unchecked].join("\n  "));
+    process.exitCode = ExitCode.badInput;
+  }
   if (opened.volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 

@@ -27,7 +27,7 @@ help-analyze = check a kaas volume for problems
 help-analyze-details =
     Prints a verdict, then each error and warning with the affected groups and what to do, then the brokers, groups and transactions.
 
-    Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input or damaged copy.
+    Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input, damaged copy, or too little data for an explicit --fail-on.
 help-analyze-fail-on = lowest severity that exits with 1: error (default), warning, info or none
 help-analyze-explain = describe a finding code and its remedy; takes no path
 
@@ -263,6 +263,7 @@ analyze-finding = { $severity ->
     [one] {""}
    *[other] {" "}({ $count } findings)
 }
+analyze-gate-unknown = --fail-on { $severity } cannot pass, because some checks could not run:
 analyze-affected = Affected groups: { $groups }
 analyze-reference = Reference
 analyze-advice = What to do: { $advice }

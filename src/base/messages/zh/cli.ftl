@@ -33,7 +33,7 @@ help-analyze = 检查 kaas 卷是否有问题
 help-analyze-details =
     先给出结论，再列出错误和警告、受影响的消费者组及处理方法， 最后列出 broker、消费者组和事务。
 
-    退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误或副本损坏。
+    退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误、副本损坏，或数据不足以检查显式指定的 --fail-on。
 help-analyze-fail-on = 使退出码为 1 的最低级别： error（默认）、warning、info 或 none
 help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
 
@@ -269,6 +269,7 @@ analyze-finding = { $severity ->
     [1] {""}
    *[other] （{ $count } 条）
 }
+analyze-gate-unknown = 部分检查无法进行，因此 --fail-on { $severity } 不能通过：
 analyze-affected = 受影响的消费者组：{ $groups }
 analyze-reference = 说明
 analyze-advice = 处理方法：{ $advice }
