@@ -228,6 +228,29 @@ fn the_highest_broker_counts_as_removed_only_after_some_minutes() {
 }
 
 #[test]
+fn only_a_given_slot_count_excuses_a_corrupt_slot_file() {
+    let with = |slot: u32, slots| {
+        let mut files = files(HEALTHY);
+        let assignment = files
+            .iter()
+            .find(|file| file.path.ends_with("assignment.json"));
+        let path = assignment
+            .unwrap()
+            .path
+            .replace("assignment", &format!("txn_state/slot-{slot}"));
+        files.push(File::new(path, "{".to_owned()));
+        let options = Options {
+            transaction_slots: NonZeroU32::new(slots),
+            now: None,
+        };
+        problems(&analyze_with(&Volume::read(files), options))
+    };
+    assert_eq!(with(77, 0), ["slot-refused"]);
+    assert_eq!(with(9_000, 0), ["slot-never-read", "slot-refused"]);
+    assert_eq!(with(77, 50), ["slot-never-read"]);
+}
+
+#[test]
 fn a_marker_is_resent_only_while_its_transaction_is_prepared() {
     let state = |report| argument(&report, "marker-for-down-broker", "state");
     assert_eq!(state(report(LOST_MARKER)), "complete");

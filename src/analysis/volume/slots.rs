@@ -13,6 +13,8 @@ pub(crate) struct SlotCount {
     pub count: NonZeroU32,
     /// False if the volume has no transactions, or if several counts fit and the default does not.
     pub is_known: bool,
+    /// Whether the user did not give the count.
+    pub is_inferred: bool,
 }
 
 impl SlotCount {
@@ -20,8 +22,9 @@ impl SlotCount {
         let known = |count| Self {
             count,
             is_known: true,
+            is_inferred: false,
         };
-        given.map_or_else(|| Self::infer(&sample(volume)), known)
+        given.map_or_else(|| Self::infer(volume), known)
     }
 
     /// The slot files that brokers read.
@@ -30,27 +33,29 @@ impl SlotCount {
         files.filter(move |file| file.slot < self.count.get())
     }
 
-    /// Prefers the default, then the largest count, which leaves the fewest files unread.
-    fn infer(entries: &[(u32, u32)]) -> Self {
+    /// Among the counts that explain the most entries, prefers those that include every slot file,
+    /// then the default, then the largest.
+    fn infer(volume: &Volume) -> Self {
+        let entries = sample(volume);
+        let highest = volume.slots.iter().map(|file| file.slot).max();
         let fit = |count: NonZeroU32| {
-            let entries = entries.iter();
-            entries
-                .filter(|(hash, slot)| *hash % count == *slot)
-                .count()
+            let explained = entries.iter().filter(|(hash, slot)| *hash % count == *slot);
+            (explained.count(), highest < Some(count.get()))
         };
         let mut best_fit = fit(TXN_SLOTS);
         let mut best = Self {
             count: TXN_SLOTS,
-            is_known: best_fit > 0,
+            is_known: best_fit.0 > 0,
+            is_inferred: true,
         };
-        if best_fit == entries.len() {
+        if best_fit == (entries.len(), true) {
             return best;
         }
         for count in (1..=INFERRED_MAX).filter_map(NonZeroU32::new) {
             let fit = fit(count);
             if fit > best_fit || (fit == best_fit && best.count != TXN_SLOTS) {
-                let is_known = fit > best_fit;
-                (best, best_fit) = (Self { count, is_known }, fit);
+                best.is_known = fit > best_fit && fit.0 > 0;
+                (best.count, best_fit) = (count, fit);
             }
         }
         best

@@ -37,8 +37,13 @@ pub(super) fn findings(
             .collect(),
     };
     let mut found = Vec::from_iter(context.check_unread_slots());
-    for slot in slots.files(volume) {
-        found.extend(context.check_slot(slot));
+    for file in &volume.slots {
+        // A file that does not load has no entries that could have corrected an inferred count.
+        let may_be_read =
+            slots.is_inferred && !matches!(file.content, Content::Loaded(_) | Content::Empty);
+        if file.slot < slots.count.get() || may_be_read {
+            found.extend(context.check_slot(file));
+        }
     }
     found.extend(context.check_shared_ids());
     // A partial copy may lack files that the volume has.
