@@ -35,7 +35,7 @@ pub struct Message {
 pub enum Arg {
     /// Literal text, never interpreted as markup.
     Text(String),
-    /// An integer, formatted with thousands separators.
+    /// An integer, formatted with thousands separators unless it is an identifier such as `epoch`.
     Count(u64),
     /// Nested messages, formatted in the locale of the outer one.
     #[serde(serialize_with = "serialize_messages")]

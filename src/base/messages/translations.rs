@@ -71,7 +71,7 @@ impl Translations {
         let args: FluentArgs<'_> = args
             .iter()
             .rev()
-            .map(|(name, value)| (*name, fluent_value(value, locale)))
+            .map(|(name, value)| (*name, fluent_value(name, value, locale)))
             .collect();
         // Resolver errors need no handling: Fluent shows the unresolved name in the text.
         bundle
@@ -98,10 +98,27 @@ fn parse(source: &str, locale: Locale) -> Bundle {
     bundle
 }
 
-fn fluent_value(value: &Arg, locale: Locale) -> FluentValue<'_> {
+/// Arguments that identify something. They have no thousands separators, so that they match file
+/// names and logs, but remain numbers in JSON.
+const IDENTIFIER_ARGS: &[&str] = &[
+    "column",
+    "epoch",
+    "generation",
+    "index",
+    "last",
+    "line",
+    "partition",
+    "right",
+    "slot",
+    "step",
+    "version",
+];
+
+fn fluent_value<'a>(name: &str, value: &'a Arg, locale: Locale) -> FluentValue<'a> {
     match value {
         Arg::Text(text) => text.as_str().into(),
         Arg::Count(count @ ..1000) => (*count).into(),
+        Arg::Count(number) if IDENTIFIER_ARGS.contains(&name) => number.to_string().into(),
         // Fluent numbers are floats without thousands separators. As text, a large count stays
         // exact and selects the default variant, which is its plural form in both locales.
         Arg::Count(count) => grouped(*count).into(),
