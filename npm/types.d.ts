@@ -321,6 +321,8 @@ export interface Diff {
   /** Groups that only the second volume knows. */
   onlyAfter: string[];
   totals: { groups: number; moved: number; stayed: number; onlyBefore: number; onlyAfter: number };
+  /** What each copy lacks, in English. A group that is absent from such a copy may still exist. */
+  gaps: { before: string[]; after: string[] };
 }
 
 /** A group whose coordinator is another one than before. */

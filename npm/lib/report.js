@@ -42,6 +42,7 @@ export function openDiff(before, after, redact = false) {
     onlyBefore: new LazyList(totals.onlyBefore, handle.onlyBefore.bind(handle)),
     onlyAfter: new LazyList(totals.onlyAfter, handle.onlyAfter.bind(handle)),
     totals,
+    gaps: JSON.parse(handle.gaps()),
   };
 }
 

@@ -4,6 +4,7 @@ use orrery::analysis::explore;
 use orrery::base::messages::{Locale, Message};
 use orrery::kaas::movement::Move;
 use orrery::volume::Finding;
+use orrery::volume::diff::DiffGaps;
 use orrery::volume::report::Report;
 use serde::ser::Error as _;
 use serde::{Serialize, Serializer};
@@ -45,6 +46,16 @@ impl HasMessages for Finding {
 impl HasMessages for Move {
     fn messages(&self) -> Vec<(String, Message)> {
         vec![("/reason".to_owned(), self.reason.clone())]
+    }
+}
+
+impl HasMessages for DiffGaps {
+    fn messages(&self) -> Vec<(String, Message)> {
+        [
+            list("/before/*", &self.before),
+            list("/after/*", &self.after),
+        ]
+        .concat()
     }
 }
 

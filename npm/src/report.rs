@@ -133,6 +133,15 @@ impl VolumeDiff {
         to_json(&self.diff.totals())
     }
 
+    /// What the copies lack, as JSON.
+    pub fn gaps(&self) -> Result<String, JsValue> {
+        let mut gaps = self.diff.gaps.clone();
+        if let Some(redaction) = &self.redaction {
+            redaction.gaps(&mut gaps);
+        }
+        to_json(&Localized(gaps))
+    }
+
     /// Returns moves `start..end`.
     pub fn moved(&self, start: usize, end: usize) -> Result<String, JsValue> {
         let mut moves = self.diff.moves(start..end);

@@ -10,6 +10,7 @@ export interface LazyDiff {
   onlyBefore: List<string>;
   onlyAfter: List<string>;
   totals: Diff["totals"];
+  gaps: Diff["gaps"];
 }
 
 export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
@@ -18,12 +19,15 @@ export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Blo
       sentence(key, { count: count(groups.length) }),
       groups.length === 0 ? [] : items(groups, all, (id) => named(id, all)),
     );
+  const { before, after } = diff.gaps;
+  const headline = before.length + after.length > 0 ? "diff-title-partial" : "diff-title";
   return [
-    title(sentence("diff-title", { moved: count(diff.totals.moved), groups: count(diff.totals.groups) })),
+    title(sentence(headline, { moved: count(diff.totals.moved), groups: count(diff.totals.groups) })),
     line(paths.join(" → "), "dim"),
+    ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
     ...moveTable(diff.moved, all),
-    ...only("diff-only-before", diff.onlyBefore),
-    ...only("diff-only-after", diff.onlyAfter),
+    ...only(after.length > 0 ? "diff-unknown-after" : "diff-only-before", diff.onlyBefore),
+    ...only(before.length > 0 ? "diff-unknown-before" : "diff-only-after", diff.onlyAfter),
   ];
 }
 

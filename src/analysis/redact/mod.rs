@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use crate::analysis::arguments::ArgumentError;
 use crate::analysis::plan::{Load, Rollout};
-use crate::analysis::volume::diff::Diff;
+use crate::analysis::volume::diff::{Diff, DiffGaps};
 use crate::analysis::volume::report::{GroupReport, LazyReport, Report};
 use crate::analysis::volume::{Finding, LAYOUT, Volume};
 use crate::base::cast::u32_of;
@@ -113,8 +113,16 @@ impl Redaction {
     /// Redacts a diff.
     pub fn diff(&self, diff: &mut Diff) {
         self.moves(&mut diff.moved);
+        self.gaps(&mut diff.gaps);
         for groups in [&mut diff.only_before, &mut diff.only_after] {
             groups.iter_mut().for_each(|group| self.replace(group));
+        }
+    }
+
+    /// Redacts the gaps of a diff.
+    pub fn gaps(&self, gaps: &mut DiffGaps) {
+        for message in gaps.before.iter_mut().chain(&mut gaps.after) {
+            self.message(message);
         }
     }
 

@@ -7,7 +7,8 @@ use serde::Serialize;
 
 use crate::analysis::volume::report::view_of;
 use crate::base::cast::u32_of;
-use crate::input::volume::Volume;
+use crate::base::messages::Message;
+use crate::input::volume::{Gap, Volume};
 use crate::kaas::movement::{Move, moves};
 use crate::kaas::ownership::View;
 
@@ -24,6 +25,19 @@ pub struct Diff {
     pub only_after: Vec<String>,
     /// Counts.
     pub totals: DiffTotals,
+    /// What the copies lack.
+    pub gaps: DiffGaps,
+}
+
+/// What each copy lacks. A group that is absent from such a copy may still exist.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DiffGaps {
+    /// Of the first volume.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub before: Vec<Message>,
+    /// Of the second volume.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub after: Vec<Message>,
 }
 
 /// Counts of a diff.
@@ -52,6 +66,7 @@ pub fn diff(before: &Volume, after: &Volume) -> Diff {
         only_before: owned(&diff.only_before),
         only_after: owned(&diff.only_after),
         totals: diff.totals(),
+        gaps: diff.gaps,
     }
 }
 
@@ -61,6 +76,8 @@ pub struct LazyDiff {
     pub only_before: Vec<Arc<str>>,
     /// See [`Diff::only_after`].
     pub only_after: Vec<Arc<str>>,
+    /// See [`Diff::gaps`].
+    pub gaps: DiffGaps,
     moved: Vec<Arc<str>>,
     groups: u32,
     before: Option<View>,
@@ -89,6 +106,10 @@ impl LazyDiff {
         Self {
             only_before,
             only_after,
+            gaps: DiffGaps {
+                before: before.gaps(),
+                after: after.gaps(),
+            },
             moved,
             groups,
             before: before.view,
@@ -142,6 +163,10 @@ impl<'a> Side<'a> {
         first_entries
             .map(|entry| entry.group_id.clone())
             .chain(unpinned)
+    }
+
+    fn gaps(&self) -> Vec<Message> {
+        self.volume.gaps().iter().map(Gap::message).collect()
     }
 
     fn has(&self, id: &str) -> bool {

@@ -88,6 +88,14 @@ impl Message {
     pub(crate) fn as_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
     }
+
+    /// Like [`Self::as_text`], for a list.
+    pub(crate) fn as_texts<S: Serializer>(
+        messages: &[Self],
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(messages.iter().map(Self::text))
+    }
 }
 
 /// Serializes the arguments as an object. Their names are constants, never user data.

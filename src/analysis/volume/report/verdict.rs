@@ -1,6 +1,6 @@
 //! The few sentences that open a report.
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use super::Totals;
 use crate::analysis::volume::Severity;
@@ -24,10 +24,10 @@ pub struct Verdict {
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// The state of brokers, groups and the assignment.
-    #[serde(serialize_with = "texts")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub summary: Vec<Message>,
     /// What this copy of the volume does not allow to be judged.
-    #[serde(serialize_with = "texts")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub unchecked: Vec<Message>,
     /// The worst severity that the checks in `unchecked` can report. `None` if all checks ran.
     pub unchecked_severity: Option<Severity>,
@@ -197,8 +197,4 @@ fn unlisted<'a>(volume: &'a Volume, view: &View) -> (Vec<&'a str>, Vec<&'a str>)
     started
         .filter(|id| view.health(id).is_none() && ordinal(id).is_some())
         .partition(|id| ordinal(id) < highest)
-}
-
-fn texts<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(messages.iter().map(Message::text))
 }

@@ -309,6 +309,13 @@ diff-title = { $moved } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
 } changed coordinator
+diff-title-partial = Incomplete comparison: { $groups ->
+    [0] no group is known
+    [one] { $moved } of 1 known group changed coordinator
+   *[other] { $moved } of { $groups } known groups changed coordinator
+}
+diff-unknown-before = Not found in the first copy, which is partial: { $count }
+diff-unknown-after = Not found in the second copy, which is partial: { $count }
 diff-only-before = Only in the first volume: { $count }
 diff-only-after = Only in the second volume: { $count }
 

@@ -303,6 +303,12 @@ explain-changes-skipped = 未搜索：broker 数量过多。
 ## diff
 
 diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
+diff-title-partial = 比较不完整：{ $groups ->
+    [0] 没有已知的消费者组
+   *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
+}
+diff-unknown-before = 在不完整的第一个副本中未找到：{ $count }
+diff-unknown-after = 在不完整的第二个副本中未找到：{ $count }
 diff-only-before = 仅在第一个卷中：{ $count }
 diff-only-after = 仅在第二个卷中：{ $count }
 
