@@ -5,7 +5,8 @@
 help-program = Shows which broker coordinates a consumer group in kaas and Apache Kafka, and why.
 help-program-details =
     Check a running cluster (RELEASE is its Helm release):
-      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data __cluster |
+      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data/__cluster \
+        --exclude=./credentials.json --exclude=./acls.json . |
         kaas-orrery analyze -
 
     Volumes are only read, and their credentials are never opened.

@@ -5,7 +5,8 @@
 help-program = 显示 kaas 和 Apache Kafka 中由哪个 broker 协调消费者组，以及原因。
 help-program-details =
     检查运行中的集群（RELEASE 是其 Helm release 名称）：
-      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data __cluster |
+      kubectl exec "$RELEASE-kaas-0" -c broker -- tar c -C /data/__cluster \
+        --exclude=./credentials.json --exclude=./acls.json . |
         kaas-orrery analyze - --lang zh
 
     只读取卷，从不打开其中的凭据。
