@@ -104,7 +104,6 @@ const IDENTIFIER_ARGS: &[&str] = &[
     "column",
     "epoch",
     "generation",
-    "index",
     "last",
     "line",
     "partition",
