@@ -101,3 +101,12 @@ test("the library takes the snapshot time and the slot count", async () => {
   for (const flag of ["--now 03:15", "--transaction-slots 0"])
     assert.equal(run(`analyze ${HEALTHY} ${flag}`).status, 2);
 });
+
+test("a slot number has no thousands separator and stays a number in JSON", () => {
+  const files = [1234, 3000].map((slot) => ({ path: `txn_state/slot-${slot}.json`, text: "{" }));
+  const { findings } = analyze(files, { transactionSlots: 2500 });
+  const [refused, unread] = findings.filter(({ code }) => code.startsWith("slot-"));
+  assert.match(refused.message, /slot 1234:/);
+  assert.match(unread.message, /slot-2499\.json/);
+  assert.equal(unread.args.last, 2499);
+});

@@ -1,0 +1,79 @@
+// How to copy a volume, and what the command concludes from a copy that lacks something.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { diff, readVolume } from "kaas-orrery";
+import { cli, folder, tests } from "./support/project.mjs";
+
+const cwd = folder();
+const run = (line) => cli(line.split(" "), { cwd });
+const archive = (name) => join(tests, "cases/kaas-runs", `${name}.tar.gz`);
+
+/** Copies a recorded volume without its modification times, as `kubectl cp` does. */
+async function copy(source, name) {
+  for (const { path, kind, text } of await readVolume(archive(source))) {
+    mkdirSync(join(cwd, name, path, kind === "dir" ? "." : ".."), { recursive: true });
+    if (kind !== "dir") writeFileSync(join(cwd, name, path), text);
+  }
+}
+await copy("broker-frozen/volume", "frozen");
+await copy("transactions/snapshots/1-open", "open");
+await copy("broker-killed/snapshots/0-no-entries", "unpinned");
+
+for (const [line, status, stderr = /^$/] of [
+  ["frozen", 0],
+  ["frozen --fail-on error", 0],
+  ["frozen --fail-on warning", 2, /--fail-on warning cannot pass.*\n.*modification times/],
+  ["frozen/assignment.json", 0],
+  ["frozen/assignment.json --fail-on none", 0],
+  ["frozen/assignment.json --fail-on error --format json", 2, /Only assignment.json/],
+  ["frozen/assignment.json --fail-on warning", 2, /Only assignment.json/],
+  ["open --fail-on error", 2, /transaction timeouts/],
+  ["open --fail-on error --now 2026-12-25T00:23:00Z", 0],
+  ["open --fail-on warning", 1],
+]) {
+  test(`analyze ${line} exits with ${status}`, () => {
+    const result = run(`analyze ${line}`);
+    assert.equal(result.status, status);
+    assert.match(result.stderr, stderr);
+  });
+}
+
+test("diff reports the groups that a partial copy lacks as unknown", async () => {
+  const lone = "unpinned/assignment.json";
+  assert.match(run(`diff ${lone} ${lone}`).stdout, /^Incomplete comparison: no group is known/);
+  assert.match(run(`diff ${lone} frozen --lang zh`).stdout, /只提供了 assignment.json/);
+  const { stdout } = run(`diff frozen ${lone}`);
+  assert.match(stdout, /Only assignment.json was given.*second copy, which is partial: 6/s);
+  assert.doesNotMatch(stdout, /Only in the first/);
+  const { gaps } = diff(await readVolume(join(cwd, "frozen")), await readVolume(join(cwd, lone)));
+  assert.deepEqual([gaps.before.length, gaps.after.length], [0, 1]);
+});
+
+test("a redacted diff hides the name of an unread file", async () => {
+  const files = await readVolume(join(cwd, "frozen"));
+  const unread = { path: "__consumer_offsets/payroll.json", kind: "file", problem: "EACCES" };
+  const gap = (redact) => diff(files, [...files, unread], { redact }).gaps.after[0];
+  assert.match(gap(false), /payroll/);
+  assert.doesNotMatch(gap(true), /payroll/);
+});
+
+test("each documented copy command leaves out credentials and nothing else", async () => {
+  await copy("broker-frozen/volume", "pod");
+  for (const name of ["credentials", "acls"]) {
+    writeFileSync(join(cwd, `pod/${name}.json`), "TOPSECRET");
+    writeFileSync(join(cwd, `pod/__consumer_offsets/${name}.json`), '{"offsets":{}}');
+  }
+  const documents = ["README.md", "npm/README.md", "docs/CLI.md"].map((path) =>
+    readFileSync(join(tests, "..", path), "utf8"),
+  );
+  for (const text of [...documents, run("--help").stdout, run("--help --lang zh").stdout]) {
+    const command = text.match(/-c broker -- (tar [^|]+)\|/)[1].replace("/data/__cluster", "pod");
+    const input = execFileSync("sh", ["-c", command], { cwd });
+    assert.ok(!input.includes("TOPSECRET"));
+    assert.equal(JSON.parse(cli(["analyze", "-", "--format", "json"], { input }).stdout).totals.files, 8);
+  }
+});
