@@ -149,7 +149,7 @@ fn recording_fills_placeholders() {
     };
     assert_eq!(
         refused(r#"{"$not": {"$contains": "orders"}}"#, r#"{"$not": "?"}"#),
-        "line 18, column 3: $.steps[9]: No single value fills the hole of this step."
+        "line 18, column 3: $.steps[9]: The placeholder \"?\" in this step has no single value."
     );
 }
 

@@ -54,7 +54,7 @@ mod tests {
             parse_rules(Some(r#"{"sweep":"never"}"#))
                 .unwrap_err()
                 .to_string(),
-            "\"never\" is not possible; possible values: resident, owned, none. ($.sweep, 1:10)"
+            "Invalid value \"never\"; expected one of: resident, owned, none. ($.sweep, 1:10)"
         );
     }
 }

@@ -390,14 +390,14 @@ mod tests {
             ],
             [
                 "Expected a string, found 7. ($[1].down, 1:23)",
-                "Unknown field \"how\"; known here: down. ($.how, 1:19)",
-                "\"some\" is not possible; possible values: all, […]. ($.restart, 1:12)",
+                "Unknown field \"how\"; expected one of: down. ($.how, 1:19)",
+                "Invalid value \"some\"; expected one of: all, […]. ($.restart, 1:12)",
                 "Expected an integer from 1 to 4294967295, found 0. ($.batch, 1:26)",
-                "\"gently\" is not possible; possible values: crash, drain, kill, replace. ($.how, 1:24)",
-                "\"any\" is not possible; possible values: full-broker-set, alive-count. ($.variant, 1:29)",
-                "65 brokers, at most 64 are possible.",
+                "Invalid value \"gently\"; expected one of: crash, drain, kill, replace. ($.how, 1:24)",
+                "Invalid value \"any\"; expected one of: full-broker-set, alive-count. ($.variant, 1:29)",
+                "Too many brokers: 65; the limit is 64.",
                 "A change needs exactly one of: restart, down, drain, add, remove, scale, rule. ($, 1:1)",
-                "Unknown field \"constructor\"; known here: restart, down, drain, add, remove, scale, rule, how, batch, variant. ($.constructor, 1:16)",
+                "Unknown field \"constructor\"; expected one of: restart, down, drain, add, remove, scale, rule, how, batch, variant. ($.constructor, 1:16)",
                 "There are no broker rows, so there is no slot.",
             ]
         );

@@ -598,7 +598,7 @@ mod tests {
             ),
             (
                 "\u{feff}{}",
-                "The text begins with a byte order mark (U+FEFF), which JSON readers refuse.",
+                "The text begins with a byte order mark (U+FEFF), which JSON does not allow.",
                 "$",
                 1,
                 1,
@@ -692,7 +692,7 @@ mod tests {
         let deep = "[".repeat(128);
         assert_eq!(
             error(&deep).0,
-            "More than 127 levels of arrays and objects are refused."
+            "Arrays and objects are nested more than 127 levels deep."
         );
     }
 

@@ -77,17 +77,17 @@ help-twin-details =
     Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
 help-twin-file = scenario file for either system
 
-help-open = serve the page on 127.0.0.1
+help-open = serve the web interface on 127.0.0.1
 help-open-details =
-    Serves the page on 127.0.0.1 and prints its URL. A volume is served behind a random token and read again on each reload.
+    Serves the web interface on 127.0.0.1 and prints its URL. A volume is served behind a random token and read again on each reload.
 
     Exit code: 2 if the volume cannot be read or the port is in use.
 help-open-port = a port, or a range such as 8080-8179 to use its first free port (default: any free port)
 help-open-open = open the URL in the default browser
 
-help-export = write the page as one HTML file
+help-export = write the web interface as one HTML file
 help-export-details =
-    Writes the page to stdout as one HTML file that works offline. An embedded volume includes group names and offsets, but no credentials.
+    Writes the web interface to stdout as one HTML file that works offline. An embedded volume includes group names and offsets, but no credentials.
 
     Exit codes: 0 success, 2 bad input.
 help-export-path = a volume or scenario to embed
@@ -97,7 +97,7 @@ help-explore = check invariants in every order of events
 help-explore-details =
     Searches every order of events in a kaas cluster of 3 brokers and 2 groups. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
 
-    Exit codes: 0 whether or not an invariant breaks, 2 bad input.
+    Exit codes: 0 whether or not an invariant is violated, 2 bad input.
 help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
 help-explore-depth = maximum number of events, 1 to 9 (default: 6)
 
@@ -149,7 +149,7 @@ help-plan-fail-on =
     "unowned>N"   partition-seconds unconsumed
     "recovery>N"  seconds until a group is stable
 plan-step = step { $step }: { $message }
-plan-unknown-groups = --active names groups that have neither an entry nor offsets in the volume ({ $count }): { $groups }
+plan-unknown-groups = --active names groups that have neither a pin nor offsets in the volume ({ $count }): { $groups }
 plan-progress = Simulating the plan
 plan-assumptions = Assumptions
 plan-steps = Steps

@@ -1,7 +1,7 @@
 # JSON text that is refused. Found values are quoted as they stand in the text.
 json-error-with-place = { $message } ({ $path }, line { $line }, column { $column })
 json-empty = The text is empty; a JSON value is required.
-json-byte-order-mark = The text begins with a byte order mark (U+FEFF), which JSON readers refuse.
+json-byte-order-mark = The text begins with a byte order mark (U+FEFF), which JSON does not allow.
 json-unexpected-end = The text ends before its value is complete.
 json-expected-value = Expected a value, found "{ $found }".
 json-expected-comma-or-bracket = Expected "," or "]" after an element, found "{ $found }".
@@ -16,7 +16,7 @@ json-control-character = The control character { $character } must be escaped in
 json-escape-unknown = "{ $found }" cannot follow a backslash in a string.
 json-escape-hex = \u needs four hexadecimal digits, found "{ $found }".
 json-lone-surrogate = The escape { $escape } is half of a surrogate pair.
-json-too-deep = More than { $limit } levels of arrays and objects are refused.
+json-too-deep = Arrays and objects are nested more than { $limit } levels deep.
 json-not-an-object = Expected an object, found { $found }.
 json-not-a-list = Expected a list, found { $found }.
 json-not-a-string = Expected a string, found { $found }.
@@ -104,9 +104,9 @@ error-topic-unknown = Topic "{ $topic }" does not exist.
 error-topic-shrinks = Topic "{ $topic }" has { $had ->
     [one] 1 partition
    *[other] { $had } partitions
-} and cannot have { $asked }: a topic only grows.
-error-too-many = { $got } { $what }, at most { $limit } are possible.
-error-time-goes-back = Time { $asked } ms lies before the present time { $now } ms.
+} and cannot have { $asked }: the partition count can only increase.
+error-too-many = Too many { $what }: { $got }; the limit is { $limit }.
+error-time-goes-back = Time { $asked } ms is before the current time, { $now } ms.
 error-bad-time = "{ $text }" is not an RFC 3339 time.
 error-unsupported-command = { $system } does not have this command.
 error-unknown-client = Client "{ $client }" has not been started.
@@ -187,61 +187,61 @@ session-no-new-group = All of these groups already exist.
 session-no-assignment = There is no valid assignment.json to change. Recompute the assignment first.
 session-last-broker = A cluster needs at least one broker.
 scenario-file-size = The file has { $value } bytes; a scenario has at most { $limit }.
-scenario-volume-size = The files of the volume have { $value } bytes together; at most { $limit } are possible.
+scenario-volume-size = The files of the volume total { $value } bytes; the limit is { $limit }.
 scenario-file-name = The name { $value } must be part of the file name { $file }. Rename the file or change "name".
-scenario-type = { $value } has the wrong type; needed is: { $expected }.
-scenario-not-one-of = { $value } is not possible; possible values: { $allowed }.
-scenario-other-flavor = The field does not go with this flavor; remove it ({ $value }).
+scenario-type = { $value } has the wrong type; expected { $expected }.
+scenario-not-one-of = Invalid value { $value }; expected one of: { $allowed }.
+scenario-other-flavor = This flavor does not support the field; remove it ({ $value }).
 scenario-flavor-only = { $value } is for flavor { $flavor } only.
 scenario-form = { $value } does not have the form { $form }.
 scenario-length = The number of characters is { $value }; it must be at { $side } { $limit }.
 scenario-range = { $value } is out of range; it must be at { $side } { $limit }.
 scenario-count = The number of elements is { $value }; it must be at { $side } { $limit }.
-scenario-twice = { $value } is there twice; a set names each element once.
+scenario-twice = { $value } is listed twice.
 scenario-field-missing = The field "{ $field }" is missing.
-scenario-field-unknown = Unknown field { $field }; known here: { $known }.
+scenario-field-unknown = Unknown field { $field }; expected one of: { $known }.
 scenario-field-version = The field "{ $field }" is not in version { $version } of this message; it is in { $from } to { $to }.
-scenario-fields-together = These fields exclude or need each other: { $fields }.
+scenario-fields-together = Invalid combination of fields: { $fields }.
 scenario-kind-none = The step has no kind; it needs exactly one of: { $known }.
 scenario-kind-two = The step has more than one kind: { $kinds }.
 scenario-bytes-twice = Give "{ $bytes }" or "{ $decoded }", not both.
-scenario-null = null is not possible in version { $version } of this message.
+scenario-null = null is not allowed in version { $version } of this message.
 scenario-unsafe-integer = { $value } is beyond 2^53-1; write it as a string of digits.
 scenario-subscription-type = { $value } has the wrong type for this field of a subscription.
 scenario-base64 = { $value } is not base64.
-scenario-matcher = { $value } is no matcher; a matcher is an object with exactly one of: { $known }.
+scenario-matcher = { $value } is not a matcher; expected an object with exactly one of: { $known }.
 scenario-error-name = { $value } is not the name of a Kafka error.
-scenario-reference-form = { $value } is no reference; write $$ for a literal $ at the start.
-scenario-reference-self = A request cannot use its own answer ("{ $value }").
-scenario-reference-field = { $value }: an answer to { $request } version { $version } has no such field.
+scenario-reference-form = { $value } is not a reference; write $$ for a literal $ at the start.
+scenario-reference-self = A request cannot refer to its own response ("{ $value }").
+scenario-reference-field = { $value }: the { $request } response has no such field in version { $version }.
 scenario-reference-unknown = { $value }: no request or client before this step has that name.
-scenario-reference-client = { $value }: of a client only these can be used: { $known }.
-scenario-pending = "{ $value }" has no answer yet at this moment, so it cannot be used here.
+scenario-reference-client = { $value }: a client has only these fields: { $known }.
+scenario-pending = "{ $value }" has no response yet, so it cannot be used here.
 scenario-member = "{ $value }" is not an earlier JoinGroup.
 scenario-request-unknown = No request before this step has the name "{ $value }".
 scenario-answered = "{ $value }" was answered earlier, so it cannot be pending.
-scenario-answered-at = { $value } ms lies outside the time since the request, { $from } to { $to } ms.
-scenario-disconnected = { $value }: "disconnected" stands alone and is true.
+scenario-answered-at = { $value } ms is not between the request ({ $from } ms) and this step ({ $to } ms).
+scenario-disconnected = { $value }: "disconnected" must be true and the only field.
 scenario-node-id-range = The node id { $number } of broker { $value } is beyond { $limit }.
-scenario-assignor = "assignor" goes with a SyncGroup that names its "member" and has no assignments.
+scenario-assignor = "assignor" requires a SyncGroup with "member" and without assignments.
 scenario-name-twice = The name "{ $value }" is taken.
 scenario-version = { $request } has no version { $value }; it has { $from } to { $to }.
 scenario-label = The label { $value } has more than { $limit } bytes; Kafka would read it as a subscription.
-scenario-time-back = { $value } ms lies before { $limit } ms; time never goes back.
-scenario-time-ahead = { $value } ms is not possible here: times must rise and not lie after { $limit } ms.
-scenario-broker-unknown = { $value } is no broker of this scenario ({ $known }).
+scenario-time-back = { $value } ms is before { $limit } ms; times must not decrease.
+scenario-time-ahead = Invalid time { $value } ms: times must increase and be at most { $limit } ms.
+scenario-broker-unknown = { $value } is not a broker of this scenario ({ $known }).
 scenario-node-id = Brokers "{ $value }" and "{ $other }" both have the node id { $number }; the numbers at the end must differ.
 scenario-client-unknown = No client { $value } was started before this step.
 scenario-client-down = Client "{ $value }" is not running at this step.
 scenario-partition = There is no partition { $value } of __consumer_offsets; it has { $limit }.
-scenario-topic-exists = Topic { $value } exists already at this step.
+scenario-topic-exists = Topic { $value } already exists at this step.
 scenario-topic-unknown = Topic { $value } does not exist at this step.
-scenario-topic-shrinks = The new total of partitions of topic { $value } must be larger than the present one, { $limit }.
+scenario-topic-shrinks = The new partition count of topic { $value } must be above the current count, { $limit }.
 scenario-twin-empty = No step of this scenario has an equivalent in the other system.
 scenario-path = The path { $value } leaves __cluster.
 scenario-session-limits = The smallest session timeout { $least } ms is above the largest { $most } ms.
 scenario-readers = { $value }: a timeline of readers needs topic/partition in "of", and "group".
-scenario-hole = A hole "?" is not filled in; record the file first.
+scenario-hole = The placeholder "?" has no value. Fill it in with kaas-orrery run --record.
 placement-not-utf8 = group id at index { $index } is not UTF-8
 placement-lone-surrogate = group id at index { $index } contains a lone surrogate, so it has no UTF-8 form
 placement-not-text = group id at index { $index } is not a string
@@ -267,7 +267,7 @@ finding-assignment-unknown-field = assignment.json has fields that brokers ignor
 finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
-finding-broker-row-twice-advice = Choose a quiet time, because most groups placed by hash will move. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-broker-row-twice-advice = Wait for low traffic, because most groups placed by hash will move. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $age } s: { $items }.
 finding-broker-stopped-committing-advice = Check the pod. If it is not Ready and these groups should be consuming, delete the pod, without --force; they fail over when its process ends.
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $age } s of commits on other brokers. Last active: { $items }.
@@ -308,7 +308,7 @@ finding-folder-unreadable = This tool could not read all of { $folder }: { $reas
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
 finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
-finding-group-has-two-entries-advice = Choose a quiet time, because the group may rebalance once. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-group-has-two-entries-advice = Wait for low traffic, because the group may rebalance once. Create a topic to make the controller write a new assignment, and delete it afterwards:
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
@@ -656,8 +656,8 @@ counterfactual = { $changes }: moves to { $coordinator }
 counterfactual-dead = { $changes }: no coordinator, because { $coordinator } is dead
 counterfactual-nobody = { $changes }: no coordinator
 
-# What a run of scenarios tells.
-scenario-run-step = { $file }: step { $step } at { $at }
+# Results of running scenarios.
+scenario-run-step = { $file }: step { $step } at { $at } ms
 scenario-run-moment = at { $at } ms
 scenario-run-difference = { $path }: expected { $expected }, got { $got }
 scenario-run-value = value: { $value }
@@ -787,11 +787,11 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
     [all] all { $orders }
    *[other] { $orders }
 } tried).
-scenario-record-hole = No single value fills the hole of this step.
+scenario-record-hole = The placeholder "?" in this step has no single value.
 
-# What callers hand over as JSON and the core refuses.
-request-field-unknown = Unknown field "{ $field }"; known here: { $known }.
-request-not-one-of = { $found } is not possible; possible values: { $known }.
+# Invalid JSON arguments.
+request-field-unknown = Unknown field "{ $field }"; expected one of: { $known }.
+request-not-one-of = Invalid value { $found }; expected one of: { $known }.
 request-change-kind = A change needs exactly one of: { $known }.
 request-scale = Broker "{ $broker }" is not numbered like kaas-0, so the cluster cannot be scaled. Add or remove brokers by name.
 request-no-name = A new broker needs a name.
@@ -803,7 +803,7 @@ request-topic-id = { $found } is not a topic id; expected 22 base64 characters, 
 request-member-twice = The member "{ $member }" occurs twice.
 request-step-field = A step that is applied immediately cannot have "{ $field }". Use advanceTo() for time and answers() for responses.
 request-sent-now = A request that is sent immediately cannot have "{ $field }". Remove that field.
-request-command-at = A command happens at the present time of the cluster; remove "at": { $value }.
+request-command-at = A command runs at the cluster's current time; remove "at": { $value }.
 
 # What must hold in every cluster.
 invariant-one-answer = Brokers with the same assignment version never both accept a group.
@@ -820,9 +820,9 @@ invariant-served = If any broker is alive, every group has an alive coordinator.
 invariant-honest-list = A broker lists only groups that it coordinates.
 
 # What happens in an explored cluster.
-explore-health = { $broker } becomes { $health }; new version
-explore-recompute = the controller recomputes; new version
-explore-recompute-gap = the controller recomputes while no broker reports { $group }; new version
+explore-health = { $broker } becomes { $health }; a new assignment is written
+explore-recompute = the controller recomputes; a new assignment is written
+explore-recompute-gap = the controller recomputes while no broker reports { $group }; a new assignment is written
 explore-read = { $broker } loads the latest assignment
 explore-sweep = { $broker } sweeps its memory
 explore-join = a consumer joins { $group } on { $broker }

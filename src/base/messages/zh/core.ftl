@@ -709,9 +709,9 @@ explore-health = { $broker } 变为{ $health ->
      [alive] 存活
      [draining] 排空
     *[dead] 宕机
- }；新版本
-explore-recompute = 控制器重新计算；新版本
-explore-recompute-gap = 控制器重新计算，没有报告提到 { $group }；新版本
+ }；写入新的分配
+explore-recompute = 控制器重新计算；写入新的分配
+explore-recompute-gap = 控制器重新计算，没有报告提到 { $group }；写入新的分配
 explore-read = { $broker } 加载最新的分配
 explore-sweep = { $broker } 清理内存
 explore-join = 消费者在 { $broker } 上加入 { $group }
