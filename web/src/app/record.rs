@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use orrery::scenario::{self, Flavor};
 use orrery::volume::File;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -142,7 +143,7 @@ impl Restored {
         let mut second = None;
         if let Some(scenario) = look.remove("story") {
             let time = take(&mut look, "at")?.unwrap_or_default();
-            let shown = Document::of_text(scenario.get())?.apply(DocumentAction::SeekTime(time))?;
+            let shown = second_scenario(scenario.get(), time)?;
             second = Some(std::mem::replace(&mut document, shown));
             // The selection belongs to the other cluster.
             look.retain(|name, _| name != "group" && name != "broker");
@@ -163,6 +164,28 @@ impl Restored {
             unknown,
         })
     }
+}
+
+/// Opens `look.story` at its stored time.
+fn second_scenario(json: &str, time: u64) -> Result<Document, String> {
+    /// How long the pages that wrote format 1 kept running after the last step.
+    const TAIL_MS: u64 = 60_000;
+
+    let read = |json: &str| scenario::parse(json).map_err(|error| error.to_string());
+    let mut scenario = read(json)?;
+    // Those pages wrote a kill in Apache Kafka without the leader changes that follow it.
+    let last_change = scenario
+        .steps
+        .iter()
+        .filter_map(|step| step.source.get("cluster")?.as_str())
+        .rfind(|command| matches!(*command, "kill" | "leader"));
+    if scenario.head.flavor == Flavor::Kafka && last_change == Some("kill") {
+        let mut fields: Fields = parse(json)?;
+        fields.insert("elections".to_owned(), raw(&"auto"));
+        scenario = read(raw(&fields).get())?;
+    }
+    let end = scenario.steps.last().map_or(0, |step| step.at) + TAIL_MS;
+    Document::of_scenario_until(&scenario, end.max(time))?.apply(DocumentAction::SeekTime(time))
 }
 
 /// The error for a record that cannot be decoded.
