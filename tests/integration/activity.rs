@@ -130,6 +130,7 @@ fn a_consumer_rejoins_after_a_failover_in_kaas_but_not_in_kafka() {
             joins
         );
         assert_eq!(consumer.last(), Some(&"stable"));
+        assert_eq!(lanes[&LaneOwner::Consumer("c".into())].marks.len(), 1);
         let group = states(LaneOwner::Group("billing".into()));
         assert_eq!(group[..3], ["PreparingRebalance", "Stable", "unloaded"]);
         assert_eq!(group[3..], ["PreparingRebalance", "Stable"][2 - joins..]);

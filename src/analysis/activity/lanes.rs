@@ -12,6 +12,9 @@ use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Playback;
 use crate::sim::Simulation;
 
+/// Errors that follow each other within this time are retries and share one mark.
+const RETRY_GAP_MS: Millis = 5000;
+
 /// Whose history a lane shows, in display order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LaneOwner {
@@ -49,10 +52,10 @@ pub struct Band {
     pub phase: Phase,
 }
 
-/// Notable events of one kind and one millisecond.
+/// Notable events of one kind and one millisecond, or a series of errors.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The last of them.
+    /// The last of them, or the first error.
     pub event: Event,
     /// Their number.
     pub count: usize,
@@ -67,6 +70,7 @@ pub struct Lane {
     pub marks: Vec<Mark>,
     /// Whether a consumer is stable again as soon as it finds a coordinator.
     is_assigned: bool,
+    last_error_at: Option<Millis>,
 }
 
 /// The lanes of the cluster, and of the given groups and their consumers.
@@ -236,6 +240,16 @@ impl Lane {
     }
 
     fn mark(&mut self, event: &Event) {
+        if is_error(event)
+            && self
+                .last_error_at
+                .replace(event.at)
+                .is_some_and(|last| event.at <= last + RETRY_GAP_MS)
+            && let Some(series) = self.marks.iter_mut().rfind(|mark| is_error(&mark.event))
+        {
+            series.count += 1;
+            return;
+        }
         let mut simultaneous = self
             .marks
             .iter_mut()

@@ -16,8 +16,9 @@ use yew::prelude::*;
 use super::events::with_subject;
 use super::sentences::duration;
 use super::steps::branch_name;
-use super::tabs::{TabProps, system_name};
+use super::tabs::TabProps;
 use crate::app::messages::{Key, keys, say, t};
+use crate::views::cluster::headline::system_name;
 use crate::widgets::same::SameArc;
 use crate::widgets::ui;
 

@@ -5,10 +5,11 @@ use orrery::session::{Edit, Session};
 use yew::prelude::*;
 
 use super::list::List;
-use super::tabs::{TabProps, setter, system_name};
+use super::tabs::{TabProps, setter};
 use crate::app::document::{DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
 use crate::platform::dom;
+use crate::views::cluster::headline::system_name;
 use crate::widgets::panel::Panel;
 use crate::widgets::ui;
 

@@ -10,6 +10,7 @@ use super::{DrawerProps, events, impact, lanes, listing, requests, steps, timers
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
 use crate::app::route::Selection;
+use crate::views::cluster::headline::system_name;
 use crate::widgets::callback::filter_map;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::SameArc;
@@ -111,13 +112,6 @@ impl TabProps {
                 <span>{ say(keys::DRAWER_ONLY).name("id", id).html() }</span>{ ui::icon("x") }
             </button>
         }
-    }
-}
-
-pub fn system_name(flavor: Flavor) -> &'static str {
-    match flavor {
-        Flavor::Kaas => "kaas",
-        Flavor::Kafka => "Apache Kafka",
     }
 }
 

@@ -6,12 +6,13 @@ use orrery::scenario::{Type, requests};
 use orrery::session::Edit;
 use yew::prelude::*;
 
-use super::super::tabs::{TabProps, system_name};
+use super::super::tabs::TabProps;
 use super::{details, paused_at};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::{names, notice};
 use crate::platform::dom;
+use crate::views::cluster::headline::system_name;
 use crate::widgets::choice::Choice;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::panel::Panel;
