@@ -405,7 +405,7 @@ impl Cluster {
             fired += 1;
             if fired > INSTANTS_MAX {
                 return Err(ModelError::TooMany {
-                    what: "instants at which something is due",
+                    what: "timer deadlines",
                     got: fired,
                     limit: INSTANTS_MAX,
                 });

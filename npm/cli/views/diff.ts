@@ -20,15 +20,20 @@ export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Blo
       groups.length === 0 ? [] : items(groups, all, (id) => named(id, all)),
     );
   const { before, after } = diff.gaps;
-  const headline = before.length + after.length > 0 ? "diff-title-partial" : "diff-title";
   return [
-    title(sentence(headline, { moved: count(diff.totals.moved), groups: count(diff.totals.groups) })),
+    title(headline(diff.totals, before.length + after.length > 0)),
     line(paths.join(" → "), "dim"),
     ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
     ...moveTable(diff.moved, all),
     ...only(after.length > 0 ? "diff-unknown-after" : "diff-only-before", diff.onlyBefore),
     ...only(before.length > 0 ? "diff-unknown-before" : "diff-only-after", diff.onlyAfter),
   ];
+}
+
+function headline({ moved, groups }: Diff["totals"], isPartial: boolean): string {
+  const counts = { moved: count(moved), groups: count(groups) };
+  if (!isPartial) return sentence("diff-title", counts);
+  return sentence("diff-title-partial", groups === 0 ? { groups: "none" } : counts);
 }
 
 export function moveTable(moves: List<MoveRow>, all: boolean, limit?: number): Block[] {

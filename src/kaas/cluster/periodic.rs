@@ -29,7 +29,7 @@ impl Cluster {
     pub(super) fn run_until(&mut self, t: Millis) -> Result<(), ModelError> {
         let shortest = self.intervals().min();
         let instants = shortest.map_or(0, |interval| (t - self.now) / interval);
-        let most = |instants| within("instants at which something is due", instants, INSTANTS_MAX);
+        let most = |instants| within("timer deadlines", instants, INSTANTS_MAX);
         most(instants)?;
         let mut fired = 0;
         loop {

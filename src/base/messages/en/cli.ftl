@@ -311,7 +311,7 @@ diff-title = { $moved } of { $groups ->
    *[other] { $groups } groups
 } changed coordinator
 diff-title-partial = Incomplete comparison: { $groups ->
-    [0] no group is known
+    [none] no group is known
     [one] { $moved } of 1 known group changed coordinator
    *[other] { $moved } of { $groups } known groups changed coordinator
 }

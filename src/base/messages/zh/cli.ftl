@@ -305,7 +305,7 @@ explain-changes-skipped = 未搜索：broker 数量过多。
 
 diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
 diff-title-partial = 比较不完整：{ $groups ->
-    [0] 没有已知的消费者组
+    [none] 没有已知的消费者组
    *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
 }
 diff-unknown-before = 在不完整的第一个副本中未找到：{ $count }

@@ -610,7 +610,7 @@ counterfactual-dead = { $changes }：没有协调器，因为 { $coordinator } �
 counterfactual-nobody = { $changes }：没有协调器
 
 # The report of a scenario run.
-scenario-run-step = { $file }：第 { $step } 步，时间 { $at }
+scenario-run-step = { $file }：第 { $step } 步，时间 { $at } ms
 scenario-run-moment = 在 { $at } ms
 scenario-run-difference = { $path }：预期 { $expected }，实际 { $got }
 scenario-run-value = 实际值：{ $value }
