@@ -75,7 +75,7 @@ test("a volume in an archive, named or piped, is answered as its directory is", 
   const path = snapshot("messy");
   const answer = (args, place, input) => {
     const { status, stdout, stderr } = cli(args.map((arg) => arg ?? place), { input });
-    return { status, stderr, stdout: stdout.replaceAll(place === "-" ? /(?<=^(# )?)-(?=$)/gm : place, "PATH") };
+    return { status, stderr, stdout: stdout.replaceAll(place === "-" ? /(?<=^(# |  )?)-(?=$)|(?<=\()-(?=\)$)/gm : place, "PATH") };
   };
   const calls = [["analyze", null, "--all"], ["analyze", null, "--format", "json"], ["plan", null, "--restart", "all"], ["diff", null, path, "--format", "json"], ["explain", "search", "--volume", null]];
   const expected = calls.map((call) => answer(call, path));
