@@ -4,12 +4,12 @@ import { basename, dirname, join } from "node:path";
 
 import { ask } from "../lib/error.js";
 import { openInput, STDIN } from "../lib/input.js";
-import { describeRepair, parseGroupIds } from "../lib/internal.js";
+import { parseGroupIds } from "../lib/internal.js";
 import { sentence } from "../lib/messages.js";
 import { withLoaded } from "../lib/report.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
-import { warn } from "./output.ts";
+import { warn, warnAboutCopy } from "./output.ts";
 import { progress } from "./terminal.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 import { safe } from "./words.js";
@@ -50,8 +50,8 @@ export async function isRereadable(path: string): Promise<boolean> {
 }
 
 /** Reads a volume's files, and warns of repairs and of parts that were not read to the end. */
-export async function loadVolume(path: string): Promise<LoadedVolume> {
-  return withWarnings(await volumes.readTree(path, undefined, readingProgress(path)));
+export async function loadVolume(path: string, redact = false): Promise<LoadedVolume> {
+  return withWarnings(await volumes.readTree(path, undefined, readingProgress(path)), redact);
 }
 
 /** Reads a volume into the Wasm module. The caller reports what the copy lacks. */
@@ -87,13 +87,10 @@ function pageFiles(volume: LoadedVolume): VolumeFile[] {
   return volume.files;
 }
 
-function withWarnings(volume: LoadedVolume): LoadedVolume {
-  const { root, single, files } = volume;
-  for (const { path, kind, problem, repairs = [] } of files) {
-    for (const repair of repairs) warn(`${single ?? root}: ${describeRepair(repair)}`);
-    if (kind === "dir" && problem !== undefined) warn(`${join(root, path)}: ${problem}`);
-  }
-  return volume;
+function withWarnings(loaded: LoadedVolume, redact = false): LoadedVolume {
+  const { root, single, files } = loaded;
+  withLoaded(files, (volume) => warnAboutCopy({ root, volume }, single ?? root, redact));
+  return loaded;
 }
 
 /** Throws unless brokers would accept the volume's assignment.json. */

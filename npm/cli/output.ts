@@ -59,9 +59,10 @@ export async function printResult(
   print(chunk);
 }
 
-/** Warns of what was repaired in a copy, and of what is cut off or unreadable. */
+/** Reports repairs and damage on stderr. A damaged copy makes the command exit with 2. */
 export function warnAboutCopy({ volume }: OpenedVolume, label: string, redact = false): void {
   for (const note of volume.notes(language(), redact)) warn(`${label}: ${note}`);
+  if (volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 
 /** Prints each problem as `file:line:column: message (JSON path)`. */

@@ -115,11 +115,3 @@ export function parseGroupIds(text, files) {
 export function groupWarnings(group) {
   return ask(() => core().groupWarnings(group), { group: true });
 }
-
-/**
- * Describes one of a file's `repairs`.
- * @param {string} repair
- */
-export function describeRepair(repair) {
-  return core().describeRepair(repair);
-}

@@ -4,7 +4,7 @@ use std::io::{self, Read};
 
 use orrery::input::archive::{Limits, ReaderAt};
 use orrery::input::detect::Format;
-use orrery::input::{self, InputError, Opened, Repair, Text};
+use orrery::input::{self, InputError, Opened, Text};
 use orrery::volume::File;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
@@ -96,12 +96,6 @@ impl Input {
 pub fn repair_text(text: String) -> Result<JsValue, JsValue> {
     let Text { text, repairs } = Text::repaired(text);
     to_js(&(text, repairs))
-}
-
-/// Describes one of a file's `repairs`.
-#[wasm_bindgen(js_name = describeRepair)]
-pub fn describe_repair(repair: JsValue) -> Result<String, JsValue> {
-    Ok(from_value::<Repair>(repair)?.message().text_in(locale()))
 }
 
 /// The messages name the input themselves, so the error has no subject.

@@ -211,7 +211,7 @@ impl<'a> Opener<'a> {
     }
 }
 
-/// Reads to the end, or returns `None` if there are more than `limit` bytes.
+/// Reads to the end, or returns `None` if there are more than `limit` bytes or than memory holds.
 fn read_within(
     source: &mut dyn Read,
     limit: u64,
@@ -221,6 +221,7 @@ fn read_within(
     let read = Read::take(&mut *source, limit).read_to_end(&mut bytes);
     match read.and_then(|_| source.read(&mut [0])) {
         Ok(excess) => Ok((excess == 0).then_some(bytes)),
+        Err(error) if error.kind() == io::ErrorKind::OutOfMemory => Ok(None),
         Err(_) => Err(InputError::cut_at(u64_of(bytes.len()))),
     }
 }

@@ -14,7 +14,7 @@ pub const ROOT_DIR: &str = "__cluster";
 pub const PATH_BYTES_MAX: usize = 4096;
 
 /// Maximum size of a piped zip archive, which must be buffered because its index comes last.
-pub const STREAM_BYTES_MAX: u64 = 256 << 20;
+pub const STREAM_BYTES_MAX: u64 = 1 << 30;
 
 /// The names that kaas uses in [`ROOT_DIR`].
 #[derive(Clone, Copy, Debug, Serialize)]

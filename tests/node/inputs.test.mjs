@@ -1,7 +1,18 @@
 // Files and arguments as people save, copy and type them, at each entrance of the command and the library.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
@@ -36,6 +47,30 @@ test("every command that takes a volume refuses a log", () => {
     assert.match(stderr, /not a kaas volume\. It looks like a log/, line);
   }
   assert.match(run(["analyze", "-", "--lang", "zh"], log).stderr, /日志/);
+});
+
+test("every command that takes a volume exits with 2 for a cut archive", () => {
+  for (const line of ["diff - clean", "explain g --volume -", "plan - --restart all", "export --html -"]) {
+    const { status, stderr } = run(line.split(" "), read("tar-short/v.tar"));
+    assert.equal(status, 2, line);
+    assert.match(stderr, /incomplete: the archive is cut off/, line);
+  }
+});
+
+test("a link or a missing offsets directory is no damage, but passes no gate", () => {
+  const volume = folder();
+  cpSync(join(cwd, "clean/__cluster"), volume, { recursive: true });
+  const check = (pattern) => {
+    const { status, stdout } = run(["analyze", volume, "--fail-on", "none"]);
+    assert.equal(status, 0);
+    assert.match(stdout, pattern);
+    assert.equal(run(["plan", volume, "--down", "kaas-0", "--fail-on", "moved>99"]).status, 2);
+  };
+  symlinkSync("billing.json", join(volume, "__consumer_offsets/linked.json"));
+  check(/links are not followed/);
+  renameSync(join(volume, "__consumer_offsets"), join(volume, "elsewhere"));
+  mkdirSync(join(volume, "txn_state"));
+  check(/no __consumer_offsets directory/);
 });
 
 test("text is read from stdin, compressed, in UTF-16 and below a notice", () => {

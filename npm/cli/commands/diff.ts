@@ -4,7 +4,7 @@ import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
 import { openVolume, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, redactOption, UsageError } from "../usage.ts";
 import { diffDocument } from "../views/diff.ts";
@@ -34,7 +34,6 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   progress("progress-analyzing");
   const result = openDiff(first.volume, second.volume, redact);
   await printResult(options, result, (all) => diffDocument(result, labels, all));
-  if (first.volume.isDamaged() || second.volume.isDamaged()) process.exitCode = ExitCode.badInput;
 }
 
 async function openSide(path: string, label: string, redact?: boolean): Promise<OpenedVolume> {

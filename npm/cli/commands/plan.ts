@@ -80,7 +80,7 @@ async function runPlan(path: string, steps: Step[], options: Options): Promise<v
   const changes = parseChanges(steps, options);
   const consumers = parseConsumers(options);
   const { redact, failOn } = options;
-  const volume = await loadVolume(path);
+  const volume = await loadVolume(path, options.redact);
   const active = await loadActive(options.active, volume.files);
 
   progress("plan-progress");

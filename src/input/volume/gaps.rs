@@ -2,7 +2,8 @@
 
 use super::{BrokerFile, Content, Volume};
 use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Locale, Message, keys};
+use crate::input::policy::Problem;
 use crate::kaas::files::ASSIGNMENT;
 
 /// A part of the volume that is missing from the copy.
@@ -10,6 +11,8 @@ use crate::kaas::files::ASSIGNMENT;
 pub enum Gap {
     /// Only `assignment.json` was given.
     AssignmentOnly,
+    /// There is no `__consumer_offsets`, which is normal only before the first commit.
+    NoOffsets,
     /// A lone `assignment.json` is empty or ends early.
     AssignmentCut,
     /// An archive or directory was not read to its end.
@@ -31,10 +34,14 @@ pub enum Gap {
 }
 
 impl Gap {
-    /// Whether the copy failed, as opposed to being partial by choice.
+    /// Whether the copy failed, as opposed to being partial or having links that are not followed.
     #[must_use]
     pub fn is_damage(&self) -> bool {
-        *self != Self::AssignmentOnly
+        match self {
+            Self::AssignmentOnly | Self::NoOffsets => false,
+            Self::AssignmentCut => true,
+            Self::Incomplete { reason, .. } | Self::UnreadFiles { reason, .. } => !is_link(reason),
+        }
     }
 
     /// Removes the file name, which may contain a group or broker id.
@@ -53,6 +60,7 @@ impl Gap {
     pub fn message(&self) -> Message {
         match self {
             Self::AssignmentOnly => Message::new(keys::GAP_ASSIGNMENT_ONLY),
+            Self::NoOffsets => Message::new(keys::GAP_NO_OFFSETS),
             Self::AssignmentCut => Message::new(keys::GAP_ASSIGNMENT_CUT),
             Self::Incomplete { path, reason } => Message::new(keys::GAP_INCOMPLETE)
                 .with("path", path.as_str())
@@ -80,7 +88,9 @@ impl Volume {
             })
         });
         incomplete
-            .chain(self.unread_files())
+            .chain(self.unread_files(|reason| !is_link(reason)))
+            .chain(self.unread_files(is_link))
+            .chain(self.lacks_offsets_folder.then_some(Gap::NoOffsets))
             .chain(self.lone_file_gap())
             .collect()
     }
@@ -99,7 +109,7 @@ impl Volume {
         }
     }
 
-    fn unread_files(&self) -> Option<Gap> {
+    fn unread_files(&self, has_reason: fn(&str) -> bool) -> Option<Gap> {
         let groups = self.groups.iter().chain(&self.nested_groups);
         let mut files = (self.assignment.iter())
             .filter_map(|content| unread(ASSIGNMENT, content))
@@ -111,7 +121,8 @@ impl Volume {
             )
             .chain(unread_of_brokers(&self.producer_ids))
             .chain(unread_of_brokers(&self.fences))
-            .chain(unread_of_brokers(&self.markers));
+            .chain(unread_of_brokers(&self.markers))
+            .filter(|(_, reason)| has_reason(reason));
         let (path, reason) = files.next()?;
         Some(Gap::UnreadFiles {
             count: 1 + u64_of(files.count()),
@@ -119,6 +130,13 @@ impl Volume {
             reason: reason.to_owned(),
         })
     }
+}
+
+/// A file's problem arrives as text, in the language of the front end that read it.
+fn is_link(reason: &str) -> bool {
+    [Locale::English, Locale::Chinese]
+        .into_iter()
+        .any(|locale| Problem::Link.text_in(locale) == reason)
 }
 
 fn unread_of_brokers<T>(files: &[BrokerFile<T>]) -> impl Iterator<Item = (&str, &str)> {

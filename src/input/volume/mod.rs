@@ -51,6 +51,8 @@ pub struct Volume {
     pub outside: Vec<String>,
     /// Whether the copy consists of `assignment.json` alone.
     pub is_assignment_only: bool,
+    /// Whether the copy has other directories of kaas, but no `__consumer_offsets`.
+    pub lacks_offsets_folder: bool,
     /// Effects of copying that were undone.
     pub repairs: BTreeSet<Repair>,
     /// Modification time of `assignment.json` in Unix milliseconds, rounded down to a second.

@@ -135,10 +135,18 @@ impl Reader {
             let decode = |text: &str| AssignmentFile::decode(self.entries, text);
             volume.assignment = Some(content(file.view(), decode));
             volume.assignment_modified_ms = file.view().rounded_time();
-            let mut tops = self.others.keys().filter_map(|path| path.split('/').next());
-            volume.is_assignment_only = self.truncation.is_none()
+            let has_folder = |folder: &str| {
+                self.others
+                    .keys()
+                    .any(|path| path.split('/').next() == Some(folder))
+            };
+            if self.truncation.is_none()
                 && volume.groups.is_empty()
-                && !tops.any(|top| LAYOUT.folders.contains(&top));
+                && !has_folder("__consumer_offsets")
+            {
+                volume.is_assignment_only = !LAYOUT.folders.iter().any(|folder| has_folder(folder));
+                volume.lacks_offsets_folder = !volume.is_assignment_only;
+            }
         }
         for (path, file) in self.others {
             volume.add_file(path, file);

@@ -38,7 +38,7 @@ volume-no-archive = { $path }: not a readable archive. { $reason }
 volume-no-volume = { $path }: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.
 volume-unread = { $path }: cannot be read: { $reason }.
 volume-several = { $path }: the archive has several volumes ({ $folders }). Pack only one.
-volume-pipe = { $path }: a piped zip archive may have at most { $limit } bytes. Save it as a file, or use tar.
+volume-pipe = { $path }: a piped zip archive must fit into memory and have at most { $limit } bytes. Save it as a file, or use tar.
 volume-foreign = { $path }: not a kaas volume. { $reason } Expected the __cluster directory, an archive of it, or assignment.json.
 input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
 input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
@@ -56,6 +56,7 @@ repair-notice = Messages from kubectl, tar or the shell around the data were ign
 repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
 gap-assignment-only = Only assignment.json was given, so offsets, transactions and groups without an entry are unknown. Use the whole volume to check them.
 gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
+gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the copy lacks it.
 gap-incomplete = The copy of { $path } is incomplete: { $reason }.
 gap-unread-files = { $count ->
         [one] { $path } was not read: { $reason }
