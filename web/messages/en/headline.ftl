@@ -58,7 +58,7 @@ headline-unavailable = { $count ->
      [one] { $count } of { $total } groups has no live coordinator
     *[other] { $count } of { $total } groups have no live coordinator
     }
-headline-moved-there = { $count } of { $total } groups moved
+headline-moved-count = { $count } of { $total } groups moved
 headline-not-moved = no group moved
 headline-not-moved-yet = no group has moved yet
 headline-skipped = not applied
@@ -82,8 +82,8 @@ headline-would-fail = { $count ->
 headline-why = Explain a move
 headline-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
 headline-stay-empty = { $count ->
-     [one] { $brokers } stays empty.
-    *[other] { $brokers } stay empty.
+     [one] { $brokers } stays empty:
+    *[other] { $brokers } stay empty:
     }
 headline-pending = Waiting for the controller to react.
 headline-no-groups = The cluster has no groups. Add some with + Groups.

@@ -43,7 +43,7 @@ headline-automatic = 重新计算、读取和清扫已恢复自动
 
 headline-moved = { $total } 个组中有 { $count } 个迁移到 { $brokers }
 headline-unavailable = { $total } 个组中有 { $count } 个没有可用的协调器
-headline-moved-there = { $total } 个组中有 { $count } 个迁移
+headline-moved-count = { $total } 个组中有 { $count } 个迁移
 headline-not-moved = 没有组迁移
 headline-not-moved-yet = 尚无组迁移
 headline-skipped = 未执行
@@ -61,7 +61,7 @@ headline-would-fail = 将有 { $count } 个组没有协调器。
 
 headline-why = 查看迁移原因
 headline-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
-headline-stay-empty = { $brokers } 没有分到组。
+headline-stay-empty = { $brokers } 没有分到组：
 headline-pending = 正在等待控制器响应。
 headline-no-groups = 集群中没有消费者组。请通过“+ 消费者组”添加。
 headline-no-live-broker = 没有可以接管的 broker。

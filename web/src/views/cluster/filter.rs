@@ -43,7 +43,7 @@ impl Criterion {
 
     fn matches(self, run: &Run, group: &SceneGroup) -> bool {
         match self {
-            Self::Moved => group.moved_from.is_some(),
+            Self::Moved => group.moved,
             Self::OffHash => Mark::of_placement(group) == Mark::OffHash,
             Self::Stale => !group.stale_on.is_empty(),
             Self::NotInMemory => run.group_state(&group.id).is_none(),

@@ -15,12 +15,16 @@ use crate::platform::dom;
 /// The example cluster with the first page of the tour.
 pub fn start() -> Open {
     let route = Route::default()
-        .after(Navigation::Select(Some(Selection::Group(GROUP.into()))))
+        .after(select_group())
         .after(Setting::Tour(Some(1)).into());
     Open {
         document: Document::example(),
         route,
     }
+}
+
+fn select_group() -> Navigation {
+    Navigation::Select(Some(Selection::Group(GROUP.into())))
 }
 
 #[derive(PartialEq, Properties)]
@@ -37,6 +41,15 @@ pub struct TourProps {
 #[component]
 pub fn Tour(props: &TourProps) -> Html {
     let button = use_node_ref();
+    let is_at_start = props.page == 1 && subject(&props.document).is_some();
+    use_effect_with(
+        (is_at_start, props.on_navigate.clone()),
+        |(is_at_start, on_navigate)| {
+            if *is_at_start {
+                on_navigate.emit(select_group());
+            }
+        },
+    );
     use_effect_with(button.clone(), |button| {
         let button = button.clone();
         // The inspector opens in the same render and takes the focus first.

@@ -70,7 +70,7 @@ fn explanation(props: &HeadlineProps, outcome: &Outcome) -> Html {
         .filter_map(|broker| broker.groups.first());
     let moved = first_groups
         .map(|index| &scene.groups[*index])
-        .find(|group| group.moved_from.is_some());
+        .find(|group| group.moved);
     let moved = moved
         .map(|group| group.id.clone())
         .filter(|_| props.on_tour.is_some());

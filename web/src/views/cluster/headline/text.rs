@@ -122,19 +122,19 @@ fn effect(outcome: &Outcome) -> Option<String> {
             .count("count", count)
             .count("total", outcome.groups)
     };
-    let effect = if outcome.skipped.is_some() {
-        say(keys::HEADLINE_SKIPPED)
-    } else if matches!(outcome.action, ActionKind::Sweep) {
-        say(keys::HEADLINE_STALE_REMAIN).count("count", outcome.stale_copies)
-    } else if matches!(
+    let is_pin = matches!(
         outcome.action,
         ActionKind::Pin {
             broker: Some(_),
             ..
         }
-    ) && outcome.destinations.len() == 1
-    {
-        share(keys::HEADLINE_MOVED_THERE, outcome.moved)
+    );
+    let effect = if outcome.skipped.is_some() {
+        say(keys::HEADLINE_SKIPPED)
+    } else if matches!(outcome.action, ActionKind::Sweep) {
+        say(keys::HEADLINE_STALE_REMAIN).count("count", outcome.stale_copies)
+    } else if outcome.destinations.len() > 2 || (is_pin && outcome.destinations.len() == 1) {
+        share(keys::HEADLINE_MOVED_COUNT, outcome.moved)
     } else if !outcome.destinations.is_empty() {
         share(keys::HEADLINE_MOVED, outcome.moved).arg("brokers", destinations(outcome))
     } else if outcome.unavailable > 0 {

@@ -126,7 +126,7 @@ fn body(groups: &GroupDisplay, index: usize, broker: &SceneBroker) -> Html {
             if !is_kaas {
                 { offsets_partitions(groups, broker) }
             } else if let Some(note) = note(run.scene(), broker) {
-                <p class="cluster-note">{ note.text() }</p>
+                <p class="cluster-note">{ note.html() }</p>
             }
         </>
     }

@@ -91,7 +91,7 @@ fn chip(
         if is_stale {
             Some("stale")
         } else {
-            group.moved_from.as_ref().map(|_| "moved")
+            group.moved.then_some("moved")
         }
     );
     let facts = describe(&groups.run, group, is_stale);

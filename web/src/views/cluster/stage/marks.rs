@@ -42,7 +42,7 @@ impl Mark {
 
     /// The only mark of a group that is drawn as a dot or as pixels.
     pub fn of_dot(group: &SceneGroup) -> Self {
-        if group.moved_from.is_some() {
+        if group.moved {
             Self::Moved
         } else {
             Self::of_placement(group)
