@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertHeadline, groupsOn, showSystem } from "./support/cluster.mjs";
+import { assertAccessible, assertInViewport, button, openPage } from "./support/page.mjs";
+import { brokerCard, paste, region } from "./support/panels.mjs";
+
+test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka and one shows both", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).and(page.locator(":focus")).waitFor();
+  await paste(page, "orders\npayments\nbilling\nsearch\nemail\n");
+  await button(page, "Add 5 groups").click();
+  await button(page, "Kill kaas-1").click();
+  await assertHeadline(page, "kaas-1 crashed: 2 of 5 groups moved to kaas-2", /^4 consumers rejoined/);
+  assert.deepEqual(await groupsOn(page, "kaas-2"), ["billing", "search", "orders"]);
+
+  await showSystem(page, "Apache Kafka");
+  await assertHeadline(page, /^kaas-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
+  await assertInViewport(brokerCard(page, "kaas-1").getByText("Leads 0 __consumer_offsets partitions"));
+  assert.equal(await region(page, "Apache Kafka").getByRole("listitem").count(), 50);
+  await assertAccessible(page);
+
+  await showSystem(page, "Both");
+  await assertHeadline(
+    page,
+    "kaas-1 crashed",
+    /^First difference: consumers rebalance in kaas, but not in Apache Kafka/,
+  );
+  for (const system of ["kaas", "Apache Kafka"]) await assertInViewport(region(page, system));
+  await assertAccessible(page);
+  await button(page, "Go to that moment").click();
+  await assertInViewport(
+    region(page, "kaas")
+      .getByRole("button", { name: /PreparingRebalance/ })
+      .first(),
+  );
+});
+
+test("groups fail over in both systems when the controller is killed, and have no coordinator without brokers", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-0").click();
+  for (const system of ["Apache Kafka", "kaas"]) {
+    await showSystem(page, system);
+    await assertHeadline(page, /^kaas-0 crashed: \d of 10 groups moved/);
+    assert.deepEqual(await groupsOn(page, "kaas-0"), []);
+  }
+  await button(page, "Kill kaas-1").click();
+  await button(page, "Kill kaas-2").click();
+  await assertHeadline(page, "kaas-2 crashed: 10 of 10 groups have no live coordinator", /^No broker is available/);
+});
