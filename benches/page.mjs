@@ -10,6 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { open, ready, singleFile } from "../tests/e2e/support.mjs";
+import { whilePlaying } from "./playing.mjs";
 import { rollingRestart } from "./restart.mjs";
 import { writeVolume } from "./volume.mjs";
 
@@ -52,7 +53,7 @@ async function all(standing) {
   const running = await run();
   const rounds = [];
   for (let round = 0; round < ROUNDS; round += 1) {
-    const measured = { empty: await frames(empty), "frames while 2,000 consumers act": await frames(running) };
+    const measured = { empty: await frames(empty), "frames while 2,000 consumers act": await whilePlaying(running, frames) };
     for (const [groups, page] of Object.entries(pages)) {
       measured[`click ${groups}`] = await click(page, round % 2 ? "alive" : "dead");
       measured[`frames ${groups}`] = await frames(page);
@@ -95,8 +96,8 @@ async function load(name, path) {
     new PerformanceObserver((list) => globalThis.tasks.push(...list.getEntries())).observe({ type: "longtask" });
     document.addEventListener("change", () => (globalThis.given ??= performance.now()), true);
   });
-  await page.locator("#volume").setInputFiles(path);
-  await page.getByRole("button", { name: "Load into stage" }).waitFor();
+  await page.locator("#open-folder").setInputFiles(path);
+  await page.getByRole("button", { name: "Show the cluster" }).waitFor();
   const loaded = await page.evaluate(async () => {
     const openedMs = performance.now() - globalThis.given;
     // The last task is told after the next picture.
@@ -113,8 +114,8 @@ async function stage(groups) {
   const page = await open(t, { waitForRenders: false, url: singleFile, context: { viewport: { width: 1280, height: 800 } } });
   page.setDefaultTimeout(PATIENCE_MS);
   await ready(page);
-  await page.locator("#volume").setInputFiles(volume(groups));
-  await page.getByRole("button", { name: "Load into stage" }).click();
+  await page.locator("#open-folder").setInputFiles(volume(groups));
+  await page.getByRole("button", { name: "Show the cluster" }).click();
   await page.locator("[data-broker]").nth(BROKERS - 1).waitFor();
   return page;
 }
@@ -126,11 +127,11 @@ async function run() {
   await ready(page);
   const file = join(folder, "rolling-restart.json");
   writeFileSync(file, JSON.stringify(rollingRestart(200)));
-  await page.locator("#scenario").setInputFiles(file);
-  await page.getByRole("heading", { name: "Nine brokers, one after the other" }).waitFor();
-  await page.getByRole("combobox").nth(1).selectOption("10×");
-  await page.locator("#story-first").click();
-  await page.locator("#story-play").click();
+  await page.locator("#open-files").setInputFiles(file);
+  await page.getByRole("button", { name: "Nine brokers, one after the other" }).waitFor();
+  await page.locator("#progress[aria-busy=false]").waitFor({ state: "attached" });
+  // From the first restart: starting the consumers takes 200 steps.
+  await page.getByRole("slider", { name: "Time" }).fill("60000");
   return page;
 }
 
@@ -148,7 +149,7 @@ function volume(groups) {
 /** Milliseconds from a click on a broker's health to the first picture that shows a change, and to the last. */
 async function click(page, health) {
   const first = await page.evaluate((health) => {
-    const button = document.querySelector(`[data-broker=kaas-4] .health .${health}`);
+    const button = document.querySelector(`[aria-label="${health === "dead" ? "Kill" : "Start"} kaas-4"]`);
     return new Promise((resolve) => {
       const start = performance.now();
       globalThis.clicked = start;
@@ -163,6 +164,7 @@ async function click(page, health) {
     });
   }, health);
   await page.locator(`.${health}[data-broker=kaas-4]`).waitFor();
+  await page.locator(".cluster-headline[aria-busy=false]").waitFor();
   const done = await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => resolve(performance.now() - globalThis.clicked))));
   return { first, done };
 }
@@ -170,7 +172,7 @@ async function click(page, health) {
 /** Milliseconds between frames while the stage scrolls; on an empty page while a box moves. */
 async function frames(page) {
   return page.evaluate((count) => {
-    const stage = document.querySelector("#main .scroll");
+    const stage = document.querySelector(".cluster-card");
     const box = stage ?? document.body.appendChild(document.createElement("div"));
     return new Promise((resolve) => {
       const times = [];
@@ -195,10 +197,10 @@ async function heaps() {
   const path = volume(GROUPS[0]);
   const heaps = [];
   for (let visit = 1; visit <= VISITS[1]; visit += 1) {
-    await page.locator("#volume").setInputFiles(path);
-    await page.getByRole("button", { name: "Load into stage" }).waitFor();
-    await page.getByRole("navigation", { name: "Views" }).getByRole("button", { name: "Stage" }).click();
-    await page.locator("#main .scroll").waitFor();
+    await page.locator("#open-folder").setInputFiles(path);
+    await page.getByRole("button", { name: "Show the cluster" }).waitFor();
+    await page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: "Cluster" }).click();
+    await page.locator(".cluster-stage").waitFor();
     if (!VISITS.includes(visit)) continue;
     await session.send("HeapProfiler.collectGarbage");
     const { usedSize, backingStorageSize = 0 } = await session.send("Runtime.getHeapUsage");
