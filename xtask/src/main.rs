@@ -1,4 +1,4 @@
-//! The workspace's task runner: `cargo xtask serve | build | test | fix | bless | bench`.
+//! The workspace's task runner: `cargo xtask serve | build | test | fix | bless | bench | animation`.
 //!
 //! This crate runs the compilers and the checks. The scripts in `xtask/js` bundle its Wasm output.
 
@@ -79,6 +79,8 @@ enum Verb {
         #[arg(long)]
         json: bool,
     },
+    /// Record the README's animation, docs/failover.png, from a development build.
+    Animation,
 }
 
 fn run(verb: Verb) -> Result<ExitCode> {
@@ -92,6 +94,7 @@ fn run(verb: Verb) -> Result<ExitCode> {
         Verb::Fix => fix()?,
         Verb::Bless => bless()?,
         Verb::Bench { json } => bench(json)?,
+        Verb::Animation => animation()?,
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -174,4 +177,13 @@ fn bench(json: bool) -> Result<()> {
         failures.join("\n")
     );
     Ok(())
+}
+
+fn animation() -> Result<()> {
+    let browser = setup::browser()?;
+    build::run(Profile::Dev, None)?;
+    command("node")
+        .arg("xtask/js/animation.js")
+        .env("CHROME", browser)
+        .run()
 }

@@ -1,0 +1,96 @@
+// @ts-check
+// Records the README's animation from dist/orrery.html: a broker is killed, and a moved group is explained.
+// The page runs on a virtual clock, so the result does not depend on the speed of the machine.
+import { writeFile } from "node:fs/promises";
+
+import { chromium } from "playwright-core";
+import UPNG from "upng-js";
+
+import { executable, FLAGS, singleFile } from "../../tests/e2e/support.mjs";
+
+/** @import { Locator, Page } from "playwright-core" */
+/** @typedef {{ png: Buffer, ms: number }} Frame */
+
+const OUTPUT = new URL("../../docs/failover.png", import.meta.url);
+const VIEWPORT = { width: 1200, height: 680 };
+const FRAME_MS = 80;
+const MAX_FRAMES = 200;
+const COLOURS = 256;
+
+const browser = await chromium.launch({ executablePath: executable(), args: FLAGS });
+try {
+  const frames = await record(await browser.newPage({ viewport: VIEWPORT, locale: "en-US", colorScheme: "light" }));
+  const image = encode(frames);
+  await writeFile(OUTPUT, image);
+  console.log(`docs/failover.png: ${frames.length} frames, ${Math.round(image.length / 1024)} KiB`);
+} finally {
+  await browser.close();
+}
+
+/** @param {Page} page */
+async function record(page) {
+  await page.clock.install({ time: 0 });
+  await page.goto(singleFile);
+  const kill = page.getByRole("button", { name: "Kill kaas-1" });
+  await kill.waitFor();
+  await page.clock.pauseAt(3_600_000);
+  await page.evaluate(useSmallFrameIds);
+  const frames = [await capture(page, 1800), await press(kill)];
+  do {
+    if (frames.length > MAX_FRAMES) throw new Error(`the failover is still playing after ${MAX_FRAMES} frames`);
+    frames.push(await capture(page, FRAME_MS));
+  } while (await page.getByRole("button", { name: "Pause" }).isVisible());
+  frames.push(await capture(page, 1200));
+  frames.push(await press(page.getByRole("button", { name: /^search,/ })));
+  frames.push(await capture(page, 4500));
+  return frames;
+}
+
+/** The virtual clock's frame ids exceed the 32 bits that web-sys keeps, so the page could not cancel a frame. */
+function useSmallFrameIds() {
+  const { requestAnimationFrame: request, cancelAnimationFrame: cancel } = window;
+  const offset = request(() => {});
+  window.requestAnimationFrame = (callback) => request(callback) - offset;
+  window.cancelAnimationFrame = (id) => cancel(id + offset);
+}
+
+/**
+ * Returns a frame in which the control is outlined, and clicks it.
+ * @param {Locator} control
+ */
+async function press(control) {
+  await control.evaluate((element) => element.style.setProperty("outline", "4px solid orange"));
+  const frame = await capture(control.page(), 600);
+  await control.evaluate((element) => element.style.removeProperty("outline"));
+  await control.dispatchEvent("click");
+  return frame;
+}
+
+/**
+ * Advances the page by one frame and takes a screenshot, to be shown for `ms`.
+ * @param {Page} page
+ * @param {number} ms
+ * @returns {Promise<Frame>}
+ */
+async function capture(page, ms) {
+  await page.clock.runFor(FRAME_MS);
+  // The virtual clock does not drive Web Animations.
+  await page.evaluate((step) => {
+    for (const animation of document.getAnimations()) {
+      const elapsed = animation.playState === "paused" ? Number(animation.currentTime) : 0;
+      animation.pause();
+      animation.currentTime = elapsed + step;
+    }
+  }, ms);
+  return { png: await page.screenshot(), ms };
+}
+
+/**
+ * Returns an animated PNG.
+ * @param {Frame[]} frames
+ */
+function encode(frames) {
+  const pixels = frames.flatMap(({ png }) => UPNG.toRGBA8(UPNG.decode(new Uint8Array(png).buffer)));
+  const delays = frames.map(({ ms }) => ms);
+  return Buffer.from(UPNG.encode(pixels, VIEWPORT.width, VIEWPORT.height, COLOURS, delays));
+}
