@@ -550,12 +550,14 @@ fn diff_lists_added_and_removed_groups() {
         &assignment("a alive | y=a, z=a"),
     );
     let value = serde_json::to_value(&diff).unwrap();
+    let gap = orrery::volume::Gap::AssignmentOnly.message().text();
     assert_eq!(
         value,
         json!({
             "moved": [],
             "onlyBefore": ["x"],
             "onlyAfter": ["z"],
+            "gaps": {"before": [&gap], "after": [&gap]},
             "totals": {"groups": 3, "moved": 0, "stayed": 3, "onlyBefore": 1, "onlyAfter": 1},
         })
     );
