@@ -10,7 +10,7 @@ use super::syntax::{BrokerList, Count, GroupSelection, Selection, read};
 use super::{ArgumentError, new_broker, resolve_broker, rule_ids};
 use crate::analysis::plan::{
     Active, AllKeyword, BrokerSelection, Change, Consumers, DryRun, PlanOptions, PlanStart,
-    Rollout, ShutdownMode, rollout,
+    Rollout, ShutdownMode, VolumeHealth, rollout,
 };
 use crate::analysis::volume::{AssignmentFile, Content, Volume};
 use crate::base::json::de::{Envelope, Mismatch, Node};
@@ -199,8 +199,8 @@ pub fn plan_of_volume(
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
     assignment_of(volume)?;
-    let start =
-        PlanStart::of_volume(volume).ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
+    let start = PlanStart::of_volume(volume, VolumeHealth::of(volume))
+        .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     Ok(rollout(&start, changes, options)?)
 }
 

@@ -54,7 +54,7 @@ impl<'g> Group<'g> {
             // An empty list is what a failed export leaves behind.
             Active::These(these) => (these.contains(id), !these.is_empty()),
         };
-        let may_have_members = is_pinned || facts.last_use != LastUse::Earlier;
+        let may_have_members = is_pinned || facts.last_use != LastUse::Unused;
         Self {
             id,
             has_members,

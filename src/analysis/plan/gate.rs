@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::classes::Groups;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
-use super::{Change, Plan, PlanOptions, impact, totals};
+use super::{Change, Plan, PlanOptions, VolumeHealth, impact, totals};
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 
@@ -56,13 +56,14 @@ impl Metric {
     }
 
     /// Why the plan's value is only a lower bound.
-    fn missing(self, plan: &Plan) -> Option<Message> {
+    fn missing(self, plan: &Plan, health: VolumeHealth) -> Option<Message> {
         match self {
             Self::Unowned | Self::Recovery if plan.unserved() > 0 => {
                 Some(Message::new(keys::PLAN_MISSING_OUTAGE))
             }
-            Self::Unowned => missing_partitions(plan),
-            _ => None,
+            Self::Unowned => health.frozen_broker().or_else(|| missing_partitions(plan)),
+            Self::Unserved | Self::Recovery => health.frozen_broker(),
+            Self::Moved | Self::Touched => None,
         }
     }
 }
@@ -135,13 +136,14 @@ pub(super) fn check(
         let plan = totals(&groups.with_doubtful_active(), changes, options.rules)?;
         impact::estimate(cautious.insert(plan), &options.consumers)?;
     }
+    let health = groups.start.health;
     let gates = options.limits.iter().map(|limit| {
         let metric = limit.metric;
         let may_fail =
-            |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan).is_some();
+            |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan, health).is_some();
         let activity = missing_activity(groups, &options.active);
         let missing = missing_files(groups.start)
-            .or_else(|| metric.missing(plan))
+            .or_else(|| metric.missing(plan, health))
             .or(activity.filter(|_| cautious.as_ref().is_some_and(may_fail)));
         Gate::new(*limit, metric.of(plan), missing)
     });

@@ -5,6 +5,7 @@
 mod classes;
 mod failover;
 mod gate;
+mod health;
 pub mod impact;
 mod order;
 mod play;
@@ -21,6 +22,7 @@ use serde::Serialize;
 use self::classes::{GroupClasses, Groups};
 pub use self::failover::Consumers;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
+pub use self::health::VolumeHealth;
 use self::impact::Impact;
 pub use self::order::Order;
 pub(crate) use self::play::DryRun;

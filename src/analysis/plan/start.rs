@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::VolumeHealth;
 use crate::analysis::inspect::offset_rows;
 use crate::base::cast::u32_of;
 use crate::input::volume::{Gap, Volume};
@@ -19,6 +20,8 @@ pub struct PlanStart {
     pub groups: BTreeMap<Arc<str>, GroupFacts>,
     /// What the copy of the volume lacks.
     pub gaps: Vec<Gap>,
+    /// The findings of the volume.
+    pub health: VolumeHealth,
 }
 
 /// What is known about a group, apart from its entry.
@@ -30,17 +33,20 @@ pub struct GroupFacts {
     pub last_use: LastUse,
 }
 
-/// The assignment version under which a group was last in use. kaas stamps each commit with it.
+/// The assignment version under which a group was last in use.
+///
+/// kaas stamps only commits that change an offset, so an old stamp does not prove that a group has
+/// no members.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LastUse {
     /// The current one, so the group is in its coordinator's memory.
     Current,
     /// The one before. A group that has just failed over has no entry and no newer commit.
     Previous,
-    /// An earlier one, or none.
+    /// The group is not in use. A volume cannot show this.
     #[default]
-    Earlier,
-    /// The offsets file has no stamp or cannot be read.
+    Unused,
+    /// The offsets file has an older stamp or none, or cannot be read.
     Unknown,
 }
 
@@ -53,7 +59,7 @@ impl LastUse {
             _ if !stamp.is_set() => Self::Unknown,
             ..=0 => Self::Current,
             1 => Self::Previous,
-            _ => Self::Earlier,
+            _ => Self::Unknown,
         }
     }
 }
@@ -69,12 +75,13 @@ impl PlanStart {
                 .map(|id| (id, GroupFacts::default()))
                 .collect(),
             gaps: Vec::new(),
+            health: VolumeHealth::default(),
         }
     }
 
     /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
     #[must_use]
-    pub fn of_volume(volume: &Volume) -> Option<Self> {
+    pub fn of_volume(volume: &Volume, health: VolumeHealth) -> Option<Self> {
         let assignment = volume.accepted()?;
         // A file in a subdirectory belongs to a group only if an entry names it.
         let pinned = assignment
@@ -98,17 +105,17 @@ impl PlanStart {
             assignment: assignment.clone(),
             groups: groups.collect(),
             gaps: volume.gaps(),
+            health,
         })
     }
 
     /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.
     ///
-    /// The consumers of the `volume` that it was started from are not simulated, so their groups
-    /// keep the volume's facts.
+    /// The consumers of the volume that it was started from are not simulated, so their groups
+    /// keep their facts in `original`.
     #[must_use]
-    pub fn of_simulation(simulation: &Simulation, volume: Option<&Volume>) -> Option<Self> {
+    pub fn of_simulation(simulation: &Simulation, original: Option<Self>) -> Option<Self> {
         let cluster = simulation.system().kaas().ok()?;
-        let original = volume.and_then(Self::of_volume);
         let impact = simulation.impact();
         let live = cluster.live();
         let resident: BTreeSet<_> = live.iter().flat_map(|id| cluster.resident(id)).collect();
@@ -128,6 +135,10 @@ impl PlanStart {
         Some(Self {
             assignment: cluster.reference()?.assignment().clone(),
             groups: groups.collect(),
+            health: original
+                .as_ref()
+                .map(|start| start.health)
+                .unwrap_or_default(),
             gaps: original.map(|start| start.gaps).unwrap_or_default(),
         })
     }

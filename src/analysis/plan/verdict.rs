@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 
 use super::classes::Groups;
 use super::failover::{Consumers, Failover};
-use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode};
+use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Key, Message, keys};
 use crate::input::volume::Gap;
@@ -12,13 +12,13 @@ use crate::input::volume::Gap;
 /// The sentences that summarize a plan. They contain no names and need no redaction.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Verdict {
-    /// How many groups move, and how often.
+    /// How many groups are left without a coordinator or, if none is, how many move.
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// What consumers and operators will notice.
     #[serde(serialize_with = "as_texts")]
     pub effects: Vec<Message>,
-    /// Outages, and the data that the plan lacks.
+    /// The volume's findings, and the data that the plan lacks.
     #[serde(serialize_with = "as_texts")]
     pub warnings: Vec<Message>,
     /// What the numbers depend on.
@@ -39,61 +39,88 @@ impl Verdict {
         options: &PlanOptions,
         replaced: Option<u32>,
     ) -> Self {
-        let headline = match plan.moves {
+        let moves = match plan.moves {
             0 if groups.start.gaps.is_empty() => keys::PLAN_VERDICT_NONE,
             0 => keys::PLAN_VERDICT_UNKNOWN,
             _ => keys::PLAN_VERDICT,
         };
+        let moves = Message::new(moves)
+            .with("touched", plan.touched)
+            .with("groups", plan.groups)
+            .with("moves", plan.moves);
+        let (headline, moves) = match counted(keys::PLAN_VERDICT_OUTAGE, plan.unserved()) {
+            Some(outage) => (
+                outage.with("groups", plan.groups),
+                (plan.moves > 0).then_some(moves),
+            ),
+            None => (moves, None),
+        };
+        let health = groups.start.health;
         let replaced = replaced.filter(|moves| *moves != plan.moves);
         let replaced =
             replaced.map(|moves| Message::new(keys::PLAN_IF_REPLACED).with("moves", moves));
-        let warnings = [
-            counted(keys::PLAN_UNSERVED, plan.unserved()),
+        let missing = [
+            (plan.unserved() > 0).then(|| Message::new(keys::PLAN_MISSING_OUTAGE)),
             missing_files(groups.start),
             missing_activity(groups, &options.active),
             missing_partitions(plan),
         ];
         Self {
-            headline: Message::new(headline)
-                .with("touched", plan.touched)
-                .with("groups", plan.groups)
-                .with("moves", plan.moves),
-            effects: effects(plan).chain(replaced).collect(),
-            warnings: warnings.into_iter().flatten().collect(),
+            headline,
+            effects: moves
+                .into_iter()
+                .chain(effects(plan, health))
+                .chain(replaced)
+                .collect(),
+            warnings: health
+                .warnings()
+                .into_iter()
+                .chain(missing)
+                .flatten()
+                .collect(),
             assumptions: assumptions(plan, changes, &options.consumers),
         }
     }
 }
 
-fn counted(key: Key, count: u32) -> Option<Message> {
+pub(super) fn counted(key: Key, count: u32) -> Option<Message> {
     (count > 0).then(|| Message::new(key).with("count", count))
 }
 
-fn effects(plan: &Plan) -> impl Iterator<Item = Message> {
+fn effects(plan: &Plan, health: VolumeHealth) -> impl Iterator<Item = Message> {
     let impact = &plan.bill;
+    let is_served = plan.unserved() == 0 && health.frozen_broker().is_none();
+    let rebalances = if is_served {
+        keys::PLAN_REBALANCES
+    } else {
+        keys::PLAN_REBALANCES_AT_LEAST
+    };
+    let restarts_or_moves = plan.moves > 0 || plan.unserved() > 0;
     let unconsumed = match impact.unmeasured_rebalances {
         unmeasured if unmeasured == impact.rebalances => None,
-        0 if plan.unserved() == 0 => Some(keys::PLAN_UNCONSUMED),
+        0 if is_served => Some(keys::PLAN_UNCONSUMED),
         _ => Some(keys::PLAN_UNCONSUMED_AT_LEAST),
     };
     let kills_controller = impact.failovers.contains_key(&Failover::ControllerKilled);
     [
-        counted(keys::PLAN_REBALANCES, impact.rebalances)
+        counted(rebalances, impact.rebalances)
             .map(|message| message.with("seconds", impact.recovery_seconds)),
         unconsumed.map(|key| Message::new(key).with("seconds", impact.unowned_seconds)),
         kills_controller.then(|| Message::new(keys::PLAN_CONTROLLER_KILLED)),
         counted(keys::PLAN_ENDS_ELSEWHERE, u32_of(plan.moved.len())),
-        (plan.moves > 0).then(|| Message::new(keys::PLAN_IDLE_OFFSETS)),
+        (restarts_or_moves && health.corrupt_groups == 0)
+            .then(|| Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED)),
     ]
     .into_iter()
     .flatten()
 }
 
 pub(super) fn missing_files(start: &PlanStart) -> Option<Message> {
-    Some(Message::new(match start.gaps.first()? {
-        Gap::AssignmentOnly => keys::PLAN_MISSING_VOLUME,
-        _ => keys::PLAN_MISSING_FILES,
-    }))
+    Some(match start.gaps.first()? {
+        Gap::AssignmentOnly => Message::new(keys::PLAN_MISSING_VOLUME),
+        gap if gap.is_damage() => Message::new(keys::PLAN_MISSING_FILES),
+        gap => gap.clone().redacted().message(),
+    })
 }
 
 pub(super) fn missing_activity(groups: &Groups<'_>, active: &Active) -> Option<Message> {

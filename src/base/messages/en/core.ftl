@@ -699,11 +699,19 @@ plan-verdict = { $touched } of { $groups ->
    *[other] { $moves } moves
 }
 plan-verdict-none = No group changes coordinator
+plan-verdict-outage = Outage: no running coordinator for { $count } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}
 plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
 plan-rebalances = { $count ->
     [one] 1 rebalance
    *[other] { $count } rebalances
 }. The slowest group is stable again after about { $seconds } s.
+plan-rebalances-at-least = { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+}. The slowest group needs at least { $seconds } s to become stable again.
 plan-unconsumed = About { $seconds } partition-seconds unconsumed.
 plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
 plan-controller-killed = The controller is killed. Its Lease must expire, so its groups cannot commit or move for about 17 s.
@@ -711,21 +719,29 @@ plan-ends-elsewhere = { $count ->
     [one] 1 group ends
    *[other] { $count } groups end
 } up on a different broker.
-plan-idle-offsets = After a group without consumers moves, OffsetFetch answers -1 until a consumer joins. Its offsets are not lost.
 plan-if-replaced = If each pod briefly leaves the broker list, expect { $moves ->
     [one] 1 move
    *[other] { $moves } moves
 } (--how replace).
-plan-unserved = { $count ->
-    [one] 1 group has
-   *[other] { $count } groups have
-} no running coordinator after the worst step.
+plan-findings = The volume has { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}. Run kaas-orrery analyze first.
+plan-frozen-broker = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first; kaas-orrery analyze names it.
+plan-inactive-broker = A broker has no recent commits. The plan assumes that it is not frozen; kaas-orrery analyze names it.
+plan-corrupt-offsets = kaas cannot load the offsets file of { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}. After a move or a coordinator restart, such a group starts from auto.offset.reset.
 plan-missing-volume = The input is only assignment.json, without offsets files, so unpinned groups and all partitions are unknown. Use the whole volume.
 plan-missing-files = The copy of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and copy it again.
 plan-missing-activity = { $count ->
     [one] 1 group is
    *[other] { $count } groups are
-} counted as inactive because the offsets file does not date the last commit. Use --active all or --active FILE.
+} counted as inactive, but may have consumers: kaas does not store a commit of unchanged offsets. Use --active all or --active FILE.
 plan-excluded-activity = --active leaves out { $count ->
     [one] 1 group that may have consumers
    *[other] { $count } groups that may have consumers
@@ -733,7 +749,7 @@ plan-excluded-activity = --active leaves out { $count ->
 plan-missing-partitions = The unconsumed time of { $count ->
     [one] 1 rebalance
    *[other] { $count } rebalances
-} is unknown, because the group has no offsets to count its partitions from. Assume a number with --partitions N.
+} is unknown, because the group has no readable offsets to count its partitions from. Assume a number with --partitions N.
 plan-missing-outage = A step leaves groups without a coordinator for an unknown time. Keep at least one broker running.
 plan-active-inferred = Active groups ({ $count }) are those pinned in assignment.json or in use under its last two versions.
 plan-active-entries = Active groups ({ $count }) are those pinned in assignment.json.

@@ -7,7 +7,7 @@ mod request;
 mod steps;
 
 use orrery::base::messages::Message;
-use orrery::plan::{Forecast, PlanStart};
+use orrery::plan::{Forecast, PlanStart, VolumeHealth};
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use yew::prelude::*;
@@ -57,11 +57,26 @@ fn unchanged_volume(document: &Document) -> Option<&Same<OpenedVolume>> {
 }
 
 fn start_of(document: &Document) -> Option<PlanStart> {
-    if let Some(opened) = unchanged_volume(document) {
-        return PlanStart::of_volume(&opened.volume);
+    let original = document.volume().and_then(|opened| start_of_volume(opened));
+    if unchanged_volume(document).is_some() {
+        return original;
     }
-    let volume = document.volume().map(|opened| &opened.volume);
-    PlanStart::of_simulation(document.run(Flavor::Kaas)?.simulation(), volume)
+    PlanStart::of_simulation(document.run(Flavor::Kaas)?.simulation(), original)
+}
+
+fn start_of_volume(
+    OpenedVolume {
+        volume, diagnosis, ..
+    }: &OpenedVolume,
+) -> Option<PlanStart> {
+    let firsts = diagnosis.kinds.iter().filter_map(|indexes| indexes.first());
+    let codes: Vec<_> = firsts
+        .map(|index| diagnosis.findings[*index].kind.code())
+        .collect();
+    PlanStart::of_volume(
+        volume,
+        VolumeHealth::of_analyzed(volume, &diagnosis.report.totals, &codes),
+    )
 }
 
 #[derive(PartialEq, Properties)]
