@@ -107,12 +107,11 @@ async function runPlan(path: string, steps: Step[], options: Options): Promise<v
 function parseChanges(steps: Step[], options: Options): BrokerChange[] {
   if (steps.length === 0)
     throw new UsageError("usage-steps", { known: STEP_KINDS.map((kind) => `--${kind}`).join(", ") });
-  const how = oneOf(options.how ?? "crash", "--how", ["crash", "replace", "kill", "drain"]);
-  const batch = parseInteger(options.batch ?? "1", "--batch", 1, COUNT_MAX);
+  const defaults = { how: parseHow(options.how ?? "crash"), batch: parseBatch(options.batch ?? "1") };
   return steps.flatMap(({ kind, value }): BrokerChange | BrokerChange[] => {
     switch (kind) {
       case "restart":
-        return { restart: value.trim().toLowerCase() === "all" ? "all" : parseNames([value], "--restart"), how, batch };
+        return { ...defaults, ...parseRestart(value) };
       case "scale":
         return { scale: parseInteger(value, "--scale", 1, COUNT_MAX) };
       case "rule": {
@@ -124,6 +123,20 @@ function parseChanges(steps: Step[], options: Options): BrokerChange[] {
         return parseNames([value], `--${kind}`).map((broker) => ({ [kind]: broker }) as BrokerChange);
     }
   });
+}
+
+const parseHow = (text: string) => oneOf(text, "--how", ["crash", "replace", "kill", "drain"]);
+const parseBatch = (text: string) => parseInteger(text, "--batch", 1, COUNT_MAX);
+
+/** Parses `IDS[:how=MODE][:batch=N]`. */
+function parseRestart(text: string) {
+  const [ids, ...settings] = text.split(/:(?=how=|batch=)/);
+  const { how, batch } = Object.fromEntries(settings.map((setting) => setting.split(/=(.*)/s)));
+  return {
+    restart: ids.trim().toLowerCase() === "all" ? ("all" as const) : parseNames([ids], "--restart"),
+    ...(how !== undefined && { how: parseHow(how) }),
+    ...(batch !== undefined && { batch: parseBatch(batch) }),
+  };
 }
 
 /** The core checks the ranges. */

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::base::error::ModelError;
+use super::progress::Progress;
 use crate::base::limits::within;
 use crate::base::time::Millis;
 use crate::client::{self, Settings};
@@ -73,7 +73,11 @@ const FALLBACK: &str = "kaas-2";
 const FAILURE_AT: Millis = 5_000;
 
 impl Failover {
-    pub(super) fn simulate(self, consumers: &Consumers) -> Result<FailoverEstimate, ModelError> {
+    pub(super) async fn simulate<P: Progress>(
+        self,
+        consumers: &Consumers,
+        progress: &P,
+    ) -> Result<FailoverEstimate, P::Error> {
         let broker = COORDINATOR.to_owned();
         let (is_controller, command) = match self {
             Self::Stopped => (false, Command::Kill { broker }),
@@ -81,10 +85,11 @@ impl Failover {
             Self::ControllerKilled => (true, Command::Kill { broker }),
             Self::Reassigned => (false, Command::Drain { broker }),
         };
-        let mut simulation = stable_group(consumers, is_controller)?;
+        let mut simulation = stable_group(consumers, is_controller, progress).await?;
         simulation.apply(&sim::Command::Kaas(command))?;
         let limit = 60_000 + 2 * u64::from(consumers.session_timeout_ms);
         while !has_recovered(&simulation) && simulation.step(Millis::MAX)? {
+            progress.step().await?;
             simulation.drain_events();
             within("ms for consumers to rejoin", simulation.now(), limit)?;
         }
@@ -102,7 +107,11 @@ impl Failover {
     }
 }
 
-fn stable_group(consumers: &Consumers, on_controller: bool) -> Result<Simulation, ModelError> {
+async fn stable_group<P: Progress>(
+    consumers: &Consumers,
+    on_controller: bool,
+    progress: &P,
+) -> Result<Simulation, P::Error> {
     let mut simulation = Simulation::new(&sim::Setup::Kaas(Setup {
         clock: Clock::Auto,
         elections: Elections::Auto,
@@ -119,6 +128,7 @@ fn stable_group(consumers: &Consumers, on_controller: bool) -> Result<Simulation
     // Padded ids make the consumers rejoin in the order in which they first joined. In another
     // order, one could be given the old member id of another.
     for number in 0..consumers.count {
+        progress.step().await?;
         simulation.apply(&sim::Command::Client {
             id: format!("consumer-{number:04}"),
             command: Box::new(client::Command::Start(settings.clone())),

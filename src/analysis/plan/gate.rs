@@ -5,9 +5,9 @@ use std::str::FromStr;
 use serde::Serialize;
 
 use super::classes::Groups;
+use super::progress::Progress;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
 use super::{Change, Plan, PlanOptions, VolumeHealth, impact, totals};
-use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 
 /// A quantity of a plan.
@@ -124,17 +124,24 @@ pub enum GateStatus {
     Unknown,
 }
 
-pub(super) fn check(
+pub(super) async fn check<P: Progress>(
     plan: &Plan,
     groups: &Groups<'_>,
     changes: &[Change],
     options: &PlanOptions,
-) -> Result<Vec<Gate>, ModelError> {
+    progress: &P,
+) -> Result<Vec<Gate>, P::Error> {
     // A limit must also hold if the groups of doubtful activity do have members.
     let mut cautious = None;
     if !options.limits.is_empty() && groups.doubtful() > 0 {
-        let plan = totals(&groups.with_doubtful_active(), changes, options.rules)?;
-        impact::estimate(cautious.insert(plan), &options.consumers)?;
+        let plan = totals(
+            &groups.with_doubtful_active(),
+            changes,
+            options.rules,
+            progress,
+        )
+        .await?;
+        impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
     let health = groups.start.health;
     let gates = options.limits.iter().map(|limit| {

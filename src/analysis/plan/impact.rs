@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
-use crate::base::error::ModelError;
+use super::progress::Progress;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -90,10 +90,14 @@ impl Impact {
 }
 
 /// Simulates each kind of failover in the plan once, and completes the impact of all steps.
-pub(super) fn estimate(plan: &mut Plan, consumers: &Consumers) -> Result<(), ModelError> {
+pub(super) async fn estimate<P: Progress>(
+    plan: &mut Plan,
+    consumers: &Consumers,
+    progress: &P,
+) -> Result<(), P::Error> {
     let mut estimates = Vec::new();
     for failover in plan.bill.failovers.keys() {
-        estimates.push((*failover, failover.simulate(consumers)?));
+        estimates.push((*failover, failover.simulate(consumers, progress).await?));
     }
     plan.bill.multiply(&estimates);
     for step in &mut plan.steps {

@@ -9,6 +9,7 @@ mod health;
 pub mod impact;
 mod order;
 mod play;
+mod progress;
 mod rollout;
 mod start;
 mod verdict;
@@ -27,7 +28,9 @@ use self::impact::Impact;
 pub use self::order::Order;
 pub(crate) use self::play::DryRun;
 use self::play::simulate;
-pub use self::rollout::{Rollout, VariantOutcome, rollout};
+pub use self::progress::Progress;
+use self::progress::{Uninterrupted, complete};
+pub use self::rollout::{Rollout, VariantOutcome, rollout, rollout_with_progress};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
 use crate::base::error::ModelError;
@@ -278,38 +281,59 @@ pub fn plan(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Forecast, ModelError> {
-    forecast(&Groups::of(start, options), changes, options)
+    complete(plan_with_progress(start, changes, options, &Uninterrupted))
 }
 
-fn forecast(
+/// Like [`plan()`], and can be suspended or cancelled at each step.
+///
+/// # Errors
+/// Also those of `progress`.
+pub async fn plan_with_progress<P: Progress>(
+    start: &PlanStart,
+    changes: &[Change],
+    options: &PlanOptions,
+    progress: &P,
+) -> Result<Forecast, P::Error> {
+    forecast(&Groups::of(start, options), changes, options, progress).await
+}
+
+async fn forecast<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     options: &PlanOptions,
-) -> Result<Forecast, ModelError> {
+    progress: &P,
+) -> Result<Forecast, P::Error> {
     let classes = GroupClasses::for_changes(groups, changes, options.rules);
-    let mut plan = simulate(&classes, changes, options.rules)?;
+    let mut plan = simulate(&classes, changes, options.rules, progress).await?;
     plan.moved = classes.expand_moves(&plan.moved);
     for step in &mut plan.steps {
         step.moved = classes.expand_moves(&step.moved);
     }
-    impact::estimate(&mut plan, &options.consumers)?;
-    let replaced =
-        with_replaced_pods(changes).map(|changes| totals(groups, &changes, options.rules));
-    let replaced = replaced.transpose()?.map(|plan| plan.moves);
+    impact::estimate(&mut plan, &options.consumers, progress).await?;
+    let replaced = match with_replaced_pods(changes) {
+        Some(changes) => Some(
+            totals(groups, &changes, options.rules, progress)
+                .await?
+                .moves,
+        ),
+        None => None,
+    };
     Ok(Forecast {
         verdict: Verdict::of(&plan, groups, changes, options, replaced),
-        gates: gate::check(&plan, groups, changes, options)?,
+        gates: gate::check(&plan, groups, changes, options, progress).await?,
         plan,
     })
 }
 
 /// A plan whose counts are complete and whose lists of moves are not.
-fn totals(groups: &Groups<'_>, changes: &[Change], rules: Rules) -> Result<Plan, ModelError> {
-    simulate(
-        &GroupClasses::for_changes(groups, changes, rules),
-        changes,
-        rules,
-    )
+async fn totals<P: Progress>(
+    groups: &Groups<'_>,
+    changes: &[Change],
+    rules: Rules,
+    progress: &P,
+) -> Result<Plan, P::Error> {
+    let classes = GroupClasses::for_changes(groups, changes, rules);
+    simulate(&classes, changes, rules, progress).await
 }
 
 /// The same changes if pods leave the broker list after SIGTERM. `None` if there is no such restart.

@@ -6,10 +6,10 @@ use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups};
 use super::play::simulate;
+use super::progress::Progress;
 use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::api::node_id;
@@ -37,11 +37,12 @@ pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<Strin
 }
 
 /// Finds the restart order with the fewest moves; see [`Rollout::order`](super::Rollout::order).
-pub(super) fn search_orders(
+pub(super) async fn search_orders<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     rules: Rules,
-) -> Result<Option<Order>, ModelError> {
+    progress: &P,
+) -> Result<Option<Order>, P::Error> {
     let Some((
         Change::Restart {
             restart,
@@ -61,7 +62,7 @@ pub(super) fn search_orders(
         return Ok(None);
     }
     let classes = GroupClasses::for_changes(groups, changes, rules);
-    let plan = simulate(&classes, changes, rules)?;
+    let plan = simulate(&classes, changes, rules, progress).await?;
     let exhaustive = given.len() <= PERMUTED_MAX;
     let orders = if exhaustive {
         permutations(&given)
@@ -79,7 +80,7 @@ pub(super) fn search_orders(
             batch: *batch,
         };
         let changes = [&[restart], later].concat();
-        let simulated = simulate(&classes, &changes, rules)?;
+        let simulated = simulate(&classes, &changes, rules, progress).await?;
         if simulated.moves < moves {
             (best, moves) = (order, simulated.moves);
         }

@@ -7,6 +7,7 @@ use super::classes::{GroupClasses, reduced_assignment};
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
+use super::progress::Progress;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -21,11 +22,12 @@ use crate::protocol::rules::Rules;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.
-pub(super) fn simulate(
+pub(super) async fn simulate<P: Progress>(
     classes: &GroupClasses<'_>,
     changes: &[Change],
     rules: Rules,
-) -> Result<Plan, ModelError> {
+    progress: &P,
+) -> Result<Plan, P::Error> {
     let cluster = start_cluster(&classes.start, rules)?;
     let mut run = PlanRun {
         cluster,
@@ -45,6 +47,7 @@ pub(super) fn simulate(
         // "all" depends on earlier changes, so each change is expanded just before it runs.
         for step in expand_change(&run.cluster, change) {
             check_step_count(steps.len() + 1)?;
+            progress.step().await?;
             steps.push(run.step(step)?);
         }
     }

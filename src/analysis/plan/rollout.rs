@@ -5,6 +5,7 @@ use serde::Serialize;
 use super::classes::{GroupClasses, Groups, hash_period};
 use super::order::{Order, search_orders};
 use super::play::simulate;
+use super::progress::{Progress, Uninterrupted, complete};
 use super::verdict::consumers_assumption;
 use super::{Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, forecast};
 use crate::base::cast::u64_of;
@@ -59,15 +60,33 @@ pub fn rollout(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ModelError> {
+    complete(rollout_with_progress(
+        start,
+        changes,
+        options,
+        &Uninterrupted,
+    ))
+}
+
+/// Like [`rollout()`], and can be suspended or cancelled at each step.
+///
+/// # Errors
+/// Also those of `progress`.
+pub async fn rollout_with_progress<P: Progress>(
+    start: &PlanStart,
+    changes: &[Change],
+    options: &PlanOptions,
+    progress: &P,
+) -> Result<Rollout, P::Error> {
     let groups = &Groups::of(start, options);
     let Forecast {
         verdict,
         gates,
         plan,
-    } = forecast(groups, changes, options)?;
+    } = forecast(groups, changes, options, progress).await?;
     Ok(Rollout {
-        wrong: compare_variants(groups, changes, options.rules, &plan)?,
-        order: search_orders(groups, changes, options.rules)?,
+        wrong: compare_variants(groups, changes, options.rules, &plan, progress).await?,
+        order: search_orders(groups, changes, options.rules, progress).await?,
         consumers: consumers_assumption(&options.consumers),
         verdict,
         gates,
@@ -75,12 +94,13 @@ pub fn rollout(
     })
 }
 
-fn compare_variants(
+async fn compare_variants<P: Progress>(
     groups: &Groups<'_>,
     changes: &[Change],
     rules: Rules,
     plan: &Plan,
-) -> Result<Vec<VariantOutcome>, ModelError> {
+    progress: &P,
+) -> Result<Vec<VariantOutcome>, P::Error> {
     let variants = (0..)
         .zip(faulty_variants())
         .map(|(index, (rule, variant))| {
@@ -98,10 +118,10 @@ fn compare_variants(
             .then(|| GroupClasses::of(groups, period));
         let classes = classes.filter(|classes| is_affordable(classes.representatives.len()));
         for (index, rule, variant, rules) in variants {
-            let simulated = classes
-                .as_ref()
-                .map(|classes| simulate(classes, changes, rules));
-            let simulated = simulated.transpose()?;
+            let simulated = match &classes {
+                Some(classes) => Some(simulate(classes, changes, rules, progress).await?),
+                None => None,
+            };
             let text = match &simulated {
                 Some(simulated) => {
                     let [unserved, baseline] = [simulated, plan].map(Plan::unserved);

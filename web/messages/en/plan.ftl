@@ -4,6 +4,8 @@ plan-mode-versions = Compare versions
 plan-mode-rules = Compare rules
 plan-mode-snapshots = Compare snapshots
 plan-working = Calculating…
+plan-simulating = Simulating steps…
+plan-cancelled = The calculation was cancelled. Change a setting or reopen this view to start it again.
 plan-search = Find a group
 plan-download = Download { $format }
 plan-kaas-only = Plans and comparisons are available for kaas only
@@ -12,7 +14,7 @@ plan-show-kaas = Switch to kaas
 ## Rollouts
 
 plan-no-assignment = A plan needs a valid assignment.json
-plan-invalid = This plan cannot run
+plan-invalid = The plan was not calculated
 plan-step-error = Change { $number }: { $error }
 plan-lead-restart = Rolling restart of { $title }, from assignment version { $version }.
 plan-lead = Planned changes to { $title }, from assignment version { $version }.
@@ -96,7 +98,7 @@ plan-no-snapshot = Add snapshots to compare
 plan-no-snapshot-lead = A snapshot is a __cluster folder, an archive of one, or assignment.json. Add the earlier one first.
 plan-one-version = There is only one assignment version so far
 plan-one-version-lead = Kill or add a broker in Cluster, then compare the versions here.
-plan-not-comparable = These states cannot be compared
+plan-not-comparable = These states were not compared
 plan-moved = { $moved } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups

@@ -4,6 +4,8 @@ plan-mode-versions = 比较版本
 plan-mode-rules = 比较规则
 plan-mode-snapshots = 比较快照
 plan-working = 正在计算…
+plan-simulating = 正在模拟步骤…
+plan-cancelled = 计算已取消。更改设置或重新打开此视图可再次计算。
 plan-search = 查找消费者组
 plan-download = 下载 { $format }
 plan-kaas-only = 计划和比较仅适用于 kaas
@@ -12,7 +14,7 @@ plan-show-kaas = 切换到 kaas
 ## Rollouts
 
 plan-no-assignment = 制定计划需要有效的 assignment.json
-plan-invalid = 无法执行此计划
+plan-invalid = 未能计算此计划
 plan-step-error = 变更 { $number }：{ $error }
 plan-lead-restart = 滚动重启 { $title }，从分配版本 { $version } 开始。
 plan-lead = 对 { $title } 的计划变更，从分配版本 { $version } 开始。
@@ -96,7 +98,7 @@ plan-no-snapshot = 添加要比较的快照
 plan-no-snapshot-lead = 快照可以是 __cluster 文件夹、其归档或 assignment.json。请先添加较早的快照。
 plan-one-version = 目前只有一个分配版本
 plan-one-version-lead = 请在集群中终止或添加 broker，再到这里比较版本。
-plan-not-comparable = 无法比较这两个状态
+plan-not-comparable = 未能比较这两个状态
 plan-moved = { $groups } 个消费者组中有 { $moved } 个迁移
 plan-none-moved = 没有消费者组迁移
 plan-no-common-groups = 两侧没有相同的消费者组

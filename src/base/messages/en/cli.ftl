@@ -126,7 +126,7 @@ help-plan-details =
 
     Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input or too little data to check a limit.
 help-plan-steps = Steps (repeatable, applied in the order given; ids or pod names are comma-separated):
-help-plan-restart = rolling restart of these brokers, or of "all" running brokers, highest ordinal first
+help-plan-restart = rolling restart of these brokers, or of "all" running brokers, highest ordinal first; append :how=MODE or :batch=N for this step only
 help-plan-down = kill brokers and leave them down
 help-plan-drain = mark brokers as draining and leave them up
 help-plan-add = add brokers

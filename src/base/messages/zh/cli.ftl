@@ -132,7 +132,7 @@ help-plan-details =
 
     退出码：0 成功，1 超过 --fail-on 上限，2 输入有误或数据不足以检查上限。
 help-plan-steps = 步骤（可重复，按给定顺序执行；id 或 Pod 名以逗号分隔）：
-help-plan-restart = 滚动重启这些 broker；"all" 表示按序号从大到小重启所有运行中的 broker
+help-plan-restart = 滚动重启这些 broker；"all" 表示按序号从大到小重启所有运行中的 broker；追加 :how=MODE 或 :batch=N 可仅设置这一步
 help-plan-down = 强制终止 broker 并保持停止
 help-plan-drain = 将 broker 标记为排空并保持运行
 help-plan-add = 添加 broker

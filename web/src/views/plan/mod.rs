@@ -1,5 +1,6 @@
 //! The Plan view: what a rollout will move and cost, and what differs between two states.
 
+mod background;
 mod compare;
 mod parts;
 mod rollout;

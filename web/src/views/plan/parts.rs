@@ -1,6 +1,5 @@
 //! The parts that rollouts and comparisons share.
 
-use gloo::timers::callback::Timeout;
 use orrery::session::Systems;
 use yew::prelude::*;
 
@@ -9,33 +8,7 @@ use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::{browser, dom};
 use crate::widgets::choice::Choice;
-use crate::widgets::same::Same;
 use crate::widgets::ui;
-
-/// Long enough to paint a frame before the work starts.
-const DELAY_MS: u32 = 40;
-
-/// Computes a value shortly after `inputs` change. Returns the latest value, and whether a newer
-/// one is pending.
-#[hook]
-pub fn use_deferred<I, T>(inputs: I, compute: fn(&I) -> T) -> (Option<Same<T>>, bool)
-where
-    I: Clone + PartialEq + 'static,
-    T: 'static,
-{
-    let latest = use_state(|| None::<(I, Same<T>)>);
-    let is_pending = latest.as_ref().is_none_or(|(used, _)| *used != inputs);
-    let setter = latest.setter();
-    use_effect_with(inputs, move |inputs| {
-        let inputs = inputs.clone();
-        let timer = Timeout::new(DELAY_MS, move || {
-            let value = Same::new(compute(&inputs));
-            setter.set(Some((inputs, value)));
-        });
-        move || drop(timer)
-    });
-    (latest.as_ref().map(|(_, value)| value.clone()), is_pending)
-}
 
 /// Sets an option of the view. An empty value removes it.
 pub fn set_option(on_navigate: &Callback<Navigation>, name: &'static str) -> Callback<String> {

@@ -18,8 +18,11 @@ use self::matrix::Matrix;
 use self::sources::{Source, Sources, other_rules};
 use self::summary::Compared;
 use super::PlanProps;
-use super::parts::{self, select, set_option, use_deferred};
+use super::background::use_background;
+use super::parts::{self, select, set_option};
+use crate::app::document::Document;
 use crate::app::messages::{Key, keys, t};
+use crate::app::progress::Task;
 use crate::app::route::{Navigation, Options, Selection, View};
 use crate::app::volume::OpenedVolume;
 use crate::app::{names, open};
@@ -102,11 +105,13 @@ fn Differences(
         children,
     }: &DifferencesProps,
 ) -> Html {
-    let (result, is_pending) = use_deferred(
+    let (result, is_pending) = use_background(
         (view.document.clone(), sides.clone()),
-        |(document, sides)| Compared::new(document, sides).map(Same::new),
+        async |(document, sides): &(Document, [(String, Source); 2]), task: &Task| {
+            Compared::new(document, sides, task).await
+        },
     );
-    let (headline, lead) = match result.as_deref() {
+    let (headline, lead) = match &result {
         None => (t(keys::PLAN_WORKING), String::new()),
         Some(Err(error)) => (t(keys::PLAN_NOT_COMPARABLE), error.clone()),
         Some(Ok(compared)) => (compared.headline.clone(), compared.sentences.join("\n")),
@@ -119,7 +124,7 @@ fn Differences(
         <>
             <div><h1 aria-live="polite">{ headline }</h1><p class="lead">{ lead }</p></div>
             { children.clone() }
-            if let Some(Ok(compared)) = result.as_deref() {
+            if let Some(Ok(compared)) = &result {
                 <Matrix compared={compared.clone()} {filter} on_filter={&on_filter} />
                 <GroupList compared={compared.clone()} {filter} {on_filter} options={view.options.clone()}
                     on_navigate={&view.on_navigate} on_select={inspect(view, &sides[1].1)} />

@@ -11,6 +11,8 @@ use orrery::session::{Edit, Run};
 
 use crate::app::document::{Document, DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
+use crate::app::open;
+use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::app::volume::OpenedVolume;
 use crate::widgets::same::Same;
@@ -156,7 +158,7 @@ impl Source {
     }
 
     /// The groups and their assignment, with notes on how they came about.
-    pub fn load(&self, document: &Document) -> Result<(Side, Vec<String>), String> {
+    pub async fn load(&self, document: &Document, task: &Task) -> TaskResult<(Side, Vec<String>)> {
         if let Self::Volume(opened) = self {
             let gaps = opened
                 .volume
@@ -167,10 +169,7 @@ impl Source {
         }
         let mut shown = document.clone();
         for action in self.actions(document) {
-            shown = shown.apply(action)?;
-            while shown.progress().is_some() {
-                shown = shown.apply(DocumentAction::Continue)?;
-            }
+            shown = open::computed(shown.apply(action)?, task).await?;
         }
         let run = shown
             .run(Flavor::Kaas)

@@ -7,6 +7,7 @@ use super::sources::Source;
 use crate::app::document::Document;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::names;
+use crate::app::progress::{Task, TaskResult};
 
 const CAUSES_MAX: usize = 4;
 
@@ -20,9 +21,13 @@ pub struct Compared {
 }
 
 impl Compared {
-    pub fn new(document: &Document, sides: &[(String, Source); 2]) -> Result<Self, String> {
-        let (before, before_notes) = sides[0].1.load(document)?;
-        let (after, after_notes) = sides[1].1.load(document)?;
+    pub async fn new(
+        document: &Document,
+        sides: &[(String, Source); 2],
+        task: &Task,
+    ) -> TaskResult<Self> {
+        let (before, before_notes) = sides[0].1.load(document, task).await?;
+        let (after, after_notes) = sides[1].1.load(document, task).await?;
         let comparison = Comparison::new(&before, &after);
         let causes = comparison.causes();
         let mut sentences: Vec<_> = causes.iter().take(CAUSES_MAX).map(tell).collect();

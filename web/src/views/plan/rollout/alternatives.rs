@@ -1,14 +1,16 @@
 //! Other ways to restart the brokers, and the plan under each faulty rule variant.
 
 use orrery::base::messages::grouped;
-use orrery::plan::{self, Cost, Order, VariantOutcome};
+use orrery::plan::{self, Cost, Order, Plan, VariantOutcome};
 use yew::prelude::*;
 
-use super::request::{Request, Step, steps, with_steps};
+use super::request::{Request, Step, steps};
 use crate::app::messages::{Key, keys, t, tell};
+use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::platform::dom;
-use crate::views::plan::parts::{progress, use_deferred};
+use crate::views::plan::background::{StepCounter, use_background};
+use crate::views::plan::parts::progress;
 use crate::widgets::ui;
 
 const METRICS: [Key; 4] = [
@@ -32,10 +34,11 @@ pub struct AlternativesProps {
 
 #[component]
 pub fn Alternatives(props: &AlternativesProps) -> Html {
-    let (results, is_pending) = use_deferred(props.request.clone(), evaluate);
+    let (results, is_pending) = use_background(props.request.clone(), evaluate);
     html! {
         <>
-            if let Some(Some(results)) = results.as_deref() {
+            if let Some(Err(error)) = &results { <p>{ error }</p> }
+            if let Some(Ok(results)) = &results {
                 if let Some(order) = &results.order { <p>{ tell(&order.text) }</p> }
                 <div class="plan-scroll"><table class="table">
                     <thead><tr>
@@ -52,54 +55,55 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
     }
 }
 
-fn evaluate(request: &Request) -> Option<Results> {
-    let (changes, options) = request.arguments().ok()?;
-    let rollout = plan::rollout(&request.start, &changes, &options).ok()?;
-    let forecast = |options: &Options| {
-        Request {
-            options: options.clone(),
-            ..request.clone()
-        }
-        .forecast()
-        .ok()
-    };
-    let base = request.options.clone().without("how").without("batch");
-    let usual = with_steps(&base, &[]);
-    let usual_forecast = forecast(&usual)?;
-    let reversed = usual_forecast
-        .plan
-        .steps
-        .iter()
-        .rev()
-        .filter(|step| step.code == "plan-back");
-    let reversed: Vec<_> = reversed.flat_map(|step| step.brokers.clone()).collect();
-    let best = rollout.order.as_ref().map(|order| {
+async fn evaluate(request: &Request, task: &Task) -> TaskResult<Results> {
+    let counter = StepCounter::new(task);
+    let (changes, options) = request.arguments()?;
+    let rollout = plan::rollout_with_progress(&request.start, &changes, &options, &counter).await?;
+    let usual = request.with_steps(&[]).forecast(&counter).await;
+    let mut candidates = usual
+        .map(|usual| standard_restarts(&usual.plan))
+        .unwrap_or_default();
+    if let Some(order) = &rollout.order {
         let mut steps = steps(&request.options);
-        steps[0] = Step::restart(&order.brokers.join(","));
-        (keys::PLAN_ORDER_BEST, with_steps(&request.options, &steps))
-    });
-    let restarts = [
-        (keys::PLAN_ORDER_DESCENDING, usual.clone()),
-        (
-            keys::PLAN_ORDER_ASCENDING,
-            with_steps(&base, &[Step::restart(&reversed.join(","))]),
-        ),
-        (keys::PLAN_ORDER_PAIRS, usual.clone().with("batch", 2)),
-        (keys::PLAN_HOW_REPLACE, usual.clone().with("how", "replace")),
-        (keys::PLAN_HOW_DRAIN, usual.with("how", "drain")),
-    ];
-    let restarts = restarts
-        .into_iter()
-        .chain(best)
-        .filter_map(|(label, options)| {
-            let cost = forecast(&options)?.plan.cost();
-            Some((label, options, cost))
-        });
-    Some(Results {
-        restarts: restarts.collect(),
+        steps[0].value = order.brokers.join(",");
+        candidates.push((keys::PLAN_ORDER_BEST, steps));
+    }
+    let mut restarts = Vec::new();
+    for (label, steps) in candidates {
+        let request = request.with_steps(&steps);
+        if let Ok(forecast) = request.forecast(&counter).await {
+            restarts.push((label, request.options, forecast.plan.cost()));
+        }
+    }
+    task.check()?;
+    Ok(Results {
+        restarts,
         order: rollout.order,
         variants: rollout.wrong,
     })
+}
+
+/// Variations of the default rolling restart, whose plan is `usual`.
+fn standard_restarts(usual: &Plan) -> Vec<(Key, Vec<Step>)> {
+    let starts = usual.steps.iter().filter(|step| step.code == "plan-back");
+    let reversed: Vec<_> = starts.rev().flat_map(|step| step.brokers.clone()).collect();
+    let restart = |brokers: &str, how: &str, batch: &str| {
+        vec![Step {
+            how: how.to_owned(),
+            batch: batch.to_owned(),
+            ..Step::restart(brokers)
+        }]
+    };
+    vec![
+        (keys::PLAN_ORDER_DESCENDING, restart("all", "", "")),
+        (
+            keys::PLAN_ORDER_ASCENDING,
+            restart(&reversed.join(","), "", ""),
+        ),
+        (keys::PLAN_ORDER_PAIRS, restart("all", "", "2")),
+        (keys::PLAN_HOW_REPLACE, restart("all", "replace", "")),
+        (keys::PLAN_HOW_DRAIN, restart("all", "drain", "")),
+    ]
 }
 
 fn row((label, options, cost): &(Key, Options, Cost), on_navigate: &Callback<Navigation>) -> Html {

@@ -39,10 +39,6 @@ pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
             <button id="plan-add" type="button" class="btn" onclick={form.edit(|steps, _| steps.push(Step::restart("all")))}>
                 { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
             </button>
-            if steps.iter().any(|step| step.kind == "restart") {
-                { form.choice("how", keys::PLAN_HOW, SHUTDOWNS) }
-                { form.number("batch", &t(keys::PLAN_BATCH), 1) }
-            }
             { form.number("consumers", &t(keys::PLAN_CONSUMERS), defaults.count) }
             <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
                 { form.choice("active", keys::PLAN_ACTIVE, ACTIVE_GROUPS) }
@@ -76,6 +72,7 @@ impl Form<'_> {
             steps[index] = Step {
                 value: example_value(&kind, &start.assignment),
                 kind,
+                ..Step::default()
             };
         });
         let on_value = self.edit(move |steps, value| steps[index].value = value);
@@ -84,43 +81,63 @@ impl Form<'_> {
             dom::focus("#plan-add");
         });
         html! {
-            <div class="plan-step" role="group" aria-label={say(keys::PLAN_CHANGE).count("number", index + 1).text()}>
-                { select(t(keys::PLAN_ACTION), translated(STEP_KINDS), &step.kind, on_kind) }
-                if step.kind == "rule" {
-                    { select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }
-                } else {
-                    <input aria-label={t(keys::PLAN_BROKERS)} placeholder="kaas-2, kaas-1" spellcheck="false" value={step.value.clone()}
-                        oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
-                }
-                if can_remove {
-                    <button type="button" class="btn ghost icon small" aria-label={t(keys::PLAN_REMOVE_CHANGE)} onclick={on_remove}>{ ui::icon("x") }</button>
-                }
+            <div class="stack plan-change" role="group" aria-label={say(keys::PLAN_CHANGE).count("number", index + 1).text()}>
+                <div class="plan-step">
+                    { select(t(keys::PLAN_ACTION), translated(STEP_KINDS), &step.kind, on_kind) }
+                    if step.kind == "rule" {
+                        { select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }
+                    } else {
+                        <input aria-label={t(keys::PLAN_BROKERS)} placeholder="kaas-2, kaas-1" spellcheck="false" value={step.value.clone()}
+                            oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
+                    }
+                    if can_remove {
+                        <button type="button" class="btn ghost icon small" aria-label={t(keys::PLAN_REMOVE_CHANGE)} onclick={on_remove}>{ ui::icon("x") }</button>
+                    }
+                </div>
+                if step.is_restart() { { self.restart_settings(index, step) } }
             </div>
+        }
+    }
+
+    fn restart_settings(&self, index: usize, step: &Step) -> Html {
+        let on_how = self.edit(move |steps, how| steps[index].how = how);
+        let on_batch = self.edit(move |steps, batch| steps[index].batch = batch);
+        html! {
+            <>
+                { choice_field(keys::PLAN_HOW, SHUTDOWNS, &step.how, on_how) }
+                { number_field(&t(keys::PLAN_BATCH), 1, &step.batch, on_batch) }
+            </>
         }
     }
 
     fn choice(&self, option: &'static str, label: Key, values: &[(&str, Key)]) -> Html {
         let chosen = self.request.options.get(option).unwrap_or_default();
-        let choice = select(
-            t(label),
-            translated(values),
-            chosen,
-            set_option(self.on_navigate, option),
-        );
-        html! { <label class="field">{ t(label) }{ choice }</label> }
+        choice_field(label, values, chosen, set_option(self.on_navigate, option))
     }
 
     fn number(&self, option: &'static str, label: &str, default: impl ToString) -> Html {
-        let value = self
-            .request
-            .options
-            .get(option)
-            .unwrap_or_default()
-            .to_owned();
-        let oninput =
-            set_option(self.on_navigate, option).reform(|event: InputEvent| dom::value(&event));
-        html! { <label class="plan-number">{ label }<input inputmode="numeric" placeholder={default.to_string()} {value} {oninput} /></label> }
+        let value = self.request.options.get(option).unwrap_or_default();
+        number_field(label, default, value, set_option(self.on_navigate, option))
     }
+}
+
+fn choice_field(
+    label: Key,
+    values: &[(&str, Key)],
+    chosen: &str,
+    on_change: Callback<String>,
+) -> Html {
+    html! { <label class="field">{ t(label) }{ select(t(label), translated(values), chosen, on_change) }</label> }
+}
+
+fn number_field(
+    label: &str,
+    default: impl ToString,
+    value: &str,
+    on_input: Callback<String>,
+) -> Html {
+    let oninput = on_input.reform(|event: InputEvent| dom::value(&event));
+    html! { <label class="plan-number">{ label }<input inputmode="numeric" placeholder={default.to_string()} value={value.to_owned()} {oninput} /></label> }
 }
 
 /// The value that a step starts with.

@@ -16,9 +16,11 @@ use self::alternatives::Alternatives;
 use self::moves::Moves;
 use self::request::Request;
 use super::PlanProps;
-use super::parts::{self, use_deferred};
+use super::background::{StepCounter, use_background};
+use super::parts;
 use crate::app::document::Document;
 use crate::app::messages::{keys, say, t, tell};
+use crate::app::progress::{Task, TaskError};
 use crate::app::route::Navigation;
 use crate::app::volume::OpenedVolume;
 use crate::widgets::fold::Fold;
@@ -28,11 +30,12 @@ use crate::widgets::ui;
 #[component]
 pub fn RolloutView(props: &PlanProps) -> Html {
     let document = &props.document;
-    let (start, is_pending) = use_deferred(document.clone(), |document| {
-        start_of(document).map(Same::new)
-    });
-    match start.as_deref() {
-        Some(Some(start)) => {
+    let (start, is_pending) =
+        use_background(document.clone(), async |document: &Document, _: &Task| {
+            start_of(document).ok_or_else(|| TaskError::Failed(t(keys::PLAN_NO_ASSIGNMENT)))
+        });
+    match &start {
+        Some(Ok(start)) => {
             let request = Request {
                 start: start.clone(),
                 rules: document.rules(),
@@ -41,11 +44,11 @@ pub fn RolloutView(props: &PlanProps) -> Html {
             let path = unchanged_volume(document).map(|volume| volume.name.clone());
             html! { <Planner {request} {path} title={document.title()} on_navigate={&props.on_navigate} /> }
         }
-        _ if is_pending => {
-            html! { <><h1>{ t(keys::PLAN_WORKING) }</h1>{ parts::progress(true) }</> }
+        _ if document.run(Flavor::Kaas).is_none() && !is_pending => {
+            parts::kaas_only(&props.on_action)
         }
-        _ if document.run(Flavor::Kaas).is_none() => parts::kaas_only(&props.on_action),
-        _ => html! { <h1>{ t(keys::PLAN_NO_ASSIGNMENT) }</h1> },
+        Some(Err(error)) if !is_pending => html! { <h1>{ error }</h1> },
+        _ => html! { <><h1>{ t(keys::PLAN_WORKING) }</h1>{ parts::progress(true) }</> },
     }
 }
 
@@ -91,8 +94,11 @@ struct PlannerProps {
 #[component]
 fn Planner(props: &PlannerProps) -> Html {
     let request = &props.request;
-    let (result, is_pending) = use_deferred(request.clone(), Request::forecast);
-    let (headline, body) = match result.as_deref() {
+    let (result, is_pending) =
+        use_background(request.clone(), async |request: &Request, task: &Task| {
+            request.forecast(&StepCounter::new(task)).await
+        });
+    let (headline, body) = match &result {
         None => (t(keys::PLAN_WORKING), Html::default()),
         Some(Err(error)) => (
             t(keys::PLAN_INVALID),
@@ -102,7 +108,7 @@ fn Planner(props: &PlannerProps) -> Html {
     };
     let is_restart = request::steps(&request.options)
         .iter()
-        .all(|step| step.kind == "restart");
+        .all(request::Step::is_restart);
     let lead = say(if is_restart {
         keys::PLAN_LEAD_RESTART
     } else {

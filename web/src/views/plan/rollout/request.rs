@@ -11,7 +11,9 @@ use orrery::volume::shell_word;
 use serde_json::{Value, json};
 
 use crate::app::messages::{Key, keys, say, tell};
+use crate::app::progress::TaskResult;
 use crate::app::route::Options;
+use crate::views::plan::background::StepCounter;
 use crate::widgets::same::Same;
 
 pub const STEP_KINDS: &[(&str, Key)] = &[
@@ -33,11 +35,15 @@ const CONSUMER_SETTINGS: [(&str, &str); 5] = [
     ("partitions", "partitions"),
 ];
 
-/// One step flag and its value. In the URL it is `step1=restart:all`.
-#[derive(Clone, Debug, PartialEq)]
+/// One step flag and its value. In the URL it is `step1=restart:all`, with `how1` and `batch1`.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
     pub kind: String,
     pub value: String,
+    /// How a restart stops brokers. Empty for the default.
+    pub how: String,
+    /// How many brokers restart together. Empty for the default.
+    pub batch: String,
 }
 
 impl Step {
@@ -45,10 +51,22 @@ impl Step {
         Self {
             kind: "restart".to_owned(),
             value: brokers.to_owned(),
+            ..Self::default()
         }
     }
 
-    fn changes(&self, options: &Options) -> Vec<Value> {
+    pub fn is_restart(&self) -> bool {
+        self.kind == "restart"
+    }
+
+    /// The names and values of a restart's settings, without defaults.
+    fn settings(&self) -> Vec<(&'static str, &str)> {
+        let mut all = vec![("how", self.how.trim()), ("batch", self.batch.trim())];
+        all.retain(|(_, value)| self.is_restart() && !value.is_empty());
+        all
+    }
+
+    fn changes(&self) -> Vec<Value> {
         let value = self.value.trim();
         let mut ids = split_names(value);
         if ids.is_empty() {
@@ -62,7 +80,10 @@ impl Step {
                 } else {
                     json!(ids)
                 };
-                let mut change = settings(options, &[("how", "how"), ("batch", "batch")]);
+                let settings = self.settings().into_iter();
+                let mut change: Value = settings
+                    .map(|(name, value)| (name, number_or_text(value)))
+                    .collect();
                 change["restart"] = brokers;
                 vec![change]
             }
@@ -78,13 +99,16 @@ impl Step {
 
 /// The steps in the URL, or else a rolling restart.
 pub fn steps(options: &Options) -> Vec<Step> {
-    let written = (1..).map_while(|number| options.get(&format!("step{number}")));
-    let steps = written.map(|text| {
+    let steps = (1..).map_while(|number| {
+        let option = |name: &str| options.get(&format!("{name}{number}"));
+        let text = option("step")?;
         let (kind, value) = text.split_once(':').unwrap_or((text, ""));
-        Step {
+        Some(Step {
             kind: kind.to_owned(),
             value: value.to_owned(),
-        }
+            how: option("how").unwrap_or_default().to_owned(),
+            batch: option("batch").unwrap_or_default().to_owned(),
+        })
     });
     let steps: Vec<_> = steps.collect();
     if steps.is_empty() {
@@ -95,15 +119,42 @@ pub fn steps(options: &Options) -> Vec<Step> {
 }
 
 pub fn with_steps(options: &Options, new: &[Step]) -> Options {
-    let old = 1..=steps(options).len();
-    let cleared = old.fold(options.clone(), |options, number| {
-        options.without(&format!("step{number}"))
+    let mut result = options.clone();
+    for number in 1..=steps(options).len() {
+        for name in ["step", "how", "batch"] {
+            result = result.without(&format!("{name}{number}"));
+        }
+    }
+    for (number, step) in (1..).zip(new) {
+        result = result.with(
+            &format!("step{number}"),
+            format!("{}:{}", step.kind, step.value),
+        );
+        for (name, value) in step.settings() {
+            result = result.with(&format!("{name}{number}"), value);
+        }
+    }
+    result
+}
+
+/// The flags for the steps. Settings that all restarts share become `--how` and `--batch`.
+fn step_flags(steps: &[Step]) -> Vec<(&str, String)> {
+    let restarts = || steps.iter().filter(|step| step.is_restart());
+    let mut shared = restarts().next().map(Step::settings).unwrap_or_default();
+    shared.retain(|setting| restarts().all(|step| step.settings().contains(setting)));
+    let flags = steps.iter().map(|step| {
+        let own = step
+            .settings()
+            .into_iter()
+            .filter(|setting| !shared.contains(setting));
+        let value = own.fold(step.value.trim().to_owned(), |text, (name, value)| {
+            format!("{text}:{name}={value}")
+        });
+        (step.kind.as_str(), value)
     });
-    (1..)
-        .zip(new)
-        .fold(cleared, |options, (number, Step { kind, value })| {
-            options.with(&format!("step{number}"), format!("{kind}:{value}"))
-        })
+    flags
+        .chain(shared.iter().map(|&(name, value)| (name, value.to_owned())))
+        .collect()
 }
 
 /// An object with a field for each of these options that is set.
@@ -130,20 +181,21 @@ pub struct Request {
 }
 
 impl Request {
-    pub fn forecast(&self) -> Result<Same<Forecast>, String> {
+    pub fn with_steps(&self, steps: &[Step]) -> Self {
+        Self {
+            options: with_steps(&self.options, steps),
+            ..self.clone()
+        }
+    }
+
+    pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<Forecast> {
         let (changes, options) = self.arguments()?;
-        let forecast = plan::plan(&self.start, &changes, &options);
-        forecast
-            .map(Same::new)
-            .map_err(|error| tell(&error.message()))
+        plan::plan_with_progress(&self.start, &changes, &options, progress).await
     }
 
     pub fn arguments(&self) -> Result<(Vec<Change>, PlanOptions), String> {
         let assignment = &self.start.assignment;
-        let steps: Vec<_> = steps(&self.options)
-            .iter()
-            .map(|step| step.changes(&self.options))
-            .collect();
+        let steps: Vec<_> = steps(&self.options).iter().map(Step::changes).collect();
         let changes = Json::from(Value::from(steps.concat()));
         let steps: Vec<Json> = steps
             .into_iter()
@@ -176,14 +228,11 @@ impl Request {
     /// The command that makes this plan for the volume at `path`.
     pub fn command(&self, path: &str) -> String {
         let steps = steps(&self.options);
-        let flags = ["how", "batch", "active"]
+        let flags = ["active"]
             .into_iter()
             .chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
-        let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?)));
-        let arguments = steps
-            .iter()
-            .map(|step| (&*step.kind, &*step.value))
-            .chain(settings);
+        let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?.to_owned())));
+        let arguments = step_flags(&steps).into_iter().chain(settings);
         let prefix = if path.starts_with('-') { "./" } else { "" };
         arguments.fold(
             format!("kaas-orrery plan {prefix}{}", quoted(path)),
@@ -202,7 +251,7 @@ fn describe(error: ArgumentError) -> String {
 /// Quotes an argument only if a shell needs it.
 fn quoted(text: &str) -> String {
     let is_plain =
-        |character: char| character.is_ascii_alphanumeric() || "-_./,=".contains(character);
+        |character: char| character.is_ascii_alphanumeric() || "-_./,=:".contains(character);
     if !text.is_empty() && text.chars().all(is_plain) {
         text.to_owned()
     } else {
