@@ -94,6 +94,11 @@ plan-other-rules = Other rules
 plan-simulated = Simulated cluster
 plan-add-file = Add a snapshot file…
 plan-add-folder = Add a snapshot folder…
+plan-clear-snapshots = Clear the comparison
+plan-snapshots-missing = { $count ->
+    [one] 1 snapshot of this comparison is
+   *[other] { $count } snapshots of this comparison are
+} not stored in this browser. Clear the comparison and add the files again.
 plan-no-snapshot = Add snapshots to compare
 plan-no-snapshot-lead = A snapshot is a __cluster folder, an archive of one, or assignment.json. Add the earlier one first.
 plan-one-version = There is only one assignment version so far

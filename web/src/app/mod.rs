@@ -20,7 +20,7 @@ pub mod share;
 pub mod shell;
 mod signal;
 mod state;
-mod storage;
+pub mod storage;
 pub mod volume;
 
 pub use preferences::Theme;

@@ -5,6 +5,7 @@
 
 pub mod autosave;
 mod entries;
+pub mod snapshots;
 
 use std::rc::Rc;
 

@@ -4,6 +4,7 @@ mod export;
 mod filter;
 mod list;
 mod matrix;
+mod snapshots;
 mod sources;
 mod summary;
 
@@ -22,12 +23,10 @@ use super::background::use_background;
 use super::parts::{self, select, set_option};
 use crate::app::document::Document;
 use crate::app::messages::{Key, keys, t};
+use crate::app::names;
 use crate::app::progress::Task;
 use crate::app::route::{Navigation, Options, Selection, View};
-use crate::app::volume::OpenedVolume;
-use crate::app::{names, open};
 use crate::widgets::fold::Fold;
-use crate::widgets::same::Same;
 use crate::widgets::ui;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -50,31 +49,24 @@ pub struct CompareProps {
 
 #[component]
 pub fn CompareView(CompareProps { kind, view }: &CompareProps) -> Html {
-    let volumes = use_state(|| {
-        let mut volumes: Vec<_> = open::previous_volume()
-            .into_iter()
-            .chain(view.document.volume().cloned())
-            .collect();
-        volumes.dedup();
-        volumes
-    });
     let rules = other_rules(&view.document, &view.options);
     let sources = use_memo(
-        (*kind, view.document.clone(), rules, (*volumes).clone()),
-        |(kind, document, rules, volumes)| match kind {
+        (*kind, view.document.clone(), rules),
+        |(kind, document, rules)| match kind {
             Kind::Versions => Sources::versions(document),
             Kind::Rules => Sources::rules(document, *rules),
-            Kind::Snapshots => Some(Sources::snapshots(document, volumes)),
+            Kind::Snapshots => None,
         },
     );
-    let Some(sources) = &*sources else {
-        return parts::kaas_only(&view.on_action);
-    };
-    let controls = match kind {
-        Kind::Versions => Html::default(),
-        Kind::Rules => rule_pickers(view, rules),
-        Kind::Snapshots => volume_inputs(view, volumes),
-    };
+    match (kind, &*sources) {
+        (Kind::Snapshots, _) => html! { <snapshots::Snapshots ..view.clone() /> },
+        (_, None) => parts::kaas_only(&view.on_action),
+        (Kind::Versions, Some(sources)) => comparison(view, *kind, sources, Html::default()),
+        (Kind::Rules, Some(sources)) => comparison(view, *kind, sources, rule_pickers(view, rules)),
+    }
+}
+
+fn comparison(view: &PlanProps, kind: Kind, sources: &Sources, controls: Html) -> Html {
     let Some(chosen) = sources.chosen(&view.options) else {
         let (title, lead) = match kind {
             Kind::Snapshots => (keys::PLAN_NO_SNAPSHOT, keys::PLAN_NO_SNAPSHOT_LEAD),
@@ -197,21 +189,4 @@ fn rule_pickers(view: &PlanProps, rules: Rules) -> Html {
         html! { <label class={classes!("field", differs.then_some("plan-differs"))}>{ rule.id }{ choice }</label> }
     });
     html! { <Fold title={t(keys::PLAN_OTHER_RULES)} open=true><div class="plan-rules">{ for pickers }</div></Fold> }
-}
-
-fn volume_inputs(view: &PlanProps, volumes: UseStateHandle<Vec<Same<OpenedVolume>>>) -> Html {
-    let options = reset(view.options.clone());
-    let on_read = view.on_navigate.reform(move |volume| {
-        volumes.set(volumes.iter().cloned().chain([volume]).collect());
-        Navigation::Options(View::Plan, options.clone())
-    });
-    let onchange = Callback::from(move |event: Event| {
-        open::read_volume(&event.target_unchecked_into(), on_read.clone())
-    });
-    html! {
-        <div class="row">
-            <label class="btn plan-file">{ t(keys::PLAN_ADD_FILE) }<input type="file" class="visually-hidden" onchange={&onchange} /></label>
-            <label class="btn plan-file">{ t(keys::PLAN_ADD_FOLDER) }<input type="file" class="visually-hidden" webkitdirectory=true {onchange} /></label>
-        </div>
-    }
 }
