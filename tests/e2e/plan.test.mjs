@@ -186,6 +186,16 @@ test("snapshots are compared with each other and with the simulated cluster", as
   await button(page, "No longer pinned: 2").click();
   assert.deepEqual(await listed(page), ["billing", "search"]);
   await assertAccessible(page);
+
+  await showView(page, "Cluster");
+  await showView(page, "Plan");
+  await heading(page, "2 of 6 groups moved").waitFor();
+  await page.reload();
+  await heading(page, "2 of 6 groups moved").waitFor();
+  const elsewhere = await openPage(t, { url: await copyLink(page) });
+  await elsewhere.getByText("2 snapshots of this comparison are not stored in this browser").waitFor();
+  await button(page, "Clear the comparison").click();
+  await heading(page, "Add snapshots to compare").waitFor();
 });
 
 test("a long list renders only its visible rows, and names stay text", async (t) => {
@@ -197,4 +207,41 @@ test("a long list renders only its visible rows, and names stay text", async (t)
   await button(page, "Coordinator").click();
   await page.getByRole("grid", { name: "Compared groups" }).press("End");
   await page.locator("tr.active", { hasText: first[0] }).waitFor();
+});
+
+test("the previously opened volume stays in the comparison after a reload", async (t) => {
+  const page = await openPlan(t, recording("1-before"));
+  await openFile(page, recording("2-kaas-1-dead"));
+  await showView(page, "Plan");
+  await page.getByRole("radio", { name: "Compare snapshots" }).click();
+  await heading(page, "2 of 6 groups moved").waitFor();
+  await page.waitForURL(/plan.previous=/);
+  await page.reload();
+  await heading(page, "2 of 6 groups moved").waitFor();
+});
+
+test("each restart has its own mode and batch size, also in its command and link", async (t) => {
+  const page = await openPlan(t, snapshot("messy"));
+  await page.getByLabel("Brokers at a time").fill("2");
+  await button(page, "Add a change").click();
+  await combobox(page.getByRole("group", { name: "Change 2" }), /^How brokers stop/).selectOption("drain");
+  const args = "plan messy.tar --restart all:batch=2 --restart all:how=drain";
+  await assertMatchesCommand(page, args);
+  await assertMatchesCommand(await openPage(t, { url: await copyLink(page) }), args);
+  await button(page, "Remove this change").first().click();
+  await assertMatchesCommand(page, "plan messy.tar --restart all --how drain");
+});
+
+test("a large plan shows its progress and can be cancelled", async (t) => {
+  const page = await openPlan(t, failover(Array.from({ length: 5000 }, (_, index) => `group-${index}`)));
+  await combobox(page, "Action").selectOption("scale");
+  await button(page, "Add a change").click();
+  await page.getByRole("button", { name: "More assumptions" }).click();
+  await combobox(page, /^Active groups/).selectOption("all");
+  await page.getByLabel("Brokers", { exact: true }).first().fill("50");
+  await assertInViewport(page.getByRole("progressbar", { name: "Simulating steps" }));
+  await button(page, "Cancel").click();
+  await page.getByRole("alert").getByText("The calculation was cancelled").waitFor();
+  await page.getByLabel("Brokers", { exact: true }).first().fill("3");
+  await heading(page, "of 5,000 groups change coordinator").waitFor();
 });

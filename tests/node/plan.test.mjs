@@ -132,3 +132,71 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
   assert.match(restart(input("gate-lone-file/assignment.json")).stdout, /stops .* unknown /);
 });
+
+const lastVolume = (run) => readVolume(join(tests, `cases/kaas-runs/${run}/volume.tar.gz`));
+const statuses = (files, change) =>
+  plan(files, change, { failOn: METRICS.map((name) => `${name}>999`) }).gates.map(({ status }) => status);
+
+test("no limit passes that the recorded members exceed, although their stamps are old", async () => {
+  const files = await lastVolume("transactions");
+  const { groups } = json("cases/kaas-runs/transactions/truth.json").snapshots.at(-1);
+  const active = Object.keys(groups).filter((id) => groups[id].describe.startsWith("Stable"));
+  for (const change of [{ down: "kaas-0" }, { down: "kaas-1" }, RESTART]) {
+    const failOn = [`unowned>${plan(files, change, { active }).bill.unownedSeconds - 1}`];
+    const { gates, verdict } = plan(files, change, { failOn });
+    assert.notEqual(gates[0].status, "passed");
+    assert.match(verdict.warnings.join(), /counted as inactive, but may have consumers/);
+  }
+  assert.deepEqual(new Set(statuses(files, RESTART)), new Set(["passed"]));
+});
+
+test("a frozen broker makes the limits on service unknown", async () => {
+  const files = await lastVolume("broker-frozen");
+  const changes = [{ down: "kaas-0" }, { down: "kaas-2" }];
+  assert.deepEqual(statuses(files, changes), ["passed", "passed", "unknown", "unknown", "unknown"]);
+  const { warnings, effects } = plan(files, changes).verdict;
+  assert.match(warnings.join(), /0 errors and 1 warning.*may be frozen/);
+  assert.doesNotMatch(effects.join(), /stable again after about/);
+});
+
+test("a plan warns of the volume's errors, and does not call corrupt offsets safe", () => {
+  assert.match(restart(input("explain-hides-error/v.tgz")).stdout, /has 1 error .* analyze first/);
+  assert.deepEqual(plan(pinned, RESTART, { active: ACTIVE }).verdict.warnings, []);
+  const corrupt = pinned.map((file) => (file.path.endsWith("/billing.json") ? { ...file, text: "{x" } : file));
+  const { warnings, effects } = plan(corrupt, RESTART).verdict;
+  assert.match(warnings.join(), /cannot load the offsets file of 1 group.*auto.offset.reset/);
+  assert.doesNotMatch(effects.join(), /not lost/);
+});
+
+test("an outage is the headline, and moves and outages warn against a reset", () => {
+  const together = { ...RESTART, batch: 3 };
+  for (const change of [together, [0, 1, 2].map((ordinal) => ({ down: `kaas-${ordinal}` }))]) {
+    assert.equal(plan(pinned, change).verdict.headline, "Outage: no running coordinator for 6 of 6 groups");
+  }
+  for (const change of [RESTART, together]) {
+    assert.match(plan(pinned, change).verdict.effects.join(), /reset before that join erases/);
+  }
+});
+
+test("no limit passes without the offsets folder", () => {
+  const files = unpinned.filter(({ path }) => !path.includes("__consumer_offsets"));
+  assert.deepEqual(new Set(statuses(files, RESTART)), new Set(["unknown"]));
+  const { headline, warnings } = plan(files, RESTART).verdict;
+  assert.match(headline, /input is incomplete/);
+  assert.match(warnings.join(), /__consumer_offsets/);
+});
+
+test("a damaged copy exits with 2 without a limit too", () => {
+  assert.equal(restart(input("tar-short/v.tar")).status, 2);
+});
+
+test("each restart can have its own mode and batch size", () => {
+  const path = recording(KILLED, "1-before");
+  const { stdout } = restart(path, "--restart=all:how=drain:batch=2", "--how=kill", "--format=json");
+  const expected = plan(pinned, [
+    { ...RESTART, how: "kill" },
+    { ...RESTART, how: "drain", batch: 2 },
+  ]);
+  assert.deepEqual(JSON.parse(stdout).steps, expected.steps);
+  assert.match(restart(path, "--restart=all:batch=many").stderr, /--batch/);
+});
