@@ -408,7 +408,7 @@ export type BrokerChange =
 
 /** See {@link plan}. */
 export interface Plan {
-  /** The plan in English sentences. `warnings` names outages and missing data. */
+  /** The plan in English sentences. `warnings` names findings of the volume and missing data. */
   verdict: { headline: string; effects: string[]; warnings: string[]; assumptions: string[] };
   /** One result for each limit of `failOn`. */
   gates: PlanGate[];
