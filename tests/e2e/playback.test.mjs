@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { kill, position, settled, showTab } from "./support/drawer.mjs";
-import { button, choose, idle, openPage } from "./support/page.mjs";
+import { kill, position, scenario, settled, showTab } from "./support/drawer.mjs";
+import { button, choose, idle, openPage, openScenario } from "./support/page.mjs";
 
 test("an action plays to its settled state, and Pause stops inside it", async (t) => {
   const page = await openPage(t, { context: { reducedMotion: "no-preference" } });
@@ -77,4 +77,14 @@ test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
     assert.equal(await page.getByRole("timer").innerText(), time);
     assert.equal(await page.locator(":focus").innerText(), name);
   }
+});
+
+test("a scenario names the volume that it plays without, and a keyboard edit keeps the focus", async (t) => {
+  const page = await openPage(t);
+  await openScenario(page, scenario([{ client: "start", id: "c", group: "g" }], { snapshot: "../healthy" }));
+  await page.getByText("../healthy").waitFor();
+  await button(page, "Kill kaas-0").press("Enter");
+  await settled(page);
+  assert.match(await position(page), /Kill kaas-0$/);
+  await button(page, "Start kaas-0").and(page.locator(":focus")).waitFor();
 });
