@@ -1,7 +1,7 @@
 ## Without a volume
 
 diagnose-start-title = 我的 kaas 集群出了什么问题？
-diagnose-start-lead = 打开卷的副本，查找没有协调器的消费者组、损坏的位移和卡住的事务。
+diagnose-start-lead = 打开卷的副本，查找没有协调器的消费者组、损坏的 Offset 和卡住的事务。
 diagnose-drop = 将卷拖放到这里
 diagnose-formats = 可以是 __cluster 文件夹、它的 tar 或 zip 归档，或单独的 assignment.json。也可以直接粘贴。
 diagnose-sample = 试用示例
@@ -40,7 +40,7 @@ diagnose-why = 影响：
 diagnose-repaired = 修复后的文件：
 diagnose-empty-file = 文件为空。
 diagnose-show-group = 在集群中查看 { $group }
-diagnose-show-offsets = 查看位移
+diagnose-show-offsets = 查看 Offset
 diagnose-copy-finding = 复制此结果
 diagnose-accept = 接受为已知问题
 diagnose-reopen = 取消接受
@@ -55,7 +55,7 @@ diagnose-group = 组
 diagnose-coordinator = 协调器
 diagnose-placement = 放置方式
 diagnose-hash-broker = 哈希结果
-diagnose-offsets = 位移数
+diagnose-offsets = Offset 数
 diagnose-fence = 写入版本
 diagnose-pinned = 已固定
 diagnose-by-hash = 按哈希
@@ -65,10 +65,10 @@ diagnose-unreadable = 无法读取
 diagnose-down = 不可用
 diagnose-in-cluster = 在集群中查看
 diagnose-close-group = 关闭所选的组
-diagnose-committed = 已提交的位移
+diagnose-committed = 已提交的 Offset
 diagnose-partition = 分区
-diagnose-offset = 位移
-diagnose-no-file = 此副本中没有该组可读取的位移文件。
+diagnose-offset = Offset
+diagnose-no-file = 此副本中没有该组可读取的 Offset 文件。
 
 ## Brokers
 

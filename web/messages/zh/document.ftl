@@ -31,7 +31,7 @@ document-consumer = { $change ->
     [crash] 让 { $id } 崩溃
     [close] 关闭 { $id }
     [restart] 重启 { $id }
-    [commit] 提交 { $id } 的偏移量
+    [commit] 提交 { $id } 的 Offset
    *[subscribe] 更改 { $id } 的订阅
 }
 document-network-fault = 注入网络故障
@@ -60,7 +60,7 @@ document-command-on = { $command ->
     [reconnect] 恢复 { $id } 与控制器的连接
     [quiet] 让 { $id } 的状态报告遗漏消费者组
     [report] 恢复 { $id } 的状态报告
-    [leader] 将偏移量分区迁移到 { $id }
+    [leader] 将 Offset 分区迁移到 { $id }
     [putFile] 写入 { $id }
     [removeFile] 删除 { $id }
     [writeFails] 让 { $id } 写入失败
@@ -73,7 +73,7 @@ document-command = { $command ->
     [electFirst] 选举首个控制器
     [electPreferred] 选举首选 leader
     [elections] 更改选举模式
-    [leader] 让偏移量分区下线
+    [leader] 让 Offset 分区下线
     [reap] 中止超时的事务
     [reloadController] 让控制器重新加载 assignment.json
    *[other] 执行 { $command }

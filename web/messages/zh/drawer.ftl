@@ -100,7 +100,7 @@ drawer-pending-load = { $count ->
     [0] 加载分配 v{ $version }
    *[other] 加载分配 v{ $version } 并清除 { $count } 个组
 }
-drawer-pending-sweep = 清扫 { $count } 个过期副本
+drawer-pending-sweep = 清理 { $count } 个过期副本
 
 # Group list
 drawer-listed-groups = 列出的消费者组

@@ -58,19 +58,19 @@ event-protocol = 选定协议 { $protocol }
 event-join-deadline = 等待成员加入，最迟到 { $time }
 event-no-deadline = 继续重平衡，且不再有超时
 event-offsets-stored = { $count ->
-    [0] 未保存位移
-    [1] 保存位移 { $first }
-   *[other] 保存 { $count } 个位移，包括 { $first }
+    [0] 未保存 Offset
+    [1] 保存 Offset { $first }
+   *[other] 保存 { $count } 个 Offset，包括 { $first }
 }
 event-offsets-pending = 向事务添加{ $count ->
-    [1] 位移 { $first }
-   *[other] 了 { $count } 个位移
+    [1] Offset { $first }
+   *[other] 了 { $count } 个 Offset
 }
-event-offsets-removed = 删除 { $count } 个位移
-event-offsets-ignored = 忽略了无效的位移文件
-event-offsets-unstorable = 无法保存位移：组 ID 不是有效的文件名
-event-transaction-committed = 提交事务的位移
-event-transaction-aborted = 丢弃已中止事务的位移
+event-offsets-removed = 删除 { $count } 个 Offset
+event-offsets-ignored = 忽略了无效的 Offset 文件
+event-offsets-unstorable = 无法保存 Offset：组 ID 不是有效的文件名
+event-transaction-committed = 提交事务的 Offset
+event-transaction-aborted = 丢弃已中止事务的 Offset
 event-transaction = 事务 { $id }：{ $from } → { $to }
 event-fenced = 被另一个实例取代（fenced）
 event-stalled = 已停顿
@@ -102,12 +102,12 @@ event-timer = { $timer ->
     [join-phase] 加入阶段结束
     [initial-delay] 首次重平衡延迟
     [sync-deadline] SyncGroup 超时
-    [expiry] 位移过期检查
-    [loaded] 位移分区加载完成
+    [expiry] Offset 过期检查
+    [loaded] Offset 分区加载完成
     [write-timeout] 写入超时
     [arrival] 延迟的请求到达
     [broker-session] broker 会话超时
-    [lease] 控制器租约选举
+    [lease] 控制器 Lease 选举
     [controller-grace] 控制器宽限期
     [preferred-leader] 首选 leader 选举
     [reaper] 事务超时检查

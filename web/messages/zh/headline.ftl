@@ -27,7 +27,7 @@ headline-stall = { $name } 停止轮询
 headline-freeze = { $name } 进程冻结
 headline-resume = { $name } 已恢复
 headline-restart = { $name } 已重启
-headline-commit = { $name } 发送了位移提交
+headline-commit = { $name } 发送了 Offset 提交
 headline-subscribe = { $name } 更改了订阅
 headline-pin = 已将 { $groups } 固定到 { $name }
 headline-unpin = 已取消固定 { $groups }
@@ -35,9 +35,9 @@ headline-write = 已写入 { $file }
 headline-recompute = 已重新计算 { $file }
 headline-read = 各 broker 已读取 assignment.json
 headline-read-one = { $name } 已读取 assignment.json
-headline-sweep = 各 broker 已清扫内存
-headline-manual = 重新计算、读取和清扫已改为手动
-headline-automatic = 重新计算、读取和清扫已恢复自动
+headline-sweep = 各 broker 已清理内存
+headline-manual = 重新计算、读取和清理已改为手动
+headline-automatic = 重新计算、读取和清理已恢复自动
 
 ## Effects
 
@@ -48,8 +48,8 @@ headline-not-moved = 没有组迁移
 headline-not-moved-yet = 尚无组迁移
 headline-skipped = 未执行
 headline-stale-remain = { $count ->
-     [0] 已无残留副本
-    *[other] 仍有 { $count } 个残留副本
+     [0] 已无过期副本
+    *[other] 仍有 { $count } 个过期副本
     }
 headline-would-move = { $count ->
      [0] 不会有组迁移。
@@ -73,7 +73,7 @@ headline-no-offsets-partitions = Kafka broker 要通过分区重分配或 leader
 headline-awaits-recompute = 控制器尚未重新计算 assignment.json。
 headline-awaits-read = 各 broker 读取该文件后，将有 { $count } 个组迁移。
 headline-unreadable = Broker 无法读取该文件，继续使用已加载的版本。
-headline-stale-epoch = 该文件的 controllerEpoch 低于 Lease 的纪元，broker 将其忽略。
+headline-stale-epoch = 该文件的 controllerEpoch 低于 Lease 的 epoch，broker 将其忽略。
 headline-not-newer = 该文件的 assignmentVersion 不高于已加载的版本，broker 将其忽略。
 headline-unchanged = 所有组的协调器保持不变。
 
@@ -86,10 +86,10 @@ headline-joined = { $count } 个消费者完成了重平衡。
 headline-rejoining = { $count } 个消费者正在重连或重新加入。
 headline-rejoined = { $count } 个消费者已重新加入。
 headline-carried-on = { $count } 个消费者继续消费，没有发生重平衡。
-headline-stale = { $brokers } 的内存中仍有 { $count } 个残留副本。
-headline-offsets-kaas = 已提交的位移安全地保存在共享卷上。
-headline-offsets-kafka = 成员和位移在 __consumer_offsets 中有副本。
-headline-manual-hint = 在 broker 的 ⋯ 菜单中选择“排空”，再依次点击“重新计算”“读取”“清扫”。
+headline-stale = { $brokers } 的内存中仍有 { $count } 个过期副本。
+headline-offsets-kaas = 已提交的 Offset 安全地保存在共享卷上。
+headline-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
+headline-manual-hint = 在 broker 的 ⋯ 菜单中选择“排空”，再依次点击“重新计算”“读取”“清理”。
 headline-variant-hint = 当前启用了错误的规则变体，可将其关闭后对比。
 
 ## Both systems

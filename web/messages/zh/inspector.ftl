@@ -21,10 +21,10 @@ inspector-note = 提示：
 
 inspector-why = 为什么是 { $broker }？
 inspector-why-none = 为什么没有协调器？
-inspector-pin-origin = 控制器在每次重算时固定活跃的组。
+inspector-pin-origin = 控制器在每次重新计算时固定活跃的组。
 inspector-lookup = 查找详情
 inspector-replicas = 分区 { $partition } 的副本（首选 leader 在前）：{ $brokers }。
-inspector-unpinned-yet = 该组处于活跃状态，控制器会在下次重算时固定它。
+inspector-unpinned-yet = 该组处于活跃状态，控制器会在下次重新计算时固定它。
 inspector-unpinned-removed = 控制器删除了它指向 { $broker } 的固定条目。
 inspector-unpinned-inactive = 控制器只固定被 broker 报告为活跃的组。
 inspector-pin = 固定到 broker
@@ -53,10 +53,10 @@ inspector-on-last-leave = 最后一个成员离开
 inspector-on-joined = 加入阶段结束
 inspector-on-change = 有成员加入、离开或超时
 inspector-on-sync = leader 发送分配方案
-inspector-stale-copy = { $broker } 持有一份过期副本（{ $state }，第 { $generation } 代，{ $count } 个成员）。
+inspector-stale-copy = { $broker } 持有一个过期副本（{ $state }，第 { $generation } 代，{ $count } 个成员）。
 inspector-stale-until-load = 它会在加载版本 { $version } 时丢弃该副本。
-inspector-stale-until-sweep = 下一次清扫会丢弃该副本。
-inspector-stale-stays = 没有待执行的清扫会丢弃它。
+inspector-stale-until-sweep = 下一次清理会丢弃该副本。
+inspector-stale-stays = 没有待执行的清理会丢弃它。
 
 ## Consumers
 
@@ -84,7 +84,7 @@ inspector-stall-hint = 停止 poll，心跳继续
 inspector-freeze = 冻结
 inspector-freeze-hint = 心跳也停止，如同长时间 GC 停顿
 inspector-resume = 恢复
-inspector-commit = 提交位移
+inspector-commit = 提交 Offset
 inspector-crash = 崩溃
 inspector-crash-hint = 直接退出，不离开消费者组
 inspector-close = 关闭
@@ -129,12 +129,12 @@ inspector-owner-unknown = 由 leader 指定
 
 ## Offsets, history and timers
 
-inspector-offsets = 位移
+inspector-offsets = Offset
 inspector-partition = 分区
-inspector-committed = 已提交位移
+inspector-committed = 已提交 Offset
 inspector-pending = { $offset } 待提交，生产者 { $producer }
-inspector-pending-hint = 事务提交之后，OffsetFetch 才会返回待提交的位移。
-inspector-commit-hint = 要提交位移，请在消费者菜单中选择“提交位移”，或在其设置中填写 auto.commit.interval.ms。
+inspector-pending-hint = 事务提交之后，OffsetFetch 才会返回待提交的 Offset。
+inspector-commit-hint = 要提交 Offset，请在消费者菜单中选择“提交 Offset”，或在其设置中填写 auto.commit.interval.ms。
 inspector-history = 历史
 inspector-coordinators = 历任协调器
 inspector-version = 版本 { $version }
@@ -146,9 +146,9 @@ inspector-no-timers = 没有待触发的定时器。
 inspector-manual = 手动
 inspector-wait = 等待 { $duration }
 inspector-load-now = 立即加载文件
-inspector-sweep-now = 立即清扫
-inspector-will-load = { $broker } 加载版本 { $version } 并丢弃 { $count } 份过期副本
-inspector-will-sweep = { $broker } 清扫并丢弃 { $count } 份过期副本
+inspector-sweep-now = 立即清理
+inspector-will-load = { $broker } 加载版本 { $version } 并丢弃 { $count } 个过期副本
+inspector-will-sweep = { $broker } 清理并丢弃 { $count } 个过期副本
 
 ## Broker
 

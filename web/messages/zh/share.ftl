@@ -19,7 +19,7 @@ share-copy-mermaid = 复制为 Mermaid 图
 
 share-exporting = 正在导出…
 share-link-copied = 链接已复制。
-share-has-volume = 其中包含该卷的组 ID 和位移。
+share-has-volume = 其中包含该卷的组 ID 和 Offset。
 share-link-local = 它指向本机；如需发给他人，请选择“下载 HTML 文件”。
 share-too-large = 文档过大，无法生成链接
 share-too-large-text = 链接最多容纳 { $limit } 个字符。请改为发送一个 HTML 文件：它包含本页面、文档和当前视图，可直接从磁盘打开。
@@ -38,6 +38,6 @@ share-groups = { $count } 个组
 share-new-leader = __consumer_offsets-{ $partition } 的 leader 已变更。
 share-open-link = 在 kaas-orrery 中打开
 share-caption = { $system }：{ $groups } 个组，{ $moved } 个已迁移
-share-stale = 残留副本
+share-stale = 过期副本
 share-pinned = 已固定
 share-moved-from = 来自 { $broker }

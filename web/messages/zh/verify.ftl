@@ -18,10 +18,10 @@ verify-variant = { $id ->
     [listedBrokers-alive-only] 只列出存活的 broker
     [firstEntry-rendezvous] 用另一种哈希固定
     [retireEntry-group-quiet] 不活跃即取消固定
-    [ownershipCheck-explicit-only] 清扫时忽略哈希
+    [ownershipCheck-explicit-only] 清理时忽略哈希
     [ownershipCheck-explicit-everywhere] 只服务已固定的组
-    [sweep-owned] 只清扫自己的组
-    [sweep-none] 从不清扫
+    [sweep-owned] 只清理自己的组
+    [sweep-none] 从不清理
     [readFilter-off] 列出过期副本
    *[other] { $id }
 }
@@ -37,7 +37,7 @@ verify-legend = 步数表示不变量被违反，选择它即可查看反例。�
 verify-counterexample = 反例
 verify-shortest = “{ $rules }”下最短的违反过程：
 verify-known-window = 这是已知的时间窗口，所有 broker 加载新的分配后即结束。
-verify-no-scenario = 此状态只存在于 broker 加载分配与清扫之间。可在“集群”的手动模式中复现。
+verify-no-scenario = 此状态只存在于 broker 加载分配与清理之间。可在“集群”的手动模式中复现。
 verify-open = 在集群中打开
 
 # Claims

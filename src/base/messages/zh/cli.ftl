@@ -93,7 +93,7 @@ help-open-open = 在默认浏览器中打开 URL
 
 help-export = 将页面导出为单个 HTML 文件
 help-export-details =
-    将页面作为可离线使用的单个 HTML 文件写入 stdout。 嵌入的卷包含组名和位移，不含凭据。
+    将页面作为可离线使用的单个 HTML 文件写入 stdout。 嵌入的卷包含组名和 Offset，不含凭据。
 
     退出码：0 成功，2 输入有误。
 help-export-path = 要嵌入的卷或场景
@@ -146,7 +146,7 @@ help-plan-consumers = 每个活跃组的消费者数（默认：2）
 help-plan-heartbeat = 消费者的 heartbeat.interval.ms（默认：3000）
 help-plan-session = 消费者的 session.timeout.ms（默认：45000）
 help-plan-poll = 消费者的 max.poll.interval.ms（默认：300000）
-help-plan-partitions = 没有位移的组的假定分区数
+help-plan-partitions = 没有 Offset 的组的假定分区数
 help-plan-fail-on =
     超过上限时以 1 退出；可重复：
     "moved>N"     所有步骤的迁移次数
@@ -155,7 +155,7 @@ help-plan-fail-on =
     "unowned>N"   未消费的分区·秒
     "recovery>N"  恢复稳定所需的秒数
 plan-step = 第 { $step } 步：{ $message }
-plan-unknown-groups = --active 中有 { $count } 个组在卷中既没有条目也没有位移：{ $groups }
+plan-unknown-groups = --active 中有 { $count } 个组在卷中既没有条目也没有 Offset：{ $groups }
 plan-progress = 正在模拟计划
 plan-assumptions = 假设
 plan-steps = 步骤
@@ -238,11 +238,11 @@ column-groups = 消费者组
 column-hash = 哈希结果
 column-health = 状态
 column-home = 首选 broker
-column-assignment = 分配结果
+column-assignment = 分配方案
 column-kept = 保留
 column-revoked = 撤销
 column-member = 成员
-column-offsets = 位移数
+column-offsets = Offset 数
 column-partition = 分区
 column-partitions = 分区数
 column-pinned = 已固定
