@@ -9,9 +9,11 @@ mod error;
 pub mod list;
 mod open;
 pub mod policy;
+mod steps;
 pub mod text;
 pub mod volume;
 
 pub use self::error::InputError;
-pub use self::open::{Opened, open, open_file, open_stream};
+pub use self::open::{Opened, open, open_file, open_in_steps, open_stream};
+pub use self::steps::Steps;
 pub use self::text::{Repair, Text};

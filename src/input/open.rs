@@ -10,7 +10,7 @@ use super::detect::{Format, is_archive_name};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
 use super::text::{WideEncoding, is_reencoded_binary, notices_length};
 use super::volume::{File, FileKind};
-use super::{InputError, Repair, Text};
+use super::{InputError, Repair, Steps, Text};
 use crate::base::cast::u64_of;
 use crate::base::json::shortened;
 use crate::base::messages::Locale;
@@ -33,7 +33,12 @@ pub enum Opened {
 /// The bytes are neither text nor an archive with exactly one volume, or the name is that of a
 /// credentials file.
 pub fn open(bytes: &[u8], name: &str) -> Result<Opened, InputError> {
-    open_file(&bytes, u64_of(bytes.len()), name, &Limits::DEFAULT)
+    open_in_steps(bytes, name).finish()
+}
+
+/// Like [`open`], for a caller that must stay responsive. A step reads at most one archive entry.
+pub fn open_in_steps<'a>(bytes: &'a [u8], name: &'a str) -> Steps<'a, Result<Opened, InputError>> {
+    Steps::new(async move { read_file(&bytes, u64_of(bytes.len()), name, &Limits::DEFAULT).await })
 }
 
 /// Like [`open`], but reads only the parts of the source that it needs.
@@ -46,24 +51,35 @@ pub fn open_file(
     name: &str,
     limits: &Limits,
 ) -> Result<Opened, InputError> {
+    Steps::new(read_file(source, length, name, limits)).finish()
+}
+
+async fn read_file(
+    source: &impl ReaderAt,
+    length: u64,
+    name: &str,
+    limits: &Limits,
+) -> Result<Opened, InputError> {
     let opener = Opener::new(name, limits)?;
     let from = |start| RangeReader::new(source, start..length);
     let head = Head::read(&mut from(0));
     let container = head.container(name);
     if container == Container::Tar {
         let tar = &mut buffered(from(u64_of(head.notices)));
-        return archive::read_tar(tar, limits).map(|entries| head.noted(Opened::Volume(entries)));
+        return archive::read_tar(tar, limits)
+            .await
+            .map(|entries| head.noted(Opened::Volume(entries)));
     }
     // A zip archive is located from its end, so any data may precede it.
     if matches!(container, Container::Zip | Container::None)
-        && let Some(entries) = archive::read_zip(source, length, limits)
+        && let Some(entries) = archive::read_zip(source, length, limits).await
     {
         return entries.map(|entries| head.noted(Opened::Volume(entries)));
     }
     match container {
         Container::Zip => Err(InputError::cut_at(length)),
         Container::None => opener.text(&head, &mut from(0), length),
-        _ => opener.stream(&mut from(0), 0),
+        _ => opener.stream(&mut from(0), 0).await,
     }
 }
 
@@ -76,7 +92,8 @@ pub fn open_stream(
     name: &str,
     limits: &Limits,
 ) -> Result<Opened, InputError> {
-    Opener::new(name, limits)?.stream(source, 0)
+    let opener = Opener::new(name, limits)?;
+    Steps::new(opener.stream(source, 0)).finish()
 }
 
 impl Opened {
@@ -156,7 +173,7 @@ impl<'a> Opener<'a> {
     }
 
     /// Reads a stream that is the result of removing `layers` layers of compression.
-    fn stream(&self, source: &mut dyn Read, layers: u32) -> Result<Opened, InputError> {
+    async fn stream(&self, source: &mut dyn Read, layers: u32) -> Result<Opened, InputError> {
         let head = Head::read(source);
         let mut rest = Rest {
             source,
@@ -168,8 +185,12 @@ impl<'a> Opener<'a> {
             Container::None if head.bytes.is_empty() => Err(InputError::Nothing),
             Container::None => return self.text(&head, &mut head.bytes.as_slice().chain(rest), 0),
             Container::Gzip | Container::Zstd if layers == LAYERS_MAX => Err(InputError::NoArchive),
-            Container::Gzip => self.stream(&mut Gzip::new(buffered(data)), layers + 1),
-            Container::Zstd => self.stream(&mut Zstd::new(buffered(data)), layers + 1),
+            Container::Gzip => {
+                Box::pin(self.stream(&mut Gzip::new(buffered(data)), layers + 1)).await
+            }
+            Container::Zstd => {
+                Box::pin(self.stream(&mut Zstd::new(buffered(data)), layers + 1)).await
+            }
             Container::Tar => {
                 let limit = if layers == 0 {
                     u64::MAX
@@ -177,18 +198,20 @@ impl<'a> Opener<'a> {
                     self.limits.unpacked_bytes
                 };
                 let tar = &mut buffered(data.take(limit.saturating_add(1)));
-                archive::read_tar(tar, self.limits).map(Opened::Volume)
+                archive::read_tar(tar, self.limits)
+                    .await
+                    .map(Opened::Volume)
             }
-            Container::Zip => self.buffered_zip(&mut data),
+            Container::Zip => self.buffered_zip(&mut data).await,
             Container::Unsupported(format) => Err(InputError::Unsupported { format }),
         };
         opened.map(|opened| head.noted(opened))
     }
 
-    fn buffered_zip(&self, source: &mut dyn Read) -> Result<Opened, InputError> {
+    async fn buffered_zip(&self, source: &mut dyn Read) -> Result<Opened, InputError> {
         let bytes = read_within(source, STREAM_BYTES_MAX, 0)?.ok_or(InputError::Pipe)?;
         let length = u64_of(bytes.len());
-        let entries = archive::read_zip(&bytes, length, self.limits);
+        let entries = archive::read_zip(&bytes, length, self.limits).await;
         entries
             .ok_or(InputError::cut_at(length))?
             .map(Opened::Volume)

@@ -1,13 +1,14 @@
 //! Damage from copying is repaired or named, and never reported as a fault of the cluster.
 
 use std::io::Write as _;
+use std::ops::ControlFlow;
 
 use orrery::assignment::Assignment;
 use orrery::base::json::{self, Path};
 use orrery::base::messages::Locale;
 use orrery::input::archive::Limits;
 use orrery::input::detect::Format;
-use orrery::input::{InputError, Repair, open, open_stream};
+use orrery::input::{InputError, Repair, open, open_in_steps, open_stream};
 use orrery::volume::{Content, File, Gap, Volume};
 use rawzip::time::UtcDateTime;
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
@@ -61,6 +62,30 @@ fn a_file_inside_a_volume_is_not_reencoded() {
     assert!(
         matches!(&gaps[..], [Gap::UnreadFiles { count: 1, reason, .. }] if reason.contains("UTF-16"))
     );
+}
+
+#[test]
+fn reading_pauses_between_entries_and_inside_a_skipped_one() {
+    let segment = "x".repeat(4 << 20);
+    let with_segment = tar(&[FILES[0], ("orders/0/0.log", &segment), FILES[1]]);
+    for (bytes, pauses_min) in [
+        (tar(&FILES), 2),
+        (zstd(&tar(&FILES)), 2),
+        (zip(), 2),
+        (gzip(&with_segment), 16),
+    ] {
+        let (mut steps, mut pauses) = (open_in_steps(&bytes, ""), 0);
+        let opened = loop {
+            match steps.step() {
+                ControlFlow::Break(opened) => break opened.unwrap(),
+                ControlFlow::Continue(rest) => (steps, pauses) = (rest, pauses + 1),
+            }
+        };
+        assert!(pauses >= pauses_min, "{pauses} pauses");
+        let volume = Volume::read(opened.into_files("", Locale::English).unwrap());
+        assert_eq!(volume.gaps(), []);
+        assert_eq!(volume.groups.len(), 1);
+    }
 }
 
 #[test]

@@ -72,12 +72,12 @@ impl Entry {
     }
 }
 
-pub(super) fn read_tar(
+pub(super) async fn read_tar(
     stream: &mut impl tarball::Stream,
     limits: &Limits,
 ) -> Result<Vec<Entry>, InputError> {
     let mut collector = Collector::new(*limits);
-    let outcome = tarball::read(stream, &mut collector);
+    let outcome = tarball::read(stream, &mut collector).await;
     let limit = limits.unpacked_bytes;
     let over_limit = stream
         .is_over_limit()
@@ -86,12 +86,12 @@ pub(super) fn read_tar(
 }
 
 /// Returns `None` if there is no central directory. It is stored last, so a cut archive has none.
-pub(super) fn read_zip(
+pub(super) async fn read_zip(
     source: &impl ReaderAt,
     length: u64,
     limits: &Limits,
 ) -> Option<Result<Vec<Entry>, InputError>> {
     let mut collector = Collector::new(*limits);
-    let outcome = zip::read(&zip::open(source, length)?, &mut collector);
+    let outcome = zip::read(&zip::open(source, length)?, &mut collector).await;
     Some(collector.finish(outcome.err()))
 }

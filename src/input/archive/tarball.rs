@@ -11,6 +11,7 @@ use tar::{EntryType, Header};
 use super::Problem;
 use super::collector::{Collector, Metadata};
 use crate::base::cast::u64_of;
+use crate::input::steps::pause;
 use crate::input::volume::FileKind;
 
 /// A sequential reader that can skip bytes.
@@ -34,11 +35,11 @@ pub fn is_tar(mut stream: impl Read) -> bool {
 }
 
 /// Reads all entries. An error is the reason reading stopped early.
-pub fn read(stream: &mut impl Stream, collector: &mut Collector) -> Result<(), Problem> {
+pub async fn read(stream: &mut impl Stream, collector: &mut Collector) -> Result<(), Problem> {
     let mut at = 0;
     loop {
         let broken = Problem::Broken { at };
-        match read_entry(stream, collector) {
+        match read_entry(stream, collector).await {
             Ok(Some(bytes)) => at = bytes.saturating_add(at),
             Ok(None) => return stream.verify_checksum().map_err(|_| broken),
             Err(Stop::Broken) => return Err(broken),
@@ -61,7 +62,10 @@ impl From<io::Error> for Stop {
 
 /// Reads one entry and its extension headers. Returns the bytes consumed, or `None` at the end of
 /// the archive.
-fn read_entry(stream: &mut impl Stream, collector: &mut Collector) -> Result<Option<u64>, Stop> {
+async fn read_entry(
+    stream: &mut impl Stream,
+    collector: &mut Collector,
+) -> Result<Option<u64>, Stop> {
     let mut extension = Extension::default();
     let mut bytes = 0;
     loop {
@@ -117,9 +121,22 @@ fn read_entry(stream: &mut impl Stream, collector: &mut Collector) -> Result<Opt
             }
         }
         let unread = content.limit();
-        stream.skip(unread + (padded - size))?;
+        skip_in_steps(stream, unread + (padded - size)).await?;
         if is_last {
             return Ok(Some(bytes));
+        }
+    }
+}
+
+/// Skips bytes and pauses at least once. Skipping a log segment can mean decompressing a gigabyte.
+async fn skip_in_steps(stream: &mut impl Stream, mut bytes: u64) -> io::Result<()> {
+    loop {
+        let part = bytes.min(STEP_BYTES);
+        stream.skip(part)?;
+        pause().await;
+        bytes -= part;
+        if bytes == 0 {
+            return Ok(());
         }
     }
 }
@@ -278,5 +295,6 @@ impl<R: Read> Stream for BufReader<io::Take<R>> {
 
 const BLOCK: [u8; 512] = [0; 512];
 const BLOCK_BYTES: u64 = 512;
+const STEP_BYTES: u64 = 1 << 18;
 /// Larger than the path limit because PAX headers also carry extended attributes.
 const EXTENSION_BYTES_MAX: u64 = 1 << 20;

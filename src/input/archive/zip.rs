@@ -13,6 +13,7 @@ use rawzip::{
 
 use super::Problem;
 use super::collector::{Collector, Metadata};
+use crate::input::steps::pause;
 use crate::input::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
@@ -24,7 +25,7 @@ pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {
 }
 
 /// Reads all entries. An error is the reason reading stopped early.
-pub fn read<S: ReaderAt>(
+pub async fn read<S: ReaderAt>(
     archive: &ZipArchive<&S>,
     collector: &mut Collector,
 ) -> Result<(), Problem> {
@@ -32,6 +33,7 @@ pub fn read<S: ReaderAt>(
     let mut entries = archive.entries(&mut buffer);
     let mut at = archive.directory_offset();
     while let Some(entry) = entries.next_entry().map_err(|_| Problem::Broken { at })? {
+        pause().await;
         at = entry.central_directory_offset();
         let name = normalize_separators(entry.file_path().as_bytes());
         if let Some(location) = collector.locate(&name) {

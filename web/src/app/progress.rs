@@ -1,10 +1,12 @@
 //! Long work that yields to the browser, shows its progress and can be cancelled.
 
 use std::cell::{Cell, RefCell};
+use std::ops::ControlFlow;
 use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
 use js_sys::Date;
+use orrery::input::Steps;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};
@@ -109,14 +111,15 @@ impl Task {
         self.is_shown.get()
     }
 
-    /// Waits until the progress is on the screen, before a long step that cannot yield.
-    pub async fn show(&self) -> TaskResult<()> {
-        while !self.is_shown() {
-            browser::yield_now().await;
-            self.check()?;
+    /// Runs all steps, with a pause after each.
+    pub async fn run<T>(&self, mut steps: Steps<'_, T>) -> TaskResult<T> {
+        loop {
+            match steps.step() {
+                ControlFlow::Break(result) => return Ok(result),
+                ControlFlow::Continue(rest) => steps = rest,
+            }
+            self.pause().await?;
         }
-        browser::yield_now().await;
-        Ok(())
     }
 
     /// Shows partial results below the progress bar.

@@ -44,11 +44,11 @@ impl Input {
     /// Lets the core detect the format.
     pub async fn of_bytes(bytes: &[u8], name: String, task: &Task) -> TaskResult<Self> {
         task.begin(keys::OPEN_READING);
-        if bytes.len() > SLOW_BYTES {
-            task.show().await?;
-        }
         let describe = |error: InputError| tell(&error.message(&name));
-        let opened = input::open(bytes, &name).map_err(describe)?;
+        let opened = task
+            .run(input::open_in_steps(bytes, &name))
+            .await?
+            .map_err(describe)?;
         task.pause().await?;
         let format = match &opened {
             Opened::Text(text) => Some(text.format()),
@@ -97,6 +97,4 @@ async fn read_bytes(file: &web_sys::File, task: &Task) -> TaskResult<Vec<u8>> {
 
 /// An archive and its volume must both fit in the 4 GiB of a Wasm module.
 const FILE_BYTES_MAX: usize = 2000 << 20;
-/// A compressed archive of this size can take a second to unpack.
-const SLOW_BYTES: usize = 1 << 20;
 const PART_BYTES: usize = 4 << 20;
