@@ -6,7 +6,13 @@ use crate::input::policy::{ROOT_DIR, is_at_top};
 /// `__cluster`, then the shallowest, then the first by name.
 pub(super) fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut best: Option<(bool, usize, Vec<&str>)> = None;
+    // A directory that has already given a candidate. Its other files would give the same one.
+    let mut decided = None;
     for path in paths.filter(|path| !path.starts_with("__MACOSX/")) {
+        let directory = path.rsplit_once('/').map(|(directory, _)| directory);
+        if directory.is_some() && directory == decided {
+            continue;
+        }
         let parts = components(path);
         for (depth, part) in parts.iter().enumerate() {
             let is_mark = is_at_top(part, depth + 1 == parts.len());
@@ -20,6 +26,7 @@ pub(super) fn find_root<'a>(paths: impl Iterator<Item = &'a str>) -> Vec<String>
             if best.as_ref().is_none_or(|best| candidate < *best) {
                 best = Some(candidate);
             }
+            decided = directory.filter(|_| depth + 1 < parts.len());
             // Deeper components are inside this root.
             break;
         }
