@@ -129,7 +129,9 @@ impl FileView<'_> {
             .filter(|time| *time > 0)
     }
 
-    pub(super) fn to_file(self) -> File {
+    /// Copies the file.
+    #[must_use]
+    pub fn to_file(self) -> File {
         File {
             path: self.path.to_owned(),
             kind: self.kind,

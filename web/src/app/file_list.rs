@@ -1,11 +1,13 @@
 //! The files of a volume as a JSON array, read and written in steps.
 
-use js_sys::Array;
-use orrery::volume::File;
+use std::iter;
+
+use js_sys::{Array, Uint8Array};
+use orrery::input::volume::{File, FileView};
+use serde::Serialize;
 use serde_json::Deserializer;
 use web_sys::Blob;
 
-use crate::app::diagnosis::BATCH;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::damaged;
 use crate::platform::browser;
@@ -33,23 +35,47 @@ pub async fn read(json: &str, task: &Task) -> TaskResult<Vec<File>> {
 /// Writes the array in a form that is also safe inside a `<script>` element.
 pub async fn write(files: &[File], task: &Task) -> TaskResult<Blob> {
     let parts = Array::new();
-    let mut text = "[".to_owned();
+    let mut json = "[".to_owned();
     for (index, file) in files.iter().enumerate() {
         if index > 0 {
-            text.push(',');
+            json.push(',');
         }
-        text.push_str(&script_safe(
-            &serde_json::to_string(file).map_err(|error| error.to_string())?,
-        ));
-        if index % BATCH == 0 || text.len() > PART_BYTES {
-            task.advance(index, files.len()).await?;
-        }
-        if text.len() > PART_BYTES {
-            parts.push(&browser::blob(&Array::of1(&std::mem::take(&mut text).into()))?.into());
+        for piece in json_pieces(file) {
+            json.push_str(&piece);
+            if json.len() > PART_BYTES {
+                let bytes = Uint8Array::from(script_safe(&json).as_bytes());
+                parts.push(&browser::blob(&Array::of1(&bytes))?.into());
+                json.clear();
+                task.advance(index, files.len()).await?;
+            }
         }
     }
-    parts.push(&(text + "]").into());
+    parts.push(&(script_safe(&json) + "]").into());
     Ok(browser::blob(&parts)?)
+}
+
+/// The JSON of a file in short pieces, because an `assignment.json` can have many megabytes.
+fn json_pieces(file: &File) -> impl Iterator<Item = String> {
+    const TEXT_START: &str = r#""text":""#;
+    let emptied = FileView {
+        text: file.text.as_ref().map(|_| ""),
+        ..file.view()
+    };
+    let mut head = to_json(&emptied.to_file());
+    let text_at = head.find(TEXT_START).map_or(0, |at| at + TEXT_START.len());
+    let tail = head.split_off(text_at);
+    let mut rest = file.text.as_deref().unwrap_or_default();
+    let text = iter::from_fn(move || {
+        let (piece, after) = rest.split_at(rest.floor_char_boundary(PART_BYTES));
+        rest = after;
+        let quoted = (!piece.is_empty()).then(|| to_json(&piece))?;
+        Some(quoted[1..quoted.len() - 1].to_owned())
+    });
+    iter::once(head).chain(text).chain([tail])
+}
+
+fn to_json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("a file holds only JSON values")
 }
 
 /// Escapes `<` in JSON, so that the data cannot close its element.
@@ -58,12 +84,27 @@ pub fn script_safe(json: &str) -> String {
 }
 
 /// The size at which buffered text is handed to the browser.
-const PART_BYTES: usize = 1 << 20;
+const PART_BYTES: usize = 1 << 18;
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::app::progress::block_on;
+
+    #[test]
+    fn pieces_are_short_and_join_to_what_serde_writes() {
+        let long = "协调器\"\n".repeat(PART_BYTES / 2);
+        for text in [None, Some(String::new()), Some(long)] {
+            let file = File {
+                path: r#""text":""#.to_owned(),
+                text,
+                modified_ms: Some(1),
+                ..File::default()
+            };
+            assert!(json_pieces(&file).all(|piece| piece.len() < 2 * PART_BYTES));
+            assert_eq!(json_pieces(&file).collect::<String>(), to_json(&file));
+        }
+    }
 
     #[test]
     fn reads_exactly_what_serde_reads() {
