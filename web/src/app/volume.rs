@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use orrery::analysis::comparison::Side;
 use orrery::volume::report::Options;
-use orrery::volume::{Content, File, Reader, Volume, may_open};
+use orrery::volume::{File, Reader, Volume, may_open};
 
 use crate::app::diagnosis::{BATCH, Diagnosis};
 use crate::app::messages::keys;
@@ -26,8 +26,6 @@ pub struct OpenedVolume {
     pub diagnosis: Same<Diagnosis>,
     /// The volume as one side of a comparison.
     pub side: Side,
-    /// Groups whose offsets file is a directory. A simulated cluster starts without them.
-    pub directories: Vec<String>,
 }
 
 impl OpenedVolume {
@@ -53,10 +51,6 @@ impl OpenedVolume {
                     .map(|group| group.report.group_id.as_str().into()),
             );
         }
-        let directories = volume
-            .groups
-            .iter()
-            .filter(|file| matches!(file.content, Content::Directory));
         Ok(Same::new(Self {
             name,
             files: Rc::new(files),
@@ -66,7 +60,6 @@ impl OpenedVolume {
                 view: diagnosis.view.clone(),
                 groups,
             },
-            directories: directories.map(|file| file.group_id.clone()).collect(),
             diagnosis: Same::new(diagnosis),
             volume,
         }))
