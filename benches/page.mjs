@@ -5,12 +5,13 @@
 // Each round asks every page once, in turn, so that a slow moment of the machine hits all of them; a ratio is the
 // median of the ratios of the rounds, noise is their middle half.
 
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { open, ready, singleFile } from "../tests/e2e/support.mjs";
-import { whilePlaying } from "./playing.mjs";
+import { selectTopSpeed, whilePlaying } from "./playing.mjs";
 import { rollingRestart } from "./restart.mjs";
 import { writeVolume } from "./volume.mjs";
 
@@ -34,6 +35,8 @@ const t = { after: (run) => last.push(run) };
 try {
   const files = Number(process.env.FILES ?? 100_000);
   const loads = [await load(`${files} offsets files`, writeVolume(join(folder, "files"), files)), await load(`${GROUPS[2]} entries`, volume(GROUPS[2]))];
+  execFileSync("tar", ["-czf", "files.tar.gz", "files"], { cwd: folder });
+  loads.push(await load(`${files} offsets files in a tar.gz`, join(folder, "files.tar.gz"), "#open-files"));
   for (const { name, openedMs, tasks, ownMs } of loads) {
     console.error(`${name}: opened after ${Math.round(openedMs)} ms; ${tasks} tasks over 50 ms, the longest ${ownMs} ms`);
   }
@@ -87,7 +90,7 @@ async function all(standing) {
  * Opens a volume and watches the tasks of the page. What Chromium does before it hands the files of a folder over is not
  * among them: for 5,000 files it stands still for seconds, on an empty page too.
  */
-async function load(name, path) {
+async function load(name, path, input = "#open-folder") {
   const page = await open(t, { waitForRenders: false, url: singleFile });
   page.setDefaultTimeout(PATIENCE_MS);
   await ready(page);
@@ -96,12 +99,12 @@ async function load(name, path) {
     new PerformanceObserver((list) => globalThis.tasks.push(...list.getEntries())).observe({ type: "longtask" });
     document.addEventListener("change", () => (globalThis.given ??= performance.now()), true);
   });
-  await page.locator("#open-folder").setInputFiles(path);
+  await page.locator(input).setInputFiles(path);
   await page.getByRole("button", { name: "Show the cluster" }).waitFor();
   const loaded = await page.evaluate(async () => {
     const openedMs = performance.now() - globalThis.given;
-    // The last task is told after the next picture.
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    // Includes the autosave, which follows after one second.
+    await new Promise((resolve) => setTimeout(resolve, 1500));
     const own = globalThis.tasks.filter(({ startTime }) => startTime > globalThis.given).map(({ duration }) => duration);
     return { openedMs, tasks: own.length, ownMs: Math.max(0, ...own) };
   });
@@ -130,8 +133,7 @@ async function run() {
   await page.locator("#open-files").setInputFiles(file);
   await page.getByRole("button", { name: "Nine brokers, one after the other" }).waitFor();
   await page.locator("#progress[aria-busy=false]").waitFor({ state: "attached" });
-  // From the first restart: starting the consumers takes 200 steps.
-  await page.getByRole("slider", { name: "Time" }).fill("60000");
+  await selectTopSpeed(page);
   return page;
 }
 
@@ -172,13 +174,14 @@ async function click(page, health) {
 /** Milliseconds between frames while the stage scrolls; on an empty page while a box moves. */
 async function frames(page) {
   return page.evaluate((count) => {
-    const stage = document.querySelector(".cluster-card");
+    const stage = document.querySelector(".cluster-stage");
+    const scrolled = document.querySelectorAll(".cluster-stage, .cluster-card");
     const box = stage ?? document.body.appendChild(document.createElement("div"));
     return new Promise((resolve) => {
       const times = [];
       const next = (time) => {
         times.push(time);
-        if (stage) stage.scrollTop = (times.length % 20) * 8;
+        if (stage) for (const part of scrolled) part.scrollTop = (times.length % 20) * 8;
         else box.textContent = times.length;
         if (times.length <= count) return requestAnimationFrame(next);
         if (!stage) box.remove();

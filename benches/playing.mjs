@@ -2,6 +2,16 @@
 /** @import { Page } from "playwright-core" */
 
 /**
+ * Selects 10× speed. The timeline stays open, so that it is drawn in every frame too.
+ * @param {Page} page
+ */
+export async function selectTopSpeed(page) {
+  await page.getByRole("button", { name: "Timeline and events" }).click();
+  await page.getByRole("button", { name: "Speed 1×" }).click();
+  await page.getByRole("menuitemradio", { name: "10×" }).click();
+}
+
+/**
  * Plays the page's document for the duration of a measurement, so that it does not slow the other pages.
  * @template T
  * @param {Page} page
@@ -9,6 +19,8 @@
  */
 export async function whilePlaying(page, measure) {
   const pause = page.getByRole("button", { name: "Pause", exact: true });
+  // At the first restart, all consumers are running.
+  await page.getByRole("slider", { name: "Time" }).fill("60000");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await pause.waitFor();
   const result = await measure(page);
