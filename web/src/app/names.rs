@@ -3,6 +3,15 @@
 use std::borrow::Cow;
 
 use orrery::base::messages::needs_escaping;
+use orrery::scenario::Flavor;
+
+/// The product name, which is the same in every language.
+pub fn system_name(flavor: Flavor) -> &'static str {
+    match flavor {
+        Flavor::Kaas => "kaas",
+        Flavor::Kafka => "Apache Kafka",
+    }
+}
 
 /// A name for display: blank ends and control characters made visible, very long ones cut in the middle.
 ///

@@ -1,10 +1,9 @@
 //! A Markdown summary for a ticket or a chat.
 
 use super::journal::{GroupMove, JournalEntry};
-use super::system_name;
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::names;
+use crate::app::names::{self, system_name};
 
 /// A volume's verdict, the latest actions, the moves of the last one, and a link if there is one.
 pub(super) fn report(document: &Document, journal: &[JournalEntry], url: Option<String>) -> String {

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use orrery::session::ActionKind;
 
 use super::journal::JournalEntry;
-use super::system_name;
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, say, t};
-use crate::app::names;
+use crate::app::names::{self, system_name};
 
 pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
     let journal = &journal[journal.len().saturating_sub(ACTIONS_MAX)..];
@@ -34,7 +33,10 @@ pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
         t(keys::SHARE_CLIENTS)
     );
     for (index, id) in brokers.iter().enumerate() {
-        out.push_str(&format!("  participant B{index} as {}\n", escape(id)));
+        out.push_str(&format!(
+            "  participant B{index} as {}\n",
+            escape(&names::shown(id))
+        ));
     }
     let participant = |id: Option<&str>| match brokers.iter().position(|broker| Some(*broker) == id)
     {
@@ -79,14 +81,13 @@ pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
 }
 
 /// Escapes Mermaid's syntax, including the word `end`, which closes a block even inside a text.
-fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     let mut out = String::new();
-    for c in names::shown(text).chars() {
-        match c {
-            '#' | ';' | '<' | '>' | '{' | '}' | '%' | '"' => {
-                out.push_str(&format!("#{};", u32::from(c)))
-            }
-            _ => out.push(c),
+    for c in text.chars() {
+        if c.is_alphanumeric() || " .,-_/".contains(c) {
+            out.push(c);
+        } else {
+            out.push_str(&format!("#{};", u32::from(c)));
         }
     }
     let words = out
@@ -97,3 +98,16 @@ fn escape(text: &str) -> String {
 
 /// Only the latest actions are drawn.
 const ACTIONS_MAX: usize = 40;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_not_syntax() {
+        assert_eq!(
+            escape("订单-1 end <b>;\n"),
+            "订单-1 #101;nd #60;b#62;#59;#10;"
+        );
+    }
+}

@@ -4,7 +4,7 @@ pub mod csv;
 mod html;
 mod journal;
 pub mod markdown;
-mod mermaid;
+pub mod mermaid;
 mod snippet;
 mod svg;
 mod tables;
@@ -121,11 +121,4 @@ async fn assignment(document: &Document, task: &Task) -> TaskResult<String> {
             None => cluster.file_text(ASSIGNMENT).map(|text| text.to_string()),
         });
     Ok(text.ok_or_else(|| t(keys::SHARE_NO_ASSIGNMENT))?)
-}
-
-fn system_name(flavor: Flavor) -> &'static str {
-    match flavor {
-        Flavor::Kaas => "kaas",
-        Flavor::Kafka => "Apache Kafka",
-    }
 }

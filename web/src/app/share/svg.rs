@@ -3,10 +3,9 @@
 use gloo::utils::{document_element, window};
 use orrery::session::{Run, Scene, SceneBroker};
 
-use super::system_name;
 use crate::app::document::Document;
 use crate::app::messages::{keys, say, t};
-use crate::app::names::{clipped, visible};
+use crate::app::names::{clipped, system_name, visible};
 use crate::widgets::ui;
 
 /// The image's style sheet in the page's current theme. Many SVG viewers lack CSS variables.

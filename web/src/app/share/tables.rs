@@ -2,8 +2,8 @@
 
 use super::csv::Table;
 use super::journal::JournalEntry;
-use super::system_name;
 use crate::app::document::Document;
+use crate::app::names::system_name;
 use crate::app::progress::{Task, TaskResult};
 
 pub fn moves(journal: &[JournalEntry]) -> String {

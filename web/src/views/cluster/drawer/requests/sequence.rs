@@ -12,6 +12,7 @@ use super::super::events::with_subject;
 use super::super::tabs::TabProps;
 use crate::app::messages::{keys, say, t};
 use crate::app::names;
+use crate::app::share::mermaid::escape;
 use crate::widgets::ui;
 
 /// More clients or brokers than this share one column.
@@ -212,18 +213,6 @@ impl Sequence {
 
 fn index_of(sorted: &[Arc<str>], id: &Arc<str>) -> usize {
     sorted.partition_point(|other| other < id)
-}
-
-/// Writes every character that could be Mermaid syntax as an entity code.
-fn escape(text: &str) -> String {
-    let escape = |c: char| {
-        if c.is_alphanumeric() || " .,-_/".contains(c) {
-            c.to_string()
-        } else {
-            format!("#{};", u32::from(c))
-        }
-    };
-    text.chars().map(escape).collect()
 }
 
 /// The API, and the name by which other steps refer to a hand-written request.
