@@ -295,7 +295,7 @@ type Cause = (Key, &'static [&'static str]);
 /// Moves are grouped by summary key and copied argument values.
 type CauseKey<'m> = (&'m str, Vec<(&'m str, Arg)>);
 
-fn causes(moves: &[Move]) -> Vec<Message> {
+pub(crate) fn causes(moves: &[Move]) -> Vec<Message> {
     let mut counts: BTreeMap<CauseKey<'_>, (Key, u32)> = BTreeMap::new();
     for moved in moves {
         let (key, repeated) = cause(moved.reason.key);

@@ -106,7 +106,8 @@ impl Action {
     }
 
     /// Whether it only populates the initial cluster.
-    pub(super) const fn is_setup(&self) -> bool {
+    #[must_use]
+    pub const fn is_setup(&self) -> bool {
         let adds = matches!(
             self.kind,
             ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. }

@@ -8,6 +8,7 @@ import {
   assertAccessible,
   assertInViewport,
   button,
+  choose,
   clipboard,
   copyLink,
   downloaded,
@@ -23,6 +24,15 @@ const recording = (name) => join(tests, `cases/kaas-runs/broker-killed/snapshots
 const combobox = (scope, name) => scope.getByRole("combobox", { name, exact: true });
 const download = async (page, name) => (await downloaded(page, () => button(page, name).click())).text;
 const listed = (page) => page.locator(".virtual-rows tr[id] td:first-child").allInnerTexts();
+
+const sharedMoves = async (page) => (await downloaded(page, () => choose(page, "Share", "Download moves (CSV)"))).text;
+
+async function sharedMarkdown(page) {
+  await choose(page, "Share", "Copy as Markdown");
+  await page.getByText("Copied to the clipboard").waitFor();
+  await button(page, "Dismiss").click();
+  return clipboard(page);
+}
 
 async function openPlan(t, file, options) {
   const page = await openPage(t, options);
@@ -44,12 +54,13 @@ async function assertMatchesCommand(page, args) {
   const { verdict, steps } = JSON.parse(stdout);
   await heading(page, verdict.headline).waitFor();
   await page.locator(".plan [aria-busy=false]").waitFor();
-  assert.deepEqual(await page.locator(".plan-list li").allInnerTexts(), [
-    ...verdict.effects,
-    ...verdict.warnings,
-    ...verdict.assumptions,
-  ]);
-  const rows = await page.locator(".plan-steps tbody tr").allInnerTexts();
+  // The page replaces advice about flags with links.
+  const withoutFlags = (text) => text.replace(" (--how replace)", "").replace(/\. [^.]* --\w[^.]*\.$/, ".");
+  assert.deepEqual(
+    await page.locator(".plan-list li").evaluateAll((items) => items.map((item) => item.firstChild.textContent)),
+    [...verdict.effects, ...verdict.warnings, ...verdict.assumptions].map(withoutFlags),
+  );
+  const rows = await page.locator(".plan-steps tbody tr:not(.plan-causes)").allInnerTexts();
   assert.deepEqual(
     rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 4).map(Number)),
     steps.map(({ moved, bill }) => [
@@ -244,4 +255,43 @@ test("a large plan shows its progress and can be cancelled", async (t) => {
   await page.getByRole("alert").getByText("The calculation was cancelled").waitFor();
   await page.getByLabel("Brokers", { exact: true }).first().fill("3");
   await heading(page, "of 5,000 groups change coordinator").waitFor();
+});
+
+test("Share exports the plan that is shown", async (t) => {
+  const page = await openPlan(t, snapshot("messy"));
+  await page.getByLabel("Brokers", { exact: true }).fill("kaas-1");
+  await page.getByText("Restart of kaas-1 in messy.tar").waitFor();
+  const { moves, verdict } = JSON.parse(cli(["plan", snapshot("messy"), "--restart=kaas-1", "--format=json"]).stdout);
+  assert.equal((await sharedMoves(page)).match(/^\d,kaas-1 (stops|starts),/gm).length, moves);
+  const markdown = await sharedMarkdown(page);
+  assert.ok(markdown.startsWith(`## ${verdict.headline}\n`));
+  assert.match(markdown, new RegExp(`\\| 1\\. kaas-1 stops .*\\| Total \\| ${moves} .*--restart kaas-1`, "s"));
+  await showView(page, "Diagnose");
+  assert.doesNotMatch(await sharedMarkdown(page), /kaas-1 stops|Add \d+ groups/);
+});
+
+test("Share exports the comparison that is shown", async (t) => {
+  const page = await openPlan(t, recording("1-before"));
+  await page.getByRole("radio", { name: "Compare snapshots" }).click();
+  await page.getByLabel("Add a snapshot file").setInputFiles(recording("2-kaas-1-dead"));
+  await heading(page, "2 of 6 groups moved").waitFor();
+  assert.match(await sharedMoves(page), /^groupId,.*\r\nbilling,kaas-1,.*\r\nsearch,kaas-1,.*\r\n$/);
+  assert.match(await sharedMarkdown(page), /2 of 6 groups moved.*\| billing \| kaas-1 → kaas-2/s);
+});
+
+test("a step explains the moves of other brokers' groups, and warnings link to their fields", async (t) => {
+  const page = await openPlan(t, snapshot("messy"));
+  await heading(page, "52 of 52 groups change coordinator at least once").waitFor();
+  const [, step, causes] = await page.locator(".plan-steps tbody tr").allInnerTexts();
+  assert.match(step, /^1\. kaas-10 stops\t22\t.*\t26\t26\t–\t–\t–\t–$/);
+  assert.match(causes, /new fallback broker.*3 groups left kaas-10/);
+  await page.getByRole("columnheader", { name: "not listed kaas-7" }).waitFor();
+  await assertAccessible(page);
+
+  await button(page, "Assume a number").click();
+  await page.getByLabel("Partitions of a group").and(page.locator(":focus")).fill("4");
+  await button(page, "Assume a number").waitFor({ state: "detached" });
+  await button(page, "More assumptions").click();
+  await button(page, "Choose the active groups").click();
+  await assertInViewport(combobox(page, "Active groups").and(page.locator(":focus")));
 });

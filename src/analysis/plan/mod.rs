@@ -33,6 +33,7 @@ use self::progress::{Uninterrupted, complete};
 pub use self::rollout::{Rollout, VariantOutcome, rollout, rollout_with_progress};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
+use crate::analysis::comparison::causes;
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::kaas::movement::Move;
@@ -210,6 +211,12 @@ pub struct Load {
     pub entries: u32,
     /// Groups placed by hash.
     pub hash: u32,
+    /// Whether the broker is in the broker list. A pin can name one that is not.
+    #[serde(skip)]
+    pub is_listed: bool,
+    /// Whether the broker is running and not draining.
+    #[serde(skip)]
+    pub is_alive: bool,
 }
 
 /// Metrics for comparing plans.
@@ -230,6 +237,22 @@ impl Load {
     #[must_use]
     pub const fn groups(&self) -> u32 {
         self.entries.saturating_add(self.hash)
+    }
+}
+
+impl PlanStep {
+    /// The causes of the moves, most frequent first. Empty if the action is explanation enough:
+    /// every group moves from or to one of its brokers.
+    #[must_use]
+    pub fn explanation(&self) -> Vec<Message> {
+        let is_direct = |moved: &Move| {
+            let mut ends = moved.from.iter().chain(&moved.to);
+            ends.any(|end| self.brokers.iter().any(|broker| **broker == **end))
+        };
+        if self.moved.iter().all(is_direct) {
+            return Vec::new();
+        }
+        causes(&self.moved)
     }
 }
 

@@ -13,7 +13,7 @@ use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::limits::{PLAN_STEPS_MAX, within};
 use crate::base::messages::{Key, Message, keys};
-use crate::kaas::assignment::Assignment;
+use crate::kaas::assignment::{Assignment, Health};
 use crate::kaas::cluster::{ASSIGNMENT, Cluster};
 use crate::kaas::command::{Command, Setup};
 use crate::kaas::movement::{self, Move};
@@ -139,14 +139,20 @@ impl PlanRun<'_> {
 
     /// Returns the load per coordinator and the number of groups without a running one.
     fn loads(&self) -> (Vec<Load>, u32) {
-        let idle = |broker| Load {
-            broker,
-            entries: 0,
-            hash: 0,
-        };
-        let mut loads: Vec<Load> = self.cluster.broker_ids().into_iter().map(idle).collect();
         let live = self.cluster.live();
         let view = self.cluster.reference();
+        let idle = |broker: Arc<str>| {
+            let health = view.and_then(|view| view.health(&broker));
+            Load {
+                is_listed: health.is_some(),
+                is_alive: health == Some(Health::Alive)
+                    && find_broker(&live, &broker, |id| id).is_ok(),
+                broker,
+                entries: 0,
+                hash: 0,
+            }
+        };
+        let mut loads: Vec<Load> = self.cluster.broker_ids().into_iter().map(idle).collect();
         let mut unserved = 0_u32;
         for (group, GroupCount { groups: count, .. }) in self.classes.representatives.iter() {
             let owner = view.map(|view| view.owner(group));

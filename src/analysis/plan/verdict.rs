@@ -46,6 +46,7 @@ impl Verdict {
         };
         let moves = Message::new(moves)
             .with("touched", plan.touched)
+            .with("repeats", plan.moves - plan.touched)
             .with("groups", plan.groups)
             .with("moves", plan.moves);
         let (headline, moves) = match counted(keys::PLAN_VERDICT_OUTAGE, plan.unserved()) {

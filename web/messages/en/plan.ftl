@@ -18,6 +18,26 @@ plan-invalid = The plan was not calculated
 plan-step-error = Change { $number }: { $error }
 plan-lead-restart = Rolling restart of { $title }, from assignment version { $version }.
 plan-lead = Planned changes to { $title }, from assignment version { $version }.
+plan-lead-restart-some = Restart of { $brokers } in { $title }, from assignment version { $version }.
+plan-note-replaced = If each pod briefly leaves the broker list, expect { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+}.
+plan-note-inactive = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} counted as inactive, but may have consumers: kaas does not store a commit of unchanged offsets.
+plan-note-excluded = The active groups leave out { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} that may have consumers.
+plan-note-partitions = The unconsumed time of { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+} is unknown, because the group has no readable offsets to count its partitions from.
+plan-set-active = Choose the active groups
+plan-set-partitions = Assume a number
+plan-load-legend = A dash marks a broker that is down, draining or not in the broker list.
 plan-impact = Impact
 plan-command-same = The same plan on the command line:
 plan-command-own = These numbers are for the simulated cluster. For a real volume, run:
@@ -39,7 +59,7 @@ plan-kind-add = Add
 plan-kind-remove = Remove
 plan-kind-drain = Drain
 plan-kind-rule = Set rule
-plan-how = How brokers stop (--how)
+plan-how = How brokers stop
 plan-how-sigterm = SIGTERM, as in Kubernetes
 plan-how-replace = SIGTERM, pod leaves the broker list
 plan-how-kill = SIGKILL
@@ -47,11 +67,11 @@ plan-how-drain = Drain first (hypothetical)
 plan-batch = Brokers at a time
 plan-consumers = Consumers per group
 plan-more-settings = More assumptions
-plan-active = Active groups (--active)
+plan-active = Active groups
 plan-active-inferred = Pinned or recently used
 plan-active-pinned = Pinned only
 plan-active-all = All
-plan-partitions = Partitions of a group without offsets (--partitions)
+plan-partitions = Partitions of a group without offsets
 plan-unknown = unknown
 plan-steps = Steps
 plan-step = Step

@@ -694,7 +694,10 @@ plan-verdict = { $touched } of { $groups ->
 } { $touched ->
     [one] changes
    *[other] change
-} coordinator, in { $moves ->
+} { $repeats ->
+    [0] coordinator
+   *[other] coordinator at least once
+}, in { $moves ->
     [one] 1 move
    *[other] { $moves } moves
 }

@@ -626,7 +626,10 @@ plan-back = { $broker } 启动
 plan-add = 添加 { $broker }
 plan-remove = 移除 { $broker }
 plan-rule = 规则 { $rule } 改为 { $variant }
-plan-verdict = { $groups } 个消费者组中有 { $touched } 个更换协调器，共迁移 { $moves } 次
+plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
+    [0] 更换
+   *[other] 至少更换一次
+}协调器，共迁移 { $moves } 次
 plan-verdict-none = 没有消费者组更换协调器
 plan-verdict-outage = 服务中断：{ $groups } 个消费者组中有 { $count } 个没有运行中的协调器
 plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整

@@ -5,8 +5,8 @@ use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names::{self, system_name};
 
-/// A volume's verdict, the latest actions, the moves of the last one, and a link if there is one.
-pub(super) fn report(document: &Document, journal: &[JournalEntry], url: Option<String>) -> String {
+/// A volume's verdict, the latest actions, and the moves of the last one.
+pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
     let mut out = format!("## {}\n\n", escape(&document.title()));
     if let Some(volume) = document.volume() {
         let verdict = &volume.diagnosis.report.verdict;
@@ -14,9 +14,13 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry], url: Option<
             out.push_str(&format!("{}\n\n", escape(&tell(line))));
         }
     }
+    let actions: Vec<_> = journal
+        .iter()
+        .filter(|entry| !entry.action.is_setup())
+        .collect();
     for (number, entry) in (1..)
-        .zip(journal)
-        .skip(journal.len().saturating_sub(ACTIONS_MAX))
+        .zip(&actions)
+        .skip(actions.len().saturating_sub(ACTIONS_MAX))
     {
         out.push_str(&format!(
             "{number}. {}",
@@ -36,45 +40,58 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry], url: Option<
         .last()
         .map(|entry| entry.moves.as_slice())
         .unwrap_or_default();
-    out.extend(last_moves.chunk_by(|a, b| a.system == b.system).map(table));
-    if let Some(url) = url {
-        out.push_str(&format!("\n[{}](<{url}>)\n", t(keys::SHARE_OPEN_LINK)));
-    }
+    out.extend(
+        last_moves
+            .chunk_by(|a, b| a.system == b.system)
+            .map(moves_table),
+    );
     out
 }
 
+/// The last line of a report.
+pub(super) fn link(url: String) -> String {
+    format!("\n[{}](<{url}>)\n", t(keys::SHARE_OPEN_LINK))
+}
+
 /// The moves in one system.
-fn table(moves: &[GroupMove]) -> String {
+fn moves_table(moves: &[GroupMove]) -> String {
     let headings = [
         keys::SHARE_GROUP,
         keys::SHARE_FROM,
         keys::SHARE_TO,
         keys::SHARE_REASON,
-    ]
-    .map(t)
-    .join(" | ");
-    let mut out = format!(
-        "\n### {}\n\n| {headings} |\n|---|---|---|---|\n",
-        system_name(moves[0].system)
-    );
+    ];
+    let mut out = format!("\n### {}\n\n", system_name(moves[0].system));
+    out += &table_head(headings.map(t));
     for moved in moves.iter().take(MOVES_MAX) {
         let [from, to] = [&moved.from, &moved.to].map(|id| id.as_deref().unwrap_or("–"));
-        out.push_str(&format!(
-            "| {} |\n",
-            [&names::shown(&moved.group), from, to, &moved.reason]
-                .map(escape)
-                .join(" | ")
-        ));
+        out += &table_row([names::shown(&moved.group).as_str(), from, to, &moved.reason]);
     }
     if moves.len() > MOVES_MAX {
-        out.push_str(&format!(
-            "| {} | | | |\n",
-            say(keys::COMMON_AND_MORE)
-                .count("count", moves.len() - MOVES_MAX)
-                .text()
-        ));
+        out += &table_row([say(keys::COMMON_AND_MORE)
+            .count("count", moves.len() - MOVES_MAX)
+            .text()]);
     }
     out
+}
+
+/// The header row of a table and the delimiter row below it.
+pub fn table_head(headings: impl IntoIterator<Item = String>) -> String {
+    let headings: Vec<_> = headings.into_iter().collect();
+    format!(
+        "{}{}|\n",
+        table_row(&headings),
+        "|---".repeat(headings.len())
+    )
+}
+
+/// A row of escaped cells. It may be shorter than the header.
+pub fn table_row(cells: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    let cells: Vec<_> = cells
+        .into_iter()
+        .map(|cell| escape(cell.as_ref()))
+        .collect();
+    format!("| {} |\n", cells.join(" | "))
 }
 
 /// Escapes markup, mentions and line breaks.

@@ -43,7 +43,7 @@ pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
         Some(index) => format!("B{index}"),
         None => "C".to_owned(),
     };
-    for JournalEntry { action, moves } in journal {
+    for JournalEntry { action, moves } in journal.iter().filter(|entry| !entry.action.is_setup()) {
         let label = escape(&action_label(&action.kind));
         let receiver = action
             .steps

@@ -16,9 +16,10 @@ use orrery::session::Systems;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};
-use crate::app::route::Route;
+use crate::app::route::{Route, View};
 use crate::app::{link, open};
 use crate::platform::{address, browser, raster};
+use crate::views::plan;
 
 /// An item of the Share menu.
 #[derive(Clone, Copy)]
@@ -30,7 +31,7 @@ pub enum Export {
     Html,
 }
 
-/// A text form of the document.
+/// A text form of the document. In the Plan view, `Markdown` and `Moves` are those of its result.
 #[derive(Clone, Copy)]
 pub enum Format {
     Scenario,
@@ -76,13 +77,23 @@ impl Format {
     async fn text(self, document: Document, route: &Route, task: &Task) -> TaskResult<String> {
         let document = open::computed(document, task).await?;
         let journal = journal::of(&document, task);
+        let shows_plan = route.view == View::Plan;
+        let plan = |report| plan::export(report, &document, route.options(View::Plan), task);
         Ok(match self {
             Self::Scenario => document.scenario_text()?,
             Self::Assignment => assignment(&document, task).await?,
             Self::Shell => snippet::command_line(&document.file_name(), &document.scenario_text()?),
             Self::Node => snippet::node(&document.scenario_text()?),
-            Self::Markdown => markdown::report(&document, &journal.await?, url(&document, route)),
+            Self::Markdown => {
+                let mut report = match shows_plan {
+                    true => plan(plan::Report::Markdown).await?,
+                    false => markdown::report(&document, &journal.await?),
+                };
+                report.extend(url(&document, route).map(markdown::link));
+                report
+            }
             Self::Mermaid => mermaid::sequence(&document, &journal.await?),
+            Self::Moves if shows_plan => plan(plan::Report::Csv).await?,
             Self::Moves => tables::moves(&journal.await?),
             Self::Events => tables::events(&document, task).await?,
             Self::Svg => svg::image(&document, &svg::page_colours()),

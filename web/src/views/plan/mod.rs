@@ -11,6 +11,7 @@ use self::compare::{CompareView, Kind};
 use self::rollout::RolloutView;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, t};
+use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::widgets::tabs::Segmented;
 
@@ -38,13 +39,37 @@ const MODES: [(Option<&str>, Key, Option<Kind>); 4] = [
     ),
 ];
 
-#[component]
-pub fn PlanView(props: &PlanProps) -> Html {
-    let mode = props.options.get("compare");
-    let selected = MODES
+/// The index in [`MODES`].
+fn selected_mode(options: &Options) -> usize {
+    let mode = options.get("compare");
+    MODES
         .iter()
         .position(|(name, ..)| *name == mode)
-        .unwrap_or_default();
+        .unwrap_or_default()
+}
+
+#[derive(Clone, Copy)]
+pub enum Report {
+    Markdown,
+    Csv,
+}
+
+/// The plan or comparison that the view shows with these options.
+pub async fn export(
+    report: Report,
+    document: &Document,
+    options: Options,
+    task: &Task,
+) -> TaskResult<String> {
+    match MODES[selected_mode(&options)].2 {
+        Some(kind) => compare::export::write(report, kind, document, &options, task).await,
+        None => rollout::export::write(report, document, options, task).await,
+    }
+}
+
+#[component]
+pub fn PlanView(props: &PlanProps) -> Html {
+    let selected = selected_mode(&props.options);
     let options = compare::reset(props.options.clone()).without("compare");
     let on_select = props.on_navigate.reform(move |index: usize| {
         let options = options.clone();

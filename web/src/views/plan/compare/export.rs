@@ -6,15 +6,55 @@ use orrery::analysis::comparison::{Comparison, GroupComparison, Location, Owners
 use serde_json::json;
 use yew::prelude::*;
 
+use super::filter::Filter;
 use super::list::COLUMNS;
+use super::sources::{Sources, other_rules};
 use super::summary::{Compared, describe};
+use super::{Kind, snapshots};
+use crate::app::document::Document;
 use crate::app::messages::{keys, t, tell};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::route::Options;
 use crate::app::share::csv::Table;
-use crate::app::share::markdown::escape;
+use crate::app::share::markdown::{escape, table_head, table_row};
 use crate::platform::browser;
+use crate::views::plan::Report;
 use crate::views::plan::parts::download_button;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
+
+/// All moves of the comparison that the options select.
+pub async fn write(
+    report: Report,
+    kind: Kind,
+    document: &Document,
+    options: &Options,
+    task: &Task,
+) -> TaskResult<String> {
+    let sources = match kind {
+        Kind::Versions => Sources::versions(document),
+        Kind::Rules => Sources::rules(document, other_rules(document, options)),
+        Kind::Snapshots => {
+            let loaded = snapshots::load(&snapshots::wanted(options), task).await?;
+            Some(snapshots::sources(document, &loaded))
+        }
+    };
+    let sources = sources.ok_or_else(|| t(keys::PLAN_KAAS_ONLY))?;
+    let chosen = sources
+        .chosen(options)
+        .ok_or_else(|| t(kind.empty_state().0))?;
+    let sides = chosen.map(|index| sources.all[index].clone());
+    let compared = Compared::new(document, &sides, task).await?;
+    let groups = compared.comparison.groups.iter();
+    let rows: Vec<_> = groups
+        .filter(|group| Filter::MOVED.includes(group))
+        .cloned()
+        .collect();
+    Ok(match report {
+        Report::Markdown => markdown(&compared, &rows),
+        Report::Csv => csv(&compared, &rows),
+    })
+}
 
 pub fn buttons(compared: &Same<Compared>, rows: &Rc<Vec<GroupComparison>>) -> Html {
     let writer = |write: fn(&Compared, &[GroupComparison]) -> String| {
@@ -97,17 +137,12 @@ fn markdown(compared: &Compared, rows: &[GroupComparison]) -> String {
     let [before, after] = &compared.names;
     let title = escape(&format!("{before} → {after}: {}", compared.headline));
     let summary = escape(&compared.sentences.join(" "));
-    let header = table_row(COLUMNS.iter().map(|column| t(column.name)));
+    let header = table_head(COLUMNS.iter().map(|column| t(column.name)));
     let body: String = rows
         .iter()
         .map(|group| table_row(describe(&compared.comparison, group)))
         .collect();
-    format!("## {title}\n\n{summary}\n\n{header}|---|---|---|---|\n{body}")
-}
-
-fn table_row(cells: impl IntoIterator<Item = String>) -> String {
-    let cells: Vec<_> = cells.into_iter().map(|cell| escape(&cell)).collect();
-    format!("| {} |\n", cells.join(" | "))
+    format!("## {title}\n\n{summary}\n\n{header}{body}")
 }
 
 fn broker(comparison: &Comparison, location: Location) -> &str {

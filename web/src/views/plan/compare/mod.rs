@@ -1,6 +1,6 @@
 //! Compares two assignment versions, two sets of rules or two snapshots.
 
-mod export;
+pub mod export;
 mod filter;
 mod list;
 mod matrix;
@@ -36,6 +36,16 @@ pub enum Kind {
     Snapshots,
 }
 
+impl Kind {
+    /// The title and advice while there is only one source.
+    fn empty_state(self) -> (Key, Key) {
+        match self {
+            Self::Snapshots => (keys::PLAN_NO_SNAPSHOT, keys::PLAN_NO_SNAPSHOT_LEAD),
+            _ => (keys::PLAN_ONE_VERSION, keys::PLAN_ONE_VERSION_LEAD),
+        }
+    }
+}
+
 /// Removes the options that refer to the chosen sources.
 pub fn reset(options: Options) -> Options {
     options.without("before").without("after").without("filter")
@@ -68,10 +78,7 @@ pub fn CompareView(CompareProps { kind, view }: &CompareProps) -> Html {
 
 fn comparison(view: &PlanProps, kind: Kind, sources: &Sources, controls: Html) -> Html {
     let Some(chosen) = sources.chosen(&view.options) else {
-        let (title, lead) = match kind {
-            Kind::Snapshots => (keys::PLAN_NO_SNAPSHOT, keys::PLAN_NO_SNAPSHOT_LEAD),
-            _ => (keys::PLAN_ONE_VERSION, keys::PLAN_ONE_VERSION_LEAD),
-        };
+        let (title, lead) = kind.empty_state();
         return html! { <><div><h1>{ t(title) }</h1><p class="lead">{ t(lead) }</p></div>{ controls }</> };
     };
     html! {

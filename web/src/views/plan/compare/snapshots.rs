@@ -4,9 +4,10 @@ use yew::prelude::*;
 
 use super::sources::Sources;
 use super::{Kind, comparison, reset};
+use crate::app::document::Document;
 use crate::app::messages::{keys, say, t};
 use crate::app::open;
-use crate::app::progress::{self, Task};
+use crate::app::progress::{self, Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::app::storage::snapshots;
 use crate::app::volume::OpenedVolume;
@@ -29,32 +30,41 @@ pub fn Snapshots(view: &PlanProps) -> Html {
             save(volume, on_previous);
         }
     });
-    let wanted = (ids(&view.options, PREVIOUS), ids(&view.options, ADDED));
-    let (loaded, _) = use_background(
-        wanted,
-        async |(previous, added): &(Vec<String>, Vec<String>), task: &Task| {
-            let mut earlier =
-                snapshots::load(&[previous.as_slice(), added.as_slice()].concat(), task).await?;
-            let later = earlier.split_off(previous.len());
-            Ok([earlier, later])
-        },
-    );
-    let [earlier, later] = match &loaded {
+    let (loaded, _) = use_background(wanted(&view.options), load);
+    let loaded = match &loaded {
         None => return html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
         Some(Err(error)) => {
             return html! { <><h1>{ t(keys::PLAN_NOT_COMPARABLE) }</h1><p class="lead">{ error }</p>{ controls(view, 0) }</> };
         }
         Some(Ok(volumes)) => &**volumes,
     };
-    let missing = earlier
+    let missing = loaded
         .iter()
-        .chain(later)
+        .flatten()
         .filter(|volume| volume.is_none())
         .count();
-    let volumes = earlier.iter().flatten().chain(view.document.volume());
-    let volumes: Vec<_> = volumes.chain(later.iter().flatten()).cloned().collect();
-    let sources = Sources::snapshots(&view.document, &volumes);
+    let sources = sources(&view.document, loaded);
     comparison(view, Kind::Snapshots, &sources, controls(view, missing))
+}
+
+/// The volumes before and after the document's own. `None` for one that is not stored.
+type Loaded = [Vec<Option<Same<OpenedVolume>>>; 2];
+
+/// The ids of the volumes to load.
+pub fn wanted(options: &Options) -> [Vec<String>; 2] {
+    [PREVIOUS, ADDED].map(|name| ids(options, name))
+}
+
+pub async fn load(wanted: &[Vec<String>; 2], task: &Task) -> TaskResult<Loaded> {
+    let mut earlier = snapshots::load(&wanted.concat(), task).await?;
+    let later = earlier.split_off(wanted[0].len());
+    Ok([earlier, later])
+}
+
+pub fn sources(document: &Document, [earlier, later]: &Loaded) -> Sources {
+    let volumes = earlier.iter().flatten().chain(document.volume());
+    let volumes: Vec<_> = volumes.chain(later.iter().flatten()).cloned().collect();
+    Sources::snapshots(document, &volumes)
 }
 
 fn ids(options: &Options, name: &str) -> Vec<String> {

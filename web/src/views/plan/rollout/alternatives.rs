@@ -48,7 +48,7 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
                     <tbody>for restart in &results.restarts { { row(restart, &props.on_navigate) } }</tbody>
                 </table></div>
                 <h3>{ t(keys::PLAN_VARIANTS) }</h3>
-                { super::list(results.variants.iter().map(|variant| &variant.text)) }
+                { super::sentences::list(results.variants.iter().map(|variant| &variant.text), &Callback::noop()) }
             }
             { progress(is_pending) }
         </>

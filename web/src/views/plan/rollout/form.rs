@@ -11,6 +11,7 @@ use crate::app::route::{Navigation, View};
 use crate::platform::dom;
 use crate::views::plan::parts::{select, set_option, translated};
 use crate::widgets::fold::Fold;
+use crate::widgets::same::Same;
 use crate::widgets::ui;
 
 const SHUTDOWNS: &[(&str, Key)] = &[
@@ -25,7 +26,11 @@ const ACTIVE_GROUPS: &[(&str, Key)] = &[
     ("all", keys::PLAN_ACTIVE_ALL),
 ];
 
-pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
+/// The option whose field is shown and focused. Each `Same` is a new request.
+pub type Revealed = UseStateHandle<Option<Same<&'static str>>>;
+
+pub fn form(request: &Request, revealed: &Revealed, on_navigate: &Callback<Navigation>) -> Html {
+    let set_revealed = revealed.setter();
     let form = Form {
         request,
         on_navigate,
@@ -40,15 +45,30 @@ pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
                 { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
             </button>
             { form.number("consumers", &t(keys::PLAN_CONSUMERS), defaults.count) }
-            <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
+            <Fold title={t(keys::PLAN_MORE_SETTINGS)} open={revealed.is_some()} on_toggle={Callback::from(move |_: bool| set_revealed.set(None))}>
                 { form.choice("active", keys::PLAN_ACTIVE, ACTIVE_GROUPS) }
                 { form.number("heartbeat-interval-ms", "heartbeat.interval.ms", defaults.heartbeat_interval_ms) }
                 { form.number("session-timeout-ms", "session.timeout.ms", defaults.session_timeout_ms) }
                 { form.number("max-poll-interval-ms", "max.poll.interval.ms", defaults.max_poll_interval_ms) }
                 { form.number("partitions", &t(keys::PLAN_PARTITIONS), t(keys::PLAN_UNKNOWN)) }
+                if let Some(option) = &**revealed { <FocusField option={option.clone()} /> }
             </Fold>
         </section>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct FocusFieldProps {
+    option: Same<&'static str>,
+}
+
+/// Focuses a field once the section that contains both is mounted.
+#[component]
+fn FocusField(props: &FocusFieldProps) -> Html {
+    use_effect_with(props.option.clone(), |option| {
+        dom::focus(&format!("#plan-{} :is(input, select)", option.0));
+    });
+    Html::default()
 }
 
 struct Form<'a> {
@@ -112,12 +132,14 @@ impl Form<'_> {
 
     fn choice(&self, option: &'static str, label: Key, values: &[(&str, Key)]) -> Html {
         let chosen = self.request.options.get(option).unwrap_or_default();
-        choice_field(label, values, chosen, set_option(self.on_navigate, option))
+        let field = choice_field(label, values, chosen, set_option(self.on_navigate, option));
+        html! { <div id={format!("plan-{option}")}>{ field }</div> }
     }
 
     fn number(&self, option: &'static str, label: &str, default: impl ToString) -> Html {
         let value = self.request.options.get(option).unwrap_or_default();
-        number_field(label, default, value, set_option(self.on_navigate, option))
+        let field = number_field(label, default, value, set_option(self.on_navigate, option));
+        html! { <div id={format!("plan-{option}")}>{ field }</div> }
     }
 }
 

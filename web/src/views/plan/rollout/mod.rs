@@ -1,12 +1,13 @@
 //! The plan of a rollout: its verdict, its steps and the form that defines it.
 
 mod alternatives;
+pub mod export;
 mod form;
 mod moves;
 mod request;
+mod sentences;
 mod steps;
 
-use orrery::base::messages::Message;
 use orrery::plan::{Forecast, PlanStart, VolumeHealth};
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
@@ -15,11 +16,12 @@ use yew::prelude::*;
 use self::alternatives::Alternatives;
 use self::moves::Moves;
 use self::request::Request;
+use self::sentences::list;
 use super::PlanProps;
 use super::background::{StepCounter, use_background};
 use super::parts;
 use crate::app::document::Document;
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{Say, keys, say, t, tell};
 use crate::app::progress::{Task, TaskError};
 use crate::app::route::Navigation;
 use crate::app::volume::OpenedVolume;
@@ -94,6 +96,10 @@ struct PlannerProps {
 #[component]
 fn Planner(props: &PlannerProps) -> Html {
     let request = &props.request;
+    let revealed: form::Revealed = use_state(|| None);
+    let on_field = use_callback(revealed.setter(), |option: &'static str, revealed| {
+        revealed.set(Some(Same::new(option)))
+    });
     let (result, is_pending) =
         use_background(request.clone(), async |request: &Request, task: &Task| {
             request.forecast(&StepCounter::new(task)).await
@@ -104,26 +110,19 @@ fn Planner(props: &PlannerProps) -> Html {
             t(keys::PLAN_INVALID),
             html! { <p class="callout err" role="alert">{ error }</p> },
         ),
-        Some(Ok(forecast)) => (tell(&forecast.verdict.headline), details(props, forecast)),
+        Some(Ok(forecast)) => (
+            tell(&forecast.verdict.headline),
+            details(props, forecast, &on_field),
+        ),
     };
-    let is_restart = request::steps(&request.options)
-        .iter()
-        .all(request::Step::is_restart);
-    let lead = say(if is_restart {
-        keys::PLAN_LEAD_RESTART
-    } else {
-        keys::PLAN_LEAD
-    })
-    .name("title", &props.title)
-    .arg("version", request.start.assignment.assignment_version);
     html! {
         <>
             <div>
                 <h1 aria-live="polite">{ headline }</h1>
-                <p class="lead">{ lead.html() }</p>
+                <p class="lead">{ lead(request, &props.title).html() }</p>
             </div>
             <div class="plan-columns">
-                { form::form(request, &props.on_navigate) }
+                { form::form(request, &revealed, &props.on_navigate) }
                 <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
             </div>
             { parts::progress(is_pending) }
@@ -131,7 +130,11 @@ fn Planner(props: &PlannerProps) -> Html {
     }
 }
 
-fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
+fn details(
+    props: &PlannerProps,
+    forecast: &Same<Forecast>,
+    on_field: &Callback<&'static str>,
+) -> Html {
     let verdict = &forecast.verdict;
     let command_hint = if props.path.is_some() {
         keys::PLAN_COMMAND_SAME
@@ -141,16 +144,16 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     html! {
         <>
             <section class="card stack" aria-label={t(keys::PLAN_IMPACT)}>
-                if !verdict.effects.is_empty() { { list(&verdict.effects) } }
-                if !verdict.warnings.is_empty() { <div class="callout warn">{ list(&verdict.warnings) }</div> }
+                if !verdict.effects.is_empty() { { list(&verdict.effects, on_field) } }
+                if !verdict.warnings.is_empty() { <div class="callout warn">{ list(&verdict.warnings, on_field) }</div> }
                 <div class="field">
                     <p class="hint">{ t(command_hint) }</p>
                     { ui::command(&props.request.command(props.path.as_deref().unwrap_or("/data"))) }
                 </div>
             </section>
-            { steps::table(&forecast.plan) }
+            <steps::StepTable forecast={forecast.clone()} />
             <div class="card">
-                <Fold title={t(keys::PLAN_ASSUMPTIONS)} open=true>{ list(&verdict.assumptions) }</Fold>
+                <Fold title={t(keys::PLAN_ASSUMPTIONS)} open=true>{ list(&verdict.assumptions, on_field) }</Fold>
                 <Fold title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Fold>
                 <Fold title={t(keys::PLAN_CHARTS)}><steps::Charts forecast={forecast.clone()} /></Fold>
                 <Fold title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} on_navigate={&props.on_navigate} /></Fold>
@@ -159,6 +162,16 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     }
 }
 
-fn list<'m>(messages: impl IntoIterator<Item = &'m Message>) -> Html {
-    html! { <ul class="plan-list">for message in messages { <li>{ tell(message) }</li> }</ul> }
+/// Says what is planned, and for which cluster.
+fn lead(request: &Request, title: &str) -> Say {
+    let sentence = match request::steps(&request.options).as_slice() {
+        [step] if step.restarts_all() => say(keys::PLAN_LEAD_RESTART),
+        [step] if step.is_restart() => {
+            say(keys::PLAN_LEAD_RESTART_SOME).name("brokers", step.value.trim())
+        }
+        _ => say(keys::PLAN_LEAD),
+    };
+    sentence
+        .name("title", title)
+        .arg("version", request.start.assignment.assignment_version)
 }

@@ -132,6 +132,10 @@ fn cells((step, moved): &Row) -> Html {
     }
 }
 
+pub fn all_as_csv(plan: &Plan) -> String {
+    csv(plan, &rows(plan, None, "", Sort::default()))
+}
+
 fn csv(plan: &Plan, rows: &[Row]) -> String {
     let mut table = Table::new(&["step", "action", "groupId", "from", "to", "rule", "reason"]);
     for (index, moved) in rows {

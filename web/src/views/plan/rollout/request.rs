@@ -59,6 +59,10 @@ impl Step {
         self.kind == "restart"
     }
 
+    pub fn restarts_all(&self) -> bool {
+        self.is_restart() && self.value.trim().eq_ignore_ascii_case("all")
+    }
+
     /// The names and values of a restart's settings, without defaults.
     fn settings(&self) -> Vec<(&'static str, &str)> {
         let mut all = vec![("how", self.how.trim()), ("batch", self.batch.trim())];
@@ -75,7 +79,7 @@ impl Step {
         }
         match self.kind.as_str() {
             "restart" => {
-                let brokers = if value.eq_ignore_ascii_case("all") {
+                let brokers = if self.restarts_all() {
                     json!("all")
                 } else {
                     json!(ids)

@@ -1,6 +1,6 @@
 //! The numbers of each step, as a table and as charts.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use orrery::base::messages::grouped;
 use orrery::plan::impact::Impact;
@@ -13,7 +13,7 @@ use crate::widgets::chart::{self, Bar};
 use crate::widgets::same::Same;
 use crate::widgets::ui;
 
-const METRICS: [Key; 4] = [
+pub const METRICS: [Key; 4] = [
     keys::PLAN_MOVES,
     keys::PLAN_REBALANCES,
     keys::PLAN_ERRORS,
@@ -25,27 +25,17 @@ const CHARTS: &[(&str, Key)] = &[
     ("load", keys::PLAN_CHART_LOAD),
 ];
 
-pub fn table(plan: &Plan) -> Html {
-    let loads = plan
-        .steps
-        .iter()
-        .flat_map(|step| &step.load)
-        .chain(&plan.load);
-    let peak = loads
-        .clone()
-        .map(Load::groups)
-        .max()
-        .unwrap_or_default()
-        .max(1);
-    let brokers: BTreeSet<&str> = loads.map(|load| &*load.broker).collect();
-    let load_cells = |load: &[Load], done: &[PlanStep]| -> Html {
-        let cell = |broker: &&str| match groups_on(load, broker) {
-            0 if is_stopped(done, broker) => html! { <td class="number dim">{ "–" }</td> },
-            groups => {
-                html! { <td class="number" data-shade={(groups * 4).div_ceil(peak).to_string()}>{ grouped(groups.into()) }</td> }
-            }
+#[component]
+pub fn StepTable(props: &ForecastProps) -> Html {
+    let plan = &props.forecast.plan;
+    let peak = loads(plan).map(Load::groups).fold(1, u32::max);
+    let brokers = brokers(plan);
+    let load_cells = |load: &[Load]| -> Html {
+        let cell = |broker: &&str| {
+            let shade = (groups_on(load, broker) * 4).div_ceil(peak);
+            html! { <td class="number" data-shade={shade.to_string()}>{ load_text(load, broker) }</td> }
         };
-        brokers.iter().map(cell).collect()
+        brokers.keys().map(cell).collect()
     };
     html! {
         <div class="card plan-scroll" role="region" tabindex="0" aria-label={t(keys::PLAN_STEPS)}>
@@ -56,20 +46,24 @@ pub fn table(plan: &Plan) -> Html {
                         for key in METRICS { <th scope="col" rowspan="2" class="number">{ t(key) }</th> }
                         <th scope="colgroup" colspan={brokers.len().to_string()}>{ t(keys::PLAN_LOAD) }</th>
                     </tr>
-                    <tr>for broker in &brokers { <th scope="col" class="number">{ ui::name(broker) }</th> }</tr>
+                    <tr>for (broker, is_listed) in &brokers {
+                        <th scope="col" class="number">if !*is_listed { <div class="hint">{ t(keys::PLAN_UNLISTED) }</div> }{ ui::name(broker) }</th>
+                    }</tr>
                 </thead>
                 <tbody>
-                    <tr><th scope="row">{ t(keys::PLAN_START) }</th><td colspan="4" />{ load_cells(&plan.load, &[]) }</tr>
+                    <tr><th scope="row">{ t(keys::PLAN_START) }</th><td colspan="4" />{ load_cells(&plan.load) }</tr>
                     for (index, step) in plan.steps.iter().enumerate() {
                         <tr>
                             <th scope="row">{ step_label(index, step) }</th>
                             { metric_cells(step.moved.len() as u64, &step.bill) }
-                            { load_cells(&step.load, &plan.steps[..=index]) }
+                            { load_cells(&step.load) }
                         </tr>
+                        { explanation_row(step, 1 + METRICS.len() + brokers.len()) }
                     }
                 </tbody>
                 <tfoot><tr><th scope="row">{ t(keys::PLAN_TOTAL) }</th>{ metric_cells(plan.moves.into(), &plan.bill) }</tr></tfoot>
             </table>
+            <p class="hint">{ t(keys::PLAN_LOAD_LEGEND) }</p>
         </div>
     }
 }
@@ -78,20 +72,34 @@ pub fn step_label(index: usize, step: &PlanStep) -> String {
     format!("{}. {}", index + 1, tell(&step.action))
 }
 
+pub fn explanation(step: &PlanStep) -> String {
+    let causes: Vec<_> = step.explanation().iter().map(tell).collect();
+    causes.join(" ")
+}
+
+fn explanation_row(step: &PlanStep, columns: usize) -> Html {
+    let text = explanation(step);
+    html! { if !text.is_empty() { <tr class="plan-causes"><td colspan={columns.to_string()}><p class="hint">{ text }</p></td></tr> } }
+}
+
 fn metric_cells(moves: u64, impact: &Impact) -> Html {
+    html! { for cell in metrics(moves, impact) { <td class="number">{ cell }</td> } }
+}
+
+/// The values of [`METRICS`].
+pub fn metrics(moves: u64, impact: &Impact) -> [String; 4] {
     let errors = impact.refusals.iter().map(|errors| errors.count).sum();
     let unconsumed = match (impact.unmeasured_rebalances, impact.unowned_seconds) {
         (0, seconds) => grouped(seconds),
         (_, 0) => t(keys::PLAN_UNKNOWN),
         (_, seconds) => format!("≥ {}", grouped(seconds)),
     };
-    let cells = [
+    [
         grouped(moves),
         grouped(impact.rebalances.into()),
         grouped(errors),
         unconsumed,
-    ];
-    html! { for cell in cells { <td class="number">{ cell }</td> } }
+    ]
 }
 
 fn groups_on(load: &[Load], broker: &str) -> u32 {
@@ -100,21 +108,37 @@ fn groups_on(load: &[Load], broker: &str) -> u32 {
         .map_or(0, Load::groups)
 }
 
-/// Whether these steps leave the broker down, draining or removed.
-fn is_stopped(steps: &[PlanStep], broker: &str) -> bool {
-    let last = steps
+fn loads(plan: &Plan) -> impl Iterator<Item = &Load> {
+    plan.steps
         .iter()
-        .rfind(|step| step.brokers.iter().any(|id| id == broker));
-    last.is_some_and(|step| matches!(step.code, "plan-drain" | "plan-down" | "plan-remove"))
+        .flat_map(|step| &step.load)
+        .chain(&plan.load)
+}
+
+/// Every coordinator in the plan, and whether it is ever in the broker list.
+pub fn brokers(plan: &Plan) -> BTreeMap<&str, bool> {
+    let mut brokers = BTreeMap::<&str, bool>::new();
+    for load in loads(plan) {
+        *brokers.entry(&load.broker).or_default() |= load.is_listed;
+    }
+    brokers
+}
+
+/// The number of a broker's groups, or a dash if it has none and can take none.
+pub fn load_text(load: &[Load], broker: &str) -> String {
+    load.iter()
+        .find(|load| *load.broker == *broker)
+        .filter(|load| load.is_alive || load.groups() > 0)
+        .map_or_else(|| "–".to_owned(), |load| grouped(load.groups().into()))
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ChartsProps {
+pub struct ForecastProps {
     pub forecast: Same<Forecast>,
 }
 
 #[component]
-pub fn Charts(props: &ChartsProps) -> Html {
+pub fn Charts(props: &ForecastProps) -> Html {
     let chosen = use_state(String::new);
     let (name, title) = *CHARTS
         .iter()

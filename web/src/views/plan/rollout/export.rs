@@ -1,0 +1,96 @@
+//! A plan as Markdown or CSV, for the Share menu.
+
+use orrery::base::messages::Message;
+use orrery::plan::{Forecast, Load, Plan};
+use orrery::scenario::Flavor;
+
+use super::request::Request;
+use super::{lead, moves, start_of, steps, unchanged_volume};
+use crate::app::document::Document;
+use crate::app::messages::{keys, t, tell};
+use crate::app::progress::{Task, TaskResult};
+use crate::app::route::Options;
+use crate::app::share::markdown::{code, escape, table_head, table_row};
+use crate::views::plan::Report;
+use crate::views::plan::background::StepCounter;
+use crate::widgets::same::Same;
+
+pub async fn write(
+    report: Report,
+    document: &Document,
+    options: Options,
+    task: &Task,
+) -> TaskResult<String> {
+    let start = start_of(document).ok_or_else(|| match document.run(Flavor::Kaas) {
+        Some(_) => t(keys::PLAN_NO_ASSIGNMENT),
+        None => t(keys::PLAN_KAAS_ONLY),
+    })?;
+    let request = Request {
+        start: Same::new(start),
+        rules: document.rules(),
+        options,
+    };
+    let forecast = request.forecast(&StepCounter::new(task)).await?;
+    Ok(match report {
+        Report::Markdown => markdown(document, &request, &forecast),
+        Report::Csv => moves::all_as_csv(&forecast.plan),
+    })
+}
+
+fn markdown(document: &Document, request: &Request, forecast: &Forecast) -> String {
+    let verdict = &forecast.verdict;
+    let mut blocks = vec![
+        format!("## {}\n", escape(&tell(&verdict.headline))),
+        escape(&lead(request, &document.title()).text()) + "\n",
+        list(&verdict.effects) + &list(&verdict.warnings),
+        table(&forecast.plan),
+        format!("### {}\n", t(keys::PLAN_ASSUMPTIONS)),
+        list(&verdict.assumptions),
+    ];
+    if let Some(volume) = unchanged_volume(document) {
+        let command = code(&request.command(&volume.name));
+        blocks.push(format!("{} {command}\n", t(keys::PLAN_COMMAND_SAME)));
+    }
+    blocks.join("\n")
+}
+
+fn list(messages: &[Message]) -> String {
+    let item = |message: &Message| format!("- {}\n", escape(&tell(message)));
+    messages.iter().map(item).collect()
+}
+
+fn table(plan: &Plan) -> String {
+    let brokers = steps::brokers(plan);
+    let names = brokers.iter().map(|(broker, is_listed)| match is_listed {
+        true => (*broker).to_owned(),
+        false => format!("{broker} ({})", t(keys::PLAN_UNLISTED)),
+    });
+    let row = |label: String, metrics: [String; 4], load: &[Load], reason: String| {
+        let loads = brokers.keys().map(|broker| steps::load_text(load, broker));
+        table_row(
+            [label]
+                .into_iter()
+                .chain(metrics)
+                .chain(loads)
+                .chain([reason]),
+        )
+    };
+    let headings = [keys::PLAN_STEP].into_iter().chain(steps::METRICS).map(t);
+    let mut out = table_head(headings.chain(names).chain([t(keys::PLAN_REASON)]));
+    out += &row(
+        t(keys::PLAN_START),
+        Default::default(),
+        &plan.load,
+        String::new(),
+    );
+    for (index, step) in plan.steps.iter().enumerate() {
+        out += &row(
+            steps::step_label(index, step),
+            steps::metrics(step.moved.len() as u64, &step.bill),
+            &step.load,
+            steps::explanation(step),
+        );
+    }
+    let totals = steps::metrics(plan.moves.into(), &plan.bill);
+    out + &table_row([t(keys::PLAN_TOTAL)].into_iter().chain(totals))
+}
