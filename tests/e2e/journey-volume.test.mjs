@@ -59,7 +59,7 @@ test("a document too large for a link becomes one HTML file, which can be shared
     const shown = await page.getByRole("main").innerText();
     await choose(page, "Share", "Copy link");
     const offer = button(
-      page.getByRole("dialog", { name: "This document is too large for a link" }),
+      page.getByRole("dialog", { name: "This cluster is too large for a link" }),
       "Download HTML file",
     );
     await assertInViewport(offer);

@@ -1,8 +1,8 @@
 share-menu = Share
 share-link = Copy link
-share-link-hint = Holds the document and this view
+share-link-hint = Holds the cluster and this view
 share-html = Download HTML file
-share-html-hint = The page with this document; opens offline
+share-html-hint = The page with this cluster; opens offline
 share-download-scenario = Download scenario
 share-download-assignment = Download assignment.json
 share-download-moves = Download moves (CSV)
@@ -21,8 +21,8 @@ share-exporting = Exporting…
 share-link-copied = Link copied.
 share-has-volume = It contains the volume's group ids and offsets.
 share-link-local = It points to this computer; for other people, choose Download HTML file.
-share-too-large = This document is too large for a link
-share-too-large-text = A link holds at most { $limit } characters. Send one HTML file instead: it contains this page, the document and the current view, and opens from disk.
+share-too-large = This cluster is too large for a link
+share-too-large-text = A link holds at most { $limit } characters. Send one HTML file instead: it contains this page, the cluster and the current view, and opens from disk.
 share-no-clipboard = The browser denied access to the clipboard. Copy the link from here:
 share-no-assignment = The cluster has no assignment.json at this time.
 
