@@ -21,6 +21,9 @@ pub struct Job {
     /// The remaining work, last first.
     tasks: Vec<Task>,
     reached: Millis,
+    settles: bool,
+    /// Stored branches that have yet to be simulated, oldest first.
+    pub(super) branches: Vec<Job>,
 }
 
 /// The result of [`Job::advance`].
@@ -101,11 +104,14 @@ impl Job {
             session,
             destination,
             reached: 0,
+            settles: false,
+            branches: Vec::new(),
         })
     }
 
     /// Sets whether the session is extended until every system has settled.
     pub(super) fn settling(mut self, settles: bool) -> Self {
+        self.settles = settles;
         if settles {
             let script = &self.session.script;
             self.tasks
@@ -126,13 +132,19 @@ impl Job {
     /// The stored form of the coming session. Unless it is being restored, it opens at its end.
     #[must_use]
     pub fn to_record(&self) -> Record {
-        self.session.record_at(match self.destination {
+        let mut record = self.session.record_at(match self.destination {
             Destination::Exactly(position) => position,
             _ => Position {
                 stop: usize::MAX,
                 now: self.session.end(),
             },
-        })
+        });
+        record.settles = self.settles;
+        let branches = self.branches.iter();
+        record
+            .branches
+            .extend(branches.map(|job| job.to_record().into_branch()));
+        record
     }
 
     /// The virtual time that the simulation has reached.
@@ -173,7 +185,7 @@ impl Job {
             .last_mut()
             .and_then(|task| Some((runs.get_mut(task.run)?, task)));
         let Some((run, task)) = next else {
-            return Ok(None);
+            return self.work_on_branch();
         };
         let playback = Arc::make_mut(&mut run.playback);
         let target = task.settling.as_ref().map_or(end, |(check, _)| *check);
@@ -193,6 +205,18 @@ impl Job {
             self.tasks.pop();
         }
         Ok(Some(cost))
+    }
+
+    fn work_on_branch(&mut self) -> Result<Option<u64>, SessionError> {
+        let Some(branch) = self.branches.first_mut() else {
+            return Ok(None);
+        };
+        let cost = branch.work()?;
+        if cost.is_none() {
+            let branch = self.branches.remove(0).complete();
+            Arc::make_mut(&mut self.session.branches).push(branch);
+        }
+        Ok(cost.or(Some(1)))
     }
 
     fn complete(self) -> Session {

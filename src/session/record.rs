@@ -14,12 +14,14 @@ use super::timeline::Position;
 use super::{Action, Change, Job, Session, SessionError, Systems};
 use crate::base::json::{self, Json};
 use crate::base::time::Millis;
-use crate::scenario::value::without_duplicates;
+use crate::scenario::value::{text_of, without_duplicates};
+use crate::scenario::{Flavor, SETTLE_MS, Scenario, Step, StepParser};
 
-/// A session with its undo and redo steps and its position, but without files and kept branches.
+/// A session with its undo and redo steps, its position and its branches, but without files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Record {
-    head: Verbatim,
+    /// A branch shares the head and the steps of its session, and stores neither.
+    head: Option<Verbatim>,
     steps: Vec<Verbatim>,
     end: Millis,
     changes: Vec<(StoredChange, Millis)>,
@@ -27,6 +29,11 @@ pub struct Record {
     systems: Systems,
     now: Millis,
     stop: usize,
+    /// Whether it was stored before its end was known.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) settles: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) branches: Vec<Record>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -58,7 +65,7 @@ impl Session {
         let history = &self.history;
         let changes = history.changes.iter();
         Record {
-            head: Verbatim(history.origin.source.clone()),
+            head: Some(Verbatim(history.origin.source.clone())),
             steps: verbatim(&history.origin.steps),
             end: history.end,
             changes: changes.map(|(change, end)| (change.into(), *end)).collect(),
@@ -66,6 +73,12 @@ impl Session {
             systems: self.systems(),
             now,
             stop,
+            settles: false,
+            branches: self
+                .branches
+                .iter()
+                .map(|branch| branch.to_record().into_branch())
+                .collect(),
         }
     }
 
@@ -73,20 +86,88 @@ impl Session {
     ///
     /// # Errors
     /// Its head is invalid, or it exceeds a limit.
-    pub fn restore(record: Record, files: Files) -> Result<Job, SessionError> {
-        let origin = Origin::new(record.head.0, files)?.with_steps(plain(record.steps));
-        let mut history = UndoStack::new(origin, record.end);
-        for (change, end) in record.changes {
+    pub fn restore(mut record: Record, files: Files) -> Result<Job, SessionError> {
+        let head = record
+            .head
+            .take()
+            .map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
+        let steps = plain(std::mem::take(&mut record.steps));
+        record.into_job(&UndoStack::new(
+            Origin::new(head, files)?.with_steps(steps),
+            0,
+        ))
+    }
+
+    /// Opens the second scenario of a format 1 link, and runs it at least until `time`.
+    ///
+    /// Version 0.1.0 wrote a kill in Apache Kafka without the leader changes that follow it, so
+    /// elections become automatic at the first kill that has no later `leader` step.
+    ///
+    /// # Errors
+    /// The cluster cannot start.
+    pub fn restore_format_1(mut scenario: Scenario, time: Millis) -> Result<Job, SessionError> {
+        let is = |step: &Step, command: &str| text_of(&step.source, "cluster") == Some(command);
+        let last_leader = scenario.steps.iter().rposition(|step| is(step, "leader"));
+        let mut later = scenario
+            .steps
+            .iter()
+            .enumerate()
+            .skip(last_leader.unwrap_or_default());
+        let kill = later.find_map(|(index, step)| is(step, "kill").then_some((index, step.at)));
+        if let Some((index, at)) = kill.filter(|_| scenario.head.flavor == Flavor::Kafka) {
+            let source = Json::from(serde_json::json!({"cluster": "elections", "mode": "auto"}));
+            let action = StepParser::new(&scenario.head).parse(&source)?;
+            scenario.steps.insert(index, Step { at, action, source });
+        }
+        let end = scenario.steps.last().map_or(0, |step| step.at) + SETTLE_MS;
+        Self::open(&scenario, Some(end.max(time)))
+    }
+}
+
+impl Record {
+    /// Whether it has an applied edit.
+    #[must_use]
+    pub const fn can_undo(&self) -> bool {
+        self.applied > 0
+    }
+
+    /// Takes back the last edit, if any, without simulating it first.
+    #[must_use]
+    pub fn undone(&self) -> Self {
+        Self {
+            applied: self.applied.saturating_sub(1),
+            settles: false,
+            ..self.clone()
+        }
+    }
+
+    pub(super) fn into_branch(self) -> Self {
+        Self {
+            head: None,
+            steps: Vec::new(),
+            ..self
+        }
+    }
+
+    fn into_job(self, unedited: &UndoStack) -> Result<Job, SessionError> {
+        let mut history = unedited.clone();
+        history.end = self.end;
+        for (change, end) in self.changes {
             history.push(change.into(), end);
         }
-        history.applied = history.applied.min(record.applied);
-        let (stop, now) = (record.stop, record.now);
-        Job::new(
-            history,
-            record.systems,
-            None,
-            Destination::Exactly(Position { stop, now }),
-        )
+        history.applied = history.applied.min(self.applied);
+        let destination = match self.settles {
+            true => Destination::END,
+            false => Destination::Exactly(Position {
+                stop: self.stop,
+                now: self.now,
+            }),
+        };
+        let mut job = Job::new(history, self.systems, None, destination)?.settling(self.settles);
+        for branch in self.branches {
+            job.branches.push(branch.into_job(unedited)?);
+        }
+        Ok(job)
     }
 }
 

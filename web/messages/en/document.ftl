@@ -1,7 +1,8 @@
 document-example = Example: three brokers
-document-new = New cluster
-document-damaged = This link or saved document is incomplete or has been changed.
-document-no-scenario = This document cannot be saved as a scenario file: { $reason }
+document-new = Untitled
+document-stopped = The simulation was stopped before it finished.
+document-damaged = This link or saved cluster is incomplete or has been changed.
+document-no-scenario = This cluster cannot be saved as a scenario file: { $reason }
 document-problem = { $line ->
     [0] { $reason }
    *[other] Line { $line }, column { $column }: { $path }: { $reason }

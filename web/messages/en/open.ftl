@@ -16,14 +16,18 @@ open-server-copy = The volume is no longer served. This is the copy stored in th
 
 ## Links
 
-open-damaged = The link or saved document was cut or changed, and cannot be opened.
+open-damaged = The link or saved cluster was cut or changed, and cannot be opened.
 open-link-newer = This link has format { $format }, but this page reads formats up to { $newest }. Open it with a newer kaas-orrery.
 open-link-too-long = This link has { $size } characters. The limit is { $limit }.
-open-record-too-large = This document decompresses to more than the limit of { $limit } bytes.
+open-record-too-large = This cluster decompresses to more than the limit of { $limit } bytes.
 open-unknown-fields = This page ignored fields from a newer version: { $fields }.
 
 ## Storage
 
-open-restored = Your last document was restored. The menu with its title has the examples.
-open-not-stored = That document is no longer stored in this browser. Open its file or link again.
-open-storage-failed = This browser cannot store the document, so a reload would lose it. To keep it, choose Share, then Download HTML file.
+open-restored = Your last cluster was restored. The menu with its title has the examples.
+open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.
+open-second-stored = A second cluster, “{ $title }”, is under Recent in the title menu.
+open-second-not-stored = This browser cannot store the second cluster, “{ $title }”. Enable or free browser storage, then open the original again.
+open-evicted = Removed from Recent to make room: { $titles }.
+open-not-stored = That cluster is no longer stored in this browser. Open its file or link again.
+open-storage-failed = This browser cannot store the cluster, so a reload would lose it. To keep it, choose Share, then Download HTML file.

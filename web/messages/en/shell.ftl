@@ -2,6 +2,10 @@ shell-dismiss = Dismiss
 shell-progress = Progress
 shell-opening = Opening…
 shell-done-of = { $done } of { $total }
+shell-not-simulated = This cluster is not simulated
+shell-resume = Continue simulating
+shell-undo-last = Undo the last edit
+shell-show-findings = Show the findings
 shell-simulating = Simulating the cluster: { $seconds } s of virtual time so far.
 ## Header
 
@@ -30,10 +34,10 @@ shell-copy-of = Copy of { $title }
 shell-examples = Examples
 shell-recent = Recent
 shell-clear-recent = Clear recent…
-shell-clear-title = Delete the recent documents?
-shell-clear-text = This deletes their edits and volume files from this browser. The open document stays.
+shell-clear-title = Delete the recent clusters?
+shell-clear-text = This deletes their edits and volume files from this browser. The open cluster stays.
 shell-delete = Delete
-shell-cleared = The recent documents were deleted.
+shell-cleared = The recent clusters were deleted.
 
 ## Settings and help
 
@@ -53,7 +57,7 @@ shell-language = Language
 shell-palette = All commands
 shell-palette-hint = Type a command, group or broker
 shell-palette-empty = Nothing matches.
-shell-section-document = Document
+shell-section-document = File
 shell-section-page = Page
 shell-go-to = Go to { $view }
 shell-select = Select { $name }

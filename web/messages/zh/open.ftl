@@ -16,14 +16,18 @@ open-server-copy = 该卷已不再提供。当前显示的是本浏览器中保�
 
 ## Links
 
-open-damaged = 链接或已保存的文档被截断或改动，无法打开。
+open-damaged = 链接或已保存的集群被截断或改动，无法打开。
 open-link-newer = 此链接的格式为 { $format }，本页面最高支持格式 { $newest }。请用更新版本的 kaas-orrery 打开。
 open-link-too-long = 此链接有 { $size } 个字符，上限为 { $limit }。
-open-record-too-large = 此文档解压后超过 { $limit } 字节的上限。
+open-record-too-large = 此集群解压后超过 { $limit } 字节的上限。
 open-unknown-fields = 本页面忽略了来自更新版本的字段：{ $fields }。
 
 ## Storage
 
-open-restored = 已恢复上次的文档。示例位于文档标题的菜单中。
-open-not-stored = 本浏览器中已没有该文档。请重新打开它的文件或链接。
-open-storage-failed = 本浏览器无法保存该文档，刷新后会丢失。如需保留，请选择“分享”中的“下载 HTML 文件”。
+open-restored = 已恢复上次的集群。示例位于集群标题的菜单中。
+open-secrets-omitted = 已略去凭据和 ACL 文件，它们不会被保存或分享：{ $files }。
+open-second-stored = 另一个集群“{ $title }”位于标题菜单的最近列表中。
+open-second-not-stored = 本浏览器无法保存另一个集群“{ $title }”。请启用或清理浏览器存储，然后重新打开原链接或记录。
+open-evicted = 为腾出空间，已从最近列表中移除：{ $titles }。
+open-not-stored = 本浏览器中已没有该集群。请重新打开它的文件或链接。
+open-storage-failed = 本浏览器无法保存该集群，刷新后会丢失。如需保留，请选择“分享”中的“下载 HTML 文件”。

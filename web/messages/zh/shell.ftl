@@ -2,6 +2,10 @@ shell-dismiss = 关闭提示
 shell-progress = 进度
 shell-opening = 正在打开…
 shell-done-of = { $done } / { $total }
+shell-not-simulated = 此集群未模拟
+shell-resume = 继续模拟
+shell-undo-last = 撤销上一次编辑
+shell-show-findings = 查看诊断结果
 shell-simulating = 正在模拟集群：已推进虚拟时间 { $seconds } 秒。
 ## Header
 
@@ -30,10 +34,10 @@ shell-copy-of = { $title } 的副本
 shell-examples = 示例
 shell-recent = 最近打开
 shell-clear-recent = 清除最近记录…
-shell-clear-title = 删除最近打开的文档？
-shell-clear-text = 这会从本浏览器中删除它们的编辑内容和卷文件。当前文档会保留。
+shell-clear-title = 删除最近打开的集群？
+shell-clear-text = 这会从本浏览器中删除它们的编辑内容和卷文件。当前集群会保留。
 shell-delete = 删除
-shell-cleared = 已删除最近打开的文档。
+shell-cleared = 已删除最近打开的集群。
 
 ## Settings and help
 
@@ -53,7 +57,7 @@ shell-language = 语言
 shell-palette = 所有命令
 shell-palette-hint = 输入命令、消费者组或 broker
 shell-palette-empty = 没有匹配项。
-shell-section-document = 文档
+shell-section-document = 文件
 shell-section-page = 页面
 shell-go-to = 转到{ $view }
 shell-select = 选择 { $name }
@@ -62,7 +66,7 @@ shell-redo = 重做
 shell-new-cluster = 新建集群
 shell-paste = 打开已复制的文件、文本或链接
 shell-open-example = 打开示例：{ $title }
-shell-open-recent = 打开最近的文档：{ $title }
+shell-open-recent = 打开最近的集群：{ $title }
 shell-set-theme = 主题：{ $theme }
 shell-switch-theme = 切换浅色与深色
 shell-switch-language = 切换语言（English）

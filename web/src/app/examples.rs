@@ -4,7 +4,7 @@ use orrery::content::bundled_scenario;
 use orrery::session::{Edit, Systems};
 
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{Key, keys, t};
+use crate::app::messages::{Key, keys, say, t};
 use crate::app::open::input::Input;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, View};
@@ -72,8 +72,7 @@ impl Example {
             Content::Built(build) => build()?,
             Content::Scenario(name) => {
                 let text = bundled_scenario(&format!("scenarios/{name}")).unwrap_or_default();
-                let document =
-                    Document::of_text(text)?.apply(DocumentAction::Rename(t(self.title)))?;
+                let document = titled(&Document::of_text(text)?, self.title);
                 at_first_move(open::computed(document, task).await?)
             }
         });
@@ -89,20 +88,27 @@ impl Example {
 pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
     let archive = include_bytes!("../../../tests/snapshots/messy.tar");
     match Input::of_bytes(archive, t(keys::EXAMPLE_VOLUME), task).await? {
-        Input::Volume { name, files } => open::volume(name, files, task).await,
+        Input::Volume { name, files } => {
+            let mut open = open::volume(name, files, task).await?;
+            open.document = titled(&open.document, keys::EXAMPLE_VOLUME);
+            Ok(open)
+        }
         Input::Scenario(_) => Err(t(keys::OPEN_NOT_A_VOLUME).into()),
     }
 }
 
 /// Five brokers, one dead and one draining. Older storage entries without a record refer to it.
 pub fn rolling_restart() -> Result<Document, String> {
-    Document::of_text(include_str!("rolling-restart.json"))?
-        .apply(DocumentAction::Rename(t(keys::EXAMPLE_ROLLING)))
+    let document = Document::of_text(include_str!("rolling-restart.json"))?;
+    Ok(titled(&document, keys::EXAMPLE_ROLLING))
+}
+
+fn titled(document: &Document, title: Key) -> Document {
+    document.with_title(|locale| say(title).text_in(locale))
 }
 
 fn crash_in_both_systems() -> Result<Document, String> {
-    Document::example()
-        .apply(DocumentAction::Rename(t(keys::EXAMPLE_BOTH)))?
+    titled(&Document::example(), keys::EXAMPLE_BOTH)
         .apply(DocumentAction::Show(Systems::Both))?
         .apply(Edit::Kill("kaas-1".into()).into())
 }

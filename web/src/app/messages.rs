@@ -96,8 +96,13 @@ impl Say {
 
     /// Formats the message as plain text.
     pub fn text(&self) -> String {
+        self.text_in(locale())
+    }
+
+    /// Like [`Self::text`], in `locale`.
+    pub fn text_in(&self, locale: Locale) -> String {
         MESSAGES
-            .format(self.key.id, locale(), &self.args)
+            .format(self.key.id, locale, &self.args)
             .unwrap_or_default()
     }
 

@@ -152,6 +152,8 @@ pub fn block_on<T>(work: impl AsyncFnOnce(&Task) -> TaskResult<T>) -> TaskResult
 pub struct ProgressProps {
     /// The virtual time that the document has reached, while it computes a large edit.
     pub simulated_ms: Option<u64>,
+    /// Cancels that computation.
+    pub on_cancel: Callback<()>,
 }
 
 /// Shows the progress of work that takes more than a moment.
@@ -173,7 +175,10 @@ pub fn Progress(props: &ProgressProps) -> Html {
                     if let Some(task) = task {
                         { task_progress(task) }
                     } else if let Some(ms) = props.simulated_ms {
-                        <p>{ say(keys::SHELL_SIMULATING).count("seconds", ms / 1000).text() }</p>
+                        <div class="row">
+                            <p class="grow">{ say(keys::SHELL_SIMULATING).count("seconds", ms / 1000).text() }</p>
+                            <button type="button" class="btn small" onclick={props.on_cancel.reform(|_| ())}>{ t(keys::COMMON_CANCEL) }</button>
+                        </div>
                         <progress aria-label={t(keys::SHELL_PROGRESS)} />
                     }
                 </section>

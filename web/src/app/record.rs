@@ -4,14 +4,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use orrery::scenario::{self, Flavor};
 use orrery::volume::File;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use crate::app::Open;
-use crate::app::document::{Document, DocumentAction};
+use crate::app::document::Document;
 use crate::app::messages::{keys, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Route;
@@ -52,7 +51,7 @@ pub enum VolumeFiles {
 pub struct Restored {
     pub open: Open,
     /// A format 1 record can hold two clusters. This is the one that was not shown.
-    pub second: Option<Document>,
+    pub second: Option<Open>,
     /// Fields that a newer page has written.
     pub unknown: Vec<String>,
 }
@@ -143,21 +142,17 @@ impl Restored {
         let mut second = None;
         if let Some(scenario) = look.remove("story") {
             let time = take(&mut look, "at")?.unwrap_or_default();
-            let shown = second_scenario(scenario.get(), time)?;
-            second = Some(std::mem::replace(&mut document, shown));
-            // The selection belongs to the other cluster.
-            look.retain(|name, _| name != "group" && name != "broker");
+            let shown = Document::of_second_scenario(scenario.get(), time)?;
+            // The selection belongs to the cluster that was not shown.
+            let selection = ["group", "broker"]
+                .into_iter()
+                .filter_map(|name| look.remove_entry(name));
+            second = Some(Open {
+                document: std::mem::replace(&mut document, shown),
+                route: route_of(selection.collect(), &mut unknown),
+            });
         }
-        let mut route = Route::default();
-        for (name, value) in look {
-            let value = parse::<String>(value.get()).ok();
-            if value
-                .and_then(|value| route.set_parameter(&name, &value))
-                .is_none()
-            {
-                unknown.push(name);
-            }
-        }
+        let route = route_of(look, &mut unknown);
         Ok(Self {
             open: Open { document, route },
             second,
@@ -166,26 +161,18 @@ impl Restored {
     }
 }
 
-/// Opens `look.story` at its stored time.
-fn second_scenario(json: &str, time: u64) -> Result<Document, String> {
-    /// How long the pages that wrote format 1 kept running after the last step.
-    const TAIL_MS: u64 = 60_000;
-
-    let read = |json: &str| scenario::parse(json).map_err(|error| error.to_string());
-    let mut scenario = read(json)?;
-    // Those pages wrote a kill in Apache Kafka without the leader changes that follow it.
-    let last_change = scenario
-        .steps
-        .iter()
-        .filter_map(|step| step.source.get("cluster")?.as_str())
-        .rfind(|command| matches!(*command, "kill" | "leader"));
-    if scenario.head.flavor == Flavor::Kafka && last_change == Some("kill") {
-        let mut fields: Fields = parse(json)?;
-        fields.insert("elections".to_owned(), raw(&"auto"));
-        scenario = read(raw(&fields).get())?;
+fn route_of(look: Fields, unknown: &mut Vec<String>) -> Route {
+    let mut route = Route::default();
+    for (name, value) in look {
+        let value = parse::<String>(value.get()).ok();
+        if value
+            .and_then(|value| route.set_parameter(&name, &value))
+            .is_none()
+        {
+            unknown.push(name);
+        }
     }
-    let end = scenario.steps.last().map_or(0, |step| step.at) + TAIL_MS;
-    Document::of_scenario_until(&scenario, end.max(time))?.apply(DocumentAction::SeekTime(time))
+    route
 }
 
 /// The error for a record that cannot be decoded.

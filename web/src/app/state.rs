@@ -48,7 +48,8 @@ impl State {
     }
 
     fn apply(&mut self, action: DocumentAction) {
-        if !matches!(action, DocumentAction::Continue) {
+        let is_slice = matches!(action, DocumentAction::Continue);
+        if !is_slice {
             self.source = None;
         }
         if matches!(
@@ -59,6 +60,13 @@ impl State {
         }
         match self.document.apply(action) {
             Ok(document) => self.document = document,
+            Err(message) if is_slice => {
+                self.apply(DocumentAction::Cancel);
+                // A stopped document shows its reason in place of the cluster.
+                if self.document.stopped().is_none() {
+                    notice::error(message);
+                }
+            }
             Err(message) => notice::error(message),
         }
     }

@@ -1,5 +1,6 @@
 //! The document that every view shows: the core's session, a title and the files that it came from.
 
+mod actions;
 mod labels;
 mod pending;
 mod record;
@@ -13,11 +14,12 @@ use std::sync::atomic::{AtomicU32, Ordering};
 pub use labels::action_label;
 use orrery::base::time::Millis;
 use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride};
-use orrery::session::{Edit, Job, Record, Session, SessionError, Systems};
+use orrery::session::{Edit, Files, Job, Record, Session, SessionError, Systems};
+use orrery::volume::is_secret;
 use serde::{Deserialize, Serialize};
 
-use self::pending::Pending;
-use crate::app::messages::{keys, say, t, tell};
+use self::pending::{Pending, Purpose};
+use crate::app::messages::{Locale, keys, locale, say, t, tell};
 use crate::app::volume::OpenedVolume;
 use crate::widgets::same::Same;
 
@@ -37,6 +39,16 @@ struct State {
     /// The next session, and the actions that wait for it.
     pending: Option<Pending>,
     queue: Vec<DocumentAction>,
+    /// Whether the first session was cancelled or has failed. `session` is then a placeholder.
+    is_stopped: bool,
+    omitted_secrets: Vec<String>,
+}
+
+/// Why a document has no cluster to show, and what the user can do.
+pub struct Stopped {
+    pub reason: String,
+    pub can_resume: bool,
+    pub can_undo: bool,
 }
 
 /// The built-in titles follow the language.
@@ -45,10 +57,11 @@ struct State {
 enum Title {
     Example,
     New,
+    Translated { en: String, zh: String },
     Text(String),
 }
 
-/// Each but `Rename` and `Continue` calls the [`Session`] method of a similar name.
+/// Most of these call the [`Session`] method of a similar name.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DocumentAction {
     Edit(Edit),
@@ -61,6 +74,10 @@ pub enum DocumentAction {
     DropBranch(usize),
     /// Computes the next slice while [`Document::progress`] is set.
     Continue,
+    /// Drops the change that is being computed, or stops a document that is opening.
+    Cancel,
+    /// Continues opening a stopped document.
+    Resume,
     Play,
     Pause,
     Finish,
@@ -88,12 +105,22 @@ impl Document {
     }
 
     pub fn of_scenario(scenario: &Scenario) -> Result<Self, String> {
-        Self::open(Title::of(scenario), Session::open(scenario, None))
+        Self::open_scenario(scenario.clone(), |scenario| Session::open(&scenario, None))
     }
 
     /// Leaves out what happens after `end`.
     pub fn of_scenario_until(scenario: &Scenario, end: Millis) -> Result<Self, String> {
-        Self::open(Title::of(scenario), Session::open(scenario, Some(end)))
+        Self::open_scenario(scenario.clone(), |scenario| {
+            Session::open(&scenario, Some(end))
+        })
+    }
+
+    fn open_scenario(
+        mut scenario: Scenario,
+        start: impl FnOnce(Scenario) -> Result<Job, SessionError>,
+    ) -> Result<Self, String> {
+        let secrets = remove_secrets(&mut scenario.head.setup.volume);
+        Self::open(Title::of(&scenario), start(scenario), secrets)
     }
 
     pub fn of_volume(volume: Same<OpenedVolume>) -> Result<Self, String> {
@@ -105,15 +132,18 @@ impl Document {
         volume: Same<OpenedVolume>,
         record: Option<Record>,
     ) -> Result<Self, String> {
-        if volume.side.groups.len() <= EAGER_GROUPS_MAX {
-            let job = pending::start(volume.texts(), record);
-            return Ok(Self::open(title, job)?.with_volume(volume));
-        }
-        Ok(Self(Rc::new(State {
-            pending: Some(Pending::of_volume(volume.clone(), record)),
+        let is_eager = volume.side.groups.len() <= EAGER_GROUPS_MAX;
+        let pending = Pending::of_volume(volume.clone(), record);
+        let mut state = State {
+            pending: Some(pending.clone()),
             volume: Some(volume),
             ..State::new(title, Session::empty().map_err(describe)?)
-        })))
+        };
+        if is_eager {
+            // A volume that cannot be simulated can still be diagnosed.
+            state.is_stopped = pending.prepare().is_err() || state.run(pending).is_err();
+        }
+        Ok(Self(Rc::new(state)))
     }
 
     fn built_in(title: Title, session: Result<Session, SessionError>) -> Self {
@@ -121,16 +151,26 @@ impl Document {
         Self(Rc::new(State::new(title, session)))
     }
 
-    fn open(title: Title, job: Result<Job, SessionError>) -> Result<Self, String> {
+    fn open(
+        title: Title,
+        job: Result<Job, SessionError>,
+        omitted_secrets: Vec<String>,
+    ) -> Result<Self, String> {
         let job = job.map_err(describe)?;
         let mut state = State::new(title, job.preview().clone());
-        state.run(Pending::of_job(job)).map_err(describe)?;
+        state.omitted_secrets = omitted_secrets;
+        let purpose = Purpose::Open(Some(Rc::new(job.to_record())));
+        state.run(Pending::of_job(job, purpose)).map_err(describe)?;
         Ok(Self(Rc::new(state)))
     }
 
-    pub fn with_volume(&self, volume: Same<OpenedVolume>) -> Self {
+    /// Sets a title that follows the language.
+    pub fn with_title(&self, title: impl Fn(Locale) -> String) -> Self {
         Self(Rc::new(State {
-            volume: Some(volume),
+            title: Title::Translated {
+                en: title(Locale::English),
+                zh: title(Locale::Chinese),
+            },
             ..State::clone(&self.0)
         }))
     }
@@ -144,6 +184,10 @@ impl Document {
         match &self.0.title {
             Title::Example => t(keys::DOCUMENT_EXAMPLE),
             Title::New => t(keys::DOCUMENT_NEW),
+            Title::Translated { en, zh } => match locale() {
+                Locale::English => en.clone(),
+                Locale::Chinese => zh.clone(),
+            },
             Title::Text(text) => text.clone(),
         }
     }
@@ -172,7 +216,28 @@ impl Document {
 
     /// The virtual time that a long computation has reached. Meanwhile the previous state shows.
     pub fn progress(&self) -> Option<Millis> {
-        self.0.pending.as_ref()?.progress()
+        let pending = self.0.pending.as_ref()?;
+        (!self.0.is_stopped).then(|| pending.progress())
+    }
+
+    /// Whether the first session is not complete yet.
+    pub fn is_opening(&self) -> bool {
+        self.0.pending.as_ref().is_some_and(Pending::is_opening)
+    }
+
+    pub fn stopped(&self) -> Option<Stopped> {
+        let pending = self.0.pending.as_ref().filter(|_| self.0.is_stopped)?;
+        let error = pending.error();
+        Some(Stopped {
+            can_resume: error.is_none(),
+            can_undo: pending.opened_record().is_some_and(Record::can_undo),
+            reason: error.map_or_else(|| t(keys::DOCUMENT_STOPPED), describe),
+        })
+    }
+
+    /// The credentials and ACL files that were left out when it opened.
+    pub fn omitted_secrets(&self) -> &[String] {
+        &self.0.omitted_secrets
     }
 
     /// The error that applying the edit would give.
@@ -201,79 +266,9 @@ impl State {
             session,
             pending: None,
             queue: Vec::new(),
+            is_stopped: false,
+            omitted_secrets: Vec::new(),
         }
-    }
-
-    /// The computation under way. A failed one has reported its error and no longer counts.
-    fn pending(&self) -> Option<Pending> {
-        self.pending
-            .clone()
-            .filter(|pending| pending.progress().is_some())
-    }
-
-    fn apply(&mut self, action: DocumentAction) -> Result<(), SessionError> {
-        match (self.pending(), action) {
-            (Some(pending), DocumentAction::Continue) => self.run(pending)?,
-            (Some(_), DocumentAction::Tick(_)) => {}
-            (None, action) | (_, action @ DocumentAction::Rename(_)) => {
-                if let Some(job) = self.start(action)? {
-                    self.queue.clear();
-                    self.run(Pending::of_job(job))?;
-                }
-            }
-            (Some(_), action) => self.queue.push(action),
-        }
-        Ok(())
-    }
-
-    /// Computes one slice, and applies the waiting actions once the session is complete.
-    fn run(&mut self, pending: Pending) -> Result<(), SessionError> {
-        let Some(session) = pending.advance()? else {
-            self.pending = Some(pending);
-            return Ok(());
-        };
-        (self.session, self.pending) = (session, None);
-        for action in std::mem::take(&mut self.queue) {
-            // Returning the error would discard the completed session.
-            if let Err(error) = self.apply(action) {
-                crate::app::notice::error(describe(error));
-            }
-        }
-        Ok(())
-    }
-
-    /// Applies an action, or returns the job that does.
-    fn start(&mut self, action: DocumentAction) -> Result<Option<Job>, SessionError> {
-        let session = &mut self.session;
-        match action {
-            DocumentAction::Edit(edit) => return session.edit(&edit).map(Some),
-            DocumentAction::Undo if session.can_undo() => return session.undo().map(Some),
-            DocumentAction::Redo if session.can_redo() => return session.redo().map(Some),
-            DocumentAction::Show(systems) if systems != session.systems() => {
-                return session.show(systems).map(Some);
-            }
-            DocumentAction::Rename(title) if !title.trim().is_empty() => {
-                self.title = Title::Text(title)
-            }
-            DocumentAction::KeepBranch => session.keep_branch(),
-            DocumentAction::SwitchBranch(index) => session.switch_branch(index),
-            DocumentAction::DropBranch(index) => session.drop_branch(index),
-            DocumentAction::Play => session.play(),
-            DocumentAction::Pause => session.pause(),
-            DocumentAction::Finish => session.finish_playing(),
-            DocumentAction::Tick(ms) => session.tick(ms),
-            DocumentAction::Step(stride) => session.step(stride),
-            DocumentAction::StepBack(stride) => session.step_back(stride),
-            DocumentAction::SeekTime(at) => session.seek_time(at),
-            DocumentAction::SeekFrame(flavor, frames) => session.seek_frame(flavor, frames),
-            DocumentAction::SeekAction(actions) => session.seek_action(actions),
-            DocumentAction::Undo
-            | DocumentAction::Redo
-            | DocumentAction::Show(_)
-            | DocumentAction::Rename(_)
-            | DocumentAction::Continue => {}
-        }
-        Ok(None)
     }
 }
 
@@ -307,6 +302,17 @@ impl From<Edit> for DocumentAction {
     fn from(edit: Edit) -> Self {
         Self::Edit(edit)
     }
+}
+
+/// Keeps credentials out of links and storage. Returns their paths.
+fn remove_secrets(files: &mut Files) -> Vec<String> {
+    let secrets = files
+        .keys()
+        .filter(|path| is_secret(path))
+        .cloned()
+        .collect();
+    files.retain(|path, _| !is_secret(path));
+    secrets
 }
 
 fn describe(error: SessionError) -> String {

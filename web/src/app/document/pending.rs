@@ -14,62 +14,116 @@ const SLICE: u64 = 8_000;
 
 /// Clones share the work and its result, because a job is too large to copy for each slice.
 #[derive(Clone)]
-pub struct Pending(Rc<RefCell<Stage>>);
+pub struct Pending {
+    stage: Rc<RefCell<Stage>>,
+    pub purpose: Purpose,
+}
 
-#[derive(Default)]
+#[derive(Clone)]
+pub enum Purpose {
+    /// The document's first session, with its record. A newly opened volume has none.
+    Open(Option<Rc<Record>>),
+    /// An edit or a redo step, which Undo cancels.
+    Edit,
+    /// An undo step or a change of the shown systems.
+    Replay,
+}
+
 enum Stage {
     /// Nothing has been done yet, because the volume may only be diagnosed.
-    Volume(Same<OpenedVolume>, Option<Record>),
-    Files(Files, Option<Record>),
+    Volume(Same<OpenedVolume>),
+    Files(Files),
     Running(Job),
     Done(Session),
-    #[default]
-    Failed,
+    Failed(SessionError),
 }
 
 impl Pending {
-    pub fn of_job(job: Job) -> Self {
-        Self(Rc::new(Stage::Running(job).into()))
+    pub fn of_job(job: Job, purpose: Purpose) -> Self {
+        Self::new(Stage::Running(job), purpose)
     }
 
     pub fn of_volume(volume: Same<OpenedVolume>, record: Option<Record>) -> Self {
-        Self(Rc::new(Stage::Volume(volume, record).into()))
+        Self::new(Stage::Volume(volume), Purpose::Open(record.map(Rc::new)))
+    }
+
+    pub fn of_files(files: Files, record: Record) -> Self {
+        Self::new(Stage::Files(files), Purpose::Open(Some(Rc::new(record))))
+    }
+
+    fn new(stage: Stage, purpose: Purpose) -> Self {
+        Self {
+            stage: Rc::new(RefCell::new(stage)),
+            purpose,
+        }
+    }
+
+    /// Does everything that precedes the simulation.
+    pub fn prepare(&self) -> Result<(), SessionError> {
+        while matches!(*self.stage.borrow(), Stage::Volume(_) | Stage::Files(_)) {
+            self.advance()?;
+        }
+        Ok(())
     }
 
     /// Computes one slice. Returns the session once it is complete.
     pub fn advance(&self) -> Result<Option<Session>, SessionError> {
-        self.0.replace(match self.0.take() {
-            Stage::Volume(volume, record) => Stage::Files(volume.texts(), record),
-            Stage::Files(files, record) => Stage::Running(start(files, record)?),
+        let stage = self.stage.replace(Stage::Files(Files::new()));
+        self.stage
+            .replace(self.after(stage).unwrap_or_else(Stage::Failed));
+        match &*self.stage.borrow() {
+            Stage::Done(session) => Ok(Some(session.clone())),
+            Stage::Failed(error) => Err(error.clone()),
+            _ => Ok(None),
+        }
+    }
+
+    fn after(&self, stage: Stage) -> Result<Stage, SessionError> {
+        Ok(match stage {
+            Stage::Volume(volume) => Stage::Files(volume.texts()),
+            Stage::Files(files) => Stage::Running(start(files, self.opened_record().cloned())?),
             Stage::Running(job) => match job.advance(SLICE)? {
                 Progress::Pending(job) => Stage::Running(job),
                 Progress::Done(session) => Stage::Done(session),
             },
             ended => ended,
-        });
-        Ok(match &*self.0.borrow() {
-            Stage::Done(session) => Some(session.clone()),
-            _ => None,
         })
     }
 
-    /// The virtual time reached, or `None` after an error.
-    pub fn progress(&self) -> Option<Millis> {
-        match &*self.0.borrow() {
-            Stage::Volume(..) | Stage::Files(..) => Some(0),
-            Stage::Running(job) => Some(job.reached()),
-            Stage::Done(session) => Some(session.end()),
-            Stage::Failed => None,
+    /// The virtual time reached.
+    pub fn progress(&self) -> Millis {
+        match &*self.stage.borrow() {
+            Stage::Running(job) => job.reached(),
+            Stage::Done(session) => session.end(),
+            _ => 0,
         }
     }
 
-    /// The record of the coming session. A volume that was never simulated has none.
-    pub fn record(&self) -> Option<Record> {
-        match &*self.0.borrow() {
-            Stage::Volume(_, record) | Stage::Files(_, record) => record.clone(),
+    pub fn error(&self) -> Option<SessionError> {
+        match &*self.stage.borrow() {
+            Stage::Failed(error) => Some(error.clone()),
+            _ => None,
+        }
+    }
+
+    pub fn is_opening(&self) -> bool {
+        matches!(self.purpose, Purpose::Open(_))
+    }
+
+    pub fn opened_record(&self) -> Option<&Record> {
+        match &self.purpose {
+            Purpose::Open(record) => record.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// The record of the coming session, or of `previous` if a change of it has failed.
+    pub fn record(&self, previous: &Session) -> Option<Record> {
+        match &*self.stage.borrow() {
+            _ if self.is_opening() => self.opened_record().cloned(),
             Stage::Running(job) => Some(job.to_record()),
             Stage::Done(session) => Some(session.to_record()),
-            Stage::Failed => None,
+            _ => Some(previous.to_record()),
         }
     }
 }

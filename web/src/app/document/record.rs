@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use serde_json::value::RawValue;
 
-use super::{Document, Title, parse, pending};
+use super::{Document, DocumentAction, Title, parse, pending, remove_secrets};
 use crate::app::messages::{keys, t};
 use crate::app::volume::OpenedVolume;
 use crate::widgets::same::Same;
@@ -53,8 +53,8 @@ impl Document {
     pub fn record(&self) -> String {
         let record = Record {
             title: self.0.title.clone(),
-            session: match self.0.pending() {
-                Some(pending) => pending.record(),
+            session: match &self.0.pending {
+                Some(pending) => pending.record(self.session()),
                 None => Some(self.to_record()),
             },
         };
@@ -70,7 +70,9 @@ impl Document {
     /// Opens a record of any version. Ignores fields that it does not know.
     pub fn of_record(json: &str, files: Option<Files>) -> Result<Self, String> {
         if let Ok(Record { title, session }) = serde_json::from_str(json) {
-            return Self::open(title, pending::start(files.unwrap_or_default(), session));
+            let mut files = files.unwrap_or_default();
+            let secrets = remove_secrets(&mut files);
+            return Self::open(title, pending::start(files, session), secrets);
         }
         let damaged = || t(keys::DOCUMENT_DAMAGED);
         let record: ReleasedRecord = serde_json::from_str(json).map_err(|_| damaged())?;
@@ -81,9 +83,18 @@ impl Document {
         let mut steps = scenario.steps.as_slice();
         let edits = units.into_iter().map(|unit| unit.into_edit(&mut steps));
         let edits: Vec<_> = edits.collect::<Option<_>>().ok_or_else(damaged)?;
-        let files = files.unwrap_or_else(|| scenario.head.setup.volume.clone());
+        let mut files = files.unwrap_or_else(|| scenario.head.setup.volume.clone());
+        let secrets = remove_secrets(&mut files);
         let job = Session::open_edits(&scenario, files, &edits, record.at.unwrap_or(edits.len()));
-        Self::open(Title::of(&scenario), job)
+        Self::open(Title::of(&scenario), job, secrets)
+    }
+
+    /// Opens `look.story` of a format 1 record at its stored time.
+    pub fn of_second_scenario(json: &str, time: Millis) -> Result<Self, String> {
+        Self::open_scenario(parse(json)?, |scenario| {
+            Session::restore_format_1(scenario, time)
+        })?
+        .apply(DocumentAction::SeekTime(time))
     }
 }
 

@@ -111,7 +111,10 @@ pub async fn computed(mut document: Document, task: &Task) -> TaskResult<Documen
         task.pause().await?;
         document = document.apply(DocumentAction::Continue)?;
     }
-    Ok(document)
+    match document.stopped() {
+        Some(stopped) => Err(stopped.reason.into()),
+        None => Ok(document),
+    }
 }
 
 async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
@@ -131,8 +134,5 @@ fn scenario(text: &str) -> Result<Loaded, String> {
             .name("folder", &folder)
             .text()
     });
-    Ok(Loaded {
-        notice,
-        ..Loaded::new(Open::new(document))
-    })
+    Ok(Loaded::new(Open::new(document)).with_notice(notice))
 }

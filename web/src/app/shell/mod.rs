@@ -38,9 +38,14 @@ pub fn start() {
     let (Some(root), Some(loading)) = (dom::find("#app"), dom::find("#loading")) else {
         return;
     };
-    let progress =
-        Renderer::<Progress>::with_root_and_props(loading, ProgressProps { simulated_ms: None })
-            .render();
+    let progress = Renderer::<Progress>::with_root_and_props(
+        loading,
+        ProgressProps {
+            simulated_ms: None,
+            on_cancel: Callback::noop(),
+        },
+    )
+    .render();
     progress::spawn(async move |task| {
         let loaded = async { open::activate(history::resolve(task).await?, task).await }.await;
         let mut loaded = loaded.unwrap_or_else(|error| {
@@ -114,6 +119,10 @@ fn App(props: &AppProps) -> Html {
     );
     autosave::track(&state);
     let simulated_ms = use_computation(&state, &callbacks.on_action);
+    let on_cancel = use_callback(callbacks.on_action.clone(), |(), on_action| {
+        on_action.emit(DocumentAction::Cancel);
+        dom::focus("main");
+    });
     let icons = use_memo((), |()| {
         Html::from_html_unchecked(include_str!("../../../assets/icons.svg").into())
     });
@@ -128,7 +137,7 @@ fn App(props: &AppProps) -> Html {
             <main id="main" tabindex="-1">
                 <key={locale.tag()}>{ views::current(&state, &callbacks) }</>
             </main>
-            <Progress {simulated_ms} />
+            <Progress {simulated_ms} {on_cancel} />
             <Pickers opener={callbacks.opener.clone()} />
             <Palette document={state.document.clone()} on_navigate={&callbacks.on_navigate} />
         </div>

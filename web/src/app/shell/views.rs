@@ -3,8 +3,11 @@
 use yew::prelude::*;
 
 use super::Callbacks;
-use crate::app::route::View;
+use crate::app::document::{DocumentAction, Stopped};
+use crate::app::messages::{Key, keys, t};
+use crate::app::route::{Navigation, View};
 use crate::app::state::State;
+use crate::platform::dom;
 use crate::views::cluster::ClusterView;
 use crate::views::diagnose::DiagnoseView;
 use crate::views::learn::LearnView;
@@ -22,12 +25,20 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     let (document, route) = (state.document.clone(), &state.route);
     let key = document.id();
     let options = route.options(route.view);
-    let cluster = html! {
-        <ClusterView {key} document={document.clone()} selection={route.selection.clone()} options={route.options(View::Cluster)}
-            theme={state.preferences.theme()} {on_action} {on_navigate} {on_open} />
+    let has_volume = document.volume().is_some();
+    let cluster = match document.stopped() {
+        Some(stopped) => no_cluster(&stopped, has_volume, callbacks),
+        None if has_volume && document.is_opening() => html! {
+            <div class="page"><h1>{ t(keys::SHELL_OPENING) }</h1></div>
+        },
+        None => html! {
+            <ClusterView {key} document={document.clone()} selection={route.selection.clone()} options={route.options(View::Cluster)}
+                theme={state.preferences.theme()} {on_action} {on_navigate} {on_open} />
+        },
     };
     match route.view {
         View::Cluster => cluster,
+        View::Plan if document.stopped().is_some() => cluster,
         View::Diagnose => html! {
             <DiagnoseView {key} volume={document.volume().cloned()} selection={route.selection.clone()} {options} {on_navigate} {on_open} />
         },
@@ -40,5 +51,29 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
         View::Verify => html! {
             <VerifyView {options} {on_navigate} {on_open} />
         },
+    }
+}
+
+fn no_cluster(stopped: &Stopped, has_volume: bool, callbacks: &Callbacks) -> Html {
+    let button = |label: Key, action: DocumentAction| {
+        let onclick = callbacks.on_action.reform(move |_: MouseEvent| {
+            dom::focus("main");
+            action.clone()
+        });
+        html! { <button type="button" class="btn" {onclick}>{ t(label) }</button> }
+    };
+    let diagnose = callbacks
+        .on_navigate
+        .reform(|_: MouseEvent| Navigation::Show(View::Diagnose));
+    html! {
+        <div class="page">
+            <h1>{ t(keys::SHELL_NOT_SIMULATED) }</h1>
+            <p class="lead" role="alert">{ stopped.reason.clone() }</p>
+            <div class="row">
+                if stopped.can_resume { { button(keys::SHELL_RESUME, DocumentAction::Resume) } }
+                if stopped.can_undo { { button(keys::SHELL_UNDO_LAST, DocumentAction::Undo) } }
+                if has_volume { <button type="button" class="btn" onclick={diagnose}>{ t(keys::SHELL_SHOW_FINDINGS) }</button> }
+            </div>
+        </div>
     }
 }

@@ -11,6 +11,8 @@ use web_sys::Storage;
 
 use super::DocumentKey;
 use crate::app::drafts::Drafts;
+use crate::app::messages::{keys, say};
+use crate::app::notice;
 use crate::app::record::Fields;
 use crate::platform::{browser, database};
 
@@ -33,6 +35,9 @@ pub struct Entry {
     /// Whether it has neither edits nor a volume.
     #[serde(default)]
     pub(super) unedited: bool,
+    /// Whether its simulation had started but not finished.
+    #[serde(default)]
+    pub(super) unfinished: bool,
     #[serde(flatten)]
     pub(super) drafts: Drafts,
 }
@@ -44,6 +49,10 @@ impl Entry {
 
     fn has_draft(&self) -> bool {
         self.drafts != Drafts::default()
+    }
+
+    fn has_work(&self) -> bool {
+        self.has_draft() || (!self.unedited && self.has_content())
     }
 
     fn is_copy_of(&self, other: &Self) -> bool {
@@ -100,7 +109,7 @@ pub fn find(key: &DocumentKey) -> Option<Entry> {
 /// Writes an entry, evicting others if necessary. Returns `false` if it does not fit.
 pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     entry.saved = Date::now() as u64;
-    entry.slot = PAGE_ID.with(|page| format!("{SLOT_PREFIX}{}.{page}", key.0));
+    entry.slot = writable_slot(key);
     let text = serde_json::to_string(&entry)
         .ok()
         .filter(|text| text.len() <= ENTRY_BYTES_MAX);
@@ -122,8 +131,11 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
             other.unedited,
         )
     });
+    let is_loss = |other: &Entry| other.has_work() && originals.contains(&other.slot);
+    let total = others.len();
+    others.retain(|other| entry.has_work() || !is_loss(other));
     let mut evicted = Vec::new();
-    while others.len() >= ENTRIES_MAX
+    while (total - evicted.len() >= ENTRIES_MAX && !others.is_empty())
         || others.last().is_some_and(is_replaced)
         || storage.set_item(&entry.slot, &text).is_err()
     {
@@ -136,7 +148,35 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     }
     update_pointers(key, &entry, &evicted);
     evicted.iter().for_each(remove);
+    let lost: Vec<_> = evicted
+        .iter()
+        .filter(|old| is_loss(old))
+        .map(|old| old.title.as_str())
+        .collect();
+    if !lost.is_empty() {
+        notice::info(
+            say(keys::OPEN_EVICTED)
+                .name("titles", &lost.join(", "))
+                .text(),
+        );
+    }
     true
+}
+
+/// A slot of this page load. Equal documents share a slot, which neither may overwrite.
+fn writable_slot(key: &DocumentKey) -> String {
+    let base = PAGE_ID.with(|page| format!("{SLOT_PREFIX}{}.{page}", key.0));
+    let slot = slot_of(key)
+        .filter(|slot| slot.starts_with(&base))
+        .unwrap_or_else(|| base.clone());
+    let own = format!("{POINTER_PREFIX}{}", key.0);
+    match pointers()
+        .iter()
+        .any(|(pointer, target)| *pointer != own && *target == slot)
+    {
+        true => format!("{base}-{}", unique_id()),
+        false => slot,
+    }
 }
 
 /// Deletes an entry, and its volume unless another entry uses it.

@@ -12,14 +12,14 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 pub use self::entries::Entry;
-use crate::app::document::Document;
+use crate::app::document::{Document, DocumentAction};
 use crate::app::drafts::Drafts;
 use crate::app::history::Source;
 use crate::app::messages::{keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::{self, Restored, VolumeFiles};
 use crate::app::route::{Navigation, Route, View};
-use crate::app::{Open, examples, file_list, link};
+use crate::app::{Open, examples, file_list, is_embedded, link};
 use crate::platform::database;
 
 /// Names an opened document across edits and reloads.
@@ -55,13 +55,19 @@ pub struct Loaded {
 
 impl Loaded {
     pub fn new(Open { document, route }: Open) -> Self {
+        let secrets = document.omitted_secrets();
+        let notice = (!secrets.is_empty()).then(|| {
+            say(keys::OPEN_SECRETS_OMITTED)
+                .name("files", &secrets.join(", "))
+                .text()
+        });
         Self {
             key: DocumentKey::new(""),
             document,
             route,
             drafts: Drafts::default(),
             source: None,
-            notice: None,
+            notice,
             is_pristine: false,
         }
     }
@@ -76,26 +82,52 @@ impl Loaded {
     }
 
     /// Takes over a record's document. Its second cluster, if any, is stored under Recent.
-    pub fn restored(
+    pub fn restored(restored: Restored) -> Self {
+        Self::restored_with(restored, Drafts::default())
+    }
+
+    fn restored_with(
         Restored {
             open,
             second,
             unknown,
         }: Restored,
+        drafts: Drafts,
     ) -> Self {
-        if let Some(second) = second {
-            save(&Self::new(Open::new(second)));
-        }
+        let loaded = match second {
+            // Format 1 has drafts only for the cluster that is not shown.
+            Some(second) => Self::new(open).with_notice(save_second(&Self {
+                drafts,
+                ..Self::new(second)
+            })),
+            None => Self {
+                drafts,
+                ..Self::new(open)
+            },
+        };
         let notice = (!unknown.is_empty()).then(|| {
             say(keys::OPEN_UNKNOWN_FIELDS)
                 .name("fields", &unknown.join(", "))
                 .text()
         });
-        Self {
-            notice,
-            ..Self::new(open)
-        }
+        loaded.with_notice(notice)
     }
+
+    /// Adds a sentence to the notice.
+    pub fn with_notice(mut self, sentence: Option<String>) -> Self {
+        let sentences = self.notice.take().into_iter().chain(sentence);
+        self.notice = sentences.reduce(|first, second| format!("{first} {second}"));
+        self
+    }
+}
+
+/// Stores a record's second cluster and returns the notice. An embedded page has no Recent menu.
+fn save_second(second: &Loaded) -> Option<String> {
+    let key = match save(second) {
+        true => keys::OPEN_SECOND_STORED,
+        false => keys::OPEN_SECOND_NOT_STORED,
+    };
+    (!is_embedded()).then(|| say(key).name("title", &second.document.title()).text())
 }
 
 /// The stored documents other than the current one, newest first.
@@ -139,10 +171,13 @@ pub async fn load_latest(task: &Task) -> TaskResult<Loaded> {
     let Some(entry) = entries::all().into_iter().find(Entry::has_content) else {
         return Ok(Loaded::example());
     };
-    Ok(Loaded {
-        notice: Some(t(keys::OPEN_RESTORED)),
-        ..load_entry(entry, task).await?
-    })
+    let is_unfinished = entry.unfinished;
+    let mut loaded = load_entry(entry, task).await?;
+    // The user may have closed the tab to get rid of the simulation.
+    if is_unfinished {
+        loaded.document = loaded.document.apply(DocumentAction::Cancel)?;
+    }
+    Ok(loaded.with_notice(Some(t(keys::OPEN_RESTORED))))
 }
 
 /// Loads an entry as a new document.
@@ -161,10 +196,7 @@ pub async fn load_entry(entry: Entry, task: &Task) -> TaskResult<Loaded> {
         }
         None => Restored::new(examples::rolling_restart()?, entry.look, Vec::new())?,
     };
-    let mut loaded = Loaded {
-        drafts: entry.drafts,
-        ..Loaded::restored(restored)
-    };
+    let mut loaded = Loaded::restored_with(restored, entry.drafts);
     if loaded.drafts.assignment.is_some() {
         loaded.route = loaded.route.after(Navigation::SetOption(
             View::Cluster,
@@ -209,7 +241,11 @@ fn save(loaded: &Loaded) -> bool {
         title: document.title(),
         session: link::write_stored(&record::write(document, &Route::default(), files)),
         look: record::look(route),
-        unedited: !document.can_undo() && !document.can_redo() && document.volume().is_none(),
+        unedited: !document.can_undo()
+            && !document.can_redo()
+            && document.branches().is_empty()
+            && document.volume().is_none(),
+        unfinished: document.stopped().is_some() || document.progress().is_some_and(|ms| ms > 0),
         volume,
         drafts: drafts.clone(),
         ..Entry::default()
