@@ -155,8 +155,18 @@ fn overview(view: &View, totals: &Totals) -> [Message; 2] {
         Message::new(keys::VERDICT_ASSIGNMENT)
             .with("version", assignment.assignment_version.to_string())
             .with("broker", assignment.controller.as_str())
-            .with("time", assignment.generated_at.as_str()),
+            .with("time", without_fraction(&assignment.generated_at)),
     ]
+}
+
+/// An RFC 3339 time in whole seconds.
+fn without_fraction(time: &str) -> String {
+    let (seconds, rest) = time.split_once('.').unwrap_or((time, ""));
+    [
+        seconds,
+        rest.trim_start_matches(|c: char| c.is_ascii_digit()),
+    ]
+    .concat()
 }
 
 /// Names the brokers that are dead, draining or missing from the list.

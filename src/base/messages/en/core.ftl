@@ -495,8 +495,8 @@ verdict-no-assignment = Coordinators are unknown without a valid assignment.json
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $age } s before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
-verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; tar keeps them.
-verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; tar keeps them.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; run tar on the broker to keep them.
+verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; run tar on the broker to keep them.
 
 # Why a group moved. "state" and "health" are one of: alive, draining, dead, gone.
 move-assignment-readable = A valid assignment is available again.

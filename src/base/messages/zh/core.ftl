@@ -472,8 +472,8 @@ verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器�
 verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $age } 秒内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
-verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；用 tar 复制可以保留。
-verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；用 tar 复制可以保留。
+verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
+verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
 
 # Why a group moved. "state" is one of: draining, dead, gone.
 move-assignment-readable = 重新有了有效的分配。

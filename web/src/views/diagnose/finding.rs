@@ -1,7 +1,7 @@
 //! One finding: its summary line and its details.
 
 use orrery::base::messages::{Catalogue, Message};
-use orrery::volume::{Finding, Severity, command_legend};
+use orrery::volume::{Finding, Severity};
 use yew::prelude::*;
 
 use super::accepted;
@@ -71,7 +71,7 @@ pub fn details(
                 <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice_message()) }</p>
                 if let Some(command) = finding.command() {
                     { ui::command(&command) }
-                    <p class="hint">{ tell(&command_legend()) }</p>
+                    <p class="hint">{ legend(&command) }</p>
                 }
                 if let Some(repaired) = text.and_then(|text| finding.repair(text)) {
                     <b>{ t(keys::DIAGNOSE_REPAIRED) }</b>
@@ -94,6 +94,19 @@ pub fn details(
             </div>
         </div>
     }
+}
+
+/// Explains the shell variables that the command uses.
+fn legend(command: &str) -> String {
+    let variables = [
+        ("$RELEASE", keys::DIAGNOSE_RELEASE),
+        ("$BOOTSTRAP", keys::DIAGNOSE_BOOTSTRAP),
+        ("$STATE", keys::DIAGNOSE_STATE),
+    ];
+    let used = variables
+        .into_iter()
+        .filter(|(name, _)| command.contains(*name));
+    used.map(|(_, key)| t(key)).collect::<Vec<_>>().join(" ")
 }
 
 fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html {

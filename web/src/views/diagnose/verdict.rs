@@ -21,7 +21,7 @@ pub fn verdict(diagnosis: &Diagnosis, on_navigate: &Callback<Navigation>) -> Htm
     html! {
         <div class="diagnose-verdict">
             <h1>{ ui::icon_as(icon, class) }{ sentence(&verdict.headline) }</h1>
-            <p class="lead">for line in &verdict.summary { { sentence(line) }{ " " } }</p>
+            <p class="lead">for line in &verdict.summary { <span>{ sentence(line) }</span>{ " " } }</p>
             if !verdict.unchecked.is_empty() {
                 <p class="callout warn">
                     for line in &verdict.unchecked { { sentence(line) }{ " " } }
