@@ -232,6 +232,7 @@ impl ActionKind {
             || matches!(
                 self,
                 Self::MoveController(_)
+                    | Self::Topic(_)
                     | Self::Pin { .. }
                     | Self::WriteAssignment
                     | Self::Recompute

@@ -29,6 +29,8 @@ pub struct Difference {
     pub kaas: Option<Millis>,
     /// How many ms after the action Apache Kafka reaches it, if it does.
     pub kafka: Option<Millis>,
+    /// If this is a difference in time, the first milestone that only one system reaches.
+    pub next: Option<Box<Difference>>,
 }
 
 /// A consequence of an action.
@@ -48,7 +50,6 @@ pub enum Milestone {
 
 impl Session {
     /// How the two systems first differ after the action at the position, if both are simulated.
-    /// What only one of them does takes precedence over a difference in time.
     #[must_use]
     pub fn first_difference(&self) -> Option<Difference> {
         self.difference
@@ -65,7 +66,7 @@ impl Session {
             .next_back()
             .filter(|action| !action.is_setup())?
             .kind;
-        let first = self.script.baseline(self.actions_started());
+        let first = self.timeline.baseline(self.actions_started());
         let start = self.actions().get(first)?.at;
         let [kaas_from, kafka_from] = self.timeline.frames_before(first);
         let [kaas_to, kafka_to] = self.timeline.frames_before(self.actions_started());
@@ -80,11 +81,19 @@ impl Session {
                 group: event.group.clone(),
                 kaas: kaas.get(milestone).map(|event| event.at - start),
                 kafka: kafka.get(milestone).map(|event| event.at - start),
+                next: None,
             });
         let gap = |found: &Difference| Some(found.kaas?.abs_diff(found.kafka?));
-        differences
+        let mut differences: Vec<_> = differences
             .filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS))
-            .min_by_key(|found| (gap(found).is_some(), found.at, found.milestone))
+            .collect();
+        differences.sort_by_key(|found| (found.at, found.milestone));
+        let mut differences = differences.into_iter();
+        let mut earliest = differences.next()?;
+        if gap(&earliest).is_some() {
+            earliest.next = differences.find(|found| gap(found).is_none()).map(Box::new);
+        }
+        Some(earliest)
     }
 }
 

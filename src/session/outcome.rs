@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::action::is_mode_switch;
-use super::{ActionKind, Run, SceneBroker, Session};
+use super::{ActionKind, Run, SceneBroker, Session, SideEffects};
 use crate::base::cast::usize_of;
 use crate::base::messages::Message;
 use crate::kaas::assignment::Health;
@@ -15,11 +15,16 @@ use crate::sim::Simulation;
 
 /// What the last action has caused in one system, up to the position.
 ///
-/// Consecutive actions that add brokers, or that remove brokers, count as one.
+/// Consecutive actions that add brokers, or that remove brokers, count as one. So do actions that
+/// start during a failover.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// The action.
     pub action: ActionKind,
+    /// The earlier actions whose effects are included, except for steps of the same scaling.
+    pub earlier: Vec<ActionKind>,
+    /// Whether there are more topics than before.
+    pub created_topic: bool,
     /// Whether nothing more happens before the next action or the end.
     pub finished: bool,
     /// Why the system could not apply the action.
@@ -48,6 +53,8 @@ pub struct Outcome {
     pub empty_reason: Option<Reason>,
     /// The effect on consumers.
     pub consumers: ConsumerCounts,
+    /// Empty until the action has finished.
+    pub effects: SideEffects,
 }
 
 /// How many consumers an action has affected.
@@ -104,13 +111,19 @@ impl Session {
         let finished = self.position.stop == self.settled_after(started).stop;
         let reason = || reason(run, &action.kind, finished);
         let gainers = scene.brokers.iter().filter(|broker| broker.gained > 0);
-        let dead = scene
-            .brokers
-            .iter()
-            .filter(|broker| broker.health == Health::Dead);
+        let included = self
+            .started()
+            .take(started - 1)
+            .skip(self.timeline.baseline(started));
+        let earlier = included
+            .map(|earlier| earlier.kind.clone())
+            .filter(|kind| !(kind.scales() && action.kind.scales()));
+        let topics = |simulation: &Simulation| simulation.cluster().partition_counts().len();
         let empty_brokers = empty_brokers(run);
         Some(Outcome {
             action: action.kind.clone(),
+            earlier: earlier.collect(),
+            created_topic: topics(run.simulation()) > topics(run.before()),
             finished,
             skipped: skipped(run, started - 1),
             brokers_before: run.before().cluster().all_brokers().len(),
@@ -120,8 +133,7 @@ impl Session {
             destinations: gainers
                 .map(|broker| (broker.id.clone(), broker.gained))
                 .collect(),
-            unavailable: scene.unplaced.len()
-                + dead.map(|broker| broker.groups.len()).sum::<usize>(),
+            unavailable: scene.unavailable().count(),
             stale_copies: scene.stale_copies,
             version: scene
                 .file_version
@@ -130,6 +142,10 @@ impl Session {
             empty_reason: (!empty_brokers.is_empty()).then(reason),
             empty_brokers,
             consumers: run.census().total(),
+            effects: match finished {
+                true => SideEffects::of(run),
+                false => SideEffects::default(),
+            },
         })
     }
 }

@@ -208,7 +208,7 @@ impl Run {
     pub fn scene(&self) -> &Arc<Scene> {
         let (now, before) = (self.simulation.system(), self.before.system());
         self.scene
-            .get_or_init(|| Arc::new(Scene::new(now, before, self.events())))
+            .get_or_init(|| Arc::new(Scene::new(now, before, self.events(), self.recent_events())))
     }
 
     /// A group's state, if its coordinator has it in memory.

@@ -61,6 +61,10 @@ pub struct SceneBroker {
     pub groups: Vec<usize>,
     /// Indexes of the groups of which it holds a stale copy.
     pub stale: Vec<usize>,
+    /// kaas: indexes of the groups that it has swept from memory since the last action.
+    pub swept: Vec<usize>,
+    /// kaas: how many of its groups are pinned.
+    pub pinned: usize,
     /// The number of groups that the last action moved to it.
     pub gained: usize,
     /// The number of groups that the last action moved away from it.
@@ -78,6 +82,8 @@ pub struct SceneGroup {
     pub coordinator: Option<Arc<str>>,
     /// kaas: whether it is pinned in the loaded assignment.
     pub pinned: bool,
+    /// kaas: the epoch of its pin.
+    pub epoch: Option<u32>,
     /// kaas: the broker that the hash selects.
     pub hash_broker: Option<Arc<str>>,
     /// Its hash slot in kaas, or its offsets partition in Kafka.
@@ -88,11 +94,13 @@ pub struct SceneGroup {
     pub moved_from: Option<Arc<str>>,
     /// The brokers that hold a stale copy.
     pub stale_on: Vec<Arc<str>>,
+    /// kaas: the broker that has swept it from memory since the last action.
+    pub swept_from: Option<Arc<str>>,
 }
 
 impl Scene {
-    /// `events` are all events so far.
-    pub(super) fn new(now: &System, before: &System, events: &[Event]) -> Self {
+    /// `events` are all events so far, and `recent` those since `before`.
+    pub(super) fn new(now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
         let groups = known_groups(now, events);
         let mut scene = match now {
             System::Kaas(cluster) => Self::of_kaas(cluster, &groups),
@@ -103,6 +111,7 @@ impl Scene {
             (node_id(&broker.id).parse::<u64>().ok(), broker.id.clone())
         });
         scene.mark_moves(before);
+        scene.mark_sweeps(recent);
         scene.distribute();
         scene
     }
@@ -120,6 +129,19 @@ impl Scene {
         self.brokers.iter().find(|broker| *broker.id == *id)
     }
 
+    /// The groups without a running coordinator.
+    pub fn unavailable(&self) -> impl Iterator<Item = &SceneGroup> {
+        let dead = self
+            .brokers
+            .iter()
+            .filter(|broker| broker.health == Health::Dead);
+        let indexes = self
+            .unplaced
+            .iter()
+            .chain(dead.flat_map(|broker| &broker.groups));
+        indexes.filter_map(|index| self.groups.get(*index))
+    }
+
     fn of_kaas(cluster: &kaas::Cluster, ids: &BTreeSet<Arc<str>>) -> Self {
         let (file, loaded) = (cluster.file_view(), cluster.in_force());
         let (brokers, groups) = cluster.views_by(loaded, ids.iter());
@@ -133,6 +155,7 @@ impl Scene {
         });
         let groups = groups.into_iter().map(|group| SceneGroup {
             pinned: group.tier == Tier::Explicit,
+            epoch: group.epoch,
             hash_broker: group.hash_coordinator,
             slot: group.slot,
             ..SceneGroup::new(group.id, group.coordinator, group.resident_on)
@@ -187,12 +210,29 @@ impl Scene {
     }
 
     fn mark_moves(&mut self, before: &System) {
-        let mut names: BTreeMap<&str, Arc<str>> = BTreeMap::new();
+        let known = before.cluster().all_brokers();
         for group in &mut self.groups {
             let (from, to) = (coordinator(before, &group.id), group.coordinator.as_deref());
             group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to);
             if let Some(from) = from.filter(|_| group.moved) {
-                group.moved_from = Some(names.entry(from).or_insert_with(|| from.into()).clone());
+                group.moved_from = known.iter().find(|id| ***id == *from).cloned();
+            }
+        }
+    }
+
+    fn mark_sweeps(&mut self, events: &[Event]) {
+        let sweeps = events.iter().filter(|event| {
+            matches!(
+                event.what,
+                EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
+            )
+        });
+        for event in sweeps {
+            let index = self
+                .groups
+                .binary_search_by(|group| Some(&group.id).cmp(&event.group.as_ref()));
+            if let Some(group) = index.ok().and_then(|index| self.groups.get_mut(index)) {
+                group.swept_from.clone_from(&event.broker);
             }
         }
     }
@@ -217,11 +257,15 @@ impl Scene {
                 Some(broker) => {
                     broker.groups.push(index);
                     broker.gained += usize::from(group.moved);
+                    broker.pinned += usize::from(group.pinned);
                 }
                 None => self.unplaced.push(index),
             }
             if let Some(broker) = group.moved_from.as_ref().and_then(|id| brokers.get_mut(id)) {
                 broker.lost += 1;
+            }
+            if let Some(broker) = group.swept_from.as_ref().and_then(|id| brokers.get_mut(id)) {
+                broker.swept.push(index);
             }
             for id in &group.stale_on {
                 if let Some(broker) = brokers.get_mut(id) {
@@ -280,6 +324,8 @@ impl SceneBroker {
             version: None,
             groups: Vec::new(),
             stale: Vec::new(),
+            swept: Vec::new(),
+            pinned: 0,
             gained: 0,
             lost: 0,
             offsets_partitions: Vec::new(),

@@ -123,21 +123,6 @@ impl Script {
     pub(super) fn last_action_at(&self) -> Millis {
         self.actions.last().map_or(0, |action| action.at)
     }
-
-    /// The action from which the effects of the last `started` one are counted. Consecutive steps
-    /// of scaling in one direction count as one.
-    pub(super) fn baseline(&self, started: usize) -> usize {
-        let kinds = self
-            .actions
-            .iter()
-            .take(started)
-            .rev()
-            .map(|action| &action.kind);
-        let last = kinds.clone().next().map(std::mem::discriminant);
-        let same =
-            kinds.take_while(|kind| kind.scales() && Some(std::mem::discriminant(*kind)) == last);
-        started.saturating_sub(same.count().max(1))
-    }
 }
 
 impl Change {

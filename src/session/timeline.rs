@@ -1,6 +1,7 @@
 //! Merges the frames of the simulated systems into one sequence of stops.
 
 use super::Run;
+use super::overlap::baselines;
 use super::pacing::Pacing;
 use super::script::Script;
 use crate::base::cast::usize_of;
@@ -11,6 +12,7 @@ use crate::base::time::Millis;
 pub(super) struct Timeline {
     pub(super) stops: Vec<Stop>,
     pub(super) pacing: Pacing,
+    baselines: Vec<usize>,
 }
 
 /// A frame of one system, or simultaneous frames of both. No field decreases from stop to stop.
@@ -53,7 +55,19 @@ impl Timeline {
             stops.push(stop);
         }
         let pacing = Pacing::new(&stops, runs, script.end);
-        Self { stops, pacing }
+        let mut timeline = Self {
+            stops,
+            pacing,
+            baselines: Vec::new(),
+        };
+        timeline.baselines = baselines(script, runs, &timeline);
+        timeline
+    }
+
+    /// The action from which the effects of the last `started` one are counted.
+    pub(super) fn baseline(&self, started: usize) -> usize {
+        let last = started.saturating_sub(1);
+        self.baselines.get(last).copied().unwrap_or(last)
     }
 
     pub(super) fn stop(&self, index: usize) -> Stop {

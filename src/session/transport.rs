@@ -41,7 +41,7 @@ impl Session {
         if self.is_at_end() {
             let is_edit = self.actions().last().is_some_and(|action| action.is_edit);
             self.move_to(match is_edit {
-                true => self.settled_after(self.script.baseline(self.actions().len())),
+                true => self.settled_after(self.timeline.baseline(self.actions().len())),
                 false => Position::default(),
             });
         }
@@ -201,7 +201,7 @@ impl Session {
         }
         let baselines = match stop.actions {
             0 => [0; 2],
-            started => self.timeline.frames_before(self.script.baseline(started)),
+            started => self.timeline.frames_before(self.timeline.baseline(started)),
         };
         let runs = self.runs.as_mut_slice().iter_mut();
         for ((run, frames), baseline) in runs.zip(stop.frames).zip(baselines) {

@@ -132,6 +132,21 @@ impl Cluster {
         }
     }
 
+    /// Returns whether another broker could take over the group's committed offsets: its id is a
+    /// valid file name, and the file is readable and not behind the coordinator's cache.
+    pub(crate) fn has_durable_offsets(&self, group: &str) -> bool {
+        let offsets = self.group_offsets(group, self.coordinator(group));
+        let Ok(file) = offsets.file.transpose() else {
+            return false;
+        };
+        let is_stored = |cached: &PartitionOffset| {
+            let key = format!("{}/{}", cached.topic, cached.partition);
+            let mut stored = file.iter().flat_map(|file| &file.offsets);
+            stored.any(|stored| stored.key == key && Some(stored.offset) >= cached.offset)
+        };
+        self.files.offsets_path(group).is_some() && offsets.memory.iter().flatten().all(is_stored)
+    }
+
     /// Returns whether the group is pinned, is in a broker's memory or has an offsets file.
     #[must_use]
     pub fn has_group(&self, group: &str) -> bool {

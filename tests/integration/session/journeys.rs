@@ -105,7 +105,9 @@ fn kafka_consumers_carry_on_where_kaas_rebalances() {
     );
     let both = shown(&kafka, Systems::Both);
     assert_eq!(both.outcome(Flavor::Kaas), Some(outcome(&kaas)));
-    let difference = both.first_difference().unwrap();
+    let first = both.first_difference().unwrap();
+    assert_eq!(first.milestone, Milestone::GroupsMoved);
+    let difference = first.next.unwrap();
     assert_eq!(
         (difference.milestone, difference.kafka),
         (Milestone::Rebalance, None)

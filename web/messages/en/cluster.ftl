@@ -46,12 +46,14 @@ cluster-no-coordinator = No coordinator
 cluster-drop = Pin to { $broker }
 cluster-not-listed = Not in the assignment that the brokers have loaded.
 cluster-still-listed = The loaded assignment still lists it as { $health }.
-cluster-keeps-slot = Keeps hash slot { $slot }, so the other brokers keep their own groups. Its fallback broker is { $broker }.
+cluster-keeps-slot = Keeps hash slot { $slot }. Unpinned groups that hash to it fall back to { $broker }.
+cluster-keeps-sorted-slot = Keeps hash slot { $slot } (broker ids are sorted as text). Unpinned groups that hash to it fall back to { $broker }.
 cluster-slot = slot { $slot }
 cluster-version = loaded v{ $version }
 cluster-version-behind = still on v{ $version }
 cluster-no-version = no assignment loaded
 cluster-resident = { $count } in memory
+cluster-placements = { $pinned } pinned, { $hashed } by hash
 cluster-gained = { $count } moved in
 cluster-lost = { $count } moved out
 cluster-leads = { $count ->
@@ -75,6 +77,7 @@ cluster-stale-count = { $count ->
     *[other] { $count } stale copies in memory
     }
 cluster-stale-of = Stale copies on { $broker }
+cluster-swept = Just swept: { $groups }
 cluster-from = from { $broker }
 cluster-now-on = now on { $broker }
 cluster-partition = partition { $partition }
@@ -84,6 +87,7 @@ cluster-delete-groups = Delete groups
 ## Legend
 
 cluster-legend = Legend
+cluster-kafka-note = Apache Kafka uses the same broker ids and ignores pins.
 cluster-consumer = consumer { $state }
 cluster-consumer-count = { $count ->
      [one] { $count } consumer { $state }
@@ -99,7 +103,7 @@ cluster-mark-pinned = pinned in assignment.json
 cluster-mark-off-hash = pinned, differs from the hash
 cluster-mark-moved = moved by the last action
 cluster-mark-stale = stale copy
-cluster-mark-not-in-memory = not in memory
+cluster-mark-not-in-memory = not loaded by its coordinator
 cluster-mark-controller = controller
 
 ## Search and table
@@ -108,7 +112,7 @@ cluster-find = Find a group
 cluster-filter-moved = Moved
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
-cluster-filter-not-in-memory = Not in memory
+cluster-filter-not-in-memory = Not loaded by its coordinator
 cluster-matches = { $count ->
      [0] No group matches
      [one] 1 group matches
@@ -125,8 +129,9 @@ cluster-column-stale = Stale copy on
 cluster-column-slot = Hash slot
 cluster-column-placement = Placement
 cluster-column-hash = Hash selects
+cluster-column-swept = Swept from
 cluster-column-partition = Offsets partition
-cluster-by-pin = pinned
+cluster-by-pin = pinned, epoch { $epoch }
 cluster-by-hash = by hash
 
 ## Shortcuts

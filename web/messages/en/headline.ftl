@@ -1,8 +1,10 @@
 ## Before the first action
 
 headline-question = Which broker is the coordinator of each Kafka consumer group?
-headline-hint = Kill a broker and watch its groups move. Select a group to see why it is there.
-headline-hint-paused = This is the cluster before the first action. Press Play to continue.
+headline-before = The cluster before the first action
+headline-kaas = kaas is a Kafka-compatible broker that keeps its data on a shared volume.
+headline-hint = Kill a broker to see its groups move, or select a group to see why it is there.
+headline-hint-paused = Press Play to continue.
 headline-hint-empty = Add your group ids with + Groups to see where they go.
 
 ## Composition
@@ -10,6 +12,8 @@ headline-hint-empty = Add your group ids with + Groups to see where they go.
 headline-title = { $action }: { $effect }
 headline-sentence = { $text }.
 headline-pair = { $first } and { $second }
+headline-two-actions = { $first }; { $second }
+headline-more-actions = { $first }, then { $count } more actions
 headline-broker-count = { $count } brokers
 
 ## Actions
@@ -43,6 +47,9 @@ headline-commit = { $name } sent an offset commit
 headline-subscribe = { $name } changed its subscription
 headline-pin = Pinned { $groups } to { $name }
 headline-unpin = Unpinned { $groups }
+headline-create-topic = Created topic { $name }
+headline-expand-topic = Added partitions to topic { $name }
+headline-delete-topic = Deleted topic { $name }
 headline-write = Wrote { $file }
 headline-recompute = Recomputed { $file }
 headline-read = Brokers read assignment.json
@@ -53,12 +60,18 @@ headline-automatic = Recompute, read and sweep are automatic again
 
 ## Effects
 
-headline-moved = { $count } of { $total } groups moved to { $brokers }
+headline-moved = { $total ->
+     [one] { $count } group moved to { $brokers }
+    *[other] { $count } of { $total } groups moved to { $brokers }
+    }
 headline-unavailable = { $count ->
-     [one] { $count } of { $total } groups has no live coordinator
+     [one] { $count } group of { $total } has no live coordinator
     *[other] { $count } of { $total } groups have no live coordinator
     }
-headline-moved-count = { $count } of { $total } groups moved
+headline-moved-count = { $total ->
+     [one] { $count } group moved
+    *[other] { $count } of { $total } groups moved
+    }
 headline-not-moved = no group moved
 headline-not-moved-yet = no group has moved yet
 headline-skipped = not applied
@@ -80,7 +93,10 @@ headline-would-fail = { $count ->
 ## Reasons
 
 headline-why = Explain a move
+headline-show-group = Show { $group }
 headline-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
+headline-rehashed-early = At { $count } brokers, the controller rehashed the unpinned groups and pinned them; adding all brokers at once can place them differently.
+headline-emptied = No group is left on { $brokers }.
 headline-stay-empty = { $count ->
      [one] { $brokers } stays empty:
     *[other] { $brokers } stay empty:
@@ -105,6 +121,9 @@ headline-unreadable = Brokers cannot read the file, so they keep the version tha
 headline-stale-epoch = Brokers ignore the file because its controllerEpoch is below that of the Lease.
 headline-not-newer = Brokers ignore the file because its assignmentVersion is not higher than the one they have loaded.
 headline-unchanged = Every group keeps its coordinator.
+headline-on-unknown = { $group } is pinned to { $broker }, which is not a broker.
+headline-on-dead = { $group } is assigned to { $broker }, which is down.
+headline-unplaced = No broker is available for { $group }.
 
 ## Consequences
 
@@ -115,6 +134,11 @@ headline-still-unavailable = { $count ->
 headline-removed = { $count ->
      [one] The coordinator removed { $count } member.
     *[other] The coordinator removed { $count } members.
+    }
+headline-poll-timeout = { $name } exceeded max.poll.interval.ms ({ $seconds } s).
+headline-expired = { $count ->
+     [one] The coordinator removed { $count } member after session.timeout.ms.
+    *[other] The coordinator removed { $count } members after session.timeout.ms.
     }
 headline-joining = { $count ->
      [one] { $count } consumer is joining.
@@ -140,7 +164,21 @@ headline-stale = { $count ->
      [one] { $count } stale copy is still in the memory of { $brokers }.
     *[other] { $count } stale copies are still in the memory of { $brokers }.
     }
+headline-swept = { $count ->
+     [one] { $brokers } dropped { $count } stale copy.
+    *[other] { $brokers } dropped { $count } stale copies.
+    }
+headline-pins-removed = { $count ->
+     [one] { $count } group lost its pin and is placed by hash.
+    *[other] { $count } groups lost their pins and are placed by hash.
+    }
+headline-pins-added = { $count ->
+     [one] The controller also pinned { $count } active group.
+    *[other] The controller also pinned { $count } active groups.
+    }
+headline-election = Failover waited { $seconds } s for a new controller to take the Lease.
 headline-offsets-kaas = Committed offsets are safe on the shared volume.
+headline-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 headline-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
 headline-manual-hint = Drain a broker from its ⋯ menu, then press Recompute, Read and Sweep.
 headline-variant-hint = A faulty rule variant is on; switch it off to compare.
@@ -148,6 +186,7 @@ headline-variant-hint = A faulty rule variant is on; switch it off to compare.
 ## Both systems
 
 headline-first-difference = First difference:
+headline-next-difference = Then { $text }
 headline-show-difference = Go to that moment
 headline-no-difference = No difference in when groups move, rebalance or resume reading.
 headline-only-in = { $event } in { $system }, but not in { $other }.

@@ -46,12 +46,14 @@ cluster-no-coordinator = 无协调器
 cluster-drop = 固定到 { $broker }
 cluster-not-listed = 不在各 broker 已加载的分配中。
 cluster-still-listed = 已加载的分配仍将其标记为{ $health }。
-cluster-keeps-slot = 保留哈希槽位 { $slot }，因此其他 broker 原有的组不受影响。它的后备 broker 是 { $broker }。
+cluster-keeps-slot = 保留哈希槽位 { $slot }。哈希到该槽位且未固定的组由后备 broker { $broker } 接管。
+cluster-keeps-sorted-slot = 保留哈希槽位 { $slot }（broker ID 按字符串排序）。哈希到该槽位且未固定的组由后备 broker { $broker } 接管。
 cluster-slot = 槽位 { $slot }
 cluster-version = 已加载 v{ $version }
 cluster-version-behind = 仍在使用 v{ $version }
 cluster-no-version = 未加载分配
 cluster-resident = 内存中 { $count } 个组
+cluster-placements = 固定 { $pinned } 个，哈希 { $hashed } 个
 cluster-gained = 迁入 { $count } 个
 cluster-lost = 迁出 { $count } 个
 cluster-leads = { $count } 个 __consumer_offsets 分区的 leader
@@ -63,6 +65,7 @@ cluster-group-count = { $count } 个组
 cluster-groups-of = { $broker } 的消费者组
 cluster-stale-count = 内存中有 { $count } 个过期副本
 cluster-stale-of = { $broker } 上的过期副本
+cluster-swept = 刚清理：{ $groups }
 cluster-from = 来自 { $broker }
 cluster-now-on = 现位于 { $broker }
 cluster-partition = 分区 { $partition }
@@ -72,6 +75,7 @@ cluster-delete-groups = 删除这些组
 ## Legend
 
 cluster-legend = 图例
+cluster-kafka-note = Apache Kafka 沿用相同的 broker ID，并忽略固定。
 cluster-consumer = 消费者{ $state }
 cluster-consumer-count = { $count } 个消费者{ $state }
 cluster-mark-reading = 正在消费
@@ -84,7 +88,7 @@ cluster-mark-pinned = 固定在 assignment.json 中
 cluster-mark-off-hash = 已固定，与哈希结果不同
 cluster-mark-moved = 因上一个操作而迁移
 cluster-mark-stale = 过期副本
-cluster-mark-not-in-memory = 不在内存中
+cluster-mark-not-in-memory = 协调器未加载
 cluster-mark-controller = 控制器
 
 ## Search and table
@@ -93,7 +97,7 @@ cluster-find = 查找消费者组
 cluster-filter-moved = 已迁移
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
-cluster-filter-not-in-memory = 不在内存中
+cluster-filter-not-in-memory = 协调器未加载
 cluster-matches = { $count } 个组匹配
 cluster-select-matches = 全选
 cluster-clear-filter = 清除
@@ -106,8 +110,9 @@ cluster-column-stale = 过期副本位于
 cluster-column-slot = 哈希槽位
 cluster-column-placement = 放置方式
 cluster-column-hash = 哈希结果
+cluster-column-swept = 清理自
 cluster-column-partition = Offset 分区
-cluster-by-pin = 固定
+cluster-by-pin = 固定，epoch { $epoch }
 cluster-by-hash = 哈希
 
 ## Shortcuts

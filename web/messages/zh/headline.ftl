@@ -1,8 +1,10 @@
 ## Before the first action
 
 headline-question = 每个 Kafka 消费者组的协调器是哪个 broker？
+headline-before = 第一个操作之前的集群
+headline-kaas = kaas 是兼容 Kafka 的 broker，数据存放在共享卷上。
 headline-hint = 终止一个 broker，观察它的组如何迁移。选择一个组，查看它为何在那里。
-headline-hint-paused = 这是第一个操作之前的集群。点击“播放”继续。
+headline-hint-paused = 点击“播放”继续。
 headline-hint-empty = 通过“+ 消费者组”添加组 ID，查看它们的位置。
 
 ## Composition
@@ -10,6 +12,8 @@ headline-hint-empty = 通过“+ 消费者组”添加组 ID，查看它们的�
 headline-title = { $action }：{ $effect }
 headline-sentence = { $text }。
 headline-pair = { $first } 和 { $second }
+headline-two-actions = { $first }，{ $second }
+headline-more-actions = { $first }，随后还有 { $count } 个操作
 headline-broker-count = { $count } 个 broker
 
 ## Actions
@@ -31,6 +35,9 @@ headline-commit = { $name } 发送了 Offset 提交
 headline-subscribe = { $name } 更改了订阅
 headline-pin = 已将 { $groups } 固定到 { $name }
 headline-unpin = 已取消固定 { $groups }
+headline-create-topic = 已创建主题 { $name }
+headline-expand-topic = 已为主题 { $name } 增加分区
+headline-delete-topic = 已删除主题 { $name }
 headline-write = 已写入 { $file }
 headline-recompute = 已重新计算 { $file }
 headline-read = 各 broker 已读取 assignment.json
@@ -60,7 +67,10 @@ headline-would-fail = 将有 { $count } 个组没有协调器。
 ## Reasons
 
 headline-why = 查看迁移原因
+headline-show-group = 查看 { $group }
 headline-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
+headline-rehashed-early = 扩到 { $count } 个 broker 时，控制器对未固定的组重新哈希并将其固定；一次添加全部 broker 的结果可能不同。
+headline-emptied = { $brokers } 上已没有组。
 headline-stay-empty = { $brokers } 没有分到组：
 headline-pending = 正在等待控制器响应。
 headline-no-groups = 集群中没有消费者组。请通过“+ 消费者组”添加。
@@ -76,18 +86,28 @@ headline-unreadable = Broker 无法读取该文件，继续使用已加载的版
 headline-stale-epoch = 该文件的 controllerEpoch 低于 Lease 的 epoch，broker 将其忽略。
 headline-not-newer = 该文件的 assignmentVersion 不高于已加载的版本，broker 将其忽略。
 headline-unchanged = 所有组的协调器保持不变。
+headline-on-unknown = { $group } 固定到了 { $broker }，但该 broker 不存在。
+headline-on-dead = { $group } 被分配给已宕机的 { $broker }。
+headline-unplaced = 没有可供 { $group } 使用的 broker。
 
 ## Consequences
 
 headline-still-unavailable = { $count } 个组没有可用的协调器。
 headline-removed = 协调器移除了 { $count } 个成员。
+headline-poll-timeout = { $name } 超过了 max.poll.interval.ms（{ $seconds } 秒）。
+headline-expired = 协调器在 session.timeout.ms 到期后移除了 { $count } 个成员。
 headline-joining = { $count } 个消费者正在加入。
 headline-joined = { $count } 个消费者完成了重平衡。
 headline-rejoining = { $count } 个消费者正在重连或重新加入。
 headline-rejoined = { $count } 个消费者已重新加入。
 headline-carried-on = { $count } 个消费者继续消费，没有发生重平衡。
 headline-stale = { $brokers } 的内存中仍有 { $count } 个过期副本。
+headline-swept = { $brokers } 清理了 { $count } 个过期副本。
+headline-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
+headline-pins-added = 控制器还固定了 { $count } 个活跃的组。
+headline-election = 故障切换等待了 { $seconds } 秒，新控制器才取得 Lease。
 headline-offsets-kaas = 已提交的 Offset 安全地保存在共享卷上。
+headline-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 headline-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 headline-manual-hint = 在 broker 的 ⋯ 菜单中选择“排空”，再依次点击“重新计算”“读取”“清理”。
 headline-variant-hint = 当前启用了错误的规则变体，可将其关闭后对比。
@@ -95,6 +115,7 @@ headline-variant-hint = 当前启用了错误的规则变体，可将其关闭�
 ## Both systems
 
 headline-first-difference = 首个差异：
+headline-next-difference = 随后，{ $text }
 headline-show-difference = 跳到该时刻
 headline-no-difference = 两个系统中，组迁移、重平衡和恢复消费的时间没有差异。
 headline-only-in = { $system } 中{ $event }，{ $other } 中则没有。

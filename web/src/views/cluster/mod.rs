@@ -90,6 +90,10 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         on_select: on_change.clone(),
         on_filter: on_filter.clone(),
     });
+    // The drawer takes height from the cards.
+    use_effect_with(options.drawer.is_some(), |_| {
+        stage::reveal_selection();
+    });
     // On a narrow screen, the panel is below the cluster.
     use_effect_with((props.selection.clone(), options.editor), |_| {
         dom::find(".cluster .panel-header")

@@ -40,11 +40,22 @@ pub enum SelectionChange {
     Groups(Vec<Arc<str>>),
     /// Adds a group to the selection or removes it.
     Toggle(Arc<str>),
+    /// Selects a group and shows its inspector, even in place of an editor.
+    Explain(Arc<str>),
 }
 
 impl SelectionChange {
     pub fn group(id: &Arc<str>) -> Self {
         Self::Groups(vec![id.clone()])
+    }
+
+    /// Selecting the selected group again also asks for its inspector.
+    fn needs_inspector(&self, current: &[Arc<str>]) -> bool {
+        match self {
+            Self::Explain(_) => true,
+            Self::Groups(groups) => groups.as_slice() == current,
+            _ => false,
+        }
     }
 
     /// Returns the new selection: a single item, or else no or several groups.
@@ -53,6 +64,7 @@ impl SelectionChange {
             Self::Broker(id) => return (Some(Selection::Broker(id)), Vec::new()),
             Self::Clear => Vec::new(),
             Self::Groups(groups) => groups,
+            Self::Explain(id) => vec![id],
             Self::Toggle(id) if current.contains(&id) => current
                 .iter()
                 .filter(|other| **other != id)
@@ -96,11 +108,12 @@ pub fn use_selection(
     let on_select = use_callback((groups.clone(), editor), {
         let flavor = flavor.setter();
         move |(system, change): (Flavor, SelectionChange), (current, editor)| {
+            let needs_inspector = change.needs_inspector(current);
             let (single, groups) = change.apply(current);
             flavor.set(Some(system));
             several.set(Same::new(groups));
             // The editor of assignment.json follows the selection. Other editors would hide it.
-            if editor.is_some_and(|editor| editor != Editor::Assignment) {
+            if editor.is_some_and(|editor| needs_inspector || editor != Editor::Assignment) {
                 on_navigate.emit(Setting::Editor(None).into());
             }
             on_navigate.emit(Navigation::Select(single));

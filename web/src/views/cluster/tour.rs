@@ -2,7 +2,7 @@
 
 use orrery::assignment::Health;
 use orrery::scenario::Flavor;
-use orrery::session::{Edit, Run, SceneGroup};
+use orrery::session::{ActionKind, Edit, Run, SceneGroup};
 use yew::prelude::*;
 
 use super::state::{Selection, Setting};
@@ -84,7 +84,7 @@ pub fn Tour(props: &TourProps) -> Html {
             .document
             .is_manual()
             .then_some(Edit::SetManual(false))
-            .filter(|_| page.title == keys::TOUR_SWEEP);
+            .filter(|_| [keys::TOUR_SWEEP, keys::TOUR_REBALANCE].contains(&page.title));
         advance(props, PAGES.len(), edits.into_iter().collect())
     };
     html! {
@@ -92,9 +92,13 @@ pub fn Tour(props: &TourProps) -> Html {
             <div aria-live="polite" aria-atomic="true">
                 <h2>{ say(keys::TOUR_HEADING).count("number", number).count("total", PAGES.len()).arg("title", t(page.title)).text() }</h2>
                 <p id="tour-text">{ with_names(text).html() }</p>
+                if number == 1 && text == page.text { <p>{ t(keys::TOUR_RECENT) }</p> }
             </div>
             <div class="cluster-tour-buttons">
-                <button ref={button} type="button" class="btn primary" aria-describedby="tour-text" onclick={on_next.reform(|_| ())}>{ with_names(label).text() }</button>
+                <button ref={button.clone()} type="button" class="btn primary" aria-describedby="tour-text" onclick={on_next.reform(|_| ())}>{ with_names(label).text() }</button>
+                if number > 1 {
+                    <button type="button" class="btn ghost small" onclick={go_back(props, number - 1, button.clone())}>{ t(keys::TOUR_PREVIOUS) }</button>
+                }
                 if number < PAGES.len() {
                     <button type="button" class="btn ghost small" onclick={on_end.reform(|_| ())}>{ t(keys::TOUR_END) }</button>
                 }
@@ -122,12 +126,28 @@ fn advance(props: &TourProps, number: usize, edits: Vec<Edit>) -> Callback<()> {
     })
 }
 
+/// Returns to the page `number`, and undoes the edits made since its button was pressed.
+fn go_back(props: &TourProps, number: usize, next_button: NodeRef) -> Callback<MouseEvent> {
+    let (on_action, on_navigate) = (props.on_action.clone(), props.on_navigate.clone());
+    let mut actions = props.document.actions().iter().rev();
+    let first = actions.position(|action| (PAGES[number - 1].is_first_edit)(&action.kind));
+    Callback::from(move |_| {
+        dom::focus_node(&next_button);
+        for _ in 0..first.map_or(0, |later| later + 1) {
+            on_action.emit(DocumentAction::Undo);
+        }
+        on_navigate.emit(Setting::Tour(Some(number)).into());
+    })
+}
+
 struct Page {
     title: Key,
     text: Key,
     button: Key,
     /// The button's edits, or `None` if the user has already made them on the cluster.
     edits: fn(&Run, &SceneGroup) -> Option<Vec<Edit>>,
+    /// Recognises the first of those edits among the actions.
+    is_first_edit: fn(&ActionKind) -> bool,
 }
 
 const PAGES: [Page; 6] = [
@@ -135,42 +155,51 @@ const PAGES: [Page; 6] = [
         title: keys::TOUR_HASH,
         text: keys::TOUR_HASH_TEXT,
         button: keys::TOUR_HASH_BUTTON,
+        is_first_edit: |kind| *kind == ActionKind::Kill(BROKER.into()),
         edits: |run, _| (!is_broker_dead(run)).then(|| vec![Edit::Kill(BROKER.into())]),
     },
     Page {
         title: keys::TOUR_FALLBACK,
         text: keys::TOUR_FALLBACK_TEXT,
         button: keys::TOUR_FALLBACK_BUTTON,
+        is_first_edit: |kind| *kind == ActionKind::Start(BROKER.into()),
         edits: |run, _| is_broker_dead(run).then(|| vec![Edit::Start(BROKER.into())]),
     },
     Page {
         title: keys::TOUR_PIN,
         text: keys::TOUR_PIN_TEXT,
         button: keys::TOUR_PIN_BUTTON,
+        is_first_edit: |kind| *kind == ActionKind::SetManual(true),
         edits: |_, group| Some(pin_without_sweep(group)),
     },
     Page {
         title: keys::TOUR_SWEEP,
         text: keys::TOUR_SWEEP_TEXT,
         button: keys::TOUR_SWEEP_BUTTON,
-        edits: |_, _| Some(vec![Edit::Sweep, Edit::SetManual(false)]),
+        is_first_edit: |kind| *kind == ActionKind::Sweep,
+        edits: |_, _| Some(vec![Edit::Sweep]),
     },
     Page {
         title: keys::TOUR_REBALANCE,
         text: keys::TOUR_REBALANCE_TEXT,
         button: keys::TOUR_REBALANCE_BUTTON,
+        is_first_edit: |kind| *kind == ActionKind::SetManual(false),
         edits: |_, group| {
-            Some(vec![Edit::AddConsumers {
-                group: group.id.clone(),
-                count: 1,
-                settings: None,
-            }])
+            Some(vec![
+                Edit::SetManual(false),
+                Edit::AddConsumers {
+                    group: group.id.clone(),
+                    count: 1,
+                    settings: None,
+                },
+            ])
         },
     },
     Page {
         title: keys::TOUR_STATES,
         text: keys::TOUR_STATES_TEXT,
         button: keys::TOUR_FINISH,
+        is_first_edit: |_| false,
         edits: |_, _| Some(Vec::new()),
     },
 ];

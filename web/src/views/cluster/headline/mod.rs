@@ -1,5 +1,6 @@
 //! The headline: what the view is for, and after an action its total effect.
 
+mod effects;
 mod text;
 
 use orrery::session::{Difference, Outcome, Systems};
@@ -8,7 +9,7 @@ use yew::prelude::*;
 pub use self::text::{forecast, system_name, system_summary};
 use super::selection::SelectionChange;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, t};
+use crate::app::messages::{keys, say, t};
 
 #[derive(PartialEq, Properties)]
 pub struct HeadlineProps {
@@ -26,7 +27,7 @@ pub struct HeadlineProps {
 pub fn Headline(props: &HeadlineProps) -> Html {
     let document = &props.document;
     let (title, details) = match &props.outcome {
-        None => (t(keys::HEADLINE_QUESTION), introduction(props)),
+        None => outage(props).unwrap_or_else(|| (opening_title(document), introduction(props))),
         Some(outcome) if document.systems() == Systems::Both => {
             (text::action(outcome), comparison(props))
         }
@@ -38,6 +39,30 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             <p class="lead">{ details }</p>
         </div>
     }
+}
+
+/// The title and details for a cluster that opens with groups that have no live coordinator.
+fn outage(props: &HeadlineProps) -> Option<(String, Html)> {
+    let scene = props.document.primary().scene();
+    let id = scene.unavailable().next()?.id.clone();
+    let title = say(keys::HEADLINE_UNAVAILABLE)
+        .count("count", scene.unavailable().count())
+        .count("total", scene.groups.len());
+    let label = say(keys::HEADLINE_SHOW_GROUP).name("group", &id).text();
+    let on_show = props
+        .on_select
+        .reform(move |()| SelectionChange::Explain(id.clone()));
+    Some((
+        title.text(),
+        html! { <>{ effects::unavailable(scene) }{ link(label, &on_show) }</> },
+    ))
+}
+
+fn opening_title(document: &Document) -> String {
+    t(match has_later_actions(document) {
+        true => keys::HEADLINE_BEFORE,
+        false => keys::HEADLINE_QUESTION,
+    })
 }
 
 fn introduction(props: &HeadlineProps) -> Html {
@@ -52,7 +77,8 @@ fn introduction(props: &HeadlineProps) -> Html {
     } else {
         keys::HEADLINE_HINT_EMPTY
     };
-    html! { <>{ t(hint) }{ link(t(keys::TOUR_START), on_tour) }</> }
+    let hint = text::sentences([Some(t(keys::HEADLINE_KAAS)), Some(t(hint))]);
+    html! { <span class="cluster-introduction">{ hint }{ link(t(keys::TOUR_START), on_tour) }</span> }
 }
 
 /// Whether Play, rather than a new edit, is the natural next step.
@@ -77,7 +103,7 @@ fn explanation(props: &HeadlineProps, outcome: &Outcome) -> Html {
     html! {
         <>
             { text::details(&props.document, run, outcome) }
-            if let Some(id) = moved { { link(t(keys::HEADLINE_WHY), &props.on_select.reform(move |()| SelectionChange::group(&id))) } }
+            if let Some(id) = moved { { link(t(keys::HEADLINE_WHY), &props.on_select.reform(move |()| SelectionChange::Explain(id.clone()))) } }
         </>
     }
 }

@@ -10,6 +10,7 @@ use orrery::session::{
     ActionKind, ConsumerChange, Difference, Milestone, Outcome, Reason, Run, Scene,
 };
 
+use super::effects;
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{Key, Locale, Say, keys, locale, say, t, tell};
 use crate::app::names;
@@ -36,7 +37,13 @@ pub fn title(outcome: &Outcome) -> String {
 pub fn system_summary(run: &Run, outcome: &Outcome) -> String {
     let effect =
         effect(outcome).map(|effect| say(keys::HEADLINE_SENTENCE).arg("text", effect).text());
-    sentences([effect, cause(run, outcome), consumers(outcome)])
+    sentences([
+        effect,
+        cause(run, outcome),
+        effects::election(outcome),
+        consumers(outcome),
+        effects::offsets_warning(outcome),
+    ])
 }
 
 /// The outcome of an action that has not been taken yet.
@@ -52,11 +59,26 @@ pub fn forecast(outcome: &Outcome) -> String {
         .text()
 }
 
-/// The action in the past tense.
+/// The action in the past tense, after those that it overlaps.
 pub fn action(outcome: &Outcome) -> String {
+    let last = match outcome.skipped {
+        Some(_) => action_label(&outcome.action),
+        None => past_tense(&outcome.action, outcome),
+    };
+    let (sentence, first) = match outcome.earlier.as_slice() {
+        [] => return last,
+        [first] => (say(keys::HEADLINE_TWO_ACTIONS).arg("second", last), first),
+        [first, ..] => (
+            say(keys::HEADLINE_MORE_ACTIONS).count("count", outcome.earlier.len()),
+            first,
+        ),
+    };
+    sentence.arg("first", past_tense(first, outcome)).text()
+}
+
+fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
     let named = |key, id: &str| say(key).name("name", id);
-    let sentence = match &outcome.action {
-        action if outcome.skipped.is_some() => return action_label(action),
+    let sentence = match action {
         ActionKind::Kill(id) => named(keys::HEADLINE_KILL, id),
         ActionKind::Stop(id) => named(keys::HEADLINE_STOP, id),
         ActionKind::Start(id) => named(keys::HEADLINE_START, id),
@@ -83,6 +105,11 @@ pub fn action(outcome: &Outcome) -> String {
             groups,
             broker: None,
         } => say(keys::HEADLINE_UNPIN).arg("groups", list(groups, keys::CLUSTER_GROUP_COUNT)),
+        ActionKind::Topic(name) if outcome.created_topic => {
+            named(keys::HEADLINE_CREATE_TOPIC, name)
+        }
+        ActionKind::Topic(name) => named(keys::HEADLINE_EXPAND_TOPIC, name),
+        ActionKind::DeleteTopic(name) => named(keys::HEADLINE_DELETE_TOPIC, name),
         ActionKind::WriteAssignment => with_file(keys::HEADLINE_WRITE, outcome),
         ActionKind::Recompute => with_file(keys::HEADLINE_RECOMPUTE, outcome),
         ActionKind::Read(Some(id)) => named(keys::HEADLINE_READ_ONE, id),
@@ -158,16 +185,17 @@ pub fn details(document: &Document, run: &Run, outcome: &Outcome) -> String {
             .count("count", outcome.unavailable)
             .text()
     });
-    let is_rehash = run.flavor() == Flavor::Kaas
-        && outcome.moved > 0
-        && outcome.brokers > outcome.brokers_before;
     sentences([
-        is_rehash.then(|| t(keys::HEADLINE_REHASHED)),
+        effects::rehash(run.scene(), outcome),
+        effects::swept(run.scene()).filter(|_| outcome.action == ActionKind::Sweep),
         cause(run, outcome),
         unavailable,
         consumers(outcome),
         stale_copies(run.scene()),
         remark(document, run.flavor(), outcome),
+        effects::offsets_warning(outcome),
+        effects::election(outcome),
+        effects::pins(outcome),
     ])
 }
 
@@ -208,6 +236,9 @@ fn reason(run: &Run, reason: &Reason) -> Option<String> {
         }
         Reason::Ignored(RejectionReason::StaleEpoch) => say(keys::HEADLINE_STALE_EPOCH),
         Reason::Ignored(RejectionReason::NotNewer) => say(keys::HEADLINE_NOT_NEWER),
+        Reason::Unchanged if scene.unavailable().next().is_some() => {
+            return Some(effects::unavailable(scene));
+        }
         Reason::Unchanged if scene.stale_copies > 0 => return None,
         Reason::Unchanged => say(keys::HEADLINE_UNCHANGED),
     };
@@ -216,7 +247,6 @@ fn reason(run: &Run, reason: &Reason) -> Option<String> {
 
 fn consumers(outcome: &Outcome) -> Option<String> {
     let counts = &outcome.consumers;
-    let count = |key, count: usize| (count > 0).then(|| say(key).count("count", count).text());
     let are_new = matches!(
         outcome.action,
         ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. }
@@ -226,9 +256,9 @@ fn consumers(outcome: &Outcome) -> Option<String> {
         false => (keys::HEADLINE_REJOINING, keys::HEADLINE_REJOINED),
     };
     let text = sentences([
-        count(keys::HEADLINE_REMOVED, counts.removed),
-        count(joining, counts.rejoining).or_else(|| count(joined, counts.rejoined)),
-        count(keys::HEADLINE_CARRIED_ON, counts.carried_on).filter(|_| counts.rejoining == 0),
+        effects::removals(outcome),
+        counted(joining, counts.rejoining).or_else(|| counted(joined, counts.rejoined)),
+        counted(keys::HEADLINE_CARRIED_ON, counts.carried_on).filter(|_| counts.rejoining == 0),
     ]);
     (!text.is_empty()).then_some(text)
 }
@@ -257,11 +287,7 @@ fn remark(document: &Document, flavor: Flavor, outcome: &Outcome) -> Option<Stri
             keys::HEADLINE_VARIANT_HINT
         }
         ActionKind::Kill(_) | ActionKind::Stop(_) if !outcome.destinations.is_empty() => {
-            match flavor {
-                Flavor::Kaas if has_variants => return None,
-                Flavor::Kaas => keys::HEADLINE_OFFSETS_KAAS,
-                Flavor::Kafka => keys::HEADLINE_OFFSETS_KAFKA,
-            }
+            return effects::offsets_kept(flavor, document.rules(), outcome);
         }
         _ => return None,
     };
@@ -278,7 +304,6 @@ pub fn difference(difference: &Difference) -> String {
             .arg("error", error)
             .text(),
     };
-    let seconds = |time: Millis| format!("{:.1}", time as f64 / 1000.0);
     let only_in = |flavor: Flavor| {
         say(keys::HEADLINE_ONLY_IN)
             .arg("system", system_name(flavor))
@@ -291,7 +316,21 @@ pub fn difference(difference: &Difference) -> String {
         (Some(_), None) => only_in(Flavor::Kaas),
         (None, _) => only_in(Flavor::Kafka),
     };
-    sentence.arg("event", event).text()
+    let next = difference.next.as_deref().map(|next| {
+        say(keys::HEADLINE_NEXT_DIFFERENCE)
+            .arg("text", self::difference(next))
+            .text()
+    });
+    sentences([Some(sentence.arg("event", event).text()), next])
+}
+
+pub fn seconds(time: Millis) -> String {
+    format!("{:.1}", time as f64 / 1000.0)
+}
+
+/// The message, unless the count is zero.
+pub fn counted(key: Key, count: usize) -> Option<String> {
+    (count > 0).then(|| say(key).count("count", count).text())
 }
 
 fn destinations(outcome: &Outcome) -> String {
@@ -304,7 +343,7 @@ fn destinations(outcome: &Outcome) -> String {
 }
 
 /// Names one or two ids, and counts more with the message `counted`.
-fn list(ids: &[Arc<str>], counted: Key) -> String {
+pub fn list(ids: &[Arc<str>], counted: Key) -> String {
     match ids {
         [id] => names::shown(id),
         [first, second] => say(keys::HEADLINE_PAIR)
@@ -315,11 +354,12 @@ fn list(ids: &[Arc<str>], counted: Key) -> String {
     }
 }
 
-fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
+pub fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
     let separator = if locale() == Locale::Chinese { "" } else { " " };
     parts
         .into_iter()
         .flatten()
+        .filter(|part| !part.is_empty())
         .collect::<Vec<_>>()
         .join(separator)
 }

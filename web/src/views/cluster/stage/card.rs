@@ -123,9 +123,10 @@ fn body(groups: &GroupDisplay, index: usize, broker: &SceneBroker) -> Html {
                 <p class="hint">{ say(keys::CLUSTER_STALE_COUNT).count("count", broker.stale.len()).text() }</p>
                 { group_list(groups, GroupList::Stale(index), named(keys::CLUSTER_STALE_OF)) }
             }
+            if options.memory && !broker.swept.is_empty() { { swept(run.scene(), broker) } }
             if !is_kaas {
                 { offsets_partitions(groups, broker) }
-            } else if let Some(note) = note(run.scene(), broker) {
+            } else if let Some(note) = note(run.scene(), index, broker) {
                 <p class="cluster-note">{ note.html() }</p>
             }
         </>
@@ -143,7 +144,7 @@ fn group_list(groups: &GroupDisplay, list: GroupList, label: Say) -> Html {
 }
 
 /// Explains a kaas broker that is down, is empty, or differs from its row in the assignment.
-fn note(scene: &Scene, broker: &SceneBroker) -> Option<Say> {
+fn note(scene: &Scene, index: usize, broker: &SceneBroker) -> Option<Say> {
     let Some(listed) = broker.listed else {
         return Some(say(keys::CLUSTER_NOT_LISTED));
     };
@@ -152,9 +153,13 @@ fn note(scene: &Scene, broker: &SceneBroker) -> Option<Say> {
     }
     match (broker.slot, &broker.fallback) {
         (Some(slot), Some(fallback)) => Some(
-            say(keys::CLUSTER_KEEPS_SLOT)
-                .count("slot", slot)
-                .name("broker", fallback),
+            say(if slot as usize == index {
+                keys::CLUSTER_KEEPS_SLOT
+            } else {
+                keys::CLUSTER_KEEPS_SORTED_SLOT
+            })
+            .count("slot", slot)
+            .name("broker", fallback),
         ),
         _ => (broker.groups.is_empty() && !scene.groups.is_empty())
             .then(|| say(keys::CLUSTER_NO_GROUPS)),
@@ -182,7 +187,23 @@ fn memory(run: &Run, broker: &SceneBroker) -> Html {
         <p class="cluster-facts">
             if let Some(slot) = broker.slot { <span>{ say(keys::CLUSTER_SLOT).count("slot", slot).text() }</span> }
             <span class={classes!(is_behind(run.scene(), broker).then_some("behind"))}>{ version.text() }</span>
+            <span>{ say(keys::CLUSTER_PLACEMENTS).count("pinned", broker.pinned).count("hashed", broker.groups.len() - broker.pinned).text() }</span>
             if let Ok(count) = resident { <span>{ say(keys::CLUSTER_RESIDENT).count("count", count).text() }</span> }
+        </p>
+    }
+}
+
+/// The groups that the broker has dropped from memory since the last action.
+fn swept(scene: &Scene, broker: &SceneBroker) -> Html {
+    let named = broker.swept.iter().take(MAX_SWEPT);
+    let named: Vec<_> = named
+        .map(|index| names::shown(&scene.groups[*index].id))
+        .collect();
+    let more = broker.swept.len() - named.len();
+    html! {
+        <p class="cluster-note">
+            { say(keys::CLUSTER_SWEPT).arg("groups", named.join(", ")).text() }
+            if more > 0 { { " " }{ say(keys::COMMON_AND_MORE).count("count", more).text() } }
         </p>
     }
 }
@@ -235,5 +256,7 @@ fn offsets_partitions(groups: &GroupDisplay, broker: &SceneBroker) -> Html {
     }
 }
 
+/// The number of swept groups that a card names. The table has all of them.
+const MAX_SWEPT: usize = 5;
 /// The number of partitions that a card lists. The topic has 50 by default.
 const MAX_PARTITIONS: usize = 100;

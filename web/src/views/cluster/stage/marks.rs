@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery::base::messages::grouped;
 use orrery::client::State;
+use orrery::scenario::Flavor;
 use orrery::session::{ConsumerStatus, Scene, SceneGroup};
 use yew::prelude::*;
 
@@ -204,6 +205,7 @@ pub fn Legend(LegendProps { runs, options }: &LegendProps) -> Html {
                     { if mark.is_consumer() { say(keys::CLUSTER_CONSUMER).arg("state", mark.label()).text() } else { mark.label() } }
                 </li>
             }
+            if runs.iter().any(|run| run.flavor() == Flavor::Kafka) { <li class="dim">{ t(keys::CLUSTER_KAFKA_NOTE) }</li> }
         </ul>
     }
 }

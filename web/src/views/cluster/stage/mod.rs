@@ -31,6 +31,7 @@ use super::state::ViewOptions;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::{Theme, names};
+use crate::platform::dom;
 use crate::widgets::same::{Same, SameArc};
 
 #[derive(PartialEq, Properties)]
@@ -62,6 +63,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let suggests_kill = !is_both
         && options.tour.is_none()
         && props.outcomes[0].is_none()
+        && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let system = |(run, outcome): (&RunState, &Option<Outcome>)| {
         let name = system_name(run.flavor());
@@ -136,6 +138,15 @@ fn System(props: &SystemProps) -> Html {
             </>
             if !scene.unplaced.is_empty() { { unplaced_card(&groups) } }
         </div>
+    }
+}
+
+/// Scrolls the cards to the selected group. On a narrow screen they do not scroll by themselves.
+pub fn reveal_selection() {
+    let scrolls = dom::find(".cluster-stage")
+        .is_some_and(|stage| stage.scroll_height() > stage.client_height());
+    if let Some(chip) = dom::find(".cluster-chip[aria-pressed=true]").filter(|_| scrolls) {
+        dom::bring_into_view(&chip);
     }
 }
 

@@ -64,8 +64,9 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
             4 => (run.consumers(&group.id).len(), None),
             5 => (0, group.stale_on.first().map(|broker| &**broker)),
             6 => (group.slot.map_or(usize::MAX, |slot| slot as usize), None),
-            7 => (usize::from(!group.pinned), None),
-            _ => (0, group.hash_broker.as_deref()),
+            7 => (group.epoch.map_or(usize::MAX, |epoch| epoch as usize), None),
+            8 => (0, group.hash_broker.as_deref()),
+            _ => (0, group.swept_from.as_deref()),
         };
         (number, text.is_none(), text)
     });
@@ -91,8 +92,9 @@ fn cells(run: &Run, group: &SceneGroup) -> Html {
             <td>{ stale_on.join(", ") }</td>
             <td>{ group.slot.map(|slot| slot.to_string()) }</td>
             if run.flavor() == Flavor::Kaas {
-                <td>{ t(if group.pinned { keys::CLUSTER_BY_PIN } else { keys::CLUSTER_BY_HASH }) }</td>
+                <td>{ group.epoch.map_or_else(|| t(keys::CLUSTER_BY_HASH), |epoch| say(keys::CLUSTER_BY_PIN).arg("epoch", epoch).text()) }</td>
                 <td>{ group.hash_broker.as_deref().map(ui::name) }</td>
+                <td>{ group.swept_from.as_deref().map(ui::name) }</td>
             }
         </>
     }
@@ -122,8 +124,12 @@ const KAAS_COLUMNS: &[Column] = &[
     narrow(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
     narrow(keys::CLUSTER_COLUMN_SLOT),
-    narrow(keys::CLUSTER_COLUMN_PLACEMENT),
+    Column {
+        name: keys::CLUSTER_COLUMN_PLACEMENT,
+        class: "cluster-column-wide",
+    },
     narrow(keys::CLUSTER_COLUMN_HASH),
+    narrow(keys::CLUSTER_COLUMN_SWEPT),
 ];
 
 const KAFKA_COLUMNS: &[Column] = &[

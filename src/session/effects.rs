@@ -1,0 +1,92 @@
+//! What a finished action has done besides moving groups.
+
+use std::sync::Arc;
+
+use super::Run;
+use crate::base::time::Millis;
+use crate::protocol::event::{Cause, Event, EventKind};
+
+/// The most moved groups whose offsets files are parsed for one outcome.
+const CHECKED_GROUPS_MAX: usize = 1_000;
+
+/// What a finished action has done besides moving groups.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SideEffects {
+    /// kaas: the number of pins that were added.
+    pub pins_added: usize,
+    /// kaas: the number of pins that were removed.
+    pub pins_removed: usize,
+    /// kaas: the number of brokers at the first recompute, if adding brokers moved groups.
+    pub rehashed_over: Option<usize>,
+    /// kaas: how many ms after a broker stopped a new controller was elected.
+    pub election_ms: Option<Millis>,
+    /// kaas: the moved groups whose offsets cannot be stored or loaded. `None` if not checked.
+    pub offsets_at_risk: Option<Vec<Arc<str>>>,
+    /// The first consumer that exceeded its `max.poll.interval.ms`, and that setting.
+    pub poll_timeout: Option<(Arc<str>, u32)>,
+    /// The number of members whose session expired.
+    pub expired_sessions: usize,
+}
+
+impl SideEffects {
+    pub(super) fn of(run: &Run) -> Self {
+        let events = run.recent_events();
+        let count = |is: fn(&Event) -> bool| events.iter().filter(|event| is(event)).count();
+        Self {
+            pins_added: count(|event| matches!(event.what, EventKind::EntryMinted { .. })),
+            pins_removed: count(|event| matches!(event.what, EventKind::EntryRetired { .. })),
+            rehashed_over: rehashed_over(run),
+            election_ms: election_ms(events),
+            offsets_at_risk: offsets_at_risk(run),
+            poll_timeout: poll_timeout(run),
+            expired_sessions: count(|event| {
+                matches!(
+                    (&event.what, &event.because),
+                    (
+                        EventKind::MemberRemoved { .. },
+                        Cause::Timer { timer: "session" }
+                    )
+                )
+            }),
+        }
+    }
+}
+
+fn rehashed_over(run: &Run) -> Option<usize> {
+    let events = || run.recent_events().iter().map(|event| &event.what);
+    let recompute = events().position(|what| matches!(what, EventKind::Recomputed { .. }))?;
+    let added = events()
+        .take(recompute)
+        .filter(|what| **what == EventKind::BrokerRegistered)
+        .count();
+    (added > 0 && run.scene().moved > 0).then(|| run.before().cluster().all_brokers().len() + added)
+}
+
+fn election_ms(events: &[Event]) -> Option<Millis> {
+    let mut events = events.iter();
+    let stop = events.find(|event| event.what == EventKind::BrokerStopped)?;
+    let election =
+        events.find(|event| matches!(event.what, EventKind::ControllerElected { .. }))?;
+    Some(election.at - stop.at)
+}
+
+fn offsets_at_risk(run: &Run) -> Option<Vec<Arc<str>>> {
+    let (scene, before) = (run.scene(), run.before().system().kaas().ok()?);
+    let moved = scene.groups.iter().filter(|group| group.moved);
+    let at_risk = moved.filter(|group| !before.has_durable_offsets(&group.id));
+    (scene.moved <= CHECKED_GROUPS_MAX).then(|| at_risk.map(|group| group.id.clone()).collect())
+}
+
+fn poll_timeout(run: &Run) -> Option<(Arc<str>, u32)> {
+    let event = run.recent_events().iter().find(|event| {
+        matches!(
+            event.because,
+            Cause::Timer {
+                timer: "max-poll-interval"
+            }
+        )
+    })?;
+    let id = event.client.as_ref()?;
+    let settings = run.simulation().clients().get(id)?.settings();
+    Some((id.clone(), settings.max_poll_interval_ms))
+}
