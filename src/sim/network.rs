@@ -8,7 +8,7 @@ use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::protocol::Cluster;
-use crate::protocol::api::{ErrorCode, Response};
+use crate::protocol::api::{ErrorCode, Request, Response};
 use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 /// Requests per chunk of the log.
@@ -21,6 +21,9 @@ pub(crate) struct Network {
     log: Vec<Arc<Vec<SentRequest>>>,
     /// Scripted requests that have a name.
     exchanges: Arc<BTreeMap<Arc<str>, Arc<Exchange>>>,
+    /// The name of the one client request whose body is kept. The log has no bodies.
+    pub(super) capture: Option<Arc<str>>,
+    captured: Option<Arc<Request>>,
 }
 
 /// The log entry of one request.
@@ -63,6 +66,9 @@ impl Network {
         message: RequestEnvelope,
         cluster: &mut dyn Cluster,
     ) -> Result<u64, ModelError> {
+        if self.capture.is_some() && self.capture == message.name {
+            self.captured = Some(Arc::new(message.request.clone()));
+        }
         let group = message.request.group().cloned();
         self.send(message, group, false, cluster)
     }
@@ -145,6 +151,11 @@ impl Network {
     pub(crate) fn request(&self, id: u64) -> Option<&SentRequest> {
         let (chunk, index) = self.position(id)?;
         self.log.get(chunk)?.get(index)
+    }
+
+    /// The body of the request to capture, once it has been sent.
+    pub(crate) fn captured(&self) -> Option<&Request> {
+        self.captured.as_deref()
     }
 
     pub(crate) fn exchange(&self, name: &str) -> Option<&Exchange> {

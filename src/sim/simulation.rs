@@ -312,6 +312,11 @@ impl Simulation {
         events.any(|event| matches!(event.what, EventKind::StateChanged { .. }))
     }
 
+    /// Makes the network keep the body of the client request with this name.
+    pub(crate) fn capture_request(&mut self, name: Arc<str>) {
+        self.network.capture = Some(name);
+    }
+
     fn deliver_responses(&mut self) {
         for response in self.system.cluster_mut().drain_responses() {
             if self.network.record_response(&response) {

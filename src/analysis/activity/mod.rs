@@ -1,5 +1,6 @@
 //! Summaries of a recorded run of either system: states over time, traffic and impact.
 
+mod fields;
 mod impact;
 mod lanes;
 mod listing;

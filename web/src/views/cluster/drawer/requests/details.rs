@@ -69,6 +69,7 @@ fn body(playback: &Playback, exchange: &Exchange) -> Html {
     html! {
         <>
             <p>if let Some(reply) = &exchange.reply { { result(&reply.summary) } } else { { pending_text(exchange) } }</p>
+            { fields(&exchange.request_fields(playback)) }
             { decision.map(|(rule, inputs)| explanation(rule, inputs)) }
             { exchange.groups.first().map(|group| broker_state(state.system(), &exchange.broker, group)) }
             if let Some(step) = step {
@@ -79,6 +80,13 @@ fn body(playback: &Playback, exchange: &Exchange) -> Html {
             }
         </>
     }
+}
+
+fn fields(fields: &[(&'static str, String)]) -> Html {
+    let rows = fields.iter().map(|(name, value)| {
+        html! { <><dt>{ *name }</dt><dd class="mono">{ names::visible(value).into_owned() }</dd></> }
+    });
+    html! { if !fields.is_empty() { <dl class="request-fields">{ for rows }</dl> } }
 }
 
 /// The predicted response to a request that is sent at `now`.
