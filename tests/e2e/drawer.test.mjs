@@ -45,7 +45,7 @@ test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
   await kill(page, "kaas-1");
   await showTab(page, "Timeline");
   const states = async (name) => (await lane(page, name).getAttribute("aria-label")).split(", ").slice(1);
-  assert.deepEqual(await states("kaas-1"), ["00:10.000 dead"]);
+  assert.deepEqual(await states("kaas-1"), ["00:10.000 dead", "00:12.000 groups gained: 0; lost: 3"]);
   assert.deepEqual(await states("billing"), [
     "00:03.000 Stable · kaas-1",
     "00:10.000 not loaded",
@@ -53,10 +53,10 @@ test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
     "00:15.100 Stable · kaas-2",
   ]);
   assert.deepEqual(await states("billing-1"), [
-    "00:03.000 consuming",
+    "00:03.000 reading",
     "00:12.000 finding coordinator",
     "00:12.100 joining",
-    "00:15.100 consuming",
+    "00:15.100 reading",
   ]);
   await lane(page, "billing").getByText("not loaded", { exact: true }).click();
   assert.match(await position(page), /^00:1[01]\./);
@@ -86,7 +86,7 @@ test("a past step is moved, replaced and removed, and a branch keeps the origina
   await submit("Scenario steps", '[{"cluster":"kill","broker":"kaas-9"}]', "Replace");
   assert.match(await drawer(page).getByRole("alert").innerText(), /kaas-9/);
   await submit("Scenario steps", '[{"cluster":"kill","broker":"kaas-2"}]', "Replace");
-  await button(page, "00:07.500 Kill kaas-2").waitFor();
+  await button(page, "00:07.500 Kill kaas-2 3 moves").waitFor();
   await button(page, "Remove: Kill kaas-2").click();
   await settled(page);
 

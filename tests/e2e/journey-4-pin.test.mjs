@@ -41,7 +41,7 @@ test("journey 4: a pin that is applied as typed is ignored, and both panels say 
   const editor = await openAssignment(page);
   await choose(editor, "Pin a group", "search");
   await page.keyboard.type("kaas-0");
-  await button(editor, "Apply as typed").click();
+  await button(editor, "Apply without raising the version").click();
   const reason = "Brokers ignore the file: its assignmentVersion is not above 1, which they have loaded.";
   await assertInViewport(editor.getByText(reason));
   await assertOn(page, "search", "kaas-1");

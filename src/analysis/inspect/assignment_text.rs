@@ -5,6 +5,9 @@ use std::sync::Arc;
 
 use crate::base::json::{self, Json, JsonError, Pos};
 use crate::kaas::assignment::{Assignment, GroupEntry};
+use crate::kaas::cluster::Cluster;
+use crate::kaas::ownership::View;
+use crate::protocol::rules::Rules;
 
 /// Where an item of `consumerGroups` is in the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,4 +70,23 @@ pub fn replace_pinned_broker(text: &str, from: &str, to: &Arc<str>) -> Result<St
         entry.broker = to.clone();
     }
     Ok(assignment.to_pretty())
+}
+
+/// The groups that the text takes from their coordinator without giving them a running one.
+pub fn groups_losing_coordinator<'g>(
+    cluster: &Cluster,
+    rules: &Rules,
+    text: &str,
+    groups: impl Iterator<Item = &'g Arc<str>>,
+) -> Vec<Arc<str>> {
+    let Ok(file) = Assignment::parse(text) else {
+        return Vec::new();
+    };
+    let view = View::new(Arc::new(file), rules);
+    let losing = groups.filter(|group| {
+        let next = view.coordinator(group);
+        let process = next.and_then(|broker| cluster.process(broker));
+        next != cluster.coordinator(group) && !matches!(process, Some((true, _)))
+    });
+    losing.cloned().collect()
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::Membership;
 use super::coordinator::live_coordinator;
 use crate::client::{Consumer, Pause, Settings, State, TrafficFilter};
 use crate::sim::Simulation;
@@ -22,6 +23,17 @@ pub struct ConsumerDetail {
     pub traffic: TrafficFilter,
     /// Whether a network fault with that filter is active.
     pub has_fault: bool,
+    /// Set if it is out of the group and cannot rejoin yet. It has then lost its `partitions`.
+    pub departure: Option<Departure>,
+}
+
+/// How a paused or disconnected consumer lost its membership.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Departure {
+    /// It did not poll within `max.poll.interval.ms`.
+    PollTimeout,
+    /// The coordinator has removed it, or never knew it.
+    Removed,
 }
 
 /// What a consumer is doing.
@@ -51,6 +63,7 @@ pub enum Activity {
 #[must_use]
 pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
     let coordinator = live_coordinator(simulation.system(), group);
+    let membership = Membership::of(simulation.system(), group);
     let detail = |consumer: &Consumer| {
         let mut partitions: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for owned in consumer.positions().partitions() {
@@ -63,12 +76,17 @@ pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
             client: Some(consumer.id().to_string()),
             ..TrafficFilter::default()
         };
+        let has_fault = has_fault(simulation, &traffic);
+        let is_stuck = has_fault || consumer.state() == State::Paused;
         ConsumerDetail {
+            departure: is_stuck
+                .then(|| departure(consumer, membership.as_ref(), simulation.now()))
+                .flatten(),
             id: consumer.id().clone(),
             activity: activity(consumer, coordinator.as_ref()),
             partitions,
             settings: consumer.settings().clone(),
-            has_fault: has_fault(simulation, &traffic),
+            has_fault,
             traffic,
         }
     };
@@ -105,6 +123,22 @@ pub(super) fn of_group<'s>(
 ) -> impl Iterator<Item = &'s Consumer> {
     let all = simulation.clients().iter().map(|(_, consumer)| consumer);
     all.filter(move |consumer| *consumer.settings().group == *group)
+}
+
+fn departure(
+    consumer: &Consumer,
+    membership: Option<&Membership<'_>>,
+    now: u64,
+) -> Option<Departure> {
+    let id: &str = consumer.member_id();
+    if let Some((Pause::Poll, since)) = consumer.paused()
+        && id.is_empty()
+        && now >= since + u64::from(consumer.settings().max_poll_interval_ms)
+    {
+        return Some(Departure::PollTimeout);
+    }
+    let is_member = membership?.members.iter().any(|member| member.id == id);
+    (!is_member && consumer.rebalances() > 0).then_some(Departure::Removed)
 }
 
 fn activity(consumer: &Consumer, coordinator: Option<&Arc<str>>) -> Activity {

@@ -93,6 +93,24 @@ fn next_state(event: &Event, group: &str) -> Option<ResidentState> {
     }
 }
 
+/// The generation that `group` had reached before its kaas coordinator created it anew.
+#[must_use]
+pub fn lost_generation(cluster: &Cluster, events: &[Event], group: &str) -> Option<i32> {
+    let coordinator = cluster.coordinator(group);
+    let mut own = events
+        .iter()
+        .rev()
+        .filter(|event| event.group.as_deref() == Some(group));
+    own.find(|event| {
+        event.what == EventKind::GroupCreated && event.broker.as_deref() == coordinator
+    })?;
+    own.take_while(|event| event.what != EventKind::GroupRemoved)
+        .find_map(|event| match event.what {
+            EventKind::StateChanged { generation, .. } if generation > 0 => Some(generation),
+            _ => None,
+        })
+}
+
 /// A group in the memory of a running broker that is not its coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StaleCopy {

@@ -76,23 +76,31 @@ fn hash_steps(view: &View, group: &str) -> Vec<Message> {
     else {
         return vec![Message::new(keys::INSPECT_NO_BROKER_ALIVE)];
     };
-    let slot = Message::new(keys::INSPECT_SLOT)
+    let hashed = Message::new(keys::INSPECT_SLOT)
         .with("hash", route.hash.to_string())
         .with("brokers", brokers.slots())
         .with("slot", slot)
         .with("broker", preferred);
-    if route.alternate.is_none() {
-        return vec![slot];
-    }
+    let Some(index) = route.alternate else {
+        return vec![hashed];
+    };
+    let alive: Vec<&str> = brokers
+        .alive()
+        .iter()
+        .filter_map(|index| brokers.id(*index))
+        .collect();
     let fallback = Message::new(keys::INSPECT_FALLBACK)
         .with("preferred", preferred)
         .with(
             "health",
             view.health(preferred).unwrap_or(Health::Dead).as_str(),
         )
-        .with("alive", u64_of(brokers.alive().len()))
+        .with("alive", u64_of(alive.len()))
+        .with("candidates", name_list(&alive))
+        .with("slot", slot)
+        .with("index", index)
         .with("broker", coordinator);
-    vec![slot, fallback]
+    vec![hashed, fallback]
 }
 
 fn kaas_warnings(cluster: &Cluster, group: &str) -> Vec<Message> {

@@ -1,5 +1,6 @@
 //! The cost of a design rule's variant, measured by replaying a history under it.
 
+use super::turnover::known_groups;
 use crate::base::cast::usize_of;
 use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
@@ -97,19 +98,7 @@ fn moves(replay: &Playback) -> usize {
         .iter()
         .zip(changes.iter().skip(1))
         .map(|(before, after)| {
-            let mut groups = replay.state_at(after.frames).cluster().all_groups();
-            // A group that existed only in a killed broker's memory moves too.
-            for event in replay
-                .events()
-                .iter()
-                .take(replay.events_before(after.frames))
-            {
-                match (&event.what, &event.group) {
-                    (EventKind::GroupCreated, Some(group)) => groups.insert(group.clone()),
-                    (EventKind::GroupRemoved, Some(group)) => groups.remove(group),
-                    _ => continue,
-                };
-            }
+            let groups = known_groups(replay, after.frames, &replay.state_at(after.frames));
             movement::moves(
                 before.in_force.as_deref(),
                 after.in_force.as_deref(),

@@ -51,7 +51,7 @@ drawer-controller = Controller
 drawer-volume = Volume
 drawer-not-loaded = not loaded
 drawer-consumer-state = { $state ->
-    [stable] consuming
+    [stable] reading
     [rebalancing] joining
     [rediscovering] finding coordinator
     [paused] stalled
@@ -63,10 +63,19 @@ drawer-mark-election = election
 drawer-mark-write = file written
 drawer-mark-gained = group loaded
 drawer-mark-dropped = group dropped
+drawer-band-steady = stable
+drawer-band-changing = rebalancing, stalled or draining
+drawer-band-down = down or not loaded
+drawer-turnover-legend = groups gained, lost
+drawer-turnover = groups gained: { $gained }; lost: { $lost }
 
 # Steps
 drawer-step-list = All steps
 drawer-skipped = Skipped in { $system }: { $reason }
+drawer-step-moves = { $count ->
+    [one] 1 move
+   *[other] { $count } moves
+}
 drawer-change = Change
 drawer-remove = Remove
 drawer-step-time = Time in seconds

@@ -113,12 +113,16 @@ editor-draft = Not applied yet. Apply writes version { $version } and moves { $c
         [one] 1 group
        *[other] { $count } groups
     }.
+editor-draft-unavailable = It leaves { $others ->
+        [0] { $group }
+       *[other] { $group } and { $others } more
+    } without a coordinator.
 editor-draft-outdated = It overwrites version { $version }, which is newer than this text.
 editor-raised = Apply raised assignmentVersion to { $version }.
 editor-unknown-broker = { $group } is pinned to { $broker }, which is not a broker.
 editor-did-you-mean = Did you mean { $broker }?
 editor-apply = Apply
-editor-apply-as-typed = Apply as typed
+editor-apply-as-typed = Apply without raising the version
 editor-discard = Discard changes
 editor-apply-hint = Apply raises the version and reloads the controller. A real controller overwrites manual edits unless it is restarted.
 editor-compare = Compare with

@@ -48,6 +48,7 @@ inspector-not-in-memory = Not in memory
 inspector-previous-state = Previous state
 inspector-next-state = Next state
 inspector-sequence = Sequence diagram
+inspector-generation-reset = Restarted after { $generation }: kaas keeps the generation only in memory.
 inspector-on-join = a member joins
 inspector-on-last-leave = the last member leaves
 inspector-on-joined = the join phase ends
@@ -72,6 +73,9 @@ inspector-owned = { $count ->
        *[other] partitions
     } { $partitions }
 inspector-owned-of-topic = { $topic }/{ $partitions }
+inspector-lost = (lost { $partitions })
+inspector-poll-timeout = Left after max.poll.interval.ms ({ $seconds } s).
+inspector-removed = No longer a member of the group.
 inspector-reading = reading
 inspector-idle = idle, no partitions
 inspector-stale-coordinator = coordinator lost

@@ -54,7 +54,7 @@ drawer-consumer-state = { $state ->
     [stable] 消费中
     [rebalancing] 加入中
     [rediscovering] 查找协调器
-    [paused] 停顿
+    [paused] 已卡住
    *[dead] 已停止
 }
 drawer-mark-error = 错误
@@ -63,10 +63,16 @@ drawer-mark-election = 选举
 drawer-mark-write = 写入文件
 drawer-mark-gained = 加载组
 drawer-mark-dropped = 清除组
+drawer-band-steady = 稳定
+drawer-band-changing = 重平衡、卡住或排空中
+drawer-band-down = 宕机或未加载
+drawer-turnover-legend = 迁入、迁出的组
+drawer-turnover = 迁入 { $gained } 个组，迁出 { $lost } 个组
 
 # Steps
 drawer-step-list = 全部步骤
 drawer-skipped = 在 { $system } 中已跳过：{ $reason }
+drawer-step-moves = { $count } 次迁移
 drawer-change = 修改
 drawer-remove = 删除
 drawer-step-time = 时间（秒）

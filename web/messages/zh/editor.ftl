@@ -90,12 +90,16 @@ editor-notes = 提示
 editor-position = 第 { $line } 行，第 { $column } 列：
 editor-checking = 正在检查…
 editor-draft = 尚未应用。“应用”将写入版本 { $version }，并迁移 { $count } 个组。
+editor-draft-unavailable = 这会使 { $others ->
+        [0] { $group } 没有协调器
+       *[other] { $group } 和另外 { $others } 个组没有协调器
+    }。
 editor-draft-outdated = 这会覆盖比此文本更新的版本 { $version }。
 editor-raised = 已将 assignmentVersion 提高到 { $version }。
 editor-unknown-broker = { $group } 被固定到 { $broker }，但没有这个 broker。
 editor-did-you-mean = 是不是 { $broker }？
 editor-apply = 应用
-editor-apply-as-typed = 按原样应用
+editor-apply-as-typed = 应用但不提高版本
 editor-discard = 放弃修改
 editor-apply-hint = “应用”会提高版本并让控制器重新加载。真实的控制器若不重启，会覆盖手工修改。
 editor-compare = 与…比较

@@ -48,6 +48,7 @@ inspector-not-in-memory = 不在内存中
 inspector-previous-state = 上一个状态
 inspector-next-state = 下一个状态
 inspector-sequence = 时序图
+inspector-generation-reset = 第 { $generation } 代之后重新计数：kaas 只在内存中保存代数。
 inspector-on-join = 有成员加入
 inspector-on-last-leave = 最后一个成员离开
 inspector-on-joined = 加入阶段结束
@@ -68,6 +69,9 @@ inspector-owned = { $count ->
        *[other] 分区
     } { $partitions }
 inspector-owned-of-topic = { $topic }/{ $partitions }
+inspector-lost = （已失去 { $partitions }）
+inspector-poll-timeout = 超过 max.poll.interval.ms（{ $seconds } 秒），已离组。
+inspector-removed = 已不是该组的成员。
 inspector-reading = 消费中
 inspector-idle = 空闲，没有分区
 inspector-stale-coordinator = 协调器已失效

@@ -129,10 +129,29 @@ inspect-slot = FNV-1a { $hash } mod { $brokers } { $brokers ->
 inspect-fallback = { $preferred } is { $health ->
         [draining] draining
        *[dead] dead
-    }; the { $alive ->
-        [one] only alive broker
-       *[other] fallback among the { $alive } alive brokers
-    } is { $broker }.
+    }. Slot { $slot } mod { $alive } alive = index { $index } of [{ $candidates }], so the fallback is { $broker }.
+inspect-pinned-by-hand = A manual edit pinned it in version { $version }.
+inspect-unpinned-in-version = Its pin was removed in version { $version }.
+inspect-pinned-at-hash = The controller pins active groups. In version { $version }, with { $brokers } { $brokers ->
+        [one] broker
+       *[other] brokers
+    }, the hash led to { $broker }.
+inspect-pinned-before-scaling = The controller pinned it in version { $version }, when the hash over { $brokers } { $brokers ->
+        [one] broker
+       *[other] brokers
+    } led to { $broker }. Pins stay, so scaling in steps can end differently from scaling at once.
+inspect-pinned-off-hash = The controller pinned it to { $broker } in version { $version }, with { $brokers } { $brokers ->
+        [one] broker
+       *[other] brokers
+    }, although the lookup's hash selected another.
+inspect-pin-moved = The controller moved its pin from { $broker } in version { $version }: { $reason }
+inspect-pin-removed = The controller removed its pin to { $broker } in version { $version }: { $reason }
+inspect-pin-reason = { $health ->
+        [dead] that broker was dead.
+        [draining] that broker was draining.
+        [alive] no broker reported the group as active.
+       *[unlisted] that broker was not in the broker list.
+    }
 inspect-coordinator-down = { $broker } is down. The group has no coordinator until brokers load an assignment that moves it.
 inspect-coordinator-unknown = { $broker } is not a broker of this cluster, so consumers find no coordinator.
 inspect-answer = FindCoordinator on { $brokers } returns { $broker } (version { $version }).

@@ -132,7 +132,20 @@ inspect-slot = FNV-1a { $hash } mod { $brokers } 个 broker = 槽位 { $slot }�
 inspect-fallback = { $preferred } { $health ->
         [draining] 正在排空
        *[dead] 已宕机
-    }；{ $alive } 个存活 broker 中的后备是 { $broker }。
+    }。槽位 { $slot } mod { $alive } 个存活 broker = [{ $candidates }] 的下标 { $index }，因此后备是 { $broker }。
+inspect-pinned-by-hand = 它在版本 { $version } 中被手动固定。
+inspect-unpinned-in-version = 它的固定条目在版本 { $version } 中被删除。
+inspect-pinned-at-hash = 控制器会固定活跃的组。版本 { $version } 有 { $brokers } 个 broker，哈希结果是 { $broker }。
+inspect-pinned-before-scaling = 控制器在版本 { $version } 中固定了它，当时有 { $brokers } 个 broker，哈希结果是 { $broker }。固定条目会保留，因此分步扩缩容与一次到位的结果可能不同。
+inspect-pinned-off-hash = 控制器在版本 { $version }（{ $brokers } 个 broker）中把它固定到 { $broker }，而查找所用的哈希选择的是另一个 broker。
+inspect-pin-moved = 控制器在版本 { $version } 中把它的固定条目从 { $broker } 迁出：{ $reason }
+inspect-pin-removed = 控制器在版本 { $version } 中删除了它指向 { $broker } 的固定条目：{ $reason }
+inspect-pin-reason = { $health ->
+        [dead] 该 broker 当时已宕机。
+        [draining] 该 broker 当时正在排空。
+        [alive] 没有 broker 报告该组活跃。
+       *[unlisted] 该 broker 不在 broker 列表中。
+    }
 inspect-coordinator-down = { $broker } 已宕机。在 broker 加载迁移该组的新 assignment 之前，该组没有协调器。
 inspect-coordinator-unknown = { $broker } 不是本集群的 broker，消费者找不到协调器。
 inspect-answer = { $brokers } 上的 FindCoordinator 返回 { $broker }（版本 { $version }）。

@@ -69,13 +69,10 @@ pub fn Controls(props: &ControlsProps) -> Html {
     }
 }
 
-/// Undo and Redo. Both keep the focus when they run out of steps, so Redo stays once it appears.
+/// Undo and Redo. Both keep the focus when they run out of steps.
 #[component]
 fn History(props: &ControlsProps) -> Html {
     let document = &props.document;
-    let shows_redo = use_mut_ref(|| false);
-    *shows_redo.borrow_mut() |= document.can_redo();
-    let shows_redo = *shows_redo.borrow();
     let button = |label, title: Option<String>, is_possible: bool, action: DocumentAction| {
         let onclick = is_possible.then(|| props.emit::<MouseEvent>(move |_| action.clone()));
         html! { <button type="button" class="btn" {title} aria-disabled={(!is_possible).to_string()} {onclick}>{ t(label) }</button> }
@@ -83,7 +80,7 @@ fn History(props: &ControlsProps) -> Html {
     html! {
         <>
             { button(keys::DRAWER_UNDO, document.undo_label(), document.can_undo(), DocumentAction::Undo) }
-            if shows_redo { { button(keys::DRAWER_REDO, document.redo_label(), document.can_redo(), DocumentAction::Redo) } }
+            { button(keys::DRAWER_REDO, document.redo_label(), document.can_redo(), DocumentAction::Redo) }
         </>
     }
 }

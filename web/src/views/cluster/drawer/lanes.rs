@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::analysis::activity::{Band, Lane, LaneOwner, Mark, Phase, is_error, lanes};
+use orrery::analysis::inspect::{Turnover, turnovers};
 use orrery::assignment::Health;
 use orrery::client::State;
 use orrery::protocol::event::EventKind;
@@ -11,6 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::axis::Axis;
+use super::balance::Balance;
 use super::events::with_subject;
 use super::impact::{NamedRun, compared_runs};
 use super::tabs::{TabProps, setter};
@@ -30,15 +32,27 @@ const ZOOM_MAX: u32 = 4;
 /// The least width of the plot at zoom 0, which decides which labels fit.
 const PLOT_PX: f64 = 800.0;
 const MARK_PX: f64 = 12.0;
+/// The class and legend of each colour of band.
+const BANDS: [(&str, Key); 3] = [
+    ("steady", keys::DRAWER_BAND_STEADY),
+    ("changing", keys::DRAWER_BAND_CHANGING),
+    ("down", keys::DRAWER_BAND_DOWN),
+];
 
 struct Chart {
     axis: Axis,
     /// The title, end time and lanes of each run.
     runs: Vec<(String, u64, BTreeMap<LaneOwner, Lane>)>,
+    /// The moves of each run.
+    turnovers: Vec<Vec<Turnover>>,
 }
 
 impl Chart {
     fn new(runs: &[NamedRun], groups: &[Arc<str>]) -> Self {
+        let turnovers = runs
+            .iter()
+            .map(|(_, playback)| turnovers(&playback.0))
+            .collect();
         let mut instants = Vec::new();
         let runs = runs.iter().map(|(title, playback)| {
             let mut lanes = lanes(&playback.0, groups);
@@ -67,6 +81,7 @@ impl Chart {
         Self {
             runs: runs.collect(),
             axis: Axis::new(instants),
+            turnovers,
         }
     }
 }
@@ -144,7 +159,11 @@ struct PlotProps {
 
 #[component]
 fn Plot(props: &PlotProps) -> Html {
-    let Chart { axis, runs } = &*props.chart;
+    let Chart {
+        axis,
+        runs,
+        turnovers,
+    } = &*props.chart;
     let scale = Scale {
         axis,
         width_px: PLOT_PX * f64::from(1 << props.zoom),
@@ -159,10 +178,10 @@ fn Plot(props: &PlotProps) -> Html {
                     }
                 </svg>
             </div>
-            for (title, end, lanes) in runs {
+            for ((title, end, lanes), turnovers) in runs.iter().zip(turnovers) {
                 <div role="group" aria-label={title.clone()}>
                     if runs.len() > 1 { <b class="lanes-title">{ title }</b> }
-                    { for lanes.iter().map(|(owner, lane)| scale.lane(owner, lane, *end)) }
+                    { for lanes.iter().map(|(owner, lane)| scale.lane(owner, lane, *end, turnovers)) }
                 </div>
             }
         </>
@@ -183,6 +202,12 @@ fn Legend(props: &PlotProps) -> Html {
         .collect();
     html! {
         <span class="lanes-legend hint grow">
+            for (class, label) in BANDS {
+                <span><svg class={classes!("lanes-band", class)} aria-hidden="true"><rect width="14" height="14" rx="3" /></svg>{ t(label) }</span>
+            }
+            if props.chart.turnovers.iter().any(|moves| !moves.is_empty()) {
+                <span><b>{ "+ − " }</b>{ t(keys::DRAWER_TURNOVER_LEGEND) }</span>
+            }
             for (class, (path, label)) in symbols {
                 <span><svg viewBox="-7 -7 14 14" aria-hidden="true"><path class={classes!("lanes-mark", class)} d={path} /></svg>{ t(label) }</span>
             }
@@ -197,7 +222,7 @@ struct Scale<'a> {
 }
 
 impl Scale<'_> {
-    fn lane(&self, owner: &LaneOwner, lane: &Lane, end: u64) -> Html {
+    fn lane(&self, owner: &LaneOwner, lane: &Lane, end: u64, turnovers: &[Turnover]) -> Html {
         let name = match owner {
             LaneOwner::Controller => t(keys::DRAWER_CONTROLLER),
             LaneOwner::Volume => t(keys::DRAWER_VOLUME),
@@ -206,13 +231,23 @@ impl Scale<'_> {
             }
         };
         let ends = lane.bands.iter().skip(1).map(|band| band.from).chain([end]);
-        let phases: Vec<String> = lane.bands.iter().map(band_text).collect();
+        let balances = match owner {
+            LaneOwner::Broker(id) => Balance::of(id, turnovers, self.axis, self.width_px),
+            _ => Vec::new(),
+        };
+        let phases: Vec<String> = lane
+            .bands
+            .iter()
+            .map(band_text)
+            .chain(balances.iter().map(Balance::text))
+            .collect();
         html! {
             <div class="lanes-row">
                 <span title={name.clone()} aria-hidden="true"><bdi>{ &name }</bdi></span>
                 <svg role="img" aria-label={format!("{name}: {}", phases.join(", "))}>
                     { for lane.bands.iter().zip(ends).map(|(band, end)| self.band(band, end)) }
                     { self.marks(&lane.marks) }
+                    { for balances.iter().map(|balance| balance.label(self.axis)) }
                 </svg>
             </div>
         }

@@ -1,6 +1,7 @@
 //! The bar below the cluster, and the drawer "Timeline and events" that it opens.
 
 mod axis;
+mod balance;
 mod bar;
 mod events;
 mod impact;

@@ -1,5 +1,8 @@
 //! The document's actions: go to one, change or remove it, and keep branches to compare.
 
+use std::collections::BTreeMap;
+
+use orrery::analysis::inspect;
 use orrery::base::json::{self, Json, Kind};
 use orrery::session::{Edit, Session};
 use yew::prelude::*;
@@ -27,9 +30,10 @@ pub fn Steps(tab: &TabProps) -> Html {
     let skipped = use_memo((tab.playback(), document.runs().len()), |_| {
         skipped(document)
     });
+    let moves = use_memo((tab.playback(), document.runs().len()), |_| moves(document));
     let row = {
         let tab = tab.clone();
-        Callback::from(move |number| row(&tab, number, &skipped, &on_edit))
+        Callback::from(move |number| row(&tab, number, &skipped, &moves, &on_edit))
     };
     html! {
         <div class="drawer-split">
@@ -60,11 +64,38 @@ fn skipped(session: &Session) -> Vec<(usize, String)> {
     all
 }
 
+/// The actions after which groups moved in a shown system, with the number of moves as text.
+fn moves(session: &Session) -> Vec<(usize, String)> {
+    let mut all = Vec::new();
+    for run in session.runs() {
+        let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
+        for turnover in inspect::turnovers(run.playback()) {
+            let frames = &run.playback().frames()[..turnover.position as usize];
+            if let Some(action) = frames
+                .iter()
+                .rev()
+                .find_map(|frame| run.action_of_step(frame.step?))
+            {
+                *counts.entry(action).or_default() += turnover.gained.values().sum::<usize>();
+            }
+        }
+        all.extend(counts.into_iter().map(|(action, count)| {
+            let text = say(keys::DRAWER_STEP_MOVES).count("count", count).text();
+            match session.runs().len() {
+                1 => (action, text),
+                _ => (action, format!("{}: {text}", system_name(run.flavor()))),
+            }
+        }));
+    }
+    all
+}
+
 /// Row 0 is the initial state.
 fn row(
     tab: &TabProps,
     number: usize,
     skipped: &[(usize, String)],
+    moves: &[(usize, String)],
     on_edit: &Callback<usize>,
 ) -> Html {
     let started = tab.document.actions_started();
@@ -89,6 +120,7 @@ fn row(
                 aria-current={(number == started).then_some("step")} onclick={tab.on_click(DocumentAction::SeekAction(number))}>
                 <span class="drawer-time">{ ui::clock(action.map_or(0, |action| action.at)) }</span>
                 <span class="grow">{ &label }{ " " }<span class="error-text">{ reason }</span></span>
+                for (_, text) in moves.iter().filter(|(own, _)| Some(*own) == index) { <span class="pill">{ text }</span> }
             </button>
             if let Some(index) = index {
                 { button(keys::DRAWER_CHANGE, on_edit.reform(move |_| index)) }

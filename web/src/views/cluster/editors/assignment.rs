@@ -253,9 +253,15 @@ impl Controls {
             .scene()
             .file_version
             .filter(|version| *version > check.version);
+        let unavailable = &self.content.unavailable;
+        let moves = check.moves.saturating_sub(unavailable.len());
+        let is_risky = newer.is_some() || !unavailable.is_empty();
         html! {
-            <p class={classes!("callout", newer.map(|_| "warn"))}>
-                { say(keys::EDITOR_DRAFT).name("version", &check.raised_version.to_string()).count("count", check.moves).text() }
+            <p class={classes!("callout", is_risky.then_some("warn"))}>
+                { say(keys::EDITOR_DRAFT).name("version", &check.raised_version.to_string()).count("count", moves).text() }
+                if let Some(group) = unavailable.first() {
+                    { " " }{ say(keys::EDITOR_DRAFT_UNAVAILABLE).name("group", group).count("others", unavailable.len() - 1).html() }
+                }
                 if let Some(version) = newer { { " " }{ say(keys::EDITOR_DRAFT_OUTDATED).name("version", &version.to_string()).text() } }
             </p>
         }

@@ -1,6 +1,6 @@
 //! The group's simulated consumers, each with its partitions and a menu.
 
-use orrery::analysis::inspect::{self, Activity, ConsumerDetail};
+use orrery::analysis::inspect::{self, Activity, ConsumerDetail, Departure};
 use orrery::client::{Command, Direction, Fault, NetworkFault, Pause};
 use orrery::session::Edit;
 use yew::prelude::*;
@@ -69,7 +69,7 @@ pub fn add_button(subject: &Subject) -> Html {
         count: 1,
         settings: None,
     };
-    html! { <button type="button" class="btn" onclick={subject.act(add)}>{ t(keys::INSPECTOR_ADD_CONSUMER) }</button> }
+    html! { <button type="button" class="btn small" onclick={subject.act(add)}>{ t(keys::INSPECTOR_ADD_CONSUMER) }</button> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -108,22 +108,39 @@ fn Row(props: &RowProps) -> Html {
             .name("partitions", &inspect::ranges(owned))
             .text()
     });
+    let mut partitions = partitions.collect::<Vec<_>>().join("; ");
+    if consumer.departure.is_some() && !partitions.is_empty() {
+        partitions = say(keys::INSPECTOR_LOST)
+            .arg("partitions", &partitions)
+            .text();
+    }
     html! {
         <li ref={row}>
             <div class="inspector-consumer">
                 { mark.symbol() }
                 <span class="grow">
                     { ui::name(&consumer.id) }{ " · " }{ t(activity) }{ " " }
-                    <span class="hint">{ partitions.collect::<Vec<_>>().join("; ") }</span>
+                    <span class="hint">{ partitions }</span>
                     if consumer.has_fault { { " " }<span class="pill warn">{ t(keys::INSPECTOR_FAULT) }</span> }
                 </span>
                 { menu(props, on_settings) }
             </div>
+            if let Some(text) = departure(consumer) { <p class="hint inspector-departure">{ text }</p> }
             if *is_editing {
                 <SettingsForm id={consumer.id.clone()} settings={consumer.settings.clone()} on_action={&props.on_action} {on_close} />
             }
         </li>
     }
+}
+
+fn departure(consumer: &ConsumerDetail) -> Option<String> {
+    let seconds = f64::from(consumer.settings.max_poll_interval_ms) / 1000.0;
+    Some(match consumer.departure? {
+        Departure::PollTimeout => say(keys::INSPECTOR_POLL_TIMEOUT)
+            .arg("seconds", seconds)
+            .text(),
+        Departure::Removed => t(keys::INSPECTOR_REMOVED),
+    })
 }
 
 fn menu(props: &RowProps, on_settings: Callback<()>) -> Html {

@@ -105,15 +105,17 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
             <placement::Why ..subject.clone() />
             <state::State subject={subject.clone()} now={document.now()} on_sequence={&props.on_sequence} />
             <section class="inspector-section" aria-labelledby="inspector-consumers">
-                <h3 id="inspector-consumers">{ t(keys::INSPECTOR_CONSUMERS) }</h3>
-                <consumers::Consumers ..subject.clone() />
-                <div class="row">
+                <div class="inspector-heading">
+                    <h3 id="inspector-consumers" class="grow">{ t(keys::INSPECTOR_CONSUMERS) }</h3>
                     { consumers::add_button(subject) }
-                    if is_kaas {
-                        <PinMenu document={document.clone()} groups={vec![subject.id.clone()]} on_action={&props.on_action} />
-                    }
                 </div>
+                <consumers::Consumers ..subject.clone() />
             </section>
+            if is_kaas {
+                <div class="row">
+                    <PinMenu document={document.clone()} groups={vec![subject.id.clone()]} on_action={&props.on_action} />
+                </div>
+            }
             <div>
                 <Fold title={t(keys::INSPECTOR_WHAT_IF)}>
                     <what_if::WhatIf subject={subject.clone()} newcomer={document.next_broker_ids().next().unwrap_or_default()} />

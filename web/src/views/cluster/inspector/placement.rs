@@ -20,17 +20,22 @@ pub fn Why(subject: &Subject) -> Html {
     let group = subject.run.scene().group(&subject.id);
     let is_pinned_at_hash =
         group.is_some_and(|group| group.pinned && group.coordinator == group.hash_broker);
+    let origin = inspect::pin_origin(subject.run.assignments(), subject.run.events(), &subject.id);
+    let origin = origin
+        .as_ref()
+        .map(tell)
+        .or_else(|| is_pinned_at_hash.then(|| t(keys::INSPECTOR_PIN_ORIGIN)));
     let title = match coordinator {
         Some(broker) => say(keys::INSPECTOR_WHY).name("broker", broker).text(),
         None => t(keys::INSPECTOR_WHY_NONE),
     };
     html! {
-        <section class="inspector-section" aria-labelledby="inspector-why">
+        <section class="inspector-section inspector-why" aria-labelledby="inspector-why">
             <h3 id="inspector-why">{ title }</h3>
             <ol class="inspector-steps">
                 for step in &placement.steps { <li>{ emphasised(step, coordinator) }</li> }
             </ol>
-            if is_pinned_at_hash { <p class="hint">{ t(keys::INSPECTOR_PIN_ORIGIN) }</p> }
+            if let Some(origin) = origin { <p class="hint">{ origin }</p> }
             for warning in &placement.warnings { <p class="callout warn">{ tell(warning) }</p> }
         </section>
     }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::Subject;
 use super::diagram::diagram;
 use crate::app::messages::{Key, keys, say, t, tell};
+use crate::platform::dom;
 use crate::widgets::ui;
 
 #[derive(PartialEq, Properties)]
@@ -28,6 +29,9 @@ pub fn State(props: &StateProps) -> Html {
         let cluster = subject.system().kaas();
         cluster.map_or_else(|_| Vec::new(), |cluster| inspect::stale_copies(cluster, id))
     });
+    let lost_generation = use_memo(subject.clone(), |subject| {
+        inspect::lost_generation(subject.system().kaas().ok()?, run.events(), id)
+    });
     let (past, future) = transitions
         .split_at(transitions.partition_point(|transition| transition.position <= run.position()));
     let current = ResidentState::of(run.group_state(id));
@@ -43,17 +47,33 @@ pub fn State(props: &StateProps) -> Html {
         <section class="inspector-section" aria-labelledby="inspector-state">
             <div class="inspector-heading">
                 <h3 id="inspector-state">{ t(keys::INSPECTOR_STATE) }</h3>
-                { step_button(subject, previous, "stepb", keys::INSPECTOR_PREVIOUS_STATE) }
-                { step_button(subject, future.first(), "stepf", keys::INSPECTOR_NEXT_STATE) }
+                <div class="inspector-stepper" onpointerdown={|_: PointerEvent| hold_position(true)} onpointerleave={|_: PointerEvent| hold_position(false)}>
+                    { step_button(subject, previous, "stepb", keys::INSPECTOR_PREVIOUS_STATE) }
+                    { step_button(subject, future.first(), "stepf", keys::INSPECTOR_NEXT_STATE) }
+                </div>
                 <button type="button" class="link" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::INSPECTOR_SEQUENCE) }</button>
             </div>
             { diagram(came_from, current) }
             <p class="inspector-waiting" aria-live={if subject.paused_at.is_some() { "polite" } else { "off" }}>
                 { tell(&inspect::waiting_for(run.simulation(), id, props.now)) }
+                if let (Some(generation), ResidentState::Stable) = (*lost_generation, current) {
+                    { " " }{ say(keys::INSPECTOR_GENERATION_RESET).arg("generation", generation).text() }
+                }
             </p>
             { for copies.iter().map(stale_copy) }
         </section>
     }
+}
+
+/// Fixes the height of the section above, so that the step buttons stay under the pointer.
+fn hold_position(is_held: bool) {
+    let Some(above) = dom::find(".inspector-why") else {
+        return;
+    };
+    let height = is_held.then(|| format!("{}px", above.get_bounding_client_rect().height()));
+    let style = dom::property(&above, "style");
+    // If this fails, the buttons merely follow the text.
+    let _ = js_sys::Reflect::set(&style, &"height".into(), &height.unwrap_or_default().into());
 }
 
 /// Uses `aria-disabled`, so that the button keeps the focus at the first and last state.
