@@ -31,6 +31,9 @@ pub enum Command {
 /// A request that the caller writes, and how the network treats it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptedRequest {
+    /// The API version that the broker receives instead. The response is still shown in the
+    /// version of `message`.
+    pub negotiated_version: Option<i16>,
     /// The request and its destination.
     pub message: RequestEnvelope,
     /// The group under which the request log lists it.

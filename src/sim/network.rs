@@ -70,7 +70,7 @@ impl Network {
             self.captured = Some(Arc::new(message.request.clone()));
         }
         let group = message.request.group().cloned();
-        self.send(message, group, false, cluster)
+        self.send(message, group, None, cluster)
     }
 
     /// Sends a scripted request, unless it is to be dropped.
@@ -81,7 +81,12 @@ impl Network {
     ) -> Result<(), ModelError> {
         let message = &request.message;
         if !request.drop_request {
-            self.send(message.clone(), request.group.clone(), true, cluster)?;
+            self.send(
+                message.clone(),
+                request.group.clone(),
+                Some(request),
+                cluster,
+            )?;
         }
         if let Some(name) = &message.name {
             let exchange = Exchange {
@@ -101,9 +106,13 @@ impl Network {
         &mut self,
         message: RequestEnvelope,
         group: Option<Arc<str>>,
-        is_scripted: bool,
+        scripted: Option<&ScriptedRequest>,
         cluster: &mut dyn Cluster,
     ) -> Result<u64, ModelError> {
+        let is_scripted = scripted.is_some();
+        let version = scripted
+            .and_then(|request| request.negotiated_version)
+            .unwrap_or(message.version);
         let sent = SentRequest {
             arrives_at: cluster.now().saturating_add(message.delay_ms),
             api: message.request.name(),
@@ -115,7 +124,7 @@ impl Network {
             name: message.name.as_ref().filter(|_| is_scripted).cloned(),
             is_scripted,
             is_disconnected: false,
-            id: cluster.send(message)?,
+            id: cluster.send(RequestEnvelope { version, ..message })?,
         };
         let id = sent.id;
         match self.log.last_mut() {

@@ -49,6 +49,7 @@ fn list_groups(broker: &Arc<str>) -> Command {
         types_filter: Vec::new(),
     };
     Command::Request(Box::new(ScriptedRequest {
+        negotiated_version: None,
         message: RequestEnvelope {
             broker: broker.clone(),
             name: None,

@@ -131,11 +131,10 @@ fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedR
     {
         sync.assignments = leader_assignments(*assignor, join, simulation)?;
     }
-    let mut version = i16::try_from(step.version).unwrap_or(i16::MAX);
-    if step.negotiates_version && matches!(simulation.system(), System::Kaas(_)) {
-        version = versions::negotiate(&request, version);
-    }
+    let version = i16::try_from(step.version).unwrap_or(i16::MAX);
+    let negotiates = step.negotiates_version && matches!(simulation.system(), System::Kaas(_));
     Ok(ScriptedRequest {
+        negotiated_version: negotiates.then(|| versions::negotiate(&request, version)),
         message: handler::RequestEnvelope {
             broker: Arc::from(step.broker.as_str()),
             name: step.name.as_deref().map(Arc::from),
