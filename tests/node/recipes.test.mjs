@@ -11,7 +11,7 @@ const volume = snapshot("healthy");
 
 test("recipes in JavaScript", () => {
   const place = folder();
-  copyFileSync(join(tests, "scenarios/leader-assigns.json"), join(place, "story.json"));
+  copyFileSync(join(tests, "scenarios/leader-assigns.json"), join(place, "scenario.json"));
   const said = blocks("js").map((code, at) => {
     const script = join(place, `${at}.mjs`);
     // A folder of its own has no package: it is named by its file.
