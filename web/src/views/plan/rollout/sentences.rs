@@ -1,6 +1,6 @@
 //! The sentences of a verdict. Where the command line names a flag, the page links to a field.
 
-use orrery::base::messages::{Key as CoreKey, Message, keys as core_keys};
+use orrery::base::messages::Message;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, reword, t, tell};
@@ -11,20 +11,21 @@ type Field = (&'static str, Key);
 const ACTIVE: Field = ("active", keys::PLAN_SET_ACTIVE);
 const PARTITIONS: Field = ("partitions", keys::PLAN_SET_PARTITIONS);
 
-const REWORDED: [(CoreKey, Key, Option<Field>); 4] = [
-    (core_keys::PLAN_IF_REPLACED, keys::PLAN_NOTE_REPLACED, None),
+/// By the id of the core's message.
+const REWORDED: [(&str, Key, Option<Field>); 4] = [
+    ("plan-if-replaced", keys::PLAN_NOTE_REPLACED, None),
     (
-        core_keys::PLAN_MISSING_ACTIVITY,
+        "plan-missing-activity",
         keys::PLAN_NOTE_INACTIVE,
         Some(ACTIVE),
     ),
     (
-        core_keys::PLAN_EXCLUDED_ACTIVITY,
+        "plan-excluded-activity",
         keys::PLAN_NOTE_EXCLUDED,
         Some(ACTIVE),
     ),
     (
-        core_keys::PLAN_MISSING_PARTITIONS,
+        "plan-missing-partitions",
         keys::PLAN_NOTE_PARTITIONS,
         Some(PARTITIONS),
     ),
@@ -39,7 +40,7 @@ pub fn list<'m>(
 }
 
 fn sentence(message: &Message, on_field: &Callback<&'static str>) -> Html {
-    let Some((_, key, field)) = REWORDED.into_iter().find(|(key, ..)| *key == message.key) else {
+    let Some((_, key, field)) = REWORDED.into_iter().find(|(id, ..)| *id == message.key.id) else {
         return tell(message).into();
     };
     html! {
