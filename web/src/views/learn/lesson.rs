@@ -42,9 +42,7 @@ fn document(lesson: &Lesson) -> Result<Document, String> {
     let scenario = scenario(lesson)?;
     let checked_at = scenario.steps.last().map_or(0, |step| step.at);
     Document::of_scenario_until(&scenario, checked_at)?
-        .apply(DocumentAction::Rename(
-            lesson.title.get(locale()).to_owned(),
-        ))?
+        .with_title(|locale| lesson.title.get(locale).to_owned())
         .apply(rewind(&scenario))
 }
 

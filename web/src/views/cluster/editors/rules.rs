@@ -38,6 +38,13 @@ pub fn Rules(props: &EditorProps) -> Html {
     }
 }
 
+/// A rule and one of its variants, in the words of this editor.
+pub fn variant_label(rule: &str, variant: &str) -> Option<String> {
+    let rule = LABELS.iter().find(|labels| labels.id == rule)?;
+    let (_, label) = rule.variants.iter().find(|(id, _)| *id == variant)?;
+    Some(format!("{}: {}", t(rule.title), t(*label)))
+}
+
 fn rule_field(submitter: &Submitter, rule: &'static RuleLabels, costs: &Costs) -> Html {
     let selected = submitter.document.rules().get(rule.id);
     let baseline = rule
