@@ -11,7 +11,7 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await choose(page, "View", "Manual recompute, read and sweep");
   await choose(page, "View", "Rule variants…");
   await page.getByRole("radio", { name: /^Nothing \(no sweep\)/ }).click();
-  await assertInViewport(button(page, "Faulty variant: sweep = none"));
+  await assertInViewport(button(page, "Faulty rule · The sweep checks: Nothing (no sweep)"));
 
   await choose(page, "Actions for kaas-1", "Drain");
   await assertHeadline(page, "kaas-1 is draining: no group has moved yet", /has not recomputed/);

@@ -24,7 +24,7 @@ cluster-read = Read
 cluster-read-hint = Every running broker loads assignment.json.
 cluster-sweep = Sweep
 cluster-sweep-hint = Brokers drop the groups that they no longer coordinate from memory.
-cluster-variant = Faulty variant: { $rule } = { $variant }
+cluster-variant = Faulty rule · { $variant }
 
 ## Brokers
 

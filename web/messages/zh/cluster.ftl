@@ -24,7 +24,7 @@ cluster-read = 读取
 cluster-read-hint = 所有运行中的 broker 加载 assignment.json。
 cluster-sweep = 清理
 cluster-sweep-hint = Broker 从内存中移除不再由自己协调的组。
-cluster-variant = 错误变体：{ $rule } = { $variant }
+cluster-variant = 错误规则 · { $variant }
 
 ## Brokers
 

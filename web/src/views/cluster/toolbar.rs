@@ -5,6 +5,7 @@ use orrery::scenario::Flavor;
 use orrery::session::{Edit, Scene, Systems};
 use yew::prelude::*;
 
+use super::editors::variant_label;
 use super::headline::system_name;
 use super::state::{Density, Editor, Setting, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
@@ -172,7 +173,7 @@ fn rule_variants(rules: Rules, on_setting: &Callback<Setting>) -> Html {
         for rule in changed {
             <button type="button" class="pill warn" onclick={on_setting.reform(|_| Setting::Editor(Some(Editor::Rules)))}>
                 { ui::icon("warn") }
-                { say(keys::CLUSTER_VARIANT).arg("rule", rule.id).arg("variant", rules.get(rule.id).unwrap_or_default()).text() }
+                { say(keys::CLUSTER_VARIANT).arg("variant", variant_label(rule.id, rules.get(rule.id).unwrap_or_default()).unwrap_or_else(|| rule.id.to_owned())).text() }
             </button>
         }
     }
