@@ -323,6 +323,8 @@ export interface Diff {
   totals: { groups: number; moved: number; stayed: number; onlyBefore: number; onlyAfter: number };
   /** What each copy lacks, in English. A group that is absent from such a copy may still exist. */
   gaps: { before: string[]; after: string[] };
+  /** Whether the second volume is older than the first. */
+  reversed: boolean;
 }
 
 /** A group whose coordinator is another one than before. */

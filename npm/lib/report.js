@@ -34,8 +34,9 @@ export function openReport(volume, { redact = false, ...options }) {
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
  */
-export function openDiff(before, after, redact = false) {
+export function openDiff(before, after, { redact = false, commonOnly = false } = {}) {
   const handle = new (core().VolumeDiff)(before, after, redact);
+  if (commonOnly) handle.excludeCreatedAndDeleted();
   const totals = JSON.parse(handle.totals());
   return {
     moved: new LazyList(totals.moved, handle.moved.bind(handle)),
@@ -43,6 +44,7 @@ export function openDiff(before, after, redact = false) {
     onlyAfter: new LazyList(totals.onlyAfter, handle.onlyAfter.bind(handle)),
     totals,
     gaps: JSON.parse(handle.gaps()),
+    reversed: handle.reversed(),
   };
 }
 

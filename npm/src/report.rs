@@ -128,6 +128,18 @@ impl VolumeDiff {
         }
     }
 
+    /// See [`LazyDiff::exclude_created_and_deleted`].
+    #[wasm_bindgen(js_name = excludeCreatedAndDeleted)]
+    pub fn exclude_created_and_deleted(&mut self) {
+        self.diff.exclude_created_and_deleted();
+    }
+
+    /// Whether the second volume is older than the first.
+    #[must_use]
+    pub fn reversed(&self) -> bool {
+        self.diff.reversed
+    }
+
     /// The counts, as JSON.
     pub fn totals(&self) -> Result<String, JsValue> {
         to_json(&self.diff.totals())

@@ -32,7 +32,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   const first = await openSide(before, labels[0], redact);
   const second = await openSide(after, labels[1], redact);
   progress("progress-analyzing");
-  const result = openDiff(first.volume, second.volume, redact);
+  const result = openDiff(first.volume, second.volume, { redact, commonOnly: options.format !== "json" });
   await printResult(options, result, (all) => diffDocument(result, labels, all));
 }
 

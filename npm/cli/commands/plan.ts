@@ -99,7 +99,8 @@ async function runPlan(path: string, steps: Step[], options: Options): Promise<v
   await printResult(options, plan, (all) => planDocument(plan, translate, redact ? REDACTED_PATH : path, all));
 
   const failed = plan.gates.filter(({ status }) => status !== "passed");
-  for (const { text } of failed) warn(`--fail-on: ${translate(text)}`);
+  // On a terminal, the verdict says the same.
+  if (!process.stdout.isTTY) for (const { text } of failed) warn(`--fail-on: ${translate(text)}`);
   if (failed.some(({ status }) => status === "exceeded")) process.exitCode = ExitCode.checkFailed;
   else if (failed.length > 0) process.exitCode = ExitCode.badInput;
 }

@@ -20,18 +20,20 @@ export function* reportDocument(
   kinds: FindingKind[],
   path: string,
   all: boolean,
+  { hints, showsOverviews }: { hints: string[]; showsOverviews: boolean },
 ): Generator<Block> {
   const { status, headline, summary, unchecked } = report.verdict;
   yield title(sentence("analyze-title", { verdict: headline, path }), TONES[status]);
   yield* summary.map((text) => line(text));
   yield* unchecked.map((text) => line(text, "warning"));
+  yield* hints.map((text) => line(text));
 
   const inFull = kinds.filter(({ severity }) => all || severity !== "info");
   yield* findingSections(
     inFull.map(({ findings }) => findings),
     all,
   );
-  const notes = kinds.filter((kind) => !inFull.includes(kind) && !kind.isOverview).map(note);
+  const notes = kinds.filter((kind) => !inFull.includes(kind) && (showsOverviews || !kind.isOverview)).map(note);
   if (notes.length > 0) yield* section(sentence("analyze-notes"), items(notes, true));
 
   yield* section(sentence("analyze-brokers"), brokerTable(report, all));

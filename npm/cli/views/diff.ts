@@ -11,6 +11,7 @@ export interface LazyDiff {
   onlyAfter: List<string>;
   totals: Diff["totals"];
   gaps: Diff["gaps"];
+  reversed: boolean;
 }
 
 export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
@@ -23,6 +24,7 @@ export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Blo
   return [
     title(headline(diff.totals, before.length + after.length > 0)),
     line(paths.join(" → "), "dim"),
+    ...(diff.reversed ? [line(sentence("diff-reversed"), "warning")] : []),
     ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
     ...moveTable(diff.moved, all),
     ...only(after.length > 0 ? "diff-unknown-after" : "diff-only-before", diff.onlyBefore),
@@ -30,9 +32,9 @@ export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Blo
   ];
 }
 
-function headline({ moved, groups }: Diff["totals"], isPartial: boolean): string {
+function headline({ moved, groups, onlyBefore, onlyAfter }: Diff["totals"], isPartial: boolean): string {
   const counts = { moved: count(moved), groups: count(groups) };
-  if (!isPartial) return sentence("diff-title", counts);
+  if (!isPartial) return sentence(onlyBefore + onlyAfter > 0 ? "diff-title-common" : "diff-title", counts);
   return sentence("diff-title-partial", groups === 0 ? { groups: "none" } : counts);
 }
 

@@ -3,7 +3,7 @@
 use crate::base::messages::{Message, keys};
 use crate::input::volume::Volume;
 
-/// Says if the volume does not know the group, and when OffsetFetch misses its stored offsets.
+/// Says if the volume does not know the group, and why its offsets may be old or missing.
 #[must_use]
 pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
     if volume.has_all_groups() && !volume.knows_group(group) {
@@ -11,7 +11,19 @@ pub fn notes(volume: &Volume, group: &str) -> Vec<Message> {
     }
     let offsets_not_loaded = Message::new(keys::EXPLAIN_OFFSETS_NOT_LOADED);
     let idle = idle_note(volume, group);
-    idle.into_iter().chain([offsets_not_loaded]).collect()
+    transaction_note(volume)
+        .into_iter()
+        .chain(idle)
+        .chain([offsets_not_loaded])
+        .collect()
+}
+
+/// A completed transaction no longer names its groups, so it may have committed for any group.
+fn transaction_note(volume: &Volume) -> Option<Message> {
+    let mut slots = volume.slots.iter().filter_map(|file| file.content.loaded());
+    slots
+        .any(|slot| !slot.entries.is_empty())
+        .then(|| Message::new(keys::EXPLAIN_TRANSACTIONAL_OFFSETS))
 }
 
 /// A group that has not committed under the current assignment may have moved without rejoining.

@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::classes::Groups;
 use super::progress::Progress;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
-use super::{Change, Plan, PlanOptions, VolumeHealth, impact, totals};
+use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
 use crate::base::messages::{Message, keys};
 
 /// A quantity of a plan.
@@ -56,16 +56,52 @@ impl Metric {
     }
 
     /// Why the plan's value is only a lower bound.
-    fn missing(self, plan: &Plan, health: VolumeHealth) -> Option<Message> {
+    fn missing(self, plan: &Plan, start: &PlanStart) -> Option<Message> {
         match self {
             Self::Unowned | Self::Recovery if plan.unserved() > 0 => {
                 Some(Message::new(keys::PLAN_MISSING_OUTAGE))
             }
-            Self::Unowned => health.frozen_broker().or_else(|| missing_partitions(plan)),
-            Self::Unserved | Self::Recovery => health.frozen_broker(),
+            Self::Unowned => frozen_brokers(start).or_else(|| missing_partitions(plan)),
+            Self::Unserved | Self::Recovery => frozen_brokers(start),
             Self::Moved | Self::Touched => None,
         }
     }
+
+    /// A check that could not run and that does not keep the limit from passing.
+    fn unchecked(self, start: &PlanStart) -> Option<Message> {
+        let needs_service = !matches!(self, Self::Moved | Self::Touched);
+        (needs_service && start.frozen_brokers.is_none())
+            .then(|| Message::new(keys::VERDICT_NO_FILE_TIMES))
+    }
+}
+
+fn frozen_brokers(start: &PlanStart) -> Option<Message> {
+    let brokers = start
+        .frozen_brokers
+        .as_ref()
+        .filter(|ids| !ids.is_empty())?;
+    Some(Message::new(keys::GATE_FROZEN_BROKERS).with("items", brokers.join(", ")))
+}
+
+/// Why the plan's groups may not be those of the cluster.
+fn missing_groups(start: &PlanStart, active: &Active) -> Option<Message> {
+    if start.groups.is_empty() {
+        return Some(Message::new(keys::GATE_NO_OFFSETS));
+    }
+    let Active::These(listed) = active else {
+        return None;
+    };
+    let pinned = start
+        .assignment
+        .consumer_groups
+        .iter()
+        .map(|entry| &entry.group_id);
+    let is_any_known = start
+        .groups
+        .keys()
+        .chain(pinned)
+        .any(|id| listed.contains(id));
+    (!listed.is_empty() && !is_any_known).then(|| Message::new(keys::GATE_NO_LISTED_GROUP))
 }
 
 /// The largest acceptable value of a metric, written as `moved>100`.
@@ -143,22 +179,23 @@ pub(super) async fn check<P: Progress>(
         .await?;
         impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
-    let health = groups.start.health;
+    let start = groups.start;
     let gates = options.limits.iter().map(|limit| {
         let metric = limit.metric;
         let may_fail =
-            |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan, health).is_some();
+            |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan, start).is_some();
         let activity = missing_activity(groups, &options.active);
-        let missing = missing_files(groups.start)
-            .or_else(|| metric.missing(plan, health))
+        let missing = missing_files(start)
+            .or_else(|| missing_groups(start, &options.active))
+            .or_else(|| metric.missing(plan, start))
             .or(activity.filter(|_| cautious.as_ref().is_some_and(may_fail)));
-        Gate::new(*limit, metric.of(plan), missing)
+        Gate::new(*limit, metric.of(plan), missing, metric.unchecked(start))
     });
     Ok(gates.collect())
 }
 
 impl Gate {
-    fn new(limit: Limit, value: u64, missing: Option<Message>) -> Self {
+    fn new(limit: Limit, value: u64, missing: Option<Message>, unchecked: Option<Message>) -> Self {
         let (status, text) = match missing {
             _ if value > limit.limit => (
                 GateStatus::Exceeded,
@@ -175,6 +212,12 @@ impl Gate {
             .with("metric", vec![metric])
             .with("value", value)
             .with("limit", limit.limit);
+        let text = match unchecked.filter(|_| status == GateStatus::Passed) {
+            Some(reason) => Message::new(keys::GATE_UNCHECKED)
+                .with("result", vec![text])
+                .with("reason", vec![reason]),
+            None => text,
+        };
         Self {
             limit,
             value,

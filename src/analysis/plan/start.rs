@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::VolumeHealth;
 use crate::analysis::inspect::offset_rows;
+use crate::analysis::volume::{Clock, frozen_brokers};
 use crate::base::cast::u32_of;
 use crate::input::volume::{Gap, Volume};
 use crate::kaas::assignment::Assignment;
@@ -22,6 +23,8 @@ pub struct PlanStart {
     pub gaps: Vec<Gap>,
     /// The findings of the volume.
     pub health: VolumeHealth,
+    /// The brokers that may be frozen. `None` if the copy lacks the modification times that show it.
+    pub frozen_brokers: Option<Vec<String>>,
 }
 
 /// What is known about a group, apart from its entry.
@@ -76,6 +79,7 @@ impl PlanStart {
                 .collect(),
             gaps: Vec::new(),
             health: VolumeHealth::default(),
+            frozen_brokers: Some(Vec::new()),
         }
     }
 
@@ -101,11 +105,17 @@ impl PlanStart {
             };
             (Arc::from(file.group_id.as_str()), facts)
         });
+        let clock = Clock::of(volume, None);
+        // Scan the groups again only if there is a broker to name.
+        let frozen = health
+            .frozen_broker()
+            .map(|_| frozen_brokers(volume, &clock));
         Some(Self {
             assignment: assignment.clone(),
             groups: groups.collect(),
             gaps: volume.gaps(),
             health,
+            frozen_brokers: clock.has_file_times().then(|| frozen.unwrap_or_default()),
         })
     }
 
@@ -139,6 +149,9 @@ impl PlanStart {
                 .as_ref()
                 .map(|start| start.health)
                 .unwrap_or_default(),
+            frozen_brokers: original
+                .as_ref()
+                .map_or(Some(Vec::new()), |start| start.frozen_brokers.clone()),
             gaps: original.map(|start| start.gaps).unwrap_or_default(),
         })
     }

@@ -75,6 +75,7 @@ impl Redaction {
 
     /// Redacts one finding of a report, and with it the finding's command.
     pub fn finding(&self, finding: &mut Finding) {
+        finding.is_redacted = true;
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
         self.message(&mut finding.message);
@@ -153,6 +154,9 @@ impl Redaction {
             }
             self.moves(&mut step.moved);
             self.loads(&mut step.load);
+        }
+        for gate in &mut rollout.gates {
+            self.message(&mut gate.text);
         }
         if let Some(order) = &mut rollout.order {
             self.message(&mut order.text);
@@ -407,6 +411,7 @@ const SAFE_ARGS: &[&str] = &[
     "high",
     "limit",
     "low",
+    "metric",
     "missing",
     "number",
     "present",

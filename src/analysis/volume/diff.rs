@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use crate::analysis::volume::clock::{Clock, PRECISION_MS};
 use crate::analysis::volume::report::view_of;
 use crate::base::cast::u32_of;
 use crate::base::messages::Message;
@@ -27,6 +28,8 @@ pub struct Diff {
     pub totals: DiffTotals,
     /// What the copies lack.
     pub gaps: DiffGaps,
+    /// Whether the second volume is older than the first.
+    pub reversed: bool,
 }
 
 /// What each copy lacks. A group that is absent from such a copy may still exist.
@@ -67,6 +70,7 @@ pub fn diff(before: &Volume, after: &Volume) -> Diff {
         only_after: owned(&diff.only_after),
         totals: diff.totals(),
         gaps: diff.gaps,
+        reversed: diff.reversed,
     }
 }
 
@@ -78,6 +82,8 @@ pub struct LazyDiff {
     pub only_after: Vec<Arc<str>>,
     /// See [`Diff::gaps`].
     pub gaps: DiffGaps,
+    /// See [`Diff::reversed`].
+    pub reversed: bool,
     moved: Vec<Arc<str>>,
     groups: u32,
     before: Option<View>,
@@ -110,10 +116,26 @@ impl LazyDiff {
                 before: before.gaps(),
                 after: after.gaps(),
             },
+            reversed: is_older(after.volume, before.volume),
             moved,
             groups,
             before: before.view,
             after: after.view,
+        }
+    }
+
+    /// Removes created and deleted groups from the moves and the group count. Call it at most once.
+    ///
+    /// A group that is absent from a partial copy may still exist, so it stays.
+    pub fn exclude_created_and_deleted(&mut self) {
+        for (absent, gaps) in [
+            (&self.only_before, &self.gaps.after),
+            (&self.only_after, &self.gaps.before),
+        ] {
+            if gaps.is_empty() {
+                self.moved.retain(|id| absent.binary_search(id).is_err());
+                self.groups -= u32_of(absent.len());
+            }
         }
     }
 
@@ -135,6 +157,16 @@ impl LazyDiff {
             only_before: u32_of(self.only_before.len()),
             only_after: u32_of(self.only_after.len()),
         }
+    }
+}
+
+/// Compares the times of the assignments, then those of the last writes.
+fn is_older(volume: &Volume, other: &Volume) -> bool {
+    let (clock, other) = (Clock::of(volume, None), Clock::of(other, None));
+    let writes = clock.snapshot_ms.zip(other.snapshot_ms);
+    match clock.assignment_ms.zip(other.assignment_ms) {
+        Some((time, other)) if time != other => time < other,
+        _ => writes.is_some_and(|(time, other)| other.saturating_sub(time) > PRECISION_MS),
     }
 }
 

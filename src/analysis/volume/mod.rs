@@ -13,6 +13,8 @@ mod groups;
 pub mod report;
 mod slots;
 
+pub(crate) use clock::Clock;
+pub(crate) use findings::frozen_brokers;
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
     lint, shell_word,

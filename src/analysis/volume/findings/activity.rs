@@ -9,6 +9,7 @@ use super::Finding;
 use super::assignment::broker_finding;
 use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
 use crate::analysis::volume::clock::{Clock, SILENCE_MIN_MS};
+use crate::analysis::volume::report::view_of;
 use crate::input::volume::{Content, Volume};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::View;
@@ -62,6 +63,16 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
         .iter()
         .filter(|(broker, _)| view.health(broker) == Some(Health::Alive));
     alive.filter_map(check).collect()
+}
+
+/// The brokers that have the finding `broker-stopped-committing`.
+pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock) -> Vec<String> {
+    view_of(volume)
+        .into_iter()
+        .flat_map(|view| findings(volume, &view, clock))
+        .filter(|finding| finding.kind == BROKER_STOPPED_COMMITTING)
+        .filter_map(|finding| finding.argument("broker").map(str::to_owned))
+        .collect()
 }
 
 /// The sorted times of each group's last commit, on the brokers that still store commits.

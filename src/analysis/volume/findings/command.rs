@@ -37,8 +37,19 @@ pub fn command_legend() -> Message {
 
 impl Finding {
     /// The command that the advice refers to, for bash or zsh. See [`command_legend`].
+    ///
+    /// The command of a redacted finding has placeholders instead of names.
     #[must_use]
     pub fn command(&self) -> Option<String> {
+        let command = self.command_with_names()?;
+        if self.is_redacted {
+            self.kind.command_template()
+        } else {
+            Some(command)
+        }
+    }
+
+    fn command_with_names(&self) -> Option<String> {
         let file = || shell_word("$STATE/", &self.file);
         let pod = || {
             let broker = self.argument("coordinator").or(self.argument("broker"));
@@ -75,7 +86,7 @@ impl Finding {
         })
     }
 
-    fn argument(&self, name: &str) -> Option<&str> {
+    pub(super) fn argument(&self, name: &str) -> Option<&str> {
         self.message
             .args
             .iter()
@@ -87,13 +98,13 @@ impl Finding {
 }
 
 impl super::Kind {
-    /// The command of this kind with placeholders, for documentation.
+    /// The command of this kind with placeholders.
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {
         Finding::new(self, "FILE")
             .group("GROUP")
             .with("broker", "kaas-N")
-            .command()
+            .command_with_names()
     }
 }
 

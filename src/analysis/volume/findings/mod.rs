@@ -18,6 +18,7 @@ use std::cmp::Ordering;
 
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
+pub(crate) use self::activity::frozen_brokers;
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
 pub use self::command::{command_legend, shell_word};
@@ -47,6 +48,8 @@ pub struct Finding {
     pub groups: Vec<String>,
     /// The start of the object that contains the value at `at`, if the value means little alone.
     parent_at: Option<Pos>,
+    /// Whether the names are pseudonyms, which must not appear in a command.
+    pub(crate) is_redacted: bool,
 }
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
@@ -87,6 +90,7 @@ impl Finding {
             message: Message::new(kind.message),
             groups: Vec::new(),
             parent_at: None,
+            is_redacted: false,
         }
     }
 

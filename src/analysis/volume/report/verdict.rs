@@ -68,6 +68,9 @@ impl Verdict {
             unchecked.extend(missing_times(clock, findings));
             unchecked.extend(missing_writes(clock, totals));
         }
+        if gaps.is_empty() && totals.explicit > 0 && totals.files == 0 {
+            unchecked.push((Severity::Error, Message::new(keys::VERDICT_NO_OFFSETS)));
+        }
         let (missing, removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
         let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
         let (status, key) = if gaps.iter().any(Gap::is_damage) {
@@ -89,7 +92,7 @@ impl Verdict {
         };
         let mut summary = outages;
         match view {
-            Some(view) => summary.extend(overview(view, totals)),
+            Some(view) => summary.extend(overview(view, totals, missing.len())),
             None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
         }
         if !removed.is_empty() {
@@ -141,7 +144,7 @@ fn is_assignment_recent(clock: &Clock) -> bool {
     age_ms.is_none_or(|age| age <= POD_REPLACEMENT_MAX_MS)
 }
 
-fn overview(view: &View, totals: &Totals) -> [Message; 2] {
+fn overview(view: &View, totals: &Totals, missing_brokers: usize) -> [Message; 2] {
     let (assignment, brokers) = (view.assignment(), distinct_brokers(view));
     let alive = brokers
         .iter()
@@ -149,7 +152,7 @@ fn overview(view: &View, totals: &Totals) -> [Message; 2] {
     [
         Message::new(keys::VERDICT_COUNTS)
             .with("alive", u32_of(alive.count()))
-            .with("brokers", u32_of(brokers.len()))
+            .with("brokers", u32_of(brokers.len() + missing_brokers))
             .with("groups", totals.groups)
             .with("unserved", totals.unserved),
         Message::new(keys::VERDICT_ASSIGNMENT)
@@ -169,7 +172,7 @@ fn without_fraction(time: &str) -> String {
     .concat()
 }
 
-/// Names the brokers that are dead, draining or missing from the list.
+/// Names the brokers that are dead, draining or missing from the list, and what to do.
 fn outages(view: &View, missing: &[&str]) -> Vec<Message> {
     let listed = distinct_brokers(view);
     let with = |health| {
@@ -177,8 +180,10 @@ fn outages(view: &View, missing: &[&str]) -> Vec<Message> {
         ids.filter(|id| view.health(id) == Some(health))
             .collect::<Vec<_>>()
     };
+    let dead = with(Health::Dead);
+    let is_any_down = !dead.is_empty() || !missing.is_empty();
     let states = [
-        ("dead", with(Health::Dead)),
+        ("dead", dead),
         ("draining", with(Health::Draining)),
         ("gone", missing.to_vec()),
     ];
@@ -189,6 +194,7 @@ fn outages(view: &View, missing: &[&str]) -> Vec<Message> {
                 .with("state", state)
                 .with("items", ids.join(", "))
         })
+        .chain(is_any_down.then(|| Message::new(keys::VERDICT_OUTAGE_ADVICE)))
         .collect()
 }
 

@@ -30,6 +30,7 @@ help-analyze-details =
 
     Exit codes: 0 success, 1 finding at or above --fail-on, 2 bad input, damaged copy, or too little data for an explicit --fail-on.
 help-analyze-fail-on = lowest severity that exits with 1: error (default), warning, info or none
+help-analyze-require-healthy = pass only if all brokers are up and all checks pass: exit with 1 if degraded or worse, with 2 if inconclusive or incomplete
 help-analyze-explain = describe a finding code and its remedy; takes no path
 
 help-explain = explain a group's coordinator in kaas
@@ -264,6 +265,10 @@ analyze-finding = { $severity ->
     [one] {""}
    *[other] {" "}({ $count } findings)
 }
+analyze-gate-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
+analyze-gate-notes = --fail-on info fails on the notes below ({ $count }). A healthy volume has notes too; use --fail-on warning or --require-healthy.
+analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
+analyze-placeholders = Words in <> stand for values from your volume. To see them: kaas-orrery analyze VOLUME --all
 analyze-gate-unknown = --fail-on { $severity } cannot pass, because some checks could not run:
 analyze-affected = Affected groups: { $groups }
 analyze-reference = Reference
@@ -310,6 +315,11 @@ diff-title = { $moved } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
 } changed coordinator
+diff-title-common = { $moved } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} in both volumes changed coordinator
+diff-reversed = The second volume is older than the first, so the changes are shown backwards. Swap the arguments.
 diff-title-partial = Incomplete comparison: { $groups ->
     [none] no group is known
     [one] { $moved } of 1 known group changed coordinator

@@ -54,7 +54,7 @@ repair-encoding = The file is { $encoding }, as PowerShell saves text, and was c
 repair-byte-order-mark = A byte order mark was ignored. If the file on the volume has it too, kaas rejects that file.
 repair-notice = Messages from kubectl, tar or the shell around the data were ignored.
 repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
-gap-assignment-only = Only assignment.json was given, so offsets, transactions and groups without an entry are unknown. Use the whole volume to check them.
+gap-assignment-only = Only assignment.json was given, so offsets, transactions and unpinned groups are unknown. Use the whole volume to check them.
 gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
 gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the copy lacks it.
 gap-incomplete = The copy of { $path } is incomplete: { $reason }.
@@ -77,7 +77,10 @@ problem-long-name = its path in the archive is longer than { $limit } bytes
 problem-twice = several entries of the archive have this path
 problem-damaged = the archive entry is cut off or damaged
 problem-unpacked = the archive unpacks to more than the limit of { $limit } bytes
-problem-broken = the archive is cut off or damaged after byte { $at }; copy it again, without kubectl's -t option
+problem-broken = the archive is cut off or damaged{ $at ->
+    [0] {""}
+   *[other] {" "}after byte { $at }
+}; copy it again, without kubectl's -t option
 problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with tar
 problem-name = the name is not UTF-8; it is shown with replacement characters
 list-header = The list has a header; group ids were read from the column { $column }.
@@ -498,6 +501,7 @@ verdict-outage = { $state ->
     [draining] Draining
    *[gone] Missing from the broker list
 }: { $items }.
+verdict-outage-advice = Unless a restart or scale-down explains this, find the pod with kubectl get pods and check it with kubectl describe pod.
 verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->
     [one] 1 broker
@@ -513,6 +517,7 @@ verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time
 verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
 verdict-time = State as of { $time }. A failure in the minute before may not show yet.
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
+verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the copy is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $age } s before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
 verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; run tar on the broker to keep them.
 verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; run tar on the broker to keep them.
@@ -664,6 +669,7 @@ explain-answer-no-row = The group is pinned to { $broker }, which is not in the 
 explain-answer-hash = The coordinator is { $broker }, placed by hash.
 explain-answer-nobody = The group has no coordinator.
 explain-unknown-group = The volume has no pin and no offsets for this group. Check the spelling: any id has a coordinator.
+explain-transactional-offsets = The volume has transactions. If this group commits with sendOffsetsToTransaction(), kaas loses the commit without an error when the transaction has another coordinator, and the group only looks idle. Call commitSync() after each commitTransaction().
 explain-idle = The group last stored a commit under assignment v{ $version }; the current one is v{ $assignment }. It may be idle.
 explain-offsets-not-loaded = After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. The stored offsets are not lost, but a commit or offset reset before that join erases those of all other partitions.
 
@@ -807,6 +813,10 @@ plan-metric = { $metric ->
    *[recovery] seconds to recover
 }
 plan-limit-invalid = Invalid --fail-on limit "{ $value }"; expected { $known }. Quote it in a shell.
+gate-frozen-brokers = First check that these brokers respond: { $items }.
+gate-no-offsets = The volume has no offsets files, so groups may be missing. Check that the copy includes the files in __consumer_offsets.
+gate-no-listed-group = None of the groups listed as active is on the volume. Check the ids, and that the list is from this cluster.
+gate-unchecked = { $result } { $reason }
 plan-limit-passed = Within the limit on { $metric }: { $value }, at most { $limit } allowed.
 plan-limit-exceeded = Over the limit on { $metric }: { $value }, at most { $limit } allowed.
 plan-limit-unknown = Cannot check the limit on { $metric }. { $reason }

@@ -36,6 +36,7 @@ help-analyze-details =
 
     退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误、副本损坏，或数据不足以检查显式指定的 --fail-on。
 help-analyze-fail-on = 使退出码为 1 的最低级别： error（默认）、warning、info 或 none
+help-analyze-require-healthy = 仅在所有 broker 存活且所有检查通过时成功： 降级或更严重时以 1 退出， 无法确定或不完整时以 2 退出
 help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
 
 help-explain = 解释消费者组在 kaas 中的协调器
@@ -270,6 +271,10 @@ analyze-finding = { $severity ->
     [1] {""}
    *[other] （{ $count } 条）
 }
+analyze-gate-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
+analyze-gate-notes = --fail-on info 因下列 { $count } 条提示而失败。健康的卷也有提示；请改用 --fail-on warning 或 --require-healthy。
+analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
+analyze-placeholders = <> 中的词代表卷中的实际值。查看方法：kaas-orrery analyze VOLUME --all --lang zh
 analyze-gate-unknown = 部分检查无法进行，因此 --fail-on { $severity } 不能通过：
 analyze-affected = 受影响的消费者组：{ $groups }
 analyze-reference = 说明
@@ -304,6 +309,8 @@ explain-changes-skipped = 未搜索：broker 数量过多。
 ## diff
 
 diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
+diff-title-common = 两个卷共有的 { $groups } 个消费者组中有 { $moved } 个更换了协调器
+diff-reversed = 第二个卷比第一个旧，因此显示的变化方向相反。请交换两个参数。
 diff-title-partial = 比较不完整：{ $groups ->
     [none] 没有已知的消费者组
    *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器

@@ -56,7 +56,7 @@ repair-encoding = 文件是 { $encoding } 编码（PowerShell 保存文本的方
 repair-byte-order-mark = 已忽略字节顺序标记（BOM）。如果卷上的文件也带有它，kaas 会拒绝该文件。
 repair-notice = 已忽略数据前后由 kubectl、tar 或 shell 输出的消息。
 repair-unsafe-paths = 已忽略带绝对路径或 ".." 的归档条目。
-gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和没有条目的消费者组均未知。请使用整个卷来检查它们。
+gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和未固定的消费者组均未知。请使用整个卷来检查它们。
 gap-assignment-cut = 这份 assignment.json 副本为空或被截断。kaas 以原子方式替换该文件，因此很可能是复制失败。请复制整个卷来确认。
 gap-no-offsets = 没有 __consumer_offsets 目录：可能还没有消费者组提交过 Offset，也可能是副本缺少该目录。
 gap-incomplete = { $path } 的副本不完整：{ $reason }。
@@ -76,7 +76,10 @@ problem-long-name = 它在归档中的路径超过 { $limit } 字节
 problem-twice = 归档中有多个条目使用此路径
 problem-damaged = 归档条目被截断或已损坏
 problem-unpacked = 归档解压后超过了 { $limit } 字节的上限
-problem-broken = 归档在第 { $at } 字节之后被截断或已损坏；请重新复制，不要使用 kubectl 的 -t 选项
+problem-broken = 归档{ $at ->
+    [0] {""}
+   *[other] 在第 { $at } 字节之后
+}被截断或已损坏；请重新复制，不要使用 kubectl 的 -t 选项
 problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 tar 重新复制
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。
@@ -475,15 +478,17 @@ verdict-outage = { $state ->
     [dead] 已宕机
    *[gone] 已不在列表中
 }：{ $items }。
+verdict-outage-advice = 如果不是重启或缩容所致，请用 kubectl get pods 找到该 Pod，再用 kubectl describe pod 检查。
 verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
-verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组，{ $unserved ->
-    [0] 都有协调器
-   *[other] 其中 { $unserved } 个没有协调器
+verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组{ $unserved ->
+    [0] {""}
+   *[other] ，其中 { $unserved } 个没有协调器
 }。
 verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
 verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
 verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
+verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是副本不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $age } 秒内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
 verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
 verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
@@ -607,6 +612,7 @@ explain-answer-no-row = 该组固定在不在列表中的 { $broker }，目前�
 explain-answer-hash = 协调器是 { $broker }，按哈希放置。
 explain-answer-nobody = 该组没有协调器。
 explain-unknown-group = 卷中没有该组的固定条目或 Offset。请检查拼写：任何 id 都能算出协调器。
+explain-transactional-offsets = 卷中有事务。如果该组通过 sendOffsetsToTransaction() 提交，而事务的协调器是另一个 broker，kaas 会丢失该提交且不报错，该组只是看似空闲。请在每次 commitTransaction() 之后调用 commitSync()。
 explain-idle = 该组最后一次保存提交时的分配为 v{ $version }，当前为 v{ $assignment }。它可能处于空闲状态。
 explain-offsets-not-loaded = 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。已保存的 Offset 并未丢失，但在此之前提交或重置 Offset 会抹掉其他所有分区的 Offset。
 
@@ -691,6 +697,10 @@ plan-metric = { $metric ->
    *[recovery] 恢复秒数
 }
 plan-limit-invalid = --fail-on 的上限 "{ $value }" 无效，应为 { $known }。在 shell 中请加引号。
+gate-frozen-brokers = 请先确认这些 broker 能够响应：{ $items }。
+gate-no-offsets = 卷中没有 Offset 文件，可能缺少消费者组。请确认副本包含 __consumer_offsets 中的文件。
+gate-no-listed-group = 列为活跃的消费者组都不在卷中。请检查组 ID，并确认列表来自此集群。
+gate-unchecked = { $result }{ $reason }
 plan-limit-passed = { $metric }未超过上限：{ $value }，上限为 { $limit }。
 plan-limit-exceeded = { $metric }超过上限：{ $value }，上限为 { $limit }。
 plan-limit-unknown = 无法检查{ $metric }的上限。{ $reason }
