@@ -79,7 +79,7 @@ impl OpenedVolume {
         let file = self
             .files
             .iter()
-            .rfind(|file| self.relative(&file.path) == Some(path))?;
+            .rfind(|file| file.path.ends_with(path) && self.relative(&file.path) == Some(path))?;
         file.text.as_deref()
     }
 
