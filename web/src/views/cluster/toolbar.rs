@@ -6,10 +6,10 @@ use orrery::session::{Edit, Scene, Systems};
 use yew::prelude::*;
 
 use super::editors::variant_label;
-use super::headline::system_name;
 use super::state::{Density, Editor, Setting, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
+use crate::app::names::system_name;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::tabs::Segmented;
 use crate::widgets::ui;

@@ -18,7 +18,7 @@ use super::sentences::duration;
 use super::steps::branch_name;
 use super::tabs::TabProps;
 use crate::app::messages::{Key, keys, say, t};
-use crate::views::cluster::headline::system_name;
+use crate::app::names::system_name;
 use crate::widgets::same::SameArc;
 use crate::widgets::ui;
 

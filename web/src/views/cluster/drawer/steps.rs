@@ -11,8 +11,8 @@ use super::list::List;
 use super::tabs::{TabProps, setter};
 use crate::app::document::{DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
+use crate::app::names::system_name;
 use crate::platform::dom;
-use crate::views::cluster::headline::system_name;
 use crate::widgets::panel::Panel;
 use crate::widgets::ui;
 

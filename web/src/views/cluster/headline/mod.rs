@@ -6,7 +6,7 @@ mod text;
 use orrery::session::{Difference, Outcome, Systems};
 use yew::prelude::*;
 
-pub use self::text::{forecast, system_name, system_summary};
+pub use self::text::{forecast, system_summary};
 use super::selection::SelectionChange;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};

@@ -13,14 +13,7 @@ use orrery::session::{
 use super::effects;
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{Key, Locale, Say, keys, locale, say, t, tell};
-use crate::app::names;
-
-pub fn system_name(flavor: Flavor) -> &'static str {
-    match flavor {
-        Flavor::Kaas => "kaas",
-        Flavor::Kafka => "Apache Kafka",
-    }
-}
+use crate::app::names::{self, system_name};
 
 /// For example "kaas-1 crashed: 4 of 10 groups moved to kaas-2".
 pub fn title(outcome: &Outcome) -> String {

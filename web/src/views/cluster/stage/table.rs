@@ -6,8 +6,7 @@ use yew::prelude::*;
 
 use super::{GroupDisplay, Mark, coordinator_name, marks};
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names;
-use crate::views::cluster::headline::system_name;
+use crate::app::names::{self, system_name};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;
