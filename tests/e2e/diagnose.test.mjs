@@ -24,6 +24,7 @@ import {
   downloaded,
   openFile,
   openPage,
+  showView,
   snapshot,
   unpacked,
 } from "./support/page.mjs";
@@ -156,3 +157,14 @@ for (const width of [390, 1280]) {
     await heading(page, "The next recompute moves 4 groups").waitFor();
   });
 }
+
+test("the copy command is the README's, and a finding explains only the variables that it uses", async (t) => {
+  const page = await openPage(t);
+  await showView(page, "Diagnose");
+  const options = (text) => text.replace(/\\\n\s*/g, "").match(/-c broker -- tar .* \. /)[0];
+  const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
+  assert.equal(options(await page.getByText("kubectl exec").innerText()), options(readme));
+  await button(page, "Try an example").click();
+  const details = await page.locator(".diagnose-details").innerText();
+  assert.deepEqual(details.match(/\$[A-Z]+(?= is )/g), ["$BOOTSTRAP"]);
+});

@@ -113,3 +113,10 @@ test("a script that does not arrive, or a damaged file, is reported", async (t) 
   await page.goto(pathToFileURL(path).href);
   await page.getByText("could not start").waitFor();
 });
+
+test("the title of a lesson follows the language", async (t) => {
+  const page = await openPage(t, { path: "/?lesson=five-minute-rebalance" });
+  await button(page.getByRole("banner"), "A new consumer gets no partitions").waitFor();
+  await choose(page, "More", "中文");
+  await button(page.getByRole("banner"), /消费者/).waitFor();
+});

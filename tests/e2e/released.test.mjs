@@ -5,7 +5,8 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { inflateSync } from "node:zlib";
+import { deflateSync, inflateSync } from "node:zlib";
+import { Cluster } from "../../npm/dist/node.js";
 import { coordinators, download, heading, temporaryFolder, titled } from "./support/documents.mjs";
 import { button, clipboard, copyLink, idle, openFile, ready, serve } from "./support/page.mjs";
 import { open } from "./support.mjs";
@@ -27,9 +28,10 @@ for (const { description, fragment, visible } of links) {
     const consumer = record.look.story?.steps.find((step) => step.client === "start" && visible[0].startsWith(step.id));
     if (consumer) await page.locator(`[data-group="${consumer.group}"]`).click();
     await shows(page, visible);
-    await assertNoProblem(page);
+    const second = `A second cluster, “${record.scenario.title}”, is under Recent in the title menu.`;
+    await assertNoProblem(page, record.look.story ? [second] : []);
     if (record.look.group) await heading(page, record.look.group).waitFor();
-    await assertSteps(page, record.look.story ?? record.scenario);
+    await assertSteps(page, withElections(record.look.story ?? record.scenario));
     const { changes, applied, now } = await copiedSession(page);
     if (record.look.story) {
       assert.equal(now, record.look.at);
@@ -39,6 +41,7 @@ for (const { description, fragment, visible } of links) {
       await page.getByRole("group", { name: "Recent" }).getByRole("menuitem").click();
       await titled(page, record.scenario.title);
       assert.equal((await copiedSession(page)).applied, record.at);
+      await assertSteps(page, record.scenario);
     } else {
       assert.deepEqual([changes.length, applied], [record.undo.length, record.at]);
     }
@@ -65,6 +68,34 @@ test("a stored session comes back with its selection and its unapplied draft", a
   assert.deepEqual([changes.length, applied], [session.steps, session.steps]);
   await assertSteps(page, scenario);
   assert.deepEqual(page.problems, []);
+});
+
+test("a stored draft and selection stay with their cluster when a second one was shown", async (t) => {
+  const url = await serve(t);
+  const name = stored["orrery.last"];
+  const entry = JSON.parse(stored[name]);
+  Object.assign(entry.look, unpack(links[2].fragment).look);
+  const origins = [{ origin: url, localStorage: [{ name, value: JSON.stringify(entry) }] }];
+  const page = await open(t, { url, context: { ...WIDE, storageState: { cookies: [], origins } } });
+  await titled(page, entry.look.story.title);
+  await page.getByText("is under Recent").waitFor();
+  assert.equal(await page.locator(".cm-content").count(), 0);
+  await button(page, entry.look.story.title).click();
+  await page.getByRole("group", { name: "Recent" }).getByRole("menuitem").first().click();
+  await assertSession(page);
+  await page.locator(".cm-line", { hasText: session.draftContains }).waitFor();
+  await button(page, "Close").click();
+  await heading(page, session.selectedGroup).waitFor();
+});
+
+test("an older Kafka link keeps the outages for which it has leader steps", async (t) => {
+  const record = unpack(links[2].fragment);
+  record.look.story.steps.push(
+    { at: 200_000, cluster: "leader", partition: 0, broker: "kaas-1" },
+    { at: 210_000, cluster: "kill", broker: "kaas-2" },
+  );
+  const page = await start(t, `/#1=${deflateSync(JSON.stringify(record)).toString("base64url")}`);
+  await assertSteps(page, withElections(record.look.story));
 });
 
 test("a stored scenario file opens whole", async (t) => {
@@ -143,16 +174,55 @@ async function assertSession(page) {
   assert.deepEqual(shown, { ...shown, ...session.coordinator });
 }
 
-/** The downloaded scenario has the original's commands at their times. Added groups are checked on the screen. */
+/** In Apache Kafka, the page turns on elections for the final kill. */
+function withElections(original) {
+  if (original.flavor !== "kafka") return original;
+  const step = { at: original.steps.at(-1).at, cluster: "elections", mode: "auto" };
+  return { ...original, steps: original.steps.toSpliced(-1, 0, step) };
+}
+
+/** The downloaded scenario has the original's head and steps, and the page has the pins that the original leads to. */
 async function assertSteps(page, original) {
-  const isCommand = (step) => step.client || (step.cluster && step.cluster !== "addGroups");
-  const commands = ({ steps }) => steps.filter(isCommand).map(({ note, ...command }) => ({ at: 0, ...command }));
-  assert.deepEqual(commands(JSON.parse((await download(page, "Download scenario")).text)), commands(original));
+  const saved = JSON.parse((await download(page, "Download scenario")).text);
+  const start = ({ steps, ...head }) => new Cluster(head);
+  assert.deepEqual(start(saved).state(), start(original).state());
+  for (const field of ["name", "title", "flavor", "rules", "clock", "elections"]) {
+    assert.deepEqual(saved[field], original[field], field);
+  }
+  assert.deepEqual(filesOf(saved), filesOf(original));
+  assert.deepEqual(commands(saved), commands(original));
+  if (original.flavor !== "kaas" || original.clock === "auto") return;
+  const cluster = start(original);
+  for (const { at, ...step } of original.steps.filter(isCommand)) cluster.apply(step);
+  const { consumerGroups } = JSON.parse((await download(page, "Download assignment.json")).text);
+  const pinned = cluster.state().groups.filter((group) => group.tier !== "hash");
+  assert.deepEqual(
+    new Map((consumerGroups ?? []).map((pin) => [pin.groupId, pin.broker])),
+    new Map(pinned.map((group) => [group.id, group.coordinator])),
+  );
+}
+
+function isCommand(step) {
+  return step.client || step.cluster || step.request;
+}
+
+/** Stored sessions add groups with one step, where links and files have a JoinGroup and a LeaveGroup for each. */
+function commands({ steps }) {
+  const all = steps.filter(isCommand).map(({ note, ...command }) => ({ at: 0, ...command }));
+  const adds = (step) => step.cluster === "addGroups" || JSON.stringify(step).includes('"memberId":"touch-');
+  const groups = new Set(all.filter(adds).flatMap((step) => step.groups ?? step.body.groupId));
+  return { groups, others: all.filter((step) => !adds(step)) };
+}
+
+function filesOf({ volume = {} }) {
+  return new Map(
+    Object.entries(volume).map(([path, file]) => [path, typeof file === "string" ? JSON.parse(file) : file]),
+  );
 }
 
 /** No notice about errors, unknown fields or omitted steps, and nothing in the console. */
-async function assertNoProblem(page) {
-  assert.deepEqual(await page.locator(".notice").allInnerTexts(), []);
+async function assertNoProblem(page, notices = []) {
+  assert.deepEqual(await page.locator(".notice p").allInnerTexts(), notices);
   assert.deepEqual(page.problems, []);
 }
 

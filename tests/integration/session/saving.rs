@@ -40,6 +40,19 @@ fn every_scenario_opens_whole_and_saves_with_its_expectations() {
 }
 
 #[test]
+fn an_edit_that_is_stored_before_it_is_simulated_still_settles() {
+    let job = example().edit(&add_consumers("orders", 1)).unwrap();
+    let text = serde_json::to_string(&job.to_record()).unwrap();
+    let session = job.finish().unwrap();
+    let copy = Session::restore(
+        serde_json::from_str(&text).unwrap(),
+        session.files().clone(),
+    );
+    assert!(session.end() > example().end());
+    assert_eq!(copy.unwrap().finish().unwrap().now(), session.end());
+}
+
+#[test]
 fn a_saved_file_reopens_with_its_undo_steps() {
     let edits = [
         kill("kaas-1"),
