@@ -11,7 +11,7 @@ import {
   openScenario,
   rendered,
 } from "./support/page.mjs";
-import { assertTexts, brokerCard, groupChip, region, settled } from "./support/panels.mjs";
+import { assertTexts, brokerCard, groupChip, inspect, region, settled } from "./support/panels.mjs";
 
 test("the number of groups decides the density, and a density that cannot hold them is refused", async (t) => {
   const page = await openPage(t);
@@ -116,6 +116,31 @@ test("Kill and Drain say what they would move before they are pressed", async (t
   await page.getByRole("tooltip").waitFor({ state: "detached" });
   await page.getByRole("menuitem", { name: "Drain" }).getByText(forecast).waitFor();
   assert.ok(await button(page, "Undo").isDisabled());
+});
+
+test("broker memory and the table show pin counts, pin epochs and swept groups", async (t) => {
+  const page = await openPage(t);
+  await choose(await inspect(page, "search"), "Pin to broker", "kaas-0");
+  await choose(page, "View", "Broker memory and stale copies");
+  await assertInViewport(brokerCard(page, "kaas-0").getByText("1 pinned, 3 by hash"));
+  await assertInViewport(brokerCard(page, "kaas-1").getByText("Just swept: search"));
+  await choose(page, "View", "Table");
+  const row = region(page, "kaas").getByRole("row", { name: /^search/ });
+  assert.match(await row.innerText(), /pinned, epoch 1\s+kaas-1\s+kaas-1$/);
+});
+
+test("five brokers share a row beside the editor, and the drawer leaves the inspector its height", async (t) => {
+  const page = await openPage(t);
+  await button(page, "+ Broker").click({ clickCount: 2 });
+  const inspector = await inspect(page, "search");
+  await button(page, "assignment.json").click();
+  await settled(page);
+  const top = async (broker) => (await brokerCard(page, broker).boundingBox()).y;
+  assert.equal(await top("kaas-4"), await top("kaas-0"));
+  await button(page, "assignment.json").click();
+  await button(inspector, "Sequence diagram").click();
+  await assertInViewport(button(inspector, "Actions for search-2"));
+  await assertInViewport(groupChip(page, "search"));
 });
 
 /** A scenario whose groups are pinned evenly to its brokers. */

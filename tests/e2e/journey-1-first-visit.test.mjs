@@ -10,7 +10,11 @@ const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2";
 
 test("the first screen says what it is in at most 45 controls and 130 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
-  await assertHeadline(page, "Which broker is the coordinator of each Kafka consumer group?", /^Kill a broker/);
+  await assertHeadline(
+    page,
+    "Which broker is the coordinator of each Kafka consumer group?",
+    /^kaas is a .* Kill a broker/,
+  );
   const { controls, wordSizes } = await page.evaluate(countVisible);
   assert.ok(controls > 10 && controls <= 45, `${controls} controls`);
   assert.ok(wordSizes.length > 30 && wordSizes.length <= 130, `${wordSizes.length} words`);
@@ -58,6 +62,7 @@ test("a phone can kill a broker and see why a group moved", async (t) => {
   await assertInViewport(button(page, "Kill kaas-1"));
   await button(page, "Kill kaas-1").click();
   await assertHeadline(page, TITLE);
+  await assertInViewport(page.getByRole("slider"));
   await inspect(page, "search");
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);

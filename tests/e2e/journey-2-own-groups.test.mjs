@@ -25,14 +25,14 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await assertHeadline(
     page,
     "kaas-1 crashed",
-    /^First difference: consumers rebalance in kaas, but not in Apache Kafka/,
+    /^First difference: groups move after .* Then consumers rebalance in kaas, but not in Apache Kafka/,
   );
   for (const system of ["kaas", "Apache Kafka"]) await assertInViewport(region(page, system));
   await assertAccessible(page);
   await button(page, "Go to that moment").click();
   await assertInViewport(
     region(page, "kaas")
-      .getByRole("button", { name: /PreparingRebalance/ })
+      .getByRole("button", { name: /from kaas-1/ })
       .first(),
   );
 });

@@ -14,7 +14,7 @@ test("journey 3: scaling from 3 to 5 brokers gives the total and why a new broke
   await assertHeadline(
     page,
     "Scaled from 3 to 5 brokers: 8 of 10 groups moved",
-    /^The number of hash slots changed.* kaas-4 stays empty: All 10 groups are now pinned/,
+    /^At 4 brokers, the controller rehashed.* kaas-4 stays empty: All 10 groups are now pinned/,
   );
   await assertInViewport(brokerCard(page, "kaas-4"));
   assert.deepEqual(await groupsOn(page, "kaas-4"), []);

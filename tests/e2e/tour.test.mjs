@@ -28,6 +28,12 @@ test("the tour shows hash, fallback, pin, sweep and rebalance on the live cluste
   await assertInViewport(staleCopies(brokerCard(page, "kaas-1")));
   await next("Rebalance", "kaas-0");
   assert.equal(await staleCopies(page).count(), 0);
+  await assertHeadline(page, /^Brokers swept/, /^kaas-1 dropped 1 stale copy/);
+  await button(tour, "Previous").click();
+  await button(tour, "Previous").click();
+  await expectPage("Pin", "kaas-1");
+  await next("Sweep", "kaas-0");
+  await next("Rebalance", "kaas-0");
   await next("Your turn", "kaas-0");
   await assertHeadline(page, "Added 1 consumer to search", /^3 consumers completed a rebalance/);
   await page.keyboard.press("Enter");

@@ -103,7 +103,7 @@ cluster-mark-pinned = pinned in assignment.json
 cluster-mark-off-hash = pinned, differs from the hash
 cluster-mark-moved = moved by the last action
 cluster-mark-stale = stale copy
-cluster-mark-not-in-memory = not loaded by its coordinator
+cluster-mark-not-in-memory = not in memory
 cluster-mark-controller = controller
 
 ## Search and table

@@ -88,7 +88,7 @@ cluster-mark-pinned = 固定在 assignment.json 中
 cluster-mark-off-hash = 已固定，与哈希结果不同
 cluster-mark-moved = 因上一个操作而迁移
 cluster-mark-stale = 过期副本
-cluster-mark-not-in-memory = 协调器未加载
+cluster-mark-not-in-memory = 不在内存中
 cluster-mark-controller = 控制器
 
 ## Search and table
