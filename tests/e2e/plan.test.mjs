@@ -262,7 +262,7 @@ test("Share exports the plan that is shown", async (t) => {
   await page.getByLabel("Brokers", { exact: true }).fill("kaas-1");
   await page.getByText("Restart of kaas-1 in messy.tar").waitFor();
   const { moves, verdict } = JSON.parse(cli(["plan", snapshot("messy"), "--restart=kaas-1", "--format=json"]).stdout);
-  assert.equal((await sharedMoves(page)).match(/^\d,kaas-1 (stops|starts),/gm).length, moves);
+  assert.equal((await sharedMoves(page)).match(/^"?\d"?,"?kaas-1 (stops|starts)/gm).length, moves);
   const markdown = await sharedMarkdown(page);
   assert.ok(markdown.startsWith(`## ${verdict.headline}\n`));
   assert.match(markdown, new RegExp(`\\| 1\\. kaas-1 stops .*\\| Total \\| ${moves} .*--restart kaas-1`, "s"));
