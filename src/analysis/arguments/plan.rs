@@ -398,7 +398,7 @@ mod tests {
                 "Too many brokers: 65; the limit is 64.",
                 "A change needs exactly one of: restart, down, drain, add, remove, scale, rule. ($, 1:1)",
                 "Unknown field \"constructor\"; expected one of: restart, down, drain, add, remove, scale, rule, how, batch, variant. ($.constructor, 1:16)",
-                "There are no broker rows, so there is no slot.",
+                "The assignment lists no brokers.",
             ]
         );
     }
