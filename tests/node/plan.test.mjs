@@ -119,8 +119,8 @@ test("a limit that depends on unknown activity, partitions or downtime does not 
   assert.equal(status(unstamped, "unowned>10"), "unknown");
   assert.equal(status(unstamped, "unowned>108"), "passed");
   for (const active of ["entries", []]) assert.equal(status(unpinned, "unowned>10", { active }), "unknown");
-  assert.equal(status(pinned, "unowned>999", { active: ["new"] }), "unknown");
-  assert.equal(status(pinned, "unowned>999", { active: ["new"], consumers: { partitions: 4 } }), "passed");
+  assert.equal(status(pinned, "unowned>999", { active: ["orders", "new"] }), "unknown");
+  assert.equal(status(pinned, "unowned>999", { active: ["orders", "new"], consumers: { partitions: 4 } }), "passed");
   assert.equal(status(pinned, "recovery>999", {}, { ...RESTART, batch: 3 }), "unknown");
 });
 

@@ -1,0 +1,116 @@
+// What exit codes and verdicts claim about recorded volumes, and what they leave open.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, diff, readVolume } from "kaas-orrery";
+import { cli, folder, tests } from "./support/project.mjs";
+
+const cwd = folder();
+const run = (...args) => cli(args, { cwd });
+const restart = (path, ...args) => run("plan", path, "--restart=all", ...args);
+const archive = (name) => join(tests, "cases/kaas-runs", `${name}.tar.gz`);
+const FROZEN = archive("broker-frozen/volume");
+const HEALTHY = archive("rolling-restart-pod-replaced/volume");
+const INCONCLUSIVE = archive("rolling-restart-pod-replaced/snapshots/1-kaas-2-down");
+const DEGRADED = archive("rolling-restart-pod-replaced/snapshots/3-kaas-1-down");
+
+function extract(source, name, option) {
+  mkdirSync(join(cwd, name));
+  execFileSync("tar", [option, "-xzf", source], { cwd: join(cwd, name) });
+}
+extract(FROZEN, "no-times", "-m");
+extract(FROZEN, "no-offsets", "--exclude=*__consumer_offsets/*.json");
+extract(archive("broker-killed/snapshots/0-no-entries"), "no-groups", "--exclude=*__consumer_offsets/*.json");
+
+test("a passed limit on service says if frozen brokers were not checked", () => {
+  const { status, stdout } = restart("no-times", "--fail-on=unserved>0", "--fail-on=moved>99", "--redact");
+  assert.equal(status, 0);
+  assert.match(stdout, /Within the limit on groups without a coordinator.* Not checked: frozen brokers/);
+  assert.match(stdout, /Within the limit on moves.*allowed\.\n/);
+  assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /Not checked/);
+});
+
+test("a limit names the frozen broker, unless names are redacted", () => {
+  const { status, stdout, stderr } = restart(FROZEN, "--fail-on=unserved>0");
+  assert.equal(status, 2);
+  assert.match(stdout, /Cannot check.*kaas-1/);
+  assert.equal((stdout + stderr).match(/may be frozen/g).length, 1);
+  const redacted = restart(FROZEN, "--fail-on=unserved>0", "--redact");
+  assert.doesNotMatch(redacted.stdout + redacted.stderr, /kaas-\d/);
+});
+
+test("no limit passes if no active group is on the volume", () => {
+  writeFileSync(join(cwd, "typo"), "ordres\n");
+  writeFileSync(join(cwd, "mixed"), "ordres\norders\n");
+  const { status, stderr } = run("plan", HEALTHY, "--restart=kaas-1", "--active=typo", "--fail-on=unowned>0");
+  assert.equal(status, 2);
+  assert.match(stderr, /None of the groups listed as active/);
+  assert.equal(restart(HEALTHY, "--active=mixed", "--fail-on=moved>99").status, 0);
+});
+
+test("an empty offsets folder passes no limit, and is not healthy if groups are pinned", () => {
+  for (const path of ["no-groups", "no-offsets"]) {
+    const { status, stderr } = restart(path, "--fail-on=moved>99");
+    assert.equal(status, 2);
+    assert.match(stderr, /has no offsets files/);
+  }
+  assert.match(run("analyze", "no-offsets").stdout, /^No errors or warnings, but.*Not checked: offsets/s);
+});
+
+test("--require-healthy tells a failure from missing data", () => {
+  const status = (path) => run("analyze", path, "--require-healthy").status;
+  assert.deepEqual([HEALTHY, DEGRADED, FROZEN, INCONCLUSIVE, "no-times"].map(status), [0, 1, 1, 2, 2]);
+});
+
+test("--fail-on explains an exit code that differs from the verdict", () => {
+  const passed = run("analyze", INCONCLUSIVE, "--fail-on=warning");
+  assert.equal(passed.status, 0);
+  assert.match(passed.stdout, /add --require-healthy/);
+  assert.doesNotMatch(run("analyze", HEALTHY, "--fail-on=warning").stdout, /--require-healthy/);
+  const failed = run("analyze", HEALTHY, "--fail-on=info");
+  assert.equal(failed.status, 1);
+  assert.match(failed.stdout, /fails on the notes below.*\nNotes\n.*load-by-broker/s);
+});
+
+test("a missing broker is counted and has an action", () => {
+  assert.match(run("analyze", DEGRADED).stdout, /kaas-1\.\n.*kubectl describe pod.*\n {2}2 of 3 brokers alive/);
+});
+
+test("explain names lost transactional commits only if the volume has transactions", () => {
+  const explain = (group, path) => run("explain", group, "--volume", path).stdout;
+  assert.match(explain("pay", archive("cluster-volume-8-slots/cluster-volume")), /sendOffsetsToTransaction/);
+  assert.doesNotMatch(explain("orders", HEALTHY), /sendOffsetsToTransaction/);
+});
+
+test("diff says if the second volume is older", async () => {
+  assert.match(run("diff", HEALTHY, DEGRADED).stdout, /second volume is older/);
+  assert.doesNotMatch(run("diff", DEGRADED, HEALTHY).stdout, /older/);
+  const [whole, earlier] = await Promise.all(
+    [FROZEN, archive("broker-frozen/snapshots/0-before")].map((path) => readVolume(path)),
+  );
+  assert.equal(analyze(whole).generatedAt, analyze(earlier).generatedAt);
+  assert.deepEqual(
+    [diff(whole, earlier), diff(earlier, whole), diff(whole, whole)].map(({ reversed }) => reversed),
+    [true, false, false],
+  );
+});
+
+test("diff does not show a deleted group as moved", () => {
+  const { stdout } = run("diff", FROZEN, archive("other-clients/volume"));
+  assert.match(stdout, /^1 of 1 group in both volumes.*Only in the first volume: 5\n {2}- billing/s);
+  assert.equal(stdout.match(/billing/g).length, 1);
+});
+
+test("redacted commands have placeholders instead of pseudonyms", () => {
+  assert.match(run("analyze", FROZEN, "--redact").stdout, /not pod ordinals.*describe pod "\$RELEASE-kaas-N"/s);
+});
+
+test("messages claim no more than is known", () => {
+  assert.doesNotMatch(run("analyze", FROZEN, "--lang=zh").stdout, /都有协调器/);
+  assert.match(run("analyze", "--explain=broker-stopped-committing").stdout, /<BROKER> may be.*stand for values/s);
+  writeFileSync(join(cwd, "cut.tgz"), readFileSync(FROZEN).subarray(0, 20));
+  assert.match(run("analyze", "cut.tgz").stderr, /cut off or damaged; copy/);
+});
