@@ -558,6 +558,7 @@ fn diff_lists_added_and_removed_groups() {
             "onlyBefore": ["x"],
             "onlyAfter": ["z"],
             "gaps": {"before": [&gap], "after": [&gap]},
+            "reversed": false,
             "totals": {"groups": 3, "moved": 0, "stayed": 3, "onlyBefore": 1, "onlyAfter": 1},
         })
     );

@@ -67,6 +67,6 @@ test("a group that is none is told with its place", () => {
   };
   assert.match(told({ topics: { t: -1 }, members: [] }), /-1.*\$\.topics\.t/);
   assert.match(told({ topics: {}, members: [{ memberId: "m", topics: [] }, { memberId: "m", topics: [] }] }), /"m" occurs twice.*members\[1\]/);
-  assert.match(told({ topics: { t: 2_000_000 }, members: [] }), /2,000,000 partitions, at most 1,000,000/);
+  assert.match(told({ topics: { t: 2_000_000 }, members: [] }), /partitions: 2,000,000; the limit is 1,000,000/);
   assert.match(told('{"topics": {}'), /line 1/);
 });

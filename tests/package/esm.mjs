@@ -23,7 +23,7 @@ const folder = new URL("node_modules/kaas-orrery/", import.meta.url);
 const command = new URL(manifest.bin["kaas-orrery"], folder).pathname;
 assert.match(execFileSync(process.execPath, [command, "--help"], { encoding: "utf8" }), /^ +analyze /m);
 assert.equal(execFileSync(process.execPath, [command, "--version"], { encoding: "utf8" }), `${manifest.version}\n`);
-assert.match(execFileSync(process.execPath, [command, "explain", "search", "--brokers", "kaas-0,kaas-1,kaas-2"], { encoding: "utf8" }), /^search\n  kaas-1 coordinates it/);
+assert.match(execFileSync(process.execPath, [command, "explain", "search", "--brokers", "kaas-0,kaas-1,kaas-2"], { encoding: "utf8" }), /^In kaas, the coordinator of group search is kaas-1/);
 for (const file of ["LICENSE", "THIRD_PARTY_NOTICES.txt", "README.md", "CHANGELOG.md", "dist/site/index.html"]) {
   assert.ok(readFileSync(new URL(file, folder)).length > 0, `${file} is empty`);
 }
