@@ -32,8 +32,8 @@ for (const groups of [5, 2100]) {
 
 async function startLongEdit(page) {
   await button(page, "Change: Kill kaas-1").click();
-  await page.getByRole("textbox", { name: "Time in seconds" }).fill("3000000");
-  await page.keyboard.press("Enter");
+  await page.getByRole("textbox", { name: "Time in seconds" }).fill("50000");
+  await button(page, "Move").click();
   await cancel(page).waitFor();
 }
 

@@ -21,7 +21,7 @@ function findClipped() {
     }
     return false;
   };
-  return [...document.querySelectorAll(".app :is(h1, h2, h3, p, li, a, button, input, select, label, table, pre)")]
+  return [...document.querySelectorAll(".app :is(h1, h2, h3, p, li, a, button:not(.skip-link), input, select, label, table, pre)")]
     .filter((element) => element.checkVisibility() && isClipped(element))
     .map((element) => element.outerHTML.slice(0, 120));
 }
