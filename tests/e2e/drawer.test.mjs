@@ -45,7 +45,7 @@ test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
   await kill(page, "kaas-1");
   await showTab(page, "Timeline");
   const states = async (name) => (await lane(page, name).getAttribute("aria-label")).split(", ").slice(1);
-  assert.deepEqual(await states("kaas-1"), ["00:10.000 dead", "00:12.000 groups gained: 0; lost: 3"]);
+  assert.deepEqual(await states("kaas-1"), ["00:10.000 dead", "00:12.000 groups gained: 0; lost: 4"]);
   assert.deepEqual(await states("billing"), [
     "00:03.000 Stable · kaas-1",
     "00:10.000 not loaded",

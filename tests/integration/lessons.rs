@@ -112,8 +112,8 @@ fn the_runbook_is_up_to_date() {
         \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n\n\
         Replace the words in CAPITALS with your own values. All commands are read-only, except those with `--execute`.\n\
         If `kaas-orrery` cannot access the volume, copy it and pass `volume.tar` instead of `/data/__cluster`:\n\n\
-        ```sh\nkubectl exec RELEASE-kaas-0 -c broker -- tar c -C /data --exclude=credentials.json --exclude=acls.json __cluster > volume.tar\n```\n\n\
-        With `storage.controlPlane.enabled`, the files are in `/cluster` instead: use `-C /cluster`, and `.` in place of `__cluster`.\n\n\
+        ```sh\nkubectl exec RELEASE-kaas-0 -c broker -- tar c -C /data/__cluster --exclude=./credentials.json --exclude=./acls.json . > volume.tar\n```\n\n\
+        With `storage.controlPlane.enabled`, the files are in `/cluster` instead: use `-C /cluster`.\n\n\
         `cargo xtask bless` generates this page from `src/content/lessons/`.",
         [
             "Symptom:",
@@ -130,8 +130,8 @@ fn the_runbook_is_up_to_date() {
         每节介绍一种故障的现象、原因、处理方法和确认方法。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n\n\
         请将命令中的大写单词替换为实际值。除带有 `--execute` 的命令外，所有命令均为只读。\n\
         如果 `kaas-orrery` 无法访问卷，请先复制卷，再用 `volume.tar` 代替 `/data/__cluster`：\n\n\
-        ```sh\nkubectl exec RELEASE-kaas-0 -c broker -- tar c -C /data --exclude=credentials.json --exclude=acls.json __cluster > volume.tar\n```\n\n\
-        启用 `storage.controlPlane.enabled` 时，文件位于 `/cluster`：请改用 `-C /cluster`，并用 `.` 代替 `__cluster`。\n\n\
+        ```sh\nkubectl exec RELEASE-kaas-0 -c broker -- tar c -C /data/__cluster --exclude=./credentials.json --exclude=./acls.json . > volume.tar\n```\n\n\
+        启用 `storage.controlPlane.enabled` 时，文件位于 `/cluster`：请改用 `-C /cluster`。\n\n\
         本页由 `cargo xtask bless` 根据 `src/content/lessons/` 生成。",
         ["现象：", "原因：", "处理方法：", "确认方法：", "练习："],
     );
