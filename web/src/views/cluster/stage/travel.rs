@@ -60,8 +60,11 @@ fn positions(cards: &NodeRef) -> BTreeMap<String, Position> {
 /// The keyboard focus follows a group to its new card.
 fn keep_focus(previous: &BTreeMap<String, Position>, current: &BTreeMap<String, Position>) {
     let focused = previous.iter().find(|(_, position)| position.has_focus);
-    if let Some(position) = focused.and_then(|(id, _)| current.get(id)) {
-        dom::restore_focus(Some(position.element.clone().into()));
+    if let Some(position) = focused.and_then(|(id, _)| current.get(id))
+        && dom::find(":focus").is_none()
+    {
+        // Not deferred: with reduced motion, the next scene replaces this element in the same task.
+        dom::focus_element(&position.element);
     }
 }
 
