@@ -21,7 +21,11 @@ function findClipped() {
     }
     return false;
   };
-  return [...document.querySelectorAll(".app :is(h1, h2, h3, p, li, a, button:not(.skip-link), input, select, label, table, pre)")]
+  return [
+    ...document.querySelectorAll(
+      ".app :is(h1, h2, h3, p, li, a, button:not(.skip-link), input, select, label, table, pre)",
+    ),
+  ]
     .filter((element) => element.checkVisibility() && isClipped(element))
     .map((element) => element.outerHTML.slice(0, 120));
 }
@@ -61,6 +65,6 @@ test("every view works at 200 % zoom without horizontal clipping", async (t) => 
 
   await showView(page, "Verify");
   await assertFits(title);
-  await page.getByRole("tab").last().click();
+  await page.getByRole("radio", { name: /claims/i }).click();
   await assertFits(title);
 });
