@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use serde::Serialize;
+use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::classes::Groups;
 use super::progress::Progress;
@@ -11,8 +12,9 @@ use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
 use crate::base::messages::{Message, keys};
 
 /// A quantity of a plan.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, AsRefStr, EnumString, VariantNames)]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
 pub enum Metric {
     /// Moves over all steps.
     Moved,
@@ -27,24 +29,6 @@ pub enum Metric {
 }
 
 impl Metric {
-    const ALL: [Self; 5] = [
-        Self::Moved,
-        Self::Touched,
-        Self::Unserved,
-        Self::Unowned,
-        Self::Recovery,
-    ];
-
-    const fn as_str(self) -> &'static str {
-        match self {
-            Self::Moved => "moved",
-            Self::Touched => "touched",
-            Self::Unserved => "unserved",
-            Self::Unowned => "unowned",
-            Self::Recovery => "recovery",
-        }
-    }
-
     fn of(self, plan: &Plan) -> u64 {
         match self {
             Self::Moved => plan.moves.into(),
@@ -118,14 +102,16 @@ impl FromStr for Limit {
 
     fn from_str(text: &str) -> Result<Self, Message> {
         let parsed = text.split_once('>').and_then(|(name, limit)| {
-            let is_named = |metric: &Metric| metric.as_str().eq_ignore_ascii_case(name.trim());
             Some(Self {
-                metric: Metric::ALL.into_iter().find(is_named)?,
+                metric: name.trim().parse().ok()?,
                 limit: limit.trim().parse().ok()?,
             })
         });
         parsed.ok_or_else(|| {
-            let known = Metric::ALL.map(|metric| format!("\"{}>N\"", metric.as_str()));
+            let known: Vec<_> = Metric::VARIANTS
+                .iter()
+                .map(|name| format!("\"{name}>N\""))
+                .collect();
             Message::new(keys::PLAN_LIMIT_INVALID)
                 .with("value", text)
                 .with("known", known.join(", "))
@@ -207,7 +193,7 @@ impl Gate {
             ),
             None => (GateStatus::Passed, Message::new(keys::PLAN_LIMIT_PASSED)),
         };
-        let metric = Message::new(keys::PLAN_METRIC).with("metric", limit.metric.as_str());
+        let metric = Message::new(keys::PLAN_METRIC).with("metric", limit.metric.as_ref());
         let text = text
             .with("metric", vec![metric])
             .with("value", value)
