@@ -36,8 +36,8 @@ pub const TOPICS: usize = 1_000;
 pub const PARTITIONS: usize = 10_000;
 /// Events that have not been taken.
 pub const EVENTS: usize = 10_000;
-/// Bytes of history for the page.
-pub const JOURNAL_BYTES: usize = 32 << 20;
+/// Compressed bytes of history for the page.
+pub const JOURNAL_BYTES: usize = 16 << 20;
 
 pub(super) fn exceeded(key: Key, limit: usize) -> Message {
     Message::new(key).with("limit", u64_of(limit))

@@ -22,6 +22,7 @@ mod connection;
 mod dispatch;
 mod journal;
 pub mod limits;
+mod lines;
 mod options;
 mod records;
 mod topology;

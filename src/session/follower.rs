@@ -13,6 +13,7 @@ use super::record::Verbatim;
 use super::script::{Script, UndoStack};
 use super::timeline::{Position, Timeline};
 use super::{Action, ActionKind, Edit, Run, Runs, Session, SessionError};
+use crate::base::cast::u32_of;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
@@ -42,7 +43,7 @@ pub struct Follower {
 
 #[derive(Deserialize)]
 struct Updates {
-    until: Millis,
+    now: Millis,
     remaining: usize,
     entries: Vec<(Millis, Vec<Verbatim>)>,
 }
@@ -88,7 +89,9 @@ impl Follower {
     /// The text does not continue the earlier inputs.
     pub fn receive(&mut self, updates: &str) -> Result<(), SessionError> {
         let updates: Updates = parse(updates)?;
-        (self.until, self.remaining) = (self.until.max(updates.until), updates.remaining);
+        let last = updates.entries.last().filter(|_| updates.remaining > 0);
+        self.until = self.until.max(last.map_or(updates.now, |(at, _)| *at));
+        self.remaining = updates.remaining;
         for (at, steps) in updates.entries {
             let steps: Vec<_> = steps.into_iter().map(|step| step.0).collect();
             for step in &steps {
@@ -110,7 +113,9 @@ impl Follower {
     /// The simulation exceeds a limit.
     pub fn advance(&mut self, budget: u64) -> Result<bool, SessionError> {
         if self.playback.len() >= 2 * KEPT_FRAMES {
-            let dropped = self.playback.restart_at(self.playback.len() - KEPT_FRAMES);
+            // Kept frames run again, which is wasted if the remaining entries replace them.
+            let kept = KEPT_FRAMES.saturating_sub(u32_of(self.remaining));
+            let dropped = self.playback.restart_at(self.playback.len() - kept);
             for (_, steps) in &mut self.actions {
                 *steps = steps.start.saturating_sub(dropped)..steps.end.saturating_sub(dropped);
             }
