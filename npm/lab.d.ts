@@ -66,7 +66,7 @@ export interface Lab {
   apply(steps: LabStep | LabStep[] | string): Promise<void>;
   /** Takes the events since the last call: at most the newest 10,000, without successful heartbeats. */
   events(): ClusterEvent[];
-  /** Writes what has happened as a scenario. Save it as `NAME.json`; the name defaults to `lab`. */
+  /** Writes what has happened as a scenario. Its name defaults to `lab`, and need not match the file name. */
   scenario(name?: string): SavedScenario;
   /** Closes all ports and connections and discards the cluster. Calling it again does nothing. */
   close(): Promise<void>;

@@ -84,7 +84,7 @@ impl Backend {
         backend.topology.update(backend.simulation.system());
         for (at, steps) in &prelude.actions {
             backend.advance_to(*at)?;
-            if let Err(error) = backend.apply(steps) {
+            if let Err(error) = backend.replay(steps) {
                 let notice = Message::new(keys::LAB_STEP_SKIPPED).with("at", *at);
                 backend
                     .notices
@@ -156,10 +156,25 @@ impl Backend {
         let (mut parser, mut simulation) = (self.parser.clone(), self.simulation.clone());
         parser.apply(steps, &mut simulation)?;
         (self.parser, self.simulation) = (parser, simulation);
+        self.record(steps);
+        Ok(())
+    }
+
+    /// Applies an action of the initial scenario. A single request needs no copy to roll back to,
+    /// and copying for each one would make a long recording take quadratic time.
+    fn replay(&mut self, steps: &[Json]) -> Result<(), RunError> {
+        if !matches!(steps, [step] if step.get("request").is_some()) {
+            return self.apply(steps);
+        }
+        self.parser.apply(steps, &mut self.simulation)?;
+        self.record(steps);
+        Ok(())
+    }
+
+    fn record(&mut self, steps: &[Json]) {
         self.journal.push(self.simulation.now(), steps);
         self.transcript.add_steps(self.simulation.now(), steps);
         self.collect(Input::Simulated);
-        Ok(())
     }
 
     /// See [`GroupUsage::charge`].

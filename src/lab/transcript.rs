@@ -1,18 +1,22 @@
 //! Records a lab as a scenario, for as long as that fits in a scenario file.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
+use super::lines::Lines;
 use crate::analysis::arguments::ArgumentError;
-use crate::base::json::{self, Json, Kind};
+use crate::base::json::{Json, Kind};
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
-use crate::scenario::value::{OneLine, number, object, string, with};
-use crate::scenario::{self, FILE_MAX, escaped, for_javascript, to_text, with_at};
-use crate::session::{InitialState, RECORDED_PREFIX, end_marker};
+use crate::scenario::value::{OneLine, number, object, string, text_of, with};
+use crate::scenario::{
+    self, FileLimits, RECORDED_PREFIX, escaped, for_javascript, lines_to_text, to_text, with_at,
+};
+use crate::session::{InitialState, end_marker};
 
-/// The format's limit, less the step that marks the end.
-const STEPS_MAX: usize = 4_999;
-/// Room for that step and the scenario's name.
+const LIMITS: FileLimits = FileLimits::RECORDING;
+/// Room for the scenario's name and for the step that marks the end.
 const RESERVED_BYTES: usize = 512;
 /// The indentation, comma and line break around a step.
 const LINE_BYTES: usize = 4;
@@ -31,11 +35,17 @@ pub struct SavedScenario {
 
 pub(super) struct Transcript {
     pub(super) initial: InitialState,
-    /// One step each. Text takes a fraction of the memory of parsed JSON.
-    lines: Vec<String>,
+    /// One step each.
+    lines: Lines,
     bytes: usize,
-    /// The time, id and step of the last line, if that is a request without a response.
+    /// The step after `lines`, which an immediate response can still replace.
+    last: Option<String>,
+    /// The time, id and step of `last`, if that is a request without a response.
     open: Option<(Millis, u64, Json)>,
+    /// The name of each request that awaits its response.
+    names: BTreeMap<u64, Json>,
+    /// The highest number in a name, including those of the recording that the lab started from.
+    last_number: u64,
     full_at: Option<Millis>,
     /// Set once, when the file is full.
     pub(super) notice: Option<Message>,
@@ -46,7 +56,10 @@ impl Transcript {
         Self {
             bytes: to_text(&initial.file_head(""), std::iter::empty()).len() + RESERVED_BYTES,
             initial,
-            lines: Vec::new(),
+            lines: Lines::default(),
+            last: None,
+            names: BTreeMap::new(),
+            last_number: 0,
             open: None,
             full_at: None,
             notice: None,
@@ -55,13 +68,19 @@ impl Transcript {
 
     pub(super) fn add_steps(&mut self, at: Millis, steps: &[Json]) {
         for step in steps {
+            self.last_number = self
+                .last_number
+                .max(number_in_name(step).map_or(0, u64::from));
             self.push(at, step);
         }
     }
 
     pub(super) fn add_request(&mut self, at: Millis, id: u64, step: Json) {
         if self.full_at.is_none() {
-            let step = with(step, "as", name(id));
+            self.last_number += 1;
+            let name = string(format!("{RECORDED_PREFIX}{}", self.last_number));
+            let step = with(step, "as", name.clone());
+            self.names.insert(id, name);
             self.push(at, &step);
             self.open = Some((at, id, step));
         }
@@ -69,15 +88,15 @@ impl Transcript {
 
     /// An immediate response becomes part of its request's step.
     pub(super) fn add_response(&mut self, at: Millis, id: u64, response: &Json) {
-        if self.full_at.is_some() {
+        let Some(name) = self.names.remove(&id).filter(|_| self.full_at.is_none()) else {
             return;
-        }
+        };
         let step = match self.open.take() {
             Some((sent_at, request, step)) if (sent_at, request) == (at, id) => {
-                self.bytes -= self.lines.pop().map_or(0, |line| line.len() + LINE_BYTES);
+                self.bytes -= self.last.take().map_or(0, |line| line.len() + LINE_BYTES);
                 step
             }
-            _ => object([("expect", name(id)), ("answeredAt", number(at))]),
+            _ => object([("expect", name), ("answeredAt", number(at))]),
         };
         let mut pattern = escaped(&for_javascript(response));
         replace_placeholders(&mut pattern);
@@ -89,10 +108,13 @@ impl Transcript {
         if self.full_at.is_some() {
             return;
         }
+        if let Some(line) = self.last.take() {
+            self.lines.push(&line);
+        }
         let line = OneLine(&with_at(at, step)).to_string();
         self.bytes += line.len() + LINE_BYTES;
-        if self.bytes <= FILE_MAX && self.lines.len() < STEPS_MAX {
-            self.lines.push(line);
+        if self.bytes <= LIMITS.bytes && self.lines.end() + 1 < LIMITS.steps.into() {
+            self.last = Some(line);
         } else {
             self.full_at = Some(at);
             self.notice = Some(Message::new(keys::LAB_SCENARIO_FULL).with("seconds", at / 1_000));
@@ -101,21 +123,23 @@ impl Transcript {
 
     pub(super) fn save(&self, name: &str, now: Millis) -> Result<SavedScenario, ArgumentError> {
         let ends_at = self.full_at.unwrap_or(now);
-        let steps = self.lines.iter().map(|line| json::parse(line));
-        let mut steps = steps.collect::<Result<Vec<_>, _>>()?;
-        steps.push(end_marker(ends_at)?);
-        let text = to_text(&self.initial.file_head(name), steps.iter());
-        scenario::parse(&text)?;
+        let (head, end) = (self.initial.file_head(name), end_marker(ends_at)?);
+        // The steps were validated when they ran. Parsing them again would stall the clients.
+        scenario::parse(&to_text(&head, [&end].into_iter()))?;
+        let steps = self.lines.iter().chain(self.last.clone());
         Ok(SavedScenario {
-            text,
+            text: lines_to_text(&head, steps.chain([OneLine(&end).to_string()])),
             complete: self.full_at.is_none(),
             ends_at,
         })
     }
 }
 
-fn name(id: u64) -> Json {
-    string(format!("{RECORDED_PREFIX}{id}"))
+fn number_in_name(step: &Json) -> Option<u32> {
+    text_of(step, "as")?
+        .strip_prefix(RECORDED_PREFIX)?
+        .parse()
+        .ok()
 }
 
 /// A pattern cannot hold the text `?`, so it matches any one character there.

@@ -9,6 +9,7 @@ mod check;
 mod error;
 mod expand;
 mod fields;
+mod limits;
 mod pattern;
 mod play;
 mod read;
@@ -27,6 +28,7 @@ pub(crate) use builder::ScenarioBuilder;
 pub use error::{Problem, ScenarioError};
 pub(crate) use fields::error_code;
 pub use fields::{Api, Field, Type, check_resolved, requests};
+pub(crate) use limits::FileLimits;
 pub use pattern::{Difference, escaped, literal};
 pub use play::*;
 pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
@@ -41,7 +43,7 @@ pub use step_parser::{StepParser, command, command_from_json};
 pub use touch::{TOUCH, Touch};
 pub(crate) use touch::{is_touch_step, touched_group};
 pub(crate) use value::for_javascript;
-pub(crate) use write::{head_json, rules_json, to_text, with_at, without_nulls};
+pub(crate) use write::{head_json, lines_to_text, rules_json, to_text, with_at, without_nulls};
 
 use crate::base::json::Json;
 use crate::kaas::command::Setup;
@@ -77,6 +79,8 @@ pub struct Head {
     pub snapshot: Option<String>,
     /// Determines the random part of member ids. Without it, the scenario should pass with any seed.
     pub seed: Option<u64>,
+    /// Whether it records a lab. Such a file has larger limits and may have any name.
+    pub is_recording: bool,
 }
 
 impl Head {
@@ -146,5 +150,8 @@ impl Scenario {
     }
 }
 
-/// The maximum size of a scenario file in bytes. docs/SCENARIO.md, Limits.
+/// Starts the name of each request of a real client in a recording.
+pub(crate) const RECORDED_PREFIX: &str = "lab-";
+
+/// The maximum size in bytes of a file that is not a recording. docs/SCENARIO.md, Limits.
 pub const FILE_MAX: usize = 1 << 20;

@@ -4,8 +4,7 @@ use super::check::{self, Context};
 use super::error::{Path, Problem, ScenarioError};
 use super::syntax::{self, StepSyntax};
 use super::value::{array, members, number, object, string, text_of, without_duplicates};
-use super::{FILE_MAX, Flavor, Head, Scenario, Step};
-use crate::base::cast::u64_of;
+use super::{FileLimits, Flavor, Head, Scenario, Step};
 use crate::base::json::{self, Json, Kind, Member, Pos};
 use crate::base::messages::{Message, keys};
 use crate::kaas::command::Setup;
@@ -161,15 +160,15 @@ pub(crate) fn with_defaults(mut head: Json) -> Json {
     head
 }
 
-/// Parses JSON text of at most [`FILE_MAX`] bytes. Of duplicate keys, the last counts.
+/// Parses JSON text within the [`FileLimits`]. Of duplicate keys, the last counts.
 pub(crate) fn read_json(text: &str) -> Result<Json, ScenarioError> {
     as_written(text).map(without_duplicates)
 }
 
 /// Like [`read_json`], but keeps duplicate keys.
 pub(crate) fn as_written(text: &str) -> Result<Json, ScenarioError> {
-    check_size(text)?;
-    json::parse(text).map_err(|error| {
+    FileLimits::at_most(text).check_size(text)?;
+    let file = json::parse(text).map_err(|error| {
         ScenarioError::of(Problem {
             path: error.path,
             step: None,
@@ -179,18 +178,9 @@ pub(crate) fn as_written(text: &str) -> Result<Json, ScenarioError> {
             },
             message: error.message,
         })
-    })
-}
-
-/// Rejects text of more than [`FILE_MAX`] bytes.
-pub(crate) fn check_size(text: &str) -> Result<(), ScenarioError> {
-    if text.len() > FILE_MAX {
-        let message = Message::new(keys::SCENARIO_FILE_SIZE)
-            .with("value", u64_of(text.len()))
-            .with("limit", u64_of(FILE_MAX));
-        return Err(Path::Root.problem_at(Pos::default(), message).into());
-    }
-    Ok(())
+    })?;
+    FileLimits::of(&file).check_size(text)?;
+    Ok(file)
 }
 
 const STEPS: Path<'static> = Path::Root.key("steps");

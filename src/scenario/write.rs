@@ -1,7 +1,7 @@
 //! Writes heads and steps in the scenario format.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::fmt::{Display, Write as _};
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
@@ -16,7 +16,12 @@ use crate::protocol::Elections;
 use crate::protocol::rules::{RULES, Rules};
 
 /// Writes a file with one head field or step on each line.
-pub(crate) fn to_text<'s>(head: &Json, steps: impl ExactSizeIterator<Item = &'s Json>) -> String {
+pub(crate) fn to_text<'s>(head: &Json, steps: impl Iterator<Item = &'s Json>) -> String {
+    lines_to_text(head, steps.map(OneLine))
+}
+
+/// Like [`to_text`], for steps that are already formatted.
+pub(crate) fn lines_to_text(head: &Json, steps: impl Iterator<Item = impl Display>) -> String {
     let mut out = String::from("{\n");
     for field in value::members(head) {
         // Writing to a string cannot fail.
@@ -28,10 +33,10 @@ pub(crate) fn to_text<'s>(head: &Json, steps: impl ExactSizeIterator<Item = &'s 
         );
     }
     out.push_str(" \"steps\": [\n");
-    let count = steps.len();
-    for (at, step) in steps.enumerate() {
-        let end = if at + 1 < count { "," } else { "" };
-        let _ = writeln!(out, "  {}{end}", OneLine(step));
+    let mut steps = steps.peekable();
+    while let Some(step) = steps.next() {
+        let end = if steps.peek().is_some() { "," } else { "" };
+        let _ = writeln!(out, "  {step}{end}");
     }
     out.push_str(" ]\n}\n");
     out
@@ -56,6 +61,7 @@ struct HeadFields<'h> {
     started_at: Option<&'h String>,
     rules: Option<Value>,
     seed: Option<u64>,
+    recording: Option<bool>,
 }
 
 /// The head as JSON, without the fields that have their default.
@@ -78,6 +84,7 @@ pub(crate) fn head_json(head: &Head) -> Json {
         started_at: setup.started_at.as_ref(),
         rules: unless_default(&setup.rules).map(changed_rules),
         seed: head.seed,
+        recording: head.is_recording.then_some(true),
     }));
     if let Some(volume) = json.get_mut("volume") {
         let files = setup.volume.iter();

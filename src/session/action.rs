@@ -8,10 +8,7 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::scenario::value::{text_of, without};
-use crate::scenario::{is_touch_step, touched_group};
-
-/// Starts the name of each request of a real client in a saved lab.
-pub(crate) const RECORDED_PREFIX: &str = "lab-";
+use crate::scenario::{RECORDED_PREFIX, is_touch_step, touched_group};
 
 /// Scenario steps that happen together.
 #[derive(Clone, Debug, PartialEq)]

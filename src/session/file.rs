@@ -15,7 +15,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::protocol::Elections;
 use crate::scenario::value::{members, string, text_of, with, without};
-use crate::scenario::{self, FILE_MAX, Scenario, Step, head_json, to_text};
+use crate::scenario::{self, FileLimits, Scenario, Step, head_json, to_text};
 
 /// The note on the first step of an edit.
 const EDIT: &str = "edit";
@@ -94,7 +94,7 @@ impl Session {
         within(
             "bytes in a scenario",
             u64_of(volume.map(String::len).sum()),
-            u64_of(FILE_MAX),
+            u64_of(FileLimits::of(&self.history.origin.source).bytes),
         )?;
         let origin = &self.history.origin;
         let mut steps = match self.primary().flavor() == origin.head.flavor && !self.can_undo() {

@@ -59,6 +59,7 @@ impl Follower {
         let mut head = origin.head.clone();
         // Each update copies the scenario.
         head.setup.volume.clear();
+        head.is_recording = true;
         let parser = ScenarioBuilder::new(head);
         Ok(Self {
             playback: Playback::start_from(parser.clone().finish(), origin.start.clone()),

@@ -47,8 +47,8 @@ mod transport;
 
 use std::sync::{Arc, OnceLock};
 
+pub(crate) use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange};
-pub(crate) use action::{RECORDED_PREFIX, is_command};
 pub use assignment::{AssignmentCheck, UnknownBroker};
 pub use consumers::default_settings;
 pub use difference::{Difference, Milestone};

@@ -50,7 +50,9 @@ impl InitialState {
 
     /// The head of a scenario file with this name.
     pub(crate) fn file_head(&self, name: &str) -> Json {
-        let mut head = Json::from(json!({"scenario": 1, "name": name, "title": "Lab recording"}));
+        let mut head = Json::from(
+            json!({"scenario": 1, "name": name, "title": "Lab recording", "recording": true}),
+        );
         for field in members(&self.head) {
             head = with(head, &field.key, field.value.clone());
         }

@@ -1,5 +1,4 @@
 import { writeFile } from "node:fs/promises";
-import { basename } from "node:path";
 import { Command } from "commander";
 
 import { startLab } from "../../lab/index.ts";
@@ -121,17 +120,14 @@ async function source(path: string | undefined): Promise<LabOptions> {
 
 /** Fails now, and not after the experiment, if the scenario cannot be saved. */
 async function prepareSave(lab: Lab, path: string): Promise<() => Promise<void>> {
-  // `run` requires the file's name to contain the scenario's.
-  const name = /[a-z0-9]+(-[a-z0-9]+)*/.exec(basename(path, ".json").toLowerCase())?.[0];
-  if (name === undefined) throw invalidValue("--save", path, "lab.json");
   const write = (text: string, flag: string) =>
     writeFile(path, text, { flag }).catch((error) => {
       const reason = reasonOf(error);
       throw new UsageError(reason === "EEXIST" ? "lab-save-exists" : "usage-write", { path, reason });
     });
-  await write(lab.scenario(name).text, "wx");
+  await write(lab.scenario().text, "wx");
   return async () => {
-    const { text, complete, endsAt } = lab.scenario(name);
+    const { text, complete, endsAt } = lab.scenario();
     await write(text, "w");
     warn(sentence(complete ? "lab-saved" : "lab-saved-part", { path, seconds: Math.floor(endsAt / 1000) }));
   };

@@ -25,6 +25,7 @@ pub(crate) fn head(file: &Json, head: &Head, options: ParseOptions<'_>, out: &mu
     let mut report =
         |key: &str, value: &Json, message: Message| out.push(root.key(key).problem(value, message));
     if let (Some(stem), Some(name)) = (options.file_stem, member(file, "name"))
+        && !head.is_recording
         && !text(name).is_some_and(|name| is_file_name_of(stem, name))
     {
         let message = Message::new(keys::SCENARIO_FILE_NAME).with("value", brief(name));

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
+use super::constraint::bounded;
 use super::types::{
     self, BrokerId, Brokers, Directory, Evidence, FormatVersion, Object, OffsetsLeaders,
-    OffsetsReplicas, Paragraph, RuleVariants, ScenarioName, Seed, Steps, Tags, Timestamp, Title,
-    Topics, Verified, Volume, saturate,
+    OffsetsReplicas, Paragraph, RuleVariants, ScenarioName, Seed, Tags, Timestamp, Title, Topics,
+    True, Verified, Volume, saturate,
 };
 use crate::base::json::de::{Entries, Node};
 use crate::base::json::{self, Json};
@@ -19,7 +21,7 @@ use crate::kafka::cluster as kafka;
 use crate::kafka::config::SettingValue;
 use crate::protocol::Elections;
 use crate::scenario::value::{brief, is_object, members, text_of, unsigned};
-use crate::scenario::{Flavor, Head};
+use crate::scenario::{FileLimits, Flavor, Head};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -50,7 +52,8 @@ pub(crate) struct HeadSyntax {
     snapshot: Option<Directory>,
     started_at: Option<Timestamp>,
     seed: Option<Seed>,
-    steps: Steps,
+    recording: Option<True>,
+    steps: IgnoredAny,
     /// The content of `config`, which can be read only when the flavor is known.
     #[serde(skip)]
     settings: Vec<(String, SettingValue)>,
@@ -58,6 +61,13 @@ pub(crate) struct HeadSyntax {
 
 pub(super) fn parse(node: Node<'_>) -> Option<HeadSyntax> {
     let head = node.parse::<HeadSyntax>();
+    if let Some(steps) = node.get("steps") {
+        bounded(
+            steps,
+            &["array"],
+            1..=FileLimits::of(node.json).steps.into(),
+        );
+    }
     node.sort_issues();
     for (flavor, foreign_fields) in [(Flavor::Kafka, KAAS_ONLY), (Flavor::Kaas, KAFKA_ONLY)] {
         // As in the schema, a head without a flavor is checked against both.
@@ -145,6 +155,7 @@ impl HeadSyntax {
             setup,
             snapshot: self.snapshot.map(|directory| directory.0),
             seed,
+            is_recording: self.recording.is_some(),
         }
     }
 }

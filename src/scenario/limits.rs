@@ -1,0 +1,51 @@
+//! The size limits of a file. docs/SCENARIO.md, Limits.
+
+use super::FILE_MAX;
+use super::error::{Path, ScenarioError};
+use crate::base::cast::u64_of;
+use crate::base::json::{Json, Pos};
+use crate::base::messages::{Message, keys};
+
+#[derive(Clone, Copy)]
+pub(crate) struct FileLimits {
+    pub(crate) bytes: usize,
+    pub(crate) steps: u32,
+}
+
+impl FileLimits {
+    const ORDINARY: Self = Self {
+        bytes: FILE_MAX,
+        steps: 5_000,
+    };
+
+    /// A lab writes a step for every heartbeat.
+    pub(crate) const RECORDING: Self = Self {
+        bytes: 16 << 20,
+        steps: 50_000,
+    };
+
+    pub(crate) fn of(head: &Json) -> Self {
+        match head.get("recording") {
+            Some(_) => Self::RECORDING,
+            None => Self::ORDINARY,
+        }
+    }
+
+    /// The largest limits that can apply to a text, to reject it without parsing.
+    pub(super) fn at_most(text: &str) -> Self {
+        match text.contains("\"recording\"") {
+            true => Self::RECORDING,
+            false => Self::ORDINARY,
+        }
+    }
+
+    pub(super) fn check_size(self, text: &str) -> Result<(), ScenarioError> {
+        if text.len() > self.bytes {
+            let message = Message::new(keys::SCENARIO_FILE_SIZE)
+                .with("value", u64_of(text.len()))
+                .with("limit", u64_of(self.bytes));
+            return Err(Path::Root.problem_at(Pos::default(), message).into());
+        }
+        Ok(())
+    }
+}
