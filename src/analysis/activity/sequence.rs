@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::traffic::{is_heartbeat, is_routine};
+use super::traffic::is_heartbeat;
 use super::{Exchange, Traffic};
 use crate::base::time::Millis;
 use crate::scenario::Playback;
@@ -59,7 +59,9 @@ impl Traffic {
         let concerns = |groups: &[Arc<str>]| {
             group.is_none_or(|id| groups.is_empty() || groups.iter().any(|own| **own == *id))
         };
-        let shows = |exchange: &Exchange| concerns(&exchange.groups) && !is_folded(exchange);
+        let shows = |exchange: &Exchange| {
+            concerns(&exchange.groups) && (exchange.is_real || !exchange.is_folded())
+        };
         let mut routine = self
             .routine
             .iter()
@@ -121,7 +123,14 @@ impl Traffic {
                 row,
                 row.exchange().and_then(|index| self.exchanges.get(index)),
             ) {
-                (SequenceRow::RoundTrip(_), Some(exchange)) if exchange.step.is_none() => {
+                (SequenceRow::RoundTrip(_), Some(exchange)) if exchange.is_folded() => {
+                    row = periodic(&exchange.api)
+                }
+                // Real consumers often share a client id, so their other requests only look like retries.
+                (SequenceRow::RoundTrip(_), Some(exchange))
+                    if exchange.step.is_none()
+                        || (exchange.is_real && &*exchange.api == "FindCoordinator") =>
+                {
                     let result = exchange.reply.as_ref().map(|reply| &reply.summary);
                     if results.insert((&exchange.client, &exchange.broker, &exchange.api), result)
                         == Some(result)
@@ -140,15 +149,6 @@ impl Traffic {
         }
         folded
     }
-}
-
-fn is_folded(exchange: &Exchange) -> bool {
-    exchange.step.is_none()
-        && is_routine(&exchange.api)
-        && exchange
-            .reply
-            .as_ref()
-            .is_some_and(|reply| !reply.summary.is_failure())
 }
 
 fn append(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, row: SequenceRow) {

@@ -9,7 +9,7 @@ use crate::base::time::Millis;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
-use crate::scenario::{Action, Lost, Playback, Request};
+use crate::scenario::{Action, Lost, Playback, RECORDED_PREFIX, Request};
 use crate::sim::{Replay, SentRequest, Simulation};
 
 /// The requests of a whole run, from simulated consumers and from `request` steps.
@@ -51,6 +51,8 @@ pub struct Exchange {
     pub is_lost: bool,
     /// The response, if the run has one.
     pub reply: Option<Reply>,
+    /// Whether a real client sent it to a lab.
+    pub(super) is_real: bool,
     /// The sequence number of a step's request.
     id: Option<u64>,
 }
@@ -67,6 +69,18 @@ pub struct Reply {
 }
 
 impl Exchange {
+    /// Whether it is a consumer's periodic request that is only counted.
+    pub(super) fn is_folded(&self) -> bool {
+        let mut success = self
+            .reply
+            .iter()
+            .filter(|reply| !reply.summary.is_failure());
+        success.any(|reply| match self.is_real {
+            true => is_routine(&self.api) || reply.event.is_none(),
+            false => is_routine(&self.api) && self.step.is_none(),
+        })
+    }
+
     /// The complete response to a step's request, recovered by replaying its frame.
     #[must_use]
     pub fn response(&self, playback: &Playback) -> Option<ResponseEnvelope> {
@@ -225,6 +239,11 @@ impl<'s> Builder<'s> {
             broker: request.broker.as_str().into(),
             groups: request.groups().into_iter().map(Arc::from).collect(),
             step: Some(step),
+            is_real: playback.scenario().head.is_recording
+                && request
+                    .name
+                    .as_ref()
+                    .is_none_or(|name| name.starts_with(RECORDED_PREFIX)),
             is_lost,
             id,
             ..Exchange::default()
@@ -432,7 +451,7 @@ pub(super) fn is_heartbeat(api: &str) -> bool {
 }
 
 /// Whether consumers send this request periodically, and its success changes no membership.
-pub(super) fn is_routine(api: &str) -> bool {
+fn is_routine(api: &str) -> bool {
     matches!(api, "Heartbeat" | "OffsetCommit")
 }
 
