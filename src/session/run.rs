@@ -229,6 +229,12 @@ impl Run {
         self.all_consumers().get(group).map_or(&[], Vec::as_slice)
     }
 
+    /// Whether it is a running or saved lab.
+    #[must_use]
+    pub fn has_real_clients(&self) -> bool {
+        self.projection.has_real_clients
+    }
+
     /// All consumers, by group.
     #[must_use]
     pub fn all_consumers(&self) -> &BTreeMap<Arc<str>, Vec<ConsumerStatus>> {

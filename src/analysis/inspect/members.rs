@@ -10,7 +10,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kafka::cluster as kafka;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
-use crate::protocol::consumer_protocol::Subscription;
+use crate::protocol::consumer_protocol::{Assignment, Subscription};
 use crate::sim::System;
 
 /// A classic group in its coordinator's memory.
@@ -74,6 +74,19 @@ impl<'g> Membership<'g> {
             .into_iter()
             .map(|name| (name, supporters(name)))
             .collect()
+    }
+
+    /// A member's sorted partitions by topic. `None` during a rebalance, or if they cannot be decoded.
+    #[must_use]
+    pub fn partitions_of(&self, member: &str) -> Option<Vec<(String, Vec<i32>)>> {
+        let mut topics = Assignment::decode(self.assignments.get(member)?)
+            .ok()?
+            .partitions;
+        topics.retain(|(_, partitions)| !partitions.is_empty());
+        topics
+            .iter_mut()
+            .for_each(|(_, partitions)| partitions.sort_unstable());
+        (self.state == ResidentState::Stable).then_some(topics)
     }
 
     fn of_kaas(cluster: &'g Cluster, id: &str) -> Option<Self> {

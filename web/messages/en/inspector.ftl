@@ -48,6 +48,7 @@ inspector-not-in-memory = Not in memory
 inspector-previous-state = Previous state
 inspector-next-state = Next state
 inspector-sequence = Sequence diagram
+inspector-no-partitions = No partitions
 inspector-generation-reset = kaas restarted the count after generation { $generation }.
 inspector-on-join = a member joins
 inspector-on-last-leave = the last member leaves

@@ -48,6 +48,7 @@ inspector-not-in-memory = 不在内存中
 inspector-previous-state = 上一个状态
 inspector-next-state = 下一个状态
 inspector-sequence = 时序图
+inspector-no-partitions = 未分配分区
 inspector-generation-reset = 第 { $generation } 代之后重新计数：kaas 只在内存中保存代数。
 inspector-on-join = 有成员加入
 inspector-on-last-leave = 最后一个成员离开

@@ -55,6 +55,7 @@ fn member_row(member: &GroupMember<'_>, group: &Membership<'_>, now: u64) -> Htm
             <td>
                 { ui::name(member.client_id) }
                 if member.id == group.leader { { " " }<span class="pill">{ t(keys::INSPECTOR_LEADER) }</span> }
+                if let Some(topics) = group.partitions_of(member.id) { <p>{ owned(&topics) }</p> }
                 if member.id != member.client_id { <p class="hint mono">{ ui::name(member.id) }</p> }
                 if let Some(instance) = member.instance { <p class="hint">{ "group.instance.id=" }{ ui::name(instance) }</p> }
                 if let Some(topics) = member.subscribed_topics(group.protocol) {
@@ -67,16 +68,28 @@ fn member_row(member: &GroupMember<'_>, group: &Membership<'_>, now: u64) -> Htm
     }
 }
 
+fn owned(topics: &[(String, Vec<i32>)]) -> String {
+    if topics.is_empty() {
+        return t(keys::INSPECTOR_NO_PARTITIONS);
+    }
+    let topics = topics.iter().map(|(topic, partitions)| {
+        say(keys::INSPECTOR_OWNED_OF_TOPIC)
+            .name("topic", topic)
+            .name("partitions", &inspect::ranges(partitions))
+            .text()
+    });
+    topics.collect::<Vec<_>>().join("; ")
+}
+
 fn assignment(topics: &Topics, group: &Membership<'_>) -> Html {
     let owners = inspect::partition_owners(topics, group);
     let client = |id: &str| {
-        ui::name(
-            group
-                .members
-                .iter()
-                .find(|member| member.id == id)
-                .map_or(id, |member| member.client_id),
-        )
+        let (own, others): (Vec<_>, Vec<_>) =
+            group.members.iter().partition(|member| member.id == id);
+        let unique = own
+            .first()
+            .filter(|own| others.iter().all(|other| other.client_id != own.client_id));
+        ui::name(unique.map_or(id, |member| member.client_id))
     };
     html! {
         if !owners.is_empty() {

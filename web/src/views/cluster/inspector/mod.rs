@@ -109,7 +109,7 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
             }
             if is_classic { <placement::Why ..subject.clone() /> }
             <state::State subject={subject.clone()} now={document.now()} on_sequence={&props.on_sequence} />
-            if document.is_live() {
+            if subject.run.has_real_clients() {
                 <section class="inspector-section" aria-labelledby="inspector-members">
                     <h3 id="inspector-members">{ t(keys::INSPECTOR_MEMBERS) }</h3>
                     <members::Members ..subject.clone() />
@@ -138,7 +138,7 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
                 </Fold>
                 <Fold title={t(keys::INSPECTOR_OFFSETS)}><offsets::Offsets ..subject.clone() /></Fold>
                 <Fold title={t(keys::INSPECTOR_HISTORY)}><history::GroupHistory ..subject.clone() /></Fold>
-                if !document.is_live() {
+                if !subject.run.has_real_clients() {
                     <Fold title={t(keys::INSPECTOR_MEMBERS)}><members::Members ..subject.clone() /></Fold>
                 }
                 <Fold title={t(keys::INSPECTOR_TIMERS)}><timers::GroupTimers ..subject.clone() /></Fold>
