@@ -18,7 +18,7 @@ export type VolumeSource = () => Promise<VolumeFile[]>;
 /** Serves the page on the first free port and returns its URL. The volume is served behind a random token. */
 export async function serve(ports: PortRange, volume?: VolumeSource): Promise<string> {
   const token = newToken();
-  const server = await createSiteServer(volume && volumeRoute(volume, token));
+  const server = await createSiteServer(volume && { kind: "volume", route: volumeRoute(volume, token) });
   const port = await listen(server, ports);
   return `http://127.0.0.1:${port}/${volume === undefined ? "" : `#volume=${token}`}`;
 }

@@ -9,6 +9,12 @@ import { lookup } from "mrmime";
 /** Answers the page's requests for data, and returns undefined for any other request. */
 export type DataRoute = (request: IncomingMessage, path: string) => Promise<Reply | undefined>;
 
+export interface DataSource {
+  /** Tells the page what its server has, in the attribute `data-serves`. */
+  kind: "volume" | "lab";
+  route: DataRoute;
+}
+
 export interface Reply {
   status: number;
   type?: string;
@@ -29,15 +35,15 @@ export function newToken(): string {
   return randomBytes(16).toString("hex");
 }
 
-/** Returns a server that does not listen yet. Without a data route, the page cannot send requests. */
-export async function createSiteServer(data?: DataRoute): Promise<Server> {
-  const site = await loadSite(data !== undefined);
+/** Returns a server that does not listen yet. Without a data source, the page cannot send requests. */
+export async function createSiteServer(data?: DataSource): Promise<Server> {
+  const site = await loadSite(data?.kind);
 
   async function route(request: IncomingMessage): Promise<Reply> {
     if (!hasLocalHost(request)) return { status: 403 };
     const path = request.url?.split("?")[0] ?? "/";
     const file = site.get(path === "/" ? "/index.html" : path) ?? { status: 404 };
-    return (await data?.(request, path)) ?? (isRead(request) ? file : { status: 405 });
+    return (await data?.route(request, path)) ?? (isRead(request) ? file : { status: 405 });
   }
 
   return createServer(async (request, response) => {
@@ -52,14 +58,17 @@ export function isRead({ method }: IncomingMessage): boolean {
 }
 
 /** Loads the site into memory, so that no request path ever reaches the file system. */
-async function loadSite(hasData: boolean): Promise<Map<string, Reply>> {
+async function loadSite(kind?: DataSource["kind"]): Promise<Map<string, Reply>> {
   const site = new Map<string, Reply>();
   for (const entry of await readdir(SITE, { recursive: true, withFileTypes: true })) {
     if (entry.isDirectory()) continue;
     const file = join(entry.parentPath, entry.name);
     const path = `/${relative(SITE, file).replaceAll("\\", "/")}`;
     const content = await readFile(file);
-    const body = hasData && path === "/index.html" ? allowOwnOrigin(content.toString()) : content;
+    const body =
+      kind && path === "/index.html"
+        ? allowOwnOrigin(content.toString()).replace("<html", `<html data-serves="${kind}"`)
+        : content;
     site.set(path, { status: 200, type: lookup(path) ?? "application/octet-stream", body });
   }
   return site;

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
 
-import { createSiteServer, newToken, type Reply } from "../cli/site.ts";
+import { createSiteServer, type DataRoute, newToken, type Reply } from "../cli/site.ts";
 import type { Lab } from "../lab.d.ts";
 import { sentence } from "../lib/messages.js";
 import type { Driver } from "./driver.ts";
@@ -18,7 +18,7 @@ const BODY_MAX = 1 << 20;
 export async function serveLivePage(lab: Lab, driver: Driver, port: number): Promise<LivePage> {
   const token = newToken();
   const prefix = `/lab/${token}/`;
-  const server = await createSiteServer(async (request, path) => {
+  const route: DataRoute = async (request, path) => {
     if (!path.startsWith(prefix)) return undefined;
     const resource = path.slice(prefix.length);
     try {
@@ -27,7 +27,8 @@ export async function serveLivePage(lab: Lab, driver: Driver, port: number): Pro
     } catch (error) {
       return { status: 400, body: (error as Error).message };
     }
-  });
+  };
+  const server = await createSiteServer({ kind: "lab", route });
   return {
     url: `http://${HOST}:${await listen(server, port, sentence("lab-page"))}/#lab=${token}`,
     close: () => server.close().closeAllConnections(),

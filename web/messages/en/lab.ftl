@@ -7,10 +7,15 @@ lab-back-to-live = Back to live
 lab-save = Save scenario
 lab-open-copy = Open a copy
 lab-open-copy-hint = Replay, edit and share what has happened. The lab keeps running.
-lab-hint = Point a Kafka client at the address above. Then kill its coordinator and watch it recover.
+lab-hint = Point a Kafka client at the address above.
+lab-hint-topic = Point a Kafka consumer at the address above, and subscribe to a topic such as { $topic }.
+lab-hint-kill = Kill a group's coordinator and watch its consumers recover.
 lab-catching-up = Replaying the lab
 lab-incomplete = The scenario holds the first { $seconds } s. The rest exceeds the size limit of a scenario file.
 lab-gone = The lab is not running. Start it with kaas-orrery lab and open the address that it prints.
 lab-history-gone = The lab no longer has the history that this page needs. Clients are not affected. Restart the lab to see it here.
 lab-edit-too-large = The lab accepts edits of at most 1 MiB.
 lab-wrong-token = This address is incomplete or belongs to an earlier lab. Open the whole address that kaas-orrery lab printed.
+lab-no-token = This page does not show the running lab. Open the whole address that kaas-orrery lab printed, including #lab=….
+lab-copy-address = Copy address
+lab-replay = Replay

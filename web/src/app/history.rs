@@ -126,7 +126,9 @@ pub async fn resolve(task: &Task) -> TaskResult<Loaded> {
         (None, None) => match handover::embedded(task).await? {
             Some(embedded) => embedded,
             None if lesson.is_some() => Loaded::example(),
-            None => storage::load_latest(task).await?,
+            None => storage::load_latest(task)
+                .await?
+                .with_notice(lab::missing_token()),
         },
     };
     if let Some(route) = parse_route(&address::fragment_parameters()) {

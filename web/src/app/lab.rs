@@ -10,7 +10,7 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::{Open, notice};
-use crate::platform::{browser, http};
+use crate::platform::{browser, dom, http};
 use crate::widgets::same::Same;
 
 /// The steps and deadlines to simulate in one browser task.
@@ -46,6 +46,11 @@ pub async fn open(token: &Rc<str>, task: &Task) -> TaskResult<Open> {
     }
     let session = lab.follower.borrow().session();
     Ok(Open::new(Document::of_lab(Same::new(lab), session)))
+}
+
+/// The notice for an address without a token, if a lab serves the page.
+pub fn missing_token() -> Option<String> {
+    dom::find("html[data-serves=lab]").map(|_| t(keys::LAB_NO_TOKEN))
 }
 
 impl Lab {

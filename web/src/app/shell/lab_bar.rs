@@ -41,7 +41,10 @@ pub fn LabBar(props: &LabBarProps) -> Html {
                 <span role="alert">{ reason }</span>
             } else {
                 <span>{ t(keys::LAB_IN_MEMORY) }</span>
-                <code class="lab-servers">{ format!("bootstrap.servers={}", props.lab.bootstrap_servers) }</code>
+                <code class="lab-servers">
+                    { "bootstrap.servers=" }
+                    for address in props.lab.bootstrap_servers.split_inclusive(',') { <wbr />{ address } }
+                </code>
                 { buttons(props) }
             }
         </section>
@@ -53,6 +56,8 @@ fn buttons(props: &LabBarProps) -> Html {
         dom::focus("main");
         DocumentAction::SeekTime(u64::MAX)
     });
+    let servers = props.lab.bootstrap_servers.clone();
+    let on_address = move |_| browser::copy(servers.clone());
     let lab = props.lab.clone();
     let on_save = move |_| save(lab.clone());
     let (lab, opener) = (props.lab.clone(), props.opener.clone());
@@ -62,6 +67,7 @@ fn buttons(props: &LabBarProps) -> Html {
             if props.shows_past {
                 <button type="button" class="btn small primary" onclick={on_live}>{ t(keys::LAB_BACK_TO_LIVE) }</button>
             }
+            <button type="button" class="btn small" onclick={on_address}>{ t(keys::LAB_COPY_ADDRESS) }</button>
             <button type="button" class="btn small" onclick={on_save}>{ t(keys::LAB_SAVE) }</button>
             <button type="button" class="btn small" title={t(keys::LAB_OPEN_COPY_HINT)} onclick={on_copy}>{ t(keys::LAB_OPEN_COPY) }</button>
         </div>

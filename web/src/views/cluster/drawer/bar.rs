@@ -47,6 +47,8 @@ pub fn Controls(props: &ControlsProps) -> Html {
     });
     let play = if document.is_playing() {
         keys::DRAWER_PAUSE
+    } else if document.is_live() && document.is_at_end() {
+        keys::LAB_REPLAY
     } else {
         keys::DRAWER_PLAY
     };

@@ -85,9 +85,18 @@ fn opening_title(document: &Document) -> String {
     })
 }
 
+fn lab_hint(run: &orrery::session::Run) -> Html {
+    match run.simulation().cluster().partition_counts().keys().next() {
+        _ if !run.all_consumers().is_empty() => say(keys::LAB_HINT_KILL),
+        Some(topic) => say(keys::LAB_HINT_TOPIC).name("topic", topic),
+        None => say(keys::LAB_HINT),
+    }
+    .html()
+}
+
 fn introduction(props: &HeadlineProps) -> Html {
     if props.document.is_live() {
-        return html! { { t(keys::LAB_HINT) } };
+        return lab_hint(props.document.primary());
     }
     let Some(on_tour) = &props.on_tour else {
         return Html::default();

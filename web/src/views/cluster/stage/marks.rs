@@ -215,7 +215,7 @@ pub fn Legend(
             }
             if let Some(note) = note {
                 <li class="dim">{ note }</li>
-            } else if runs.iter().any(|run| run.flavor() == Flavor::Kafka) { <li class="dim">{ t(keys::CLUSTER_KAFKA_NOTE) }</li> }
+            } else if runs.iter().any(|run| run.flavor() == Flavor::Kafka && !run.has_real_clients()) { <li class="dim">{ t(keys::CLUSTER_KAFKA_NOTE) }</li> }
         </ul>
     }
 }
