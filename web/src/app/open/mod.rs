@@ -151,10 +151,7 @@ async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
 
 fn scenario(text: &str) -> Result<Loaded, String> {
     let document = Document::of_text(text)?;
-    let snapshot = orrery::scenario::parse(text)
-        .ok()
-        .and_then(|scenario| scenario.head.snapshot);
-    let notice = snapshot.map(|folder| {
+    let notice = orrery::scenario::snapshot_of(text).map(|folder| {
         say(keys::OPEN_SNAPSHOT_OMITTED)
             .name("folder", &folder)
             .text()
