@@ -25,6 +25,10 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
     new RegExp(`Test cluster in memory\\s+bootstrap.servers=${lab.bootstrapServers}`),
   );
 
+  await page.getByText("subscribe to a topic such as events").waitFor();
+  await button(bar, "Copy address").click();
+  await until(t, async () => (await page.evaluate(() => navigator.clipboard.readText())) === lab.bootstrapServers);
+
   const values = [];
   await clients.consumer("search", "my-service", async ({ message }) => values.push(`${message.value}`));
   await readingOn(page, "kaas-1");
@@ -35,7 +39,7 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
   assert.equal(lab.brokers[1].up, false);
   await (await clients.producer()).send({ topic: "events", messages: [{ value: "after" }] });
   await until(t, () => values.includes("after"));
-  await (await inspect(page, "search")).getByText("my-service", { exact: true }).first().waitFor();
+  await (await inspect(page, "search")).getByRole("row", { name: /^my-service leader events\/0.5 / }).waitFor();
 
   await page.reload();
   await readingOn(page, "kaas-2");
@@ -63,4 +67,10 @@ test("the page says when its lab has stopped", async (t) => {
   await page.getByRole("alert").getByText("The lab is not running").waitFor();
   await until(t, () => page.problems.length > 0);
   assert.match(page.problems.shift(), /Failed to load resource/);
+});
+
+test("without the token, the page says that it does not show the lab", async (t) => {
+  const { lab } = await labWithClients(t, { page: true });
+  const page = await openPage(t, { url: new URL(lab.pageUrl).origin });
+  await page.getByRole("status").getByText("does not show the running lab").waitFor();
 });

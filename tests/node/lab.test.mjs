@@ -166,7 +166,7 @@ test("invalid options and a busy port get clear errors", async (t) => {
 });
 
 test("the command serves a volume, and on exit saves a scenario that replays", { timeout: 120_000 }, async (t) => {
-  const file = join(folder(), "My run.json");
+  const file = join(folder(), "故障 演练.json");
   const args = ["lab", join(tests, "snapshots/mid-rollout.tar"), "--topic", "extra:2", "--save", file];
   const child = spawn(process.execPath, [join(home, "dist/cli.js"), ...args]);
   t.after(() => child.kill("SIGKILL"));

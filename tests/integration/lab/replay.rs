@@ -1,10 +1,12 @@
 //! Saved scenarios, and the page's copy of the simulation.
 
 use bytes::Buf;
+use orrery::analysis::activity::{SequenceRow, Traffic};
 use orrery::lab::{Lab, Options, SavedScenario, Source};
-use orrery::scenario::{self, Flavor};
+use orrery::scenario::{self, Flavor, ParseOptions};
 use orrery::session::{Edit, Follower, Session};
 use serde_json::json;
+use sha2::{Digest, Sha256};
 
 use super::wire::{FLAVORS, Request, stable_member, start, start_from};
 use crate::support::{files, parse};
@@ -64,12 +66,16 @@ fn a_long_run_saves_its_beginning_and_the_page_keeps_its_end() {
     let heartbeat = stable_member(&mut lab);
     lab.apply(r#"{"cluster": "add", "broker": "kafka-1"}"#)
         .unwrap();
-    for round in 2..5_100 {
+    for round in 2..50_100 {
         lab.advance_to(round * 3_000);
         assert_eq!(heartbeat.call(&mut lab).get_i16(), 0);
     }
     let saved = assert_replays(&lab);
-    assert!(!saved.complete && (10_000_000..15_000_000).contains(&saved.ends_at));
+    assert!(
+        !saved.complete && saved.ends_at == 49_997 * 3_000,
+        "{}",
+        saved.ends_at
+    );
     let mut session = follow(&mut follower(&lab), &lab);
     assert!(session.primary().playback().len() < 4_000);
     assert_eq!(session.outcome(Flavor::Kafka), None);
@@ -80,15 +86,91 @@ fn a_long_run_saves_its_beginning_and_the_page_keeps_its_end() {
 #[test]
 fn past_the_history_limit_only_the_newest_inputs_are_kept() {
     let mut lab = start("kafka");
-    for generation in 0..26 {
-        assert!(generation < 25 || lab.updates(0).is_some());
+    // Incompressible, so that each request takes 1 MB of the 16 MiB.
+    let noise: Vec<_> = (0..31_250_u32)
+        .flat_map(|index| Sha256::digest(index.to_be_bytes()))
+        .collect();
+    for generation in 0..17 {
+        assert!(generation != 15 || lab.updates(0).is_some());
         let sync = Request::new(14, 0).text("g").i32(generation).text("m");
-        sync.i32(1)
-            .text("m")
-            .bytes(&vec![0; 1_000_000])
-            .call(&mut lab);
+        sync.i32(1).text("m").bytes(&noise).call(&mut lab);
     }
-    assert!(lab.updates(0).is_none() && lab.updates(25).is_some());
+    assert!(lab.updates(0).is_none() && lab.updates(16).is_some());
+    let saved = assert_replays(&lab);
+    assert!(!saved.complete && saved.text.len() > 15 << 20);
+}
+
+#[test]
+fn only_a_recording_has_the_larger_limits_and_any_file_name() {
+    for (recording, steps, bytes, stem, expected) in [
+        (false, 5_000, 1 << 20, "lab", None),
+        (false, 5_001, 0, "lab", Some("scenario-count")),
+        (false, 1, (1 << 20) + 1, "lab", Some("scenario-file-size")),
+        (false, 1, 0, "故障", Some("scenario-file-name")),
+        (true, 5_001, 16 << 20, "故障", None),
+        (true, 50_001, 0, "lab", Some("scenario-count")),
+        (true, 1, (16 << 20) + 1, "lab", Some("scenario-file-size")),
+    ] {
+        let steps = vec![json!({"cluster": "heal"}); steps];
+        let mut file = json!({"scenario": 1, "name": "lab", "title": "recording", "flavor": "kaas", "steps": steps});
+        if recording {
+            file["recording"] = true.into();
+        }
+        let mut text = file.to_string();
+        text += &" ".repeat(usize::saturating_sub(bytes, text.len()));
+        let options = ParseOptions {
+            file_stem: Some(stem),
+            ..ParseOptions::default()
+        };
+        let error = scenario::parse_with(&text, options).err();
+        assert_eq!(
+            error.map(|error| error.problems[0].message.key.id),
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_continued_recording_does_not_reuse_the_names_of_requests() {
+    let mut lab = start("kafka");
+    let list = Request::new(16, 0);
+    list.call(&mut lab);
+    let saved = scenario::parse(&assert_replays(&lab).text.replace("lab-1", "lab-2")).unwrap();
+    let mut second = start_from(Source::Scenario(Box::new(saved)), json!({}));
+    list.call(&mut second);
+    list.call(&mut second);
+    assert!(assert_replays(&second).text.contains("lab-4"));
+}
+
+#[test]
+fn the_sequence_diagram_counts_successful_heartbeats_and_shows_failed_ones() {
+    let mut lab = start("kafka");
+    let heartbeat = stable_member(&mut lab);
+    for _ in 0..3 {
+        heartbeat.call(&mut lab);
+    }
+    Request::new(12, 0)
+        .text("g")
+        .i32(1)
+        .text("unknown")
+        .call(&mut lab);
+    let saved = scenario::parse(&assert_replays(&lab).text).unwrap();
+    let copy = Session::open(&saved, None).unwrap().finish().unwrap();
+    for session in [follow(&mut follower(&lab), &lab), copy] {
+        let playback = session.primary().playback();
+        let rows = Traffic::of(playback).sequence(playback, Some("g"), playback.len(), 3_000);
+        assert!(
+            matches!(
+                rows[..],
+                [
+                    ..,
+                    (_, SequenceRow::Routine { heartbeats: 3, .. }),
+                    (_, SequenceRow::RoundTrip(_))
+                ]
+            ),
+            "{rows:?}"
+        );
+    }
 }
 
 #[test]
