@@ -73,7 +73,7 @@ impl Backend {
             usage: GroupUsage::default(),
             topology: Topology::default(),
             records: Records::default(),
-            journal: Journal::default(),
+            journal: Journal::new(),
             transcript: Transcript::new(prelude.initial),
             events: VecDeque::new(),
             responses: VecDeque::new(),

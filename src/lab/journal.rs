@@ -7,14 +7,16 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 
 /// One line of JSON for each input: `[time, steps]`.
-#[derive(Default)]
 pub(super) struct Journal(Lines);
 
 impl Journal {
+    pub(super) fn new() -> Self {
+        Self(Lines::with_limit(JOURNAL_BYTES))
+    }
+
     pub(super) fn push(&mut self, at: Millis, steps: &[Json]) {
         let steps: Vec<_> = steps.iter().map(Json::to_text).collect();
         self.0.push(&format!("[{at},[{}]]", steps.join(",")));
-        self.0.limit_to(JOURNAL_BYTES);
     }
 
     pub(super) fn is_truncated(&self) -> bool {

@@ -13,21 +13,39 @@ const LEVEL: Compression = Compression::new(2);
 
 #[derive(Default)]
 pub(super) struct Lines {
-    /// The index of each block's first line, and its compressed text.
-    blocks: VecDeque<(u64, Box<[u8]>)>,
-    compressed_bytes: usize,
+    blocks: VecDeque<Block>,
+    /// The blocks' text. Separate allocations would split the gaps that deleted record batches
+    /// leave in the heap, so that new batches no longer fit and the heap grows.
+    compressed: VecDeque<u8>,
+    /// The most compressed bytes to keep.
+    limit: Option<usize>,
     /// The lines after the last block, each with its line break.
     tail: String,
     tail_start: u64,
     end: u64,
 }
 
+struct Block {
+    /// The index of its first line.
+    start: u64,
+    /// Its compressed size.
+    bytes: usize,
+}
+
 impl Lines {
+    /// A list that drops its oldest lines in order to stay within a compressed size.
+    pub(super) fn with_limit(bytes: usize) -> Self {
+        Self {
+            limit: Some(bytes),
+            ..Self::default()
+        }
+    }
+
     /// The index of the oldest line that is kept.
     pub(super) fn start(&self) -> u64 {
         self.blocks
             .front()
-            .map_or(self.tail_start, |(start, _)| *start)
+            .map_or(self.tail_start, |block| block.start)
     }
 
     /// The index that the next line gets.
@@ -42,20 +60,28 @@ impl Lines {
         if self.tail.len() >= BLOCK_BYTES
             && let Ok(block) = compress(&self.tail)
         {
-            self.compressed_bytes += block.len();
-            self.blocks
-                .push_back((mem::replace(&mut self.tail_start, self.end), block));
+            self.make_room(block.len());
+            self.blocks.push_back(Block {
+                start: mem::replace(&mut self.tail_start, self.end),
+                bytes: block.len(),
+            });
+            self.compressed.extend(block);
             self.tail.clear();
         }
     }
 
-    /// Drops the oldest blocks until the rest fit.
-    pub(super) fn limit_to(&mut self, compressed_bytes: usize) {
-        while self.compressed_bytes > compressed_bytes
-            && let Some((_, block)) = self.blocks.pop_front()
+    fn make_room(&mut self, bytes: usize) {
+        let Some(limit) = self.limit else {
+            return;
+        };
+        while self.compressed.len() + bytes > limit
+            && let Some(oldest) = self.blocks.pop_front()
         {
-            self.compressed_bytes -= block.len();
+            self.compressed.drain(..oldest.bytes);
         }
+        // Growing by doubling would pass the limit. Untouched pages take no memory.
+        self.compressed
+            .reserve_exact(limit.saturating_sub(self.compressed.len()));
     }
 
     /// The lines from an index to the end of its block. `None` if that block has been dropped.
@@ -67,16 +93,18 @@ impl Lines {
         if from >= self.tail_start {
             return rest(self.tail_start, &self.tail);
         }
-        let after = self.blocks.partition_point(|(start, _)| *start <= from);
-        let (start, block) = self.blocks.get(after.checked_sub(1)?)?;
-        rest(
-            *start,
-            &io::read_to_string(DeflateDecoder::new(&**block)).ok()?,
-        )
+        let after = self.blocks.partition_point(|block| block.start <= from);
+        let index = after.checked_sub(1)?;
+        let block = self.blocks.get(index)?;
+        let offset: usize = self.blocks.range(..index).map(|block| block.bytes).sum();
+        let bytes = self.compressed.range(offset..offset + block.bytes);
+        let bytes: Vec<_> = bytes.copied().collect();
+        let text = io::read_to_string(DeflateDecoder::new(bytes.as_slice())).ok()?;
+        rest(block.start, &text)
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = String> {
-        let starts = self.blocks.iter().map(|(start, _)| *start);
+        let starts = self.blocks.iter().map(|block| block.start);
         starts
             .chain([self.tail_start])
             .filter_map(|start| self.read(start))
@@ -84,26 +112,42 @@ impl Lines {
     }
 }
 
-fn compress(text: &str) -> io::Result<Box<[u8]>> {
+fn compress(text: &str) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     DeflateEncoder::new(text.as_bytes(), LEVEL).read_to_end(&mut bytes)?;
-    Ok(bytes.as_slice().into())
+    Ok(bytes)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    /// 132 of them fill a block.
+    fn line(index: u64) -> String {
+        format!("{index:>999}")
+    }
+
+    fn filled(mut lines: Lines, count: u64) -> Lines {
+        (0..count).for_each(|index| lines.push(&line(index)));
+        lines
+    }
+
     #[test]
     fn lines_keep_their_indexes_when_older_ones_are_dropped() {
-        let line = |index: u64| format!("{index:>999}");
-        let mut lines = Lines::default();
-        (0..400).for_each(|index| lines.push(&line(index)));
-        assert!(lines.iter().eq((0..400).map(line)));
-        lines.limit_to(lines.compressed_bytes - 1);
+        let all = filled(Lines::default(), 400);
+        assert!(all.iter().eq((0..400).map(line)));
+        let lines = filled(Lines::with_limit(all.compressed.len() - 1), 400);
         assert_eq!((lines.start(), lines.read(131)), (132, None));
         for (from, end) in [(132, 264), (263, 264), (264, 396), (397, 400), (400, 400)] {
             assert_eq!(lines.read(from), Some((from..end).map(line).collect()));
         }
+    }
+
+    #[test]
+    fn a_limited_list_reuses_one_buffer() {
+        let lines = filled(Lines::with_limit(10_000), 5_000);
+        assert!((1_000..4_800).contains(&lines.start()));
+        assert!(lines.iter().eq((lines.start()..5_000).map(line)));
+        assert_eq!(lines.compressed.capacity(), 10_000);
     }
 }
