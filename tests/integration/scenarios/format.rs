@@ -119,7 +119,17 @@ fn the_schema_has_the_fields_and_limits_of_the_parser() {
         }
         .run();
     };
-    compare("", "$", &|head| head);
+    compare("", "$", &|mut head| {
+        head["recording"] = true.into();
+        head
+    });
+    Comparison {
+        schema,
+        definition: schema,
+        path: "$",
+        embed: &|head| head,
+    }
+    .compare_field("steps", &schema["allOf"][0]["else"]["properties"]["steps"]);
     compare("/properties/rules", "$.rules", &|rules| {
         file_with("kaas", "rules", rules)
     });
