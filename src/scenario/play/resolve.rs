@@ -24,6 +24,17 @@ pub(super) fn resolve(
     usage: Usage,
     simulation: &Simulation,
 ) -> Result<Json, Message> {
+    resolve_within(value, usage, false, simulation)
+}
+
+/// `in_members` says whether `value` is part of a field `members`. Only a member's `metadata` is
+/// bytes; that of a committed offset is text.
+fn resolve_within(
+    value: &Json,
+    usage: Usage,
+    in_members: bool,
+    simulation: &Simulation,
+) -> Result<Json, Message> {
     let kind = match &value.kind {
         Kind::String(text) => match reference(text) {
             Some((name, path)) => {
@@ -39,7 +50,9 @@ pub(super) fn resolve(
             None => Kind::String(text.clone()),
         },
         Kind::Array(items) => {
-            let items = items.iter().map(|item| resolve(item, usage, simulation));
+            let items = items
+                .iter()
+                .map(|item| resolve_within(item, usage, in_members, simulation));
             Kind::Array(items.collect::<Result<_, _>>()?)
         }
         Kind::Object(fields) => {
@@ -49,11 +62,13 @@ pub(super) fn resolve(
                         .value
                         .as_str()
                         .is_some_and(|text| reference(text).is_none())
-                    && BYTES.iter().any(|(name, _)| *name == field.key);
+                    && BYTES.iter().any(|(name, _)| *name == field.key)
+                    && (in_members || field.key != "metadata");
                 let value = if is_bytes {
                     canonical_bytes(&field.value)
                 } else {
-                    resolve(&field.value, usage, simulation)?
+                    let in_members = in_members || field.key == "members";
+                    resolve_within(&field.value, usage, in_members, simulation)?
                 };
                 Ok(Member {
                     key: field.key.clone(),
