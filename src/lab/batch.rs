@@ -1,6 +1,6 @@
 //! A record batch. It is stored as the producer sent it, so every compression type works.
 
-use bytes::{Buf, Bytes};
+use bytes::{Buf, BufMut, Bytes};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{BatchDecodeInfo, Compression, RecordBatchDecoder};
 
@@ -13,6 +13,8 @@ const LEADER_EPOCH_AT: usize = 12;
 const LAST_OFFSET_DELTA_AT: usize = 23;
 const MAX_TIMESTAMP_AT: usize = 35;
 const RECORDS_AT: usize = 61;
+
+const NO_LEADER_EPOCH: i32 = -1;
 
 pub(super) struct Batch {
     pub(super) header: BatchDecodeInfo,
@@ -44,7 +46,7 @@ impl Batch {
     pub(super) fn place_at(&mut self, offset: i64) {
         self.header.min_offset = offset;
         self.overwrite(BASE_OFFSET_AT, &offset.to_be_bytes());
-        self.overwrite(LEADER_EPOCH_AT, &(-1_i32).to_be_bytes());
+        self.overwrite(LEADER_EPOCH_AT, &NO_LEADER_EPOCH.to_be_bytes());
     }
 
     fn overwrite(&mut self, at: usize, value: &[u8]) {
@@ -60,24 +62,52 @@ impl Batch {
             .saturating_add(self.header.record_count.into())
     }
 
+    /// Some producers leave the header's field unset, and rely on the broker to compute it.
     pub(super) fn max_timestamp(&self) -> i64 {
-        field(&self.bytes, MAX_TIMESTAMP_AT).map_or(-1, i64::from_be_bytes)
+        let given = field(&self.bytes, MAX_TIMESTAMP_AT).map(i64::from_be_bytes);
+        let computed = || self.timestamps().map(|(_, timestamp)| timestamp).max();
+        given
+            .filter(|timestamp| *timestamp >= 0)
+            .or_else(computed)
+            .unwrap_or(self.header.min_timestamp)
     }
 
     /// The offset and timestamp of the first record at or after a time. In a compressed batch, that
     /// of its first record.
     pub(super) fn find(&self, time: i64) -> (i64, i64) {
+        self.timestamps()
+            .find(|(_, timestamp)| *timestamp >= time)
+            .unwrap_or((self.header.min_offset, self.header.min_timestamp))
+    }
+
+    /// The offset and timestamp of each record, unless the batch is compressed.
+    fn timestamps(&self) -> impl Iterator<Item = (i64, i64)> {
         let header = &self.header;
         let records = self.bytes.get(RECORDS_AT..);
         let mut records = records
             .filter(|_| header.compression == Compression::None)
             .unwrap_or_default();
-        let deltas = std::iter::from_fn(|| next_timestamp_delta(&mut records));
+        let deltas = std::iter::from_fn(move || next_timestamp_delta(&mut records));
         (header.min_offset..self.end())
             .zip(deltas.map(|delta| header.min_timestamp.saturating_add(delta)))
-            .find(|(_, timestamp)| *timestamp >= time)
-            .unwrap_or((header.min_offset, header.min_timestamp))
     }
+}
+
+/// A batch without records, as Kafka's log cleaner leaves one. A consumer continues after its offset.
+pub(super) fn empty_batch(offset: i64) -> Vec<u8> {
+    const LENGTH: i32 = 49;
+    const MAGIC: u8 = 2;
+    let mut checked = Vec::new();
+    checked.put_bytes(0, 6); // Attributes and last offset delta
+    checked.put_bytes(0xff, 30); // No timestamps, producer or sequence
+    checked.put_i32(0); // Record count
+    let mut bytes = Vec::new();
+    bytes.put_i64(offset);
+    bytes.put_i32(LENGTH);
+    bytes.put_i32(NO_LEADER_EPOCH);
+    bytes.put_u8(MAGIC);
+    bytes.put_u32(crc32c::crc32c(&checked));
+    [bytes, checked].concat()
 }
 
 fn field<const N: usize>(bytes: &[u8], at: usize) -> Option<[u8; N]> {

@@ -10,6 +10,7 @@ use kafka_protocol::messages::{FetchRequest, FetchResponse};
 use super::{Handled, Pending, Reply, respond};
 use crate::base::time::Millis;
 use crate::lab::backend::Backend;
+use crate::lab::batch::empty_batch;
 use crate::lab::codec::{Frame, Header};
 use crate::lab::limits::FETCH_BYTES;
 use crate::lab::records::{Log, PartitionKey};
@@ -120,6 +121,11 @@ fn read_log(
         }
         budget.used += batch.bytes.len();
         records.extend_from_slice(&batch.bytes);
+    }
+    // A log that ends in a gap. The batch does not count towards `min_bytes`, because a client that
+    // ignores it would otherwise fetch without a pause.
+    if wanted.fetch_offset < log.end && log.batches_from(wanted.fetch_offset).next().is_none() {
+        records = empty_batch(log.end - 1);
     }
     Ok(PartitionData::default()
         .with_high_watermark(log.end)

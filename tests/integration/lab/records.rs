@@ -11,6 +11,8 @@ use super::wire::{Request, responses, start, start_from};
 
 /// The length of what [`Request::partition`] writes, which responses repeat.
 const PARTITION_BYTES: usize = 20;
+/// The position of the records in a Fetch response.
+const RECORDS_AT: usize = PARTITION_BYTES + 30;
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 
@@ -94,6 +96,20 @@ fn an_idempotent_producer_writes_each_batch_once_and_in_order() {
 }
 
 #[test]
+fn a_batch_without_a_maximum_timestamp_is_found_by_time() {
+    let mut lab = start("kafka");
+    let mut unset = batch(0, 0, 1);
+    unset[35..43].fill(0xff);
+    let checksum = crc32c::crc32c(&unset[21..]);
+    unset[17..21].copy_from_slice(&checksum.to_be_bytes());
+    assert_eq!(produce(&mut lab, &unset), (0, 0));
+    assert_eq!(
+        [1_000, 1_001].map(|time| offset_at(&mut lab, time)),
+        [1, -1]
+    );
+}
+
+#[test]
 fn invalid_batches_are_not_stored() {
     let mut lab = start("kaas");
     let mut corrupt = batch(0, 0, 1);
@@ -147,7 +163,21 @@ fn logs_continue_after_the_committed_offsets_of_a_volume_until_the_topic_is_dele
         orrery::scenario::parse(&file.to_string()).unwrap(),
     ));
     let mut lab = start_from(source, json!({"topics": {"events": 1}}));
+    lab.receive(1, &fetch(0).frame());
+    assert_eq!(responses(&mut lab), []);
+    lab.advance_to(500);
+    let [(_, mut body)] = responses(&mut lab).try_into().unwrap();
+    body.advance(RECORDS_AT);
+    let [empty] = RecordBatchDecoder::decode_batch_info(&mut body)
+        .unwrap()
+        .try_into()
+        .unwrap();
+    assert_eq!(
+        (empty.min_offset, empty.record_count, body.len()),
+        (41, 0, 0)
+    );
     assert_eq!(produce(&mut lab, &batch(0, 0, 1)), (0, 42));
+    assert_eq!(fetched(fetch(0).call(&mut lab)), (0, vec![42, 43]));
     assert!(!(lab.initial_state() + &lab.scenario("s").unwrap().text).contains("hunter2"));
     lab.apply(r#"[{"cluster": "deleteTopic", "topic": "events"}, {"cluster": "createTopic", "topic": "events"}]"#).unwrap();
     assert_eq!(offset_at(&mut lab, LATEST), 0);
