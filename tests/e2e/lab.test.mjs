@@ -60,6 +60,25 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
   assert.deepEqual([...origins], [new URL(lab.pageUrl).origin]);
 });
 
+test("a copy of a long recording shows progress while it opens", { timeout: 180_000 }, async (t) => {
+  const { lab } = await labWithClients(t, { flavor: "kafka", page: true });
+  const request = { request: "ListGroups", broker: "kafka-0", clientId: "x".repeat(900), body: {} };
+  for (let round = 0; round < 2; round++) await lab.apply(Array(600).fill(request));
+  assert.ok(lab.scenario().text.length > 2 ** 20);
+  const page = await openPage(t, { url: lab.pageUrl });
+  const bar = page.getByRole("region", { name: "Lab", exact: true });
+  await bar.waitFor();
+  const shown = await page.evaluateHandle(() => {
+    const seen = { progress: false };
+    const check = () => (seen.progress ||= document.querySelector("#progress progress") !== null);
+    new MutationObserver(check).observe(document.querySelector("#progress"), { childList: true });
+    return seen;
+  });
+  await button(bar, "Open a copy").click();
+  await bar.waitFor({ state: "detached" });
+  assert.deepEqual(await shown.jsonValue(), { progress: true });
+});
+
 test("the page says when its lab has stopped", async (t) => {
   const { lab } = await labWithClients(t, { flavor: "kafka", page: true });
   const page = await openPage(t, { url: lab.pageUrl });

@@ -91,6 +91,14 @@ impl Task {
         self.check()
     }
 
+    /// Waits until the progress is on screen. For work that takes seconds and cannot pause.
+    pub async fn show(&self) -> TaskResult<()> {
+        if self.yielded_at.get().is_some() {
+            browser::sleep(REFRESH_MS + PAINT_MS).await;
+        }
+        self.check()
+    }
+
     /// Fails if the task was cancelled.
     pub fn check(&self) -> TaskResult<()> {
         if self.is_cancelled.get() {
@@ -213,3 +221,5 @@ fn task_progress(task: Same<Task>) -> Html {
 const SLICE_MS: f64 = 15.0;
 /// The delay before progress appears, and between its updates.
 const REFRESH_MS: u32 = 400;
+/// Time for the browser to render a change.
+const PAINT_MS: u32 = 100;

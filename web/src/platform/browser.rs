@@ -17,9 +17,12 @@ pub const YIELD_MS: u32 = 1;
 
 /// Lets the browser handle input and paint.
 pub async fn yield_now() {
+    sleep(YIELD_MS).await;
+}
+
+pub async fn sleep(ms: u32) {
     let timer = Promise::new(&mut |resolve, _| {
-        let _ = window()
-            .set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, YIELD_MS as i32);
+        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms as i32);
     });
     let _ = JsFuture::from(timer).await;
 }

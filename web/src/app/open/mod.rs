@@ -143,13 +143,18 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
 
 async fn load_input(input: Input, task: &Task) -> TaskResult<Loaded> {
     Ok(match input {
-        Input::Scenario(text) => scenario(&text)?,
+        Input::Scenario(text) => scenario(&text, task).await?,
         Input::Tables(opened) => Loaded::new(tables::open(opened)?),
         Input::Volume { name, files } => Loaded::new(volume(name, files, task).await?),
     })
 }
 
-fn scenario(text: &str) -> Result<Loaded, String> {
+/// Opens the text of a scenario file.
+pub async fn scenario(text: &str, task: &Task) -> TaskResult<Loaded> {
+    // Only a lab's recording is larger.
+    if text.len() > orrery::scenario::FILE_MAX {
+        task.show().await?;
+    }
     let document = Document::of_text(text)?;
     let notice = orrery::scenario::snapshot_of(text).map(|folder| {
         say(keys::OPEN_SNAPSHOT_OMITTED)

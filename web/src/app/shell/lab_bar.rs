@@ -3,12 +3,11 @@
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::app::document::{Document, DocumentAction};
+use crate::app::document::DocumentAction;
 use crate::app::lab::{Lab, Recording};
 use crate::app::messages::{Locale, keys, say, t};
-use crate::app::open::Opener;
-use crate::app::storage::Loaded;
-use crate::app::{Open, notice, progress};
+use crate::app::open::{self, Opener};
+use crate::app::{notice, progress};
 use crate::platform::{browser, dom};
 use crate::widgets::same::Same;
 
@@ -105,12 +104,10 @@ fn save(lab: Same<Lab>) {
 }
 
 fn open_copy(lab: Same<Lab>, opener: &Opener) {
-    opener.load(async move |_| {
+    opener.load(async move |task| {
         let recording = lab.recording().await?;
-        Ok(Loaded {
-            notice: incomplete(&recording),
-            ..Loaded::new(Open::new(Document::of_text(&recording.text)?))
-        })
+        let loaded = open::scenario(&recording.text, task).await?;
+        Ok(loaded.with_notice(incomplete(&recording)))
     });
 }
 
