@@ -10,7 +10,7 @@ use super::journal::Journal;
 use super::limits;
 use super::records::Records;
 use super::topology::Topology;
-use super::transcript::Transcript;
+use super::transcript::{Transcript, number_in_name};
 use super::usage::{GroupUsage, Stored};
 use crate::analysis::arguments::ArgumentError;
 use crate::analysis::inspect;
@@ -20,7 +20,9 @@ use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::value::{brief, text_of};
-use crate::scenario::{Flavor, RunError, ScenarioBuilder, is_successful_heartbeat, wire};
+use crate::scenario::{
+    Flavor, RECORDED_PREFIX, RunError, ScenarioBuilder, is_successful_heartbeat, wire,
+};
 use crate::session::{Prelude, SessionError, is_command};
 use crate::sim::Simulation;
 
@@ -124,6 +126,12 @@ impl Backend {
         {
             return Err(Message::new(keys::LAB_STEP_KIND)
                 .with("step", brief(step))
+                .into());
+        }
+        if let Some(number) = steps.iter().find_map(number_in_name) {
+            let name = format!("{RECORDED_PREFIX}{number}");
+            return Err(Message::new(keys::LAB_NAME_RESERVED)
+                .with("name", name)
                 .into());
         }
         let has = |name: &str| {

@@ -32,6 +32,8 @@ pub const GROUP_STATE_BYTES: usize = 64 << 20;
 pub const AUTOMATIC_TOPICS: usize = 20;
 /// Topics beyond which clients cannot create one.
 pub const TOPICS: usize = 1_000;
+/// The same including deleted topics, whose ids are kept.
+pub const TOPIC_IDS: usize = 10_000;
 /// Total partitions beyond which clients cannot create any.
 pub const PARTITIONS: usize = 10_000;
 /// Events that have not been taken.

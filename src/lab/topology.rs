@@ -16,8 +16,6 @@ use crate::{kaas, kafka};
 
 pub(super) const HOST: &str = "127.0.0.1";
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
-/// Beyond this many topic ids, those of deleted topics are forgotten.
-const TOPIC_IDS_MAX: usize = 10_000;
 
 /// A broker of a lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -73,9 +71,6 @@ impl Topology {
         // Every broker accepts topic changes, so any running one will do.
         self.controller = self.unfenced.first().copied().unwrap_or(-1);
         self.topics.clear();
-        if self.topic_ids.len() > TOPIC_IDS_MAX {
-            self.topic_ids.clear();
-        }
         match system {
             System::Kaas(cluster) => self.read_kaas(cluster),
             System::Kafka(cluster) => self.read_kafka(cluster),

@@ -11,7 +11,8 @@ use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::scenario::value::{OneLine, number, object, string, text_of, with};
 use crate::scenario::{
-    self, FileLimits, RECORDED_PREFIX, escaped, for_javascript, lines_to_text, to_text, with_at,
+    self, FileLimits, RECORDED_PREFIX, escaped, for_javascript, lines_to_text, recorded_number,
+    to_text, with_at,
 };
 use crate::session::{InitialState, end_marker};
 
@@ -135,11 +136,9 @@ impl Transcript {
     }
 }
 
-fn number_in_name(step: &Json) -> Option<u32> {
-    text_of(step, "as")?
-        .strip_prefix(RECORDED_PREFIX)?
-        .parse()
-        .ok()
+/// The number in the name of a step's request or client, if a real client's request can have it.
+pub(super) fn number_in_name(step: &Json) -> Option<u32> {
+    recorded_number(text_of(step, "as").or(text_of(step, "id"))?)
 }
 
 /// A pattern cannot hold the text `?`, so it matches any one character there.

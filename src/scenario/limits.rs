@@ -2,7 +2,7 @@
 
 use super::FILE_MAX;
 use super::error::{Path, ScenarioError};
-use crate::base::cast::u64_of;
+use crate::base::cast::{u64_of, usize_of};
 use crate::base::json::{Json, Pos};
 use crate::base::messages::{Message, keys};
 
@@ -44,6 +44,19 @@ impl FileLimits {
             let message = Message::new(keys::SCENARIO_FILE_SIZE)
                 .with("value", u64_of(text.len()))
                 .with("limit", u64_of(self.bytes));
+            return Err(Path::Root.problem_at(Pos::default(), message).into());
+        }
+        Ok(())
+    }
+
+    /// Rejects a recorded file that could not be read again.
+    pub(super) fn check_recorded(self, text: &str, steps: usize) -> Result<(), ScenarioError> {
+        if text.len() > self.bytes || steps > usize_of(self.steps) {
+            let message = Message::new(keys::SCENARIO_RECORD_SIZE)
+                .with("steps", u64_of(steps))
+                .with("bytes", u64_of(text.len()))
+                .with("steps_limit", self.steps)
+                .with("bytes_limit", u64_of(self.bytes));
             return Err(Path::Root.problem_at(Pos::default(), message).into());
         }
         Ok(())

@@ -151,7 +151,13 @@ impl Scenario {
 }
 
 /// Starts the name of each request of a real client in a recording.
-pub(crate) const RECORDED_PREFIX: &str = "lab-";
+/// With a hyphen, the names would be those of the consumers of a group `lab`.
+pub(crate) const RECORDED_PREFIX: &str = "lab_";
+
+/// The number in a name, if that has the form of a real client's request.
+pub(crate) fn recorded_number(name: &str) -> Option<u32> {
+    name.strip_prefix(RECORDED_PREFIX)?.parse().ok()
+}
 
 /// The maximum size in bytes of a file that is not a recording. docs/SCENARIO.md, Limits.
 pub const FILE_MAX: usize = 1 << 20;

@@ -8,7 +8,7 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::scenario::value::{text_of, without};
-use crate::scenario::{RECORDED_PREFIX, is_touch_step, touched_group};
+use crate::scenario::{is_touch_step, recorded_number, touched_group};
 
 /// Scenario steps that happen together.
 #[derive(Clone, Debug, PartialEq)]
@@ -108,7 +108,7 @@ impl Action {
     /// Whether it is a real client's request, which is an effect of other actions.
     pub(super) fn is_recorded(&self) -> bool {
         let name = self.steps.first().and_then(|step| text_of(step, "as"));
-        name.is_some_and(|name| name.starts_with(RECORDED_PREFIX))
+        name.and_then(recorded_number).is_some()
     }
 
     /// Whether it only populates the initial cluster.

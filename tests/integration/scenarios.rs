@@ -168,6 +168,19 @@ fn recording_rejects_duplicate_keys() {
 }
 
 #[test]
+fn recording_rejects_a_result_that_could_not_be_read() {
+    let record = |count| {
+        let mut steps = vec![json!({"cluster": "heal"}); count];
+        steps.push(json!({"cluster": "addGroups", "groups": ["g"]}));
+        let file = json!({"scenario": 1, "name": "long", "title": "Long", "flavor": "kaas", "steps": steps});
+        scenario::record(&file.to_string(), true, ParseOptions::default())
+    };
+    assert!(scenario::parse(&record(4_900).unwrap()).is_ok());
+    let error = record(4_999).unwrap_err().to_string();
+    assert!(error.contains("the limits are 5,000 and"), "{error}");
+}
+
+#[test]
 fn clients_act_while_a_file_is_recorded() {
     let file = "scenarios/clients/client-joins-with-the-id-it-is-given.json";
     let file = read(&tests().join(file));

@@ -9,7 +9,7 @@ use crate::base::time::Millis;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
-use crate::scenario::{Action, Lost, Playback, RECORDED_PREFIX, Request};
+use crate::scenario::{Action, Lost, Playback, Request, recorded_number};
 use crate::sim::{Replay, SentRequest, Simulation};
 
 /// The requests of a whole run, from simulated consumers and from `request` steps.
@@ -243,7 +243,7 @@ impl<'s> Builder<'s> {
                 && request
                     .name
                     .as_ref()
-                    .is_none_or(|name| name.starts_with(RECORDED_PREFIX)),
+                    .is_none_or(|name| recorded_number(name).is_some()),
             is_lost,
             id,
             ..Exchange::default()

@@ -126,7 +126,9 @@ fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
     if name == OFFSETS_TOPIC || check_topic_name(name).is_err() {
         return Err(ResponseError::InvalidTopicException);
     }
-    if backend.simulation().cluster().partition_counts().len() >= limits::TOPICS {
+    if backend.simulation().cluster().partition_counts().len() >= limits::TOPICS
+        || backend.topology.topic_ids.len() >= limits::TOPIC_IDS
+    {
         return Err(ResponseError::PolicyViolation);
     }
     check_growth(backend, 0, partitions)?;
@@ -182,4 +184,5 @@ fn commit(backend: &mut Backend, change: Change, validate_only: bool) -> i16 {
 fn too_many() -> Message {
     limits::exceeded(keys::LAB_TOPICS, limits::TOPICS)
         .with("partitions", u64_of(limits::PARTITIONS))
+        .with("total", u64_of(limits::TOPIC_IDS))
 }

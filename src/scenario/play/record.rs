@@ -8,7 +8,7 @@ use crate::base::messages::{Message, keys};
 use crate::scenario::error::{Path, Problem, ScenarioError};
 use crate::scenario::value::without_duplicates;
 use crate::scenario::value::{list, members};
-use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text};
+use crate::scenario::{FileLimits, ParseOptions, Scenario, as_written, checked, to_text};
 
 /// Replaces the `"?"` placeholders of a scenario with the observed values.
 ///
@@ -17,8 +17,8 @@ use crate::scenario::{ParseOptions, Scenario, as_written, checked, to_text};
 /// assignment version and its log, and the final state.
 ///
 /// # Errors
-/// The text is invalid or has a duplicate key, the simulation rejects a step, or no single value
-/// fits a placeholder.
+/// The text is invalid or has a duplicate key, the simulation rejects a step, no single value
+/// fits a placeholder, or the result exceeds the limits of a file.
 pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String, ScenarioError> {
     let file = as_written(text)?;
     let mut problems = Vec::new();
@@ -35,7 +35,10 @@ pub fn record(text: &str, all: bool, options: ParseOptions<'_>) -> Result<String
     )?;
     let steps = record_steps(&scenario, all)
         .map_err(|aborted| ScenarioError::of(problem(&scenario, aborted.step, aborted.reason)))?;
-    Ok(to_text(&scenario.head_source(), steps.iter()))
+    let head = scenario.head_source();
+    let text = to_text(&head, steps.iter());
+    FileLimits::of(&head).check_recorded(&text, steps.len())?;
+    Ok(text)
 }
 
 /// Reports duplicate keys, because rewriting the file would lose one of their values.

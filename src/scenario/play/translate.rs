@@ -14,7 +14,7 @@ use crate::protocol::Elections;
 use crate::scenario::error::Path;
 use crate::scenario::step::Action;
 use crate::scenario::syntax::{self, Content};
-use crate::scenario::value::{array, number, object, string, text_of, with, without};
+use crate::scenario::value::{array, number, object, string, text_of, truth, with, without};
 use crate::scenario::write::with_at;
 use crate::scenario::{
     Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group,
@@ -91,6 +91,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         fields.push(("elections", string("auto")));
     }
     fields.extend(head.seed.map(|seed| ("seed", number(seed))));
+    fields.extend(head.is_recording.then(|| ("recording", truth(true))));
     fields.push(("steps", array(steps.into_iter().map(|(_, step)| step))));
     Ok(Translation {
         scenario: checked(&object(fields), ParseOptions::default())?,

@@ -260,3 +260,23 @@ fn stopping_a_broker_closes_its_connections() {
         }
     }
 }
+
+#[test]
+fn deleted_topics_count_towards_a_limit() {
+    let mut lab = start("kaas");
+    let mut create_and_delete = |name: &str| {
+        let topic = Request::new(19, 2).i32(1).text(name).i32(1).i16(1);
+        let mut body = topic.i32(0).i32(0).i32(1_000).raw(&[0]).call(&mut lab);
+        Request::new(20, 1)
+            .i32(1)
+            .text(name)
+            .i32(1_000)
+            .call(&mut lab);
+        body.split_off(10 + name.len()).get_i16()
+    };
+    // The topic `events` is the first.
+    for number in 1..limits::TOPIC_IDS {
+        assert_eq!(create_and_delete(&number.to_string()), 0);
+    }
+    assert_eq!(create_and_delete("last"), 44);
+}

@@ -8,7 +8,7 @@ use orrery::session::{Edit, Follower, Session};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::wire::{FLAVORS, Request, stable_member, start, start_from};
+use super::wire::{FLAVORS, Request, read_text, stable_member, start, start_from};
 use crate::support::{files, parse};
 
 pub fn assert_replays(lab: &Lab) -> SavedScenario {
@@ -135,11 +135,50 @@ fn a_continued_recording_does_not_reuse_the_names_of_requests() {
     let mut lab = start("kafka");
     let list = Request::new(16, 0);
     list.call(&mut lab);
-    let saved = scenario::parse(&assert_replays(&lab).text.replace("lab-1", "lab-2")).unwrap();
+    let saved = scenario::parse(&assert_replays(&lab).text.replace("lab_1", "lab_2")).unwrap();
     let mut second = start_from(Source::Scenario(Box::new(saved)), json!({}));
     list.call(&mut second);
     list.call(&mut second);
-    assert!(assert_replays(&second).text.contains("lab-4"));
+    assert!(assert_replays(&second).text.contains("lab_4"));
+}
+
+#[test]
+fn simulated_consumers_and_real_requests_have_different_names() {
+    let mut lab = start("kafka");
+    Request::new(16, 0).call(&mut lab);
+    let consumer = |id| json!({"client": "start", "id": id, "group": "lab", "topics": ["events"]});
+    lab.apply(&consumer("lab-1").to_string()).unwrap();
+    let error = lab.apply(&consumer("lab_1").to_string()).unwrap_err();
+    assert!(error.to_string().contains("lab_1 is reserved"), "{error}");
+    let saved = assert_replays(&lab).text.replace("lab-1", "lab_2");
+    let source = Source::Scenario(Box::new(scenario::parse(&saved).unwrap()));
+    let mut second = start_from(source, json!({}));
+    Request::new(16, 0).call(&mut second);
+    assert_replays(&second);
+}
+
+#[test]
+fn any_metadata_of_an_offset_replays() {
+    for flavor in FLAVORS {
+        let mut lab = start(flavor);
+        for metadata in ["a\nb", "base64:YQ==", "$x", "?"] {
+            let commit = Request::new(8, 2).text("g").i32(-1).text("").i64(-1);
+            commit.partition().i64(1).text(metadata).call(&mut lab);
+            let mut body = Request::new(9, 1).text("g").partition().call(&mut lab);
+            assert_eq!(read_text(&mut body.split_off(28)), metadata, "{flavor}");
+        }
+        assert_replays(&lab);
+    }
+}
+
+#[test]
+fn a_long_recording_can_be_translated() {
+    let mut lab = start("kafka");
+    for _ in 0..5_001 {
+        Request::new(16, 0).call(&mut lab);
+    }
+    let saved = scenario::parse(&lab.scenario("lab").unwrap().text).unwrap();
+    assert!(scenario::translate(&saved).unwrap().scenario.steps.len() > 5_000);
 }
 
 #[test]
