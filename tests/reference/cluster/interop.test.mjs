@@ -72,6 +72,17 @@ for (const flavor of ["kaas", "kafka"]) {
     }));
 }
 
+test("kcat reaches the end of a partition that has committed offsets but no records", (t) => {
+  const volume = { "__consumer_offsets/g.json": { offsets: { [`${TOPIC}/0`]: 42 } } };
+  const scenario = { scenario: 1, name: "gap", title: "Gap", flavor: "kaas", volume, steps: [{ cluster: "heal" }] };
+  return withLab(t, { scenario }, async ({ lab }) => {
+    const kcat = new Program(["kcat", "-b", lab.bootstrapServers, "-C", "-e", "-t", TOPIC, "-p", "0"]);
+    t.after(() => kcat.kill());
+    await until("kcat to exit", () => kcat.exited);
+    assert.match(textOf(kcat.log), /Reached end of topic orders \[0\] at offset 42/);
+  });
+});
+
 test("a drill is solved with kafka-consumer-groups", async (t) => {
   const log = [];
   const lab = await startLab({ drill: 1, log: (line) => log.push(line) });

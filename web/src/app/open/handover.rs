@@ -35,7 +35,7 @@ pub async fn embedded(task: &Task) -> TaskResult<Option<Loaded>> {
             Loaded::restored(record.restore(task).await?)
         }
         (None, Some(files)) if files.starts_with('[') => Loaded::new(volume(&files, task).await?),
-        (None, Some(scenario)) => super::scenario(&scenario)?,
+        (None, Some(scenario)) => super::scenario(&scenario, task).await?,
         (None, None) => return Ok(None),
     }))
 }
