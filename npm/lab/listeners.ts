@@ -10,6 +10,7 @@ import type { Driver } from "./driver.ts";
 export const HOST = "127.0.0.1";
 /** Lets all members of a large group reconnect at once. */
 const BACKLOG = 4096;
+const PORT_ERRORS: Record<string, string> = { EADDRINUSE: "lab-port-busy", ERR_SOCKET_BAD_PORT: "lab-port-range" };
 
 export class Listeners {
   readonly #driver: Driver;
@@ -80,7 +81,7 @@ export async function listen(server: Server, port: number, name: string): Promis
     return (server.address() as AddressInfo).port;
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code;
-    const code = reason === "EADDRINUSE" ? "lab-port-busy" : "lab-port";
+    const code = PORT_ERRORS[reason ?? ""] ?? "lab-port";
     throw new OrreryError(sentence(code, { name, port, reason }), { code });
   }
 }

@@ -34,10 +34,16 @@ function createCore({ flavor, brokers, topics, config, rules, scenario, volume }
   for (const [name, value] of Object.entries({ topics, config, rules })) {
     check.options(value, name, Object.keys(value ?? {}));
   }
+  if (isPath(scenario)) refuse("lab-not-content", { name: "scenario", reader: "readFile" });
+  if (isPath(volume)) refuse("lab-not-content", { name: "volume", reader: "readVolume" });
   const cluster = check.json({ flavor, brokers, topics, config, rules }, "options").text;
   const { text, written } = check.optionalJson(scenario, "scenario", "JSON text or an object");
   const volumeFiles = volume === undefined ? undefined : check.volume(volume, "volume").files;
   const files = text === undefined ? volumeFiles : filesOf(text, volume);
   const { Lab } = core();
   return ask(() => new Lab(cluster, text, files), { scenario: written });
+}
+
+function isPath(value: unknown): boolean {
+  return typeof value === "string" && /^[^{]+$/.test(value);
 }

@@ -23,9 +23,11 @@ pub(super) struct Connection {
     pub(super) pending: Option<Pending>,
     /// The size of the request that is being handled.
     pub(super) request_bytes: usize,
-    /// Ends the wait of a pending Fetch, or else that for the rest of a frame.
+    /// Ends the wait of a pending Fetch or a delayed response, or else that for the rest of a frame.
     pub(super) timer: Option<TimerId>,
     pub(super) unflushed: usize,
+    /// How many of its latest group requests were FindCoordinator requests that failed.
+    pub(super) failed_lookups: usize,
 }
 
 impl Connection {

@@ -61,6 +61,10 @@ impl Lab {
                     Pending::Fetch(fetch) => {
                         connection.timer = Some(self.timers.set(fetch.deadline, id));
                     }
+                    Pending::Delayed(_) => {
+                        let deadline = self.backend.simulation().now() + limits::LOOKUP_DELAY_MS;
+                        connection.timer = Some(self.timers.set(deadline, id));
+                    }
                 }
                 connection.pending = Some(pending);
             }
@@ -86,9 +90,19 @@ impl Lab {
             return false;
         };
         if let Some(id) = self.waiting.remove(&request)
-            && let Some(Pending::Coordinator(pending)) = self.take_pending(id)
+            && let Some(connection) = self.connections.get_mut(&id)
+            && let Some(Pending::Coordinator(pending)) = connection.pending.take()
         {
-            let reply = pending.complete(&response, &self.backend.topology);
+            connection.failed_lookups = match pending.is_failed_lookup(&response) {
+                true => connection.failed_lookups.saturating_add(1),
+                false => 0,
+            };
+            let reply = match pending.complete(&response, &self.backend.topology) {
+                Ok(Reply::Now(bytes)) if connection.failed_lookups > limits::FAILED_LOOKUPS => {
+                    Ok(Reply::Later(Pending::Delayed(bytes)))
+                }
+                reply => reply,
+            };
             self.deliver(id, reply);
             self.serve(id);
         }
@@ -106,17 +120,20 @@ impl Lab {
             _ => false,
         };
         for id in self.select(is_woken) {
-            self.retry_fetch(id);
+            self.resume(id);
         }
         true
     }
 
-    fn retry_fetch(&mut self, id: ConnectionId) {
-        if let Some(Pending::Fetch(fetch)) = self.take_pending(id) {
-            let reply = fetch.attempt(&self.backend);
-            self.deliver(id, reply);
-            self.serve(id);
-        }
+    /// Attempts a pending Fetch again, or sends a delayed response.
+    fn resume(&mut self, id: ConnectionId) {
+        let reply = match self.take_pending(id) {
+            Some(Pending::Fetch(fetch)) => fetch.attempt(&self.backend),
+            Some(Pending::Delayed(bytes)) => Ok(Reply::Now(bytes)),
+            _ => return,
+        };
+        self.deliver(id, reply);
+        self.serve(id);
     }
 
     /// Handles the timer of a connection.
@@ -128,7 +145,7 @@ impl Lab {
                     .with("seconds", limits::STALL_MS / 1_000);
                 self.reject(id, reason);
             }
-            _ => self.retry_fetch(id),
+            _ => self.resume(id),
         }
     }
 

@@ -16,6 +16,10 @@ pub const REQUEST_FIELDS: usize = 200_000;
 pub const REPETITIONS: usize = 16;
 /// Time for the rest of a frame to arrive.
 pub const STALL_MS: Millis = 10_000;
+/// Consecutive failed FindCoordinator requests of a connection that get an immediate response.
+pub const FAILED_LOOKUPS: usize = 20;
+/// The delay of further ones. Kafka's admin client retries without a pause, and would fill the history.
+pub const LOOKUP_DELAY_MS: Millis = 100;
 /// Received and unprocessed bytes of all connections.
 pub const BUFFERED_BYTES: usize = 64 << 20;
 /// Response bytes after which a connection waits until they are written.

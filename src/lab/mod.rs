@@ -214,6 +214,10 @@ impl Lab {
                 .push(Message::new(keys::LAB_DRILL_SOLVED));
             self.backend.notices.extend(drill.explanation);
         }
+        let mistake = |drill: &LabDrill| drill.mistake(self.backend.simulation());
+        if let Some(mistake) = self.drill.as_ref().and_then(mistake) {
+            self.backend.hint(mistake);
+        }
         let notices = self.backend.notices.drain(..);
         self.output.extend(notices.map(Output::Log));
         mem::take(&mut self.output)

@@ -11,8 +11,8 @@ use crate::analysis::arguments::ArgumentError;
 use crate::base::json::Json;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
-use crate::scenario::value::{string, with};
-use crate::scenario::{Flavor, Scenario, head_from_json};
+use crate::scenario::value::{brief_text, string, with};
+use crate::scenario::{Flavor, Scenario, head_from_json, setting_names};
 use crate::session::{Files, Prelude, Session};
 
 const DEFAULT_BROKERS: u32 = 3;
@@ -51,6 +51,7 @@ impl Options {
         }
         let keeps_clock = matches!(source, Source::Scenario(_));
         let mut prelude = self.open(source)?;
+        self.check_names(prelude.flavor)?;
         let mut head = prelude.initial.head.clone();
         if !keeps_clock && prelude.flavor == Flavor::Kaas {
             head = with(head, "clock", string("auto"));
@@ -59,6 +60,24 @@ impl Options {
         head_from_json(head.clone())?;
         prelude.initial.head = head;
         Ok(prelude)
+    }
+
+    /// Names a setting as the user wrote it, which the check of the scenario's head cannot.
+    fn check_names(&self, flavor: Flavor) -> Result<(), Message> {
+        if flavor == Flavor::Kafka && !self.rules.is_empty() {
+            return Err(Message::new(keys::LAB_RULES_KAFKA));
+        }
+        let has = |flavor, name: &str| setting_names(flavor).any(|known| known == camel_case(name));
+        let Some(name) = self.config.keys().find(|name| !has(flavor, name)) else {
+            return Ok(());
+        };
+        let message = if has(flavor.other(), name) {
+            Message::new(keys::LAB_SETTING_FLAVOR).with("flavor", flavor.other().as_str())
+        } else {
+            let known: Vec<_> = setting_names(flavor).map(dotted).collect();
+            Message::new(keys::LAB_SETTING_UNKNOWN).with("known", known.join(", "))
+        };
+        Err(message.with("name", brief_text(name)))
     }
 
     fn open(&self, source: Source) -> Result<Prelude, ArgumentError> {
@@ -92,6 +111,15 @@ impl Options {
             json!({"flavor": system, "brokers": brokers, "topics": topics, "elections": "auto"});
         Ok(Prelude::empty(flavor, head.into()))
     }
+}
+
+/// Writes a setting as Kafka does: `groupMaxSize` becomes `group.max.size`.
+fn dotted(name: &str) -> String {
+    let letters = name.chars().flat_map(|letter| {
+        let dot = letter.is_ascii_uppercase().then_some('.');
+        dot.into_iter().chain([letter.to_ascii_lowercase()])
+    });
+    letters.collect()
 }
 
 /// Sets values in one of the head's objects.

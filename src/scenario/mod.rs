@@ -40,6 +40,7 @@ pub use step::{
     Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
 };
 pub use step_parser::{StepParser, command, command_from_json};
+pub(crate) use syntax::setting_names;
 pub use touch::{TOUCH, Touch};
 pub(crate) use touch::{is_touch_step, touched_group};
 pub(crate) use value::for_javascript;

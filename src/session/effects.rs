@@ -1,10 +1,12 @@
 //! What a finished action has done besides moving groups.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::Run;
+use crate::analysis::inspect::unloaded_offsets;
 use crate::base::time::Millis;
+use crate::kaas::rules::LOAD_OFFSETS;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
 
@@ -24,6 +26,9 @@ pub struct SideEffects {
     pub election_ms: Option<Millis>,
     /// kaas: the moved groups whose offsets cannot be stored or loaded. `None` if not checked.
     pub offsets_at_risk: Option<Vec<Arc<str>>>,
+    /// kaas: the moved groups that lost offsets, because a commit reached the new coordinator
+    /// before it had loaded them.
+    pub offsets_overwritten: Vec<Arc<str>>,
     /// The first consumer that exceeded its `max.poll.interval.ms`, and that setting.
     pub poll_timeout: Option<(Arc<str>, u32)>,
     /// The number of members whose session expired.
@@ -46,6 +51,7 @@ impl SideEffects {
             rehashed_over: rehashed_over(run),
             election_ms: election_ms(events),
             offsets_at_risk: offsets_at_risk(run),
+            offsets_overwritten: offsets_overwritten(run),
             poll_timeout: poll_timeout(run),
             failed_consumers: failed_consumers(run),
             converted: events.iter().rev().find_map(|event| match event.what {
@@ -127,6 +133,39 @@ fn offsets_at_risk(run: &Run) -> Option<Vec<Arc<str>>> {
     let moved = scene.groups.iter().filter(|group| group.moved);
     let at_risk = moved.filter(|group| !before.has_durable_offsets(&group.id));
     (scene.moved <= CHECKED_GROUPS_MAX).then(|| at_risk.map(|group| group.id.clone()).collect())
+}
+
+fn offsets_overwritten(run: &Run) -> Vec<Arc<str>> {
+    let Ok(before) = run.before().system().kaas() else {
+        return Vec::new();
+    };
+    let (mut loaded, mut committed) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
+    for event in run.recent_events() {
+        let EventKind::OffsetsStored {
+            offsets,
+            producer: None,
+        } = &event.what
+        else {
+            continue;
+        };
+        let copy = (event.group.as_deref(), event.broker.as_deref());
+        if event.rule.as_str() == LOAD_OFFSETS.id {
+            loaded.insert(copy);
+        } else if !loaded.contains(&copy) {
+            let partitions = offsets.iter().map(|at| (at.topic.clone(), at.partition));
+            committed.entry(copy).or_default().extend(partitions);
+        }
+    }
+    let moved = run.scene().groups.iter().filter(|group| group.moved);
+    let overwritten = moved.filter(|group| {
+        let broker = group.coordinator.as_deref();
+        committed
+            .get(&(Some(&*group.id), broker))
+            .is_some_and(|committed| {
+                !unloaded_offsets(&before.group_offsets(&group.id, broker)).is_subset(committed)
+            })
+    });
+    overwritten.map(|group| group.id.clone()).collect()
 }
 
 fn poll_timeout(run: &Run) -> Option<(Arc<str>, u32)> {

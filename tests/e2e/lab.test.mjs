@@ -60,6 +60,17 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
   assert.deepEqual([...origins], [new URL(lab.pageUrl).origin]);
 });
 
+test("a drill shows its task in the page, and its cause once it is solved there", { timeout: 180_000 }, async (t) => {
+  const { lab } = await labWithClients(t, { drill: 2, page: true });
+  const page = await openPage(t, { url: lab.pageUrl });
+  const drill = page.getByRole("complementary", { name: "Drill" });
+  assert.match(await drill.innerText(), /^Your task: The group search commits no offsets/);
+  await assertAccessible(page);
+  await button(page, "Start kafka-1").click();
+  await drill.getByText("Drill solved.").waitFor({ timeout: 90_000 });
+  assert.match(await drill.innerText(), /has a replication factor of 1/);
+});
+
 test("a copy of a long recording shows progress while it opens", { timeout: 180_000 }, async (t) => {
   const { lab } = await labWithClients(t, { flavor: "kafka", page: true });
   const request = { request: "ListGroups", broker: "kafka-0", clientId: "x".repeat(900), body: {} };

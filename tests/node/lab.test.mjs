@@ -151,6 +151,12 @@ test("invalid options and a busy port get clear errors", async (t) => {
     [{ topics: { "a b": 1 } }, /not a valid topic name/],
     [{ topics: { orders: 0 } }, /topics\.orders/],
     [{ rules: { sweep: "never" } }, /rules\.sweep/],
+    [{ flavor: "kafka", rules: { sweep: "none" } }, /only in the flavor kaas/],
+    [{ config: { "group.max.size": 2 } }, /"group.max.size" exists only in the flavor kafka/],
+    [{ flavor: "kafka", config: { "num.partitions": 2 } }, /no setting "num.partitions";.* min.insync.replicas/],
+    [{ port: 65535 }, /no port is left for kaas-1|port 65535, for kaas-0, is already in use/],
+    [{ scenario: "lab.json" }, /not a path; read it with readFile/],
+    [{ volume: "volume.tar" }, /not a path; read it with readVolume/],
     [{ scenario: "{" }, /scenario/],
     [{ volume: [] }, /assignment\.json/],
     [{ host: "localhost" }, /host/],
@@ -163,6 +169,7 @@ test("invalid options and a busy port get clear errors", async (t) => {
   const busy = cli(["lab", "--port", `${port}`], { timeout: 60_000 });
   assert.deepEqual([busy.status, busy.stdout], [2, ""]);
   assert.match(busy.stderr, /already in use/);
+  assert.match(cli(["lab", "--no-page", "--open"], { timeout: 60_000 }).stderr, /--open.*--no-page/);
 });
 
 test("the command serves a volume, and on exit saves a scenario that replays", { timeout: 120_000 }, async (t) => {

@@ -1,5 +1,5 @@
 import { writeFile } from "node:fs/promises";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 
 import { startLab } from "../../lab/index.ts";
 import { BROKERS_MAX, PORT_MAX } from "../../lab/options.ts";
@@ -44,7 +44,7 @@ export function labCommand(): Command {
     .option("--port <port>", sentence("help-lab-port"))
     .option("--page-port <port>", sentence("help-lab-page-port"))
     .option("--no-page", sentence("help-lab-no-page"))
-    .option("--open", sentence("help-open-open"))
+    .addOption(new Option("--open", sentence("help-open-open")).conflicts("page"))
     .option("--save <file>", sentence("help-lab-save"))
     .option("--verbose", sentence("help-lab-verbose"))
     .action(run);
@@ -71,6 +71,7 @@ async function serve(lab: Lab, options: Options): Promise<void> {
   };
   print(`bootstrap.servers=${lab.bootstrapServers}\n${lab.pageUrl ? `page=${lab.pageUrl}\n` : ""}`);
   warn(summary(lab));
+  if (lab.flavor === "kaas") warn(sentence("lab-classic-only"));
   warn(sentence("lab-running"));
   if (options.open && lab.pageUrl) await openBrowser(lab.pageUrl);
   const timer = setInterval(printEvents, EVENT_INTERVAL_MS);

@@ -30,9 +30,17 @@ impl LabDrill {
     /// # Errors
     /// The reason why the incident cannot be simulated.
     pub fn new(seed: u32) -> Result<Self, Message> {
-        let (cause, briefing) = match seed % 2 {
-            1 => (Cause::OffsetsExpired, keys::DRILL_LAB_OFFSETS),
-            _ => (Cause::CoordinatorUnavailable, keys::DRILL_LAB_OUTAGE),
+        let (cause, briefing, explanation) = match seed % 2 {
+            1 => (
+                Cause::OffsetsExpired,
+                keys::DRILL_LAB_OFFSETS,
+                keys::DRILL_LAB_OFFSETS_CAUSE,
+            ),
+            _ => (
+                Cause::CoordinatorUnavailable,
+                keys::DRILL_LAB_OUTAGE,
+                keys::DRILL_LAB_OUTAGE_CAUSE,
+            ),
         };
         let incident = Incident::new(cause, &application(seed));
         let run = incident.run_for(|length| length - 1)?;
@@ -42,7 +50,7 @@ impl LabDrill {
             briefing: Message::new(briefing)
                 .with("group", group)
                 .with("topic", topic),
-            explanation: vec![cause.explanation()],
+            explanation: vec![Message::new(explanation).with("group", group)],
             group: group.to_owned(),
             topic: topic.to_owned(),
             incident,
@@ -53,16 +61,29 @@ impl LabDrill {
     #[must_use]
     pub fn is_solved(&self, simulation: &Simulation) -> bool {
         if self.incident.cause == Cause::OffsetsExpired {
-            let rows = inspect::offsets(simulation.system(), &self.group).rows;
-            // The topic has no records from before the lab started, so no committed offset skips any.
-            let restored = rows
-                .iter()
-                .filter(|((topic, _), row)| **topic == *self.topic && row.committed.is_some());
-            return u64_of(restored.count()) >= self.incident.partitions();
+            // Where the job stopped is no longer known, so only the earliest offset is safe.
+            return self.highest_offset(simulation) == Some(0);
         }
         let mut clients = simulation.clients().iter();
         clients.all(|(_, client)| {
             *client.settings().group != *self.group || client.state() == State::Stable
         })
+    }
+
+    /// Why the learner's repair is wrong, if it is.
+    #[must_use]
+    pub fn mistake(&self, simulation: &Simulation) -> Option<Message> {
+        let skips =
+            self.incident.cause == Cause::OffsetsExpired && self.highest_offset(simulation)? != 0;
+        skips.then(|| Message::new(keys::DRILL_LAB_OFFSETS_SKIP))
+    }
+
+    /// The group's highest committed offset, once it has one for every partition.
+    fn highest_offset(&self, simulation: &Simulation) -> Option<i64> {
+        let rows = inspect::offsets(simulation.system(), &self.group).rows;
+        let own = rows.iter().filter(|((topic, _), _)| **topic == *self.topic);
+        let offsets: Vec<_> = own.filter_map(|(_, row)| row.committed).collect();
+        let is_complete = u64_of(offsets.len()) >= self.incident.partitions();
+        offsets.into_iter().max().filter(|_| is_complete)
     }
 }

@@ -35,6 +35,8 @@ pub(super) enum Reply {
 pub(super) enum Pending {
     Coordinator(groups::PendingRequest),
     Fetch(Box<fetch::PendingFetch>),
+    /// A response frame that is held back for [`LOOKUP_DELAY_MS`](super::limits::LOOKUP_DELAY_MS).
+    Delayed(Vec<u8>),
 }
 
 /// An error closes the connection.

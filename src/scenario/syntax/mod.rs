@@ -18,6 +18,7 @@ pub(super) use cluster::session_command;
 
 pub(super) use pattern::MATCHERS;
 pub(super) use request::RequestStep;
+pub(crate) use types::setting_names;
 
 use self::constraint::{check, report_combination};
 use self::head::HeadSyntax;

@@ -163,6 +163,15 @@ pub(super) fn saturate(value: u64) -> u32 {
 
 /// Checks the `config` of a system.
 pub(super) fn settings(node: Node<'_>, flavor: Flavor) {
+    record(node, &setting_checks(flavor));
+}
+
+/// The keys that a system's `config` can have.
+pub(crate) fn setting_names(flavor: Flavor) -> impl Iterator<Item = &'static str> {
+    setting_checks(flavor).into_iter().map(|(name, _)| name)
+}
+
+fn setting_checks(flavor: Flavor) -> Vec<(&'static str, Check)> {
     let unsigned: Check = |node| integer(node, 0..=SAFE_MAX);
     let positive: Check = |node| integer(node, 1..=SAFE_MAX);
     let fields: &[(&str, Check)] = match flavor {
@@ -201,7 +210,7 @@ pub(super) fn settings(node: Node<'_>, flavor: Flavor) {
             ("firstMemberId", unsigned),
         ],
     };
-    record(node, fields);
+    fields.to_vec()
 }
 
 pub(super) fn topic_partition(node: Node<'_>) {

@@ -125,7 +125,7 @@ fn a_bad_frame_closes_only_its_connection() {
     for (bytes, reason) in [
         (vec![0; 4], "request header: malformed"),
         (vec![0xff; 4], "4,294,967,295 bytes exceeds"),
-        (vec![0x16, 3, 1, 2, 0], "without TLS"),
+        (vec![0x16, 3, 1, 2, 0], "and not TLS"),
         (Request::new(999, 0).frame(), "unknown API key 999"),
         (
             Request::new(17, 1).frame(),

@@ -1,6 +1,7 @@
 //! The lab, driven with bytes and virtual time. tests/node/lab*.test.mjs use real sockets.
 
 mod drills;
+mod failover;
 mod frames;
 mod records;
 mod replay;

@@ -21,12 +21,12 @@ fn failures(text: &str) -> String {
     scenario::run(&scenario::parse(text).unwrap(), None).to_text("lab")
 }
 
-fn follower(lab: &Lab) -> Follower {
+pub fn follower(lab: &Lab) -> Follower {
     Follower::new(&lab.initial_state()).unwrap()
 }
 
 /// Brings the follower up to date, and asserts that it has the lab's state.
-fn follow(follower: &mut Follower, lab: &Lab) -> Session {
+pub fn follow(follower: &mut Follower, lab: &Lab) -> Session {
     loop {
         let updates = lab.updates(follower.received().try_into().unwrap());
         follower.receive(&updates.unwrap()).unwrap();

@@ -19,3 +19,6 @@ lab-wrong-token = This address is incomplete or belongs to an earlier lab. Open 
 lab-no-token = This page does not show the running lab. Open the whole address that kaas-orrery lab printed, including #lab=….
 lab-copy-address = Copy address
 lab-replay = Replay
+lab-drill = Drill
+lab-drill-task = Your task:
+lab-drill-solved = Drill solved.

@@ -108,6 +108,7 @@ headline-pins-added = 控制器还固定了 { $count } 个活跃的组。
 headline-election = 故障切换等待了 { $seconds } 秒，新控制器才取得 Lease。
 headline-offsets-kaas = 已提交的 Offset 安全地保存在共享卷上。
 headline-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
+headline-offsets-overwritten = { $groups } 已提交的 Offset 已丢失：JoinGroup 加载它们之前，一次提交先到达新协调器并覆盖了 Offset 文件。
 headline-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 headline-manual-hint = 在 broker 的 ⋯ 菜单中选择“排空”，再依次点击“重新计算”“读取”“清理”。
 headline-variant-hint = 当前启用了错误的规则变体，可将其关闭后对比。

@@ -19,3 +19,6 @@ lab-wrong-token = 此地址不完整，或属于之前的实验集群。请打�
 lab-no-token = 此页面显示的不是正在运行的实验集群。请打开 kaas-orrery lab 输出的完整地址，包括 #lab=…。
 lab-copy-address = 复制地址
 lab-replay = 回放
+lab-drill = 演练
+lab-drill-task = 你的任务：
+lab-drill-solved = 演练已完成。

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use orrery::content::LabDrill;
 use orrery::session::{Edit, Follower, Session, SessionError};
 use serde::Deserialize;
 
@@ -19,6 +20,7 @@ const SLICE: u64 = 1_000;
 pub struct Lab {
     token: Rc<str>,
     pub bootstrap_servers: String,
+    pub drill: Option<LabDrill>,
     follower: RefCell<Follower>,
 }
 
@@ -35,7 +37,10 @@ pub struct Recording {
 pub async fn open(token: &Rc<str>, task: &Task) -> TaskResult<Open> {
     task.begin(keys::LAB_CATCHING_UP);
     let initial = request(token, "initial", None).await?;
+    let seed = request(token, "drill", None).await?.parse().ok();
+    let drill = seed.map(LabDrill::new).transpose();
     let lab = Lab {
+        drill: drill.map_err(|reason| tell(&reason))?,
         token: token.clone(),
         bootstrap_servers: request(token, "bootstrap", None).await?,
         follower: RefCell::new(Follower::new(&initial).map_err(describe)?),

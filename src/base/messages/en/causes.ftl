@@ -229,8 +229,11 @@ drill-alert-duplicates = Its owners report that some records were processed twic
 drill-alert-lag = Its lag rose without any change in traffic.
 drill-alert-commits = An alert says that its committed offsets stopped advancing.
 drill-alert-exit = An alert says that fewer consumers are running than were started.
-drill-lab-offsets = The batch job `{ $group }` last read `{ $topic }` ten days ago. It runs again tonight with `auto.offset.reset=latest` and must not skip any record. Check the group with `kafka-consumer-groups`, and repair it.
-drill-lab-outage = The group `{ $group }` commits no offsets for `{ $topic }`, and a new consumer cannot join. Find the cause with `kafka-consumer-groups`, and repair the cluster on the page.
+drill-lab-offsets = The batch job `{ $group }` last read `{ $topic }` ten days ago. It runs again tonight with `auto.offset.reset=latest`. It may repeat records but must not skip any. Check the group with `kafka-consumer-groups`, and repair it.
+drill-lab-offsets-skip = These offsets can skip records, because you cannot tell where the job stopped. Try again.
+drill-lab-offsets-cause = `{ $group }` had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. The job would have started at the end of the topic. Resetting it with `--to-earliest` skips nothing. To prevent this, raise the retention above the longest time between runs.
+drill-lab-outage = The group `{ $group }` commits no offsets for `{ $topic }`, a new consumer cannot join, and `kafka-consumer-groups` times out. Find the cause with `kafka-topics --describe --topic __consumer_offsets`, and repair the cluster on the page.
+drill-lab-outage-cause = `__consumer_offsets` has a replication factor of 1, and the broker with the partition of `{ $group }` was down. No other broker could become its leader, so the group had no coordinator until that broker returned. To prevent this, give the topic three replicas.
 drill-group = Group
 drill-consumers = Consumers
 drill-brokers = Brokers

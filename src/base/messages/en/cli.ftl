@@ -109,7 +109,10 @@ help-lab-no-page = do not serve the page
 help-lab-save = on exit, save what happened as a scenario
 help-lab-verbose = print every event on stderr
 lab-summary = System: { $flavor }. Brokers: { $brokers }. Topics and partitions: { $topics }
-lab-running = This is a test cluster in memory, on this machine only. Press Ctrl+C to stop it and discard its data.
+lab-classic-only = kaas has only the classic group protocol. For group.protocol=consumer, add --flavor kafka.
+lab-running = This is a test cluster in memory, on this machine only. Press Ctrl+C to stop it. Its records are then lost.
+lab-not-content = { $name } must be the content and not a path; read it with { $reader }
+lab-port-range = no port is left for { $name }, because the brokers use consecutive ports up to 65535; choose a lower port
 lab-saved = Saved { $path }. To replay it, pass it to kaas-orrery run.
 lab-saved-part = Saved the first { $seconds } s in { $path }. The rest exceeds the size limit of a scenario file.
 lab-page = the page

@@ -229,8 +229,11 @@ drill-alert-duplicates = 负责人报告有些记录被处理了两次。
 drill-alert-lag = 流量没有变化，消费延迟却上升了。
 drill-alert-commits = 告警显示它已提交的 Offset 停止了增长。
 drill-alert-exit = 告警显示运行中的消费者少于已启动的数量。
-drill-lab-offsets = 批处理任务 `{ $group }` 上次读取 `{ $topic }` 是在十天前。它今晚将以 `auto.offset.reset=latest` 再次运行，且不能跳过任何记录。请用 `kafka-consumer-groups` 检查该组并修复。
-drill-lab-outage = 消费者组 `{ $group }` 不再提交 `{ $topic }` 的 Offset，新的消费者也无法加入。请用 `kafka-consumer-groups` 找出原因，并在页面上修复集群。
+drill-lab-offsets = 批处理任务 `{ $group }` 上次读取 `{ $topic }` 是在十天前。它今晚将以 `auto.offset.reset=latest` 再次运行，可以重复处理记录，但不能跳过任何记录。请用 `kafka-consumer-groups` 检查该组并修复。
+drill-lab-offsets-skip = 这些 Offset 可能跳过记录，因为无法得知任务停在何处。请再试一次。
+drill-lab-offsets-cause = `{ $group }` 没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了该组及其 Offset，任务原本会从 topic 末尾开始。用 `--to-earliest` 重置不会跳过任何记录。为避免再次发生，请把保留时间调到大于两次运行的最长间隔。
+drill-lab-outage = 消费者组 `{ $group }` 不再提交 `{ $topic }` 的 Offset，新的消费者无法加入，`kafka-consumer-groups` 也会超时。请用 `kafka-topics --describe --topic __consumer_offsets` 找出原因，并在页面上修复集群。
+drill-lab-outage-cause = `__consumer_offsets` 的副本数为 1，而 `{ $group }` 所在分区的 broker 已宕机。其他 broker 无法成为该分区的 leader，因此在它恢复之前，该组没有协调器。为避免再次发生，请为该 topic 配置三个副本。
 drill-group = 消费者组
 drill-consumers = 消费者
 drill-brokers = Broker

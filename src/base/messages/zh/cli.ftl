@@ -115,7 +115,10 @@ help-lab-no-page = 不提供页面
 help-lab-save = 退出时将经过保存为场景
 help-lab-verbose = 在 stderr 输出每个事件
 lab-summary = 系统：{ $flavor }。broker 数：{ $brokers }。topic 及分区数：{ $topics }
-lab-running = 这是仅限本机访问的内存测试集群。按 Ctrl+C 停止并丢弃其数据。
+lab-classic-only = kaas 只支持经典消费者组协议。如需 group.protocol=consumer，请加上 --flavor kafka。
+lab-running = 这是仅限本机访问的内存测试集群。按 Ctrl+C 停止，届时其中的记录将丢失。
+lab-not-content = { $name } 必须是内容而不是路径；请用 { $reader } 读取
+lab-port-range = 没有可供 { $name } 使用的端口，因为各 broker 使用连续端口，最大为 65535；请改用更小的端口
 lab-saved = 已保存 { $path }。可用 kaas-orrery run 回放。
 lab-saved-part = 已将前 { $seconds } 秒保存到 { $path }。其余部分超出场景文件的大小上限。
 lab-page = 页面

@@ -107,7 +107,7 @@ pub fn ImpactTab(tab: &TabProps) -> Html {
                 <p class="drawer-empty">{ t(keys::DRAWER_NO_CONSUMERS) }</p>
             }
             <div class="stack">
-                if runs.len() == 1 { <p class="hint">{ t(keys::DRAWER_IMPACT_HINT) }</p> }
+                if runs.len() == 1 && !document.is_live() { <p class="hint">{ t(keys::DRAWER_IMPACT_HINT) }</p> }
                 { (*comparisons).clone() }
             </div>
         </div>

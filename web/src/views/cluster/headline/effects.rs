@@ -1,5 +1,7 @@
 //! The sentences about an action's side effects: pins, offsets, timeouts and elections.
 
+use std::sync::Arc;
+
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use orrery::session::{ActionKind, Outcome, Scene};
@@ -68,12 +70,20 @@ pub fn removals(outcome: &Outcome) -> Option<String> {
 }
 
 pub fn offsets_warning(outcome: &Outcome) -> Option<String> {
-    let groups = outcome.effects.offsets_at_risk.as_ref()?;
-    (!groups.is_empty()).then(|| {
-        say(keys::HEADLINE_OFFSETS_AT_RISK)
-            .arg("groups", list(groups, keys::CLUSTER_GROUP_COUNT))
-            .text()
-    })
+    let warning = |key, groups: &[Arc<str>]| {
+        let names = list(groups, keys::CLUSTER_GROUP_COUNT);
+        (!groups.is_empty()).then(|| say(key).arg("groups", names).text())
+    };
+    let effects = &outcome.effects;
+    let at_risk = effects.offsets_at_risk.as_deref().unwrap_or_default();
+    let text = sentences([
+        warning(
+            keys::HEADLINE_OFFSETS_OVERWRITTEN,
+            &effects.offsets_overwritten,
+        ),
+        warning(keys::HEADLINE_OFFSETS_AT_RISK, at_risk),
+    ]);
+    (!text.is_empty()).then_some(text)
 }
 
 /// Where the offsets survived a failover, if they are known to have.
@@ -81,6 +91,7 @@ pub fn offsets_kept(flavor: Flavor, rules: Rules, outcome: &Outcome) -> Option<S
     match flavor {
         Flavor::Kafka => Some(t(keys::HEADLINE_OFFSETS_KAFKA)),
         Flavor::Kaas => (outcome.effects.offsets_at_risk.as_ref()?.is_empty()
+            && outcome.effects.offsets_overwritten.is_empty()
             && rules == Rules::default())
         .then(|| t(keys::HEADLINE_OFFSETS_KAAS)),
     }

@@ -80,6 +80,7 @@ fn outage(props: &HeadlineProps) -> Option<(String, Html)> {
 
 fn opening_title(document: &Document) -> String {
     t(match has_later_actions(document) {
+        _ if document.lab().is_some_and(|lab| lab.drill.is_some()) => keys::LAB_DRILL,
         true => keys::HEADLINE_BEFORE,
         false => keys::HEADLINE_QUESTION,
     })
@@ -95,8 +96,11 @@ fn lab_hint(run: &orrery::session::Run) -> Html {
 }
 
 fn introduction(props: &HeadlineProps) -> Html {
-    if props.document.is_live() {
-        return lab_hint(props.document.primary());
+    if let Some(lab) = props.document.lab() {
+        return match lab.drill {
+            Some(_) => Html::default(),
+            None => lab_hint(props.document.primary()),
+        };
     }
     let Some(on_tour) = &props.on_tour else {
         return Html::default();
