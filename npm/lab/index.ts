@@ -49,7 +49,7 @@ export async function startLab(options?: LabOptions): Promise<Lab> {
 
   try {
     await listeners.update();
-    if (pagePort !== undefined) page = await serveLivePage(lab, driver, pagePort, options?.drill);
+    if (pagePort !== undefined) page = await serveLivePage(lab, driver, pagePort);
     return lab;
   } catch (error) {
     await lab.close();

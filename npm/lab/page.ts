@@ -15,7 +15,7 @@ export interface LivePage {
 
 const BODY_MAX = 1 << 20;
 
-export async function serveLivePage(lab: Lab, driver: Driver, port: number, drill?: number): Promise<LivePage> {
+export async function serveLivePage(lab: Lab, driver: Driver, port: number): Promise<LivePage> {
   const token = newToken();
   const prefix = `/lab/${token}/`;
   const route: DataRoute = async (request, path) => {
@@ -23,8 +23,7 @@ export async function serveLivePage(lab: Lab, driver: Driver, port: number, dril
     const resource = path.slice(prefix.length);
     try {
       if (request.method === "POST" && resource === "steps") return await applySteps(lab, request);
-      if (request.method !== "GET") return undefined;
-      return resource === "drill" ? { status: 200, body: String(drill ?? "") } : read(lab, driver, resource);
+      return request.method === "GET" ? read(lab, driver, resource) : undefined;
     } catch (error) {
       return { status: 400, body: (error as Error).message };
     }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::kaas::assignment::Assignment;
+use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
 use crate::protocol::rules::Rules;
 
@@ -20,6 +21,7 @@ pub(crate) struct Files {
     /// Every directory that has held a file. kaas never removes directories.
     directories: Arc<BTreeSet<Arc<str>>>,
     pub(crate) assignment: AssignmentFile,
+    pub(crate) lost_offsets: LostOffsets,
     write_faults: Vec<WriteFault>,
 }
 
@@ -54,6 +56,7 @@ impl Files {
             contents: Arc::new(contents.collect()),
             directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).collect()),
             assignment: AssignmentFile::Missing,
+            lost_offsets: LostOffsets::default(),
             write_faults: Vec::new(),
         };
         for path in texts.keys() {

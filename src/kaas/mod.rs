@@ -17,6 +17,7 @@ pub mod controller;
 pub mod coordinator;
 pub mod files;
 pub mod group;
+mod lost_offsets;
 mod manager;
 mod member;
 pub mod movement;

@@ -98,6 +98,7 @@ impl OffsetStore {
         let cached = self.cached(group);
         let before = cached.offsets.clone();
         let committed = partition_offsets(&offsets);
+        let keys: Vec<_> = offsets.offsets.keys().cloned().collect();
         cached.offsets.offsets.extend(offsets.offsets);
         cached.offsets.metadata.extend(offsets.metadata);
         if cached.offsets == before && !cached.is_unsaved {
@@ -108,19 +109,24 @@ impl OffsetStore {
             producer: None,
         };
         context.emit(Some(group), stored, rule);
-        self.save(context, group, fence, rule)
+        self.save(context, group, &keys, fence, rule)
     }
 
-    /// Writes the cached offsets, unless the file has a newer fence.
+    /// Writes the cached offsets, unless the file has a newer fence. An unfenced or invalid file may
+    /// be overwritten. `requested` has the keys that the caller means to change.
     fn save(
         &mut self,
         context: &mut HandlerContext<'_>,
         group: &Arc<str>,
+        requested: &[String],
         fence: Fence,
         rule: &'static RuleRef,
     ) -> WriteOutcome {
         let cached = self.cached(group);
-        let written = match context.env.files.offsets_path(group) {
+        let path = context.env.files.offsets_path(group);
+        let text = path.as_ref().and_then(|path| context.read(path));
+        let file = text.and_then(|text| OffsetsFile::parse(&text).ok());
+        let written = match path {
             None => {
                 context.emit(
                     Some(group),
@@ -129,7 +135,7 @@ impl OffsetStore {
                 );
                 WriteOutcome::Failed
             }
-            Some(path) if has_newer_fence(context.read(&path).as_deref(), fence) => {
+            Some(path) if file.as_ref().is_some_and(|file| file.fence > fence) => {
                 let path = Arc::from(path);
                 context.emit(
                     Some(group),
@@ -148,6 +154,18 @@ impl OffsetStore {
             }
         };
         cached.is_unsaved = written != WriteOutcome::Saved;
+        if written == WriteOutcome::Saved {
+            let lost = file
+                .into_iter()
+                .flat_map(|file| file.offsets)
+                .filter(|old| {
+                    cached.offsets.offsets.get(&old.key) < Some(&old.offset)
+                        && !requested.contains(&old.key)
+                });
+            let lost = lost.map(|old| old.key).collect();
+            let losses = &mut context.env.files.lost_offsets;
+            losses.on_write(group, context.now, requested, lost);
+        }
         written
     }
 
@@ -189,7 +207,7 @@ impl OffsetStore {
                 rules::OFFSET_DELETE,
             );
         }
-        match self.save(context, group, fence, rules::OFFSET_DELETE) {
+        match self.save(context, group, keys, fence, rules::OFFSET_DELETE) {
             WriteOutcome::Saved => removed,
             // The client sees a failure although the offsets are already gone from the cache.
             WriteOutcome::Fenced | WriteOutcome::Failed => vec![false; keys.len()],
@@ -230,7 +248,7 @@ impl OffsetStore {
             EventKind::OffsetsRemoved { offsets },
             rules::TOPIC_PURGE,
         );
-        self.save(context, group, fence, rules::TOPIC_PURGE);
+        self.save(context, group, &keys, fence, rules::TOPIC_PURGE);
     }
 
     /// Returns whether this process has read or written the group's offsets.
@@ -246,6 +264,7 @@ impl OffsetStore {
     /// Removes a group's cached offsets and its file.
     pub(crate) fn delete_group(&mut self, context: &mut HandlerContext<'_>, group: &Arc<str>) {
         self.forget_group(group);
+        context.env.files.lost_offsets.remove_group(group);
         let path = context.env.files.offsets_path(group);
         if let Some(path) = path.filter(|_| !context.env.volume_lost)
             && context.env.files.remove(&path, context.env.rules)
@@ -385,12 +404,6 @@ impl Offsets {
         // Cannot fail: all map keys are strings.
         serde_json::to_string(&file).unwrap_or_default()
     }
-}
-
-/// Returns whether the file has a newer fence. An unfenced or invalid file may be overwritten.
-fn has_newer_fence(text: Option<&str>, fence: Fence) -> bool {
-    let file = text.and_then(|text| OffsetsFile::parse(text).ok());
-    file.is_some_and(|file| file.fence > fence)
 }
 
 fn partition_offsets(offsets: &Offsets) -> Vec<PartitionOffset> {

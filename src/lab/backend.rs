@@ -14,12 +14,13 @@ use super::transcript::{Transcript, number_in_name};
 use super::usage::{GroupUsage, Stored};
 use crate::analysis::arguments::ArgumentError;
 use crate::analysis::inspect;
+use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::protocol::event::{Event, EventKind};
-use crate::scenario::value::{brief, text_of};
+use crate::scenario::value::{brief, brief_text, text_of};
 use crate::scenario::{
     Flavor, RECORDED_PREFIX, RunError, ScenarioBuilder, is_successful_heartbeat, wire,
 };
@@ -198,9 +199,11 @@ impl Backend {
     /// Applies the `request` step of a real client, and returns the id that its response will have.
     pub(super) fn send(&mut self, step: Json, version: u64) -> Result<u64, Message> {
         let steps = std::slice::from_ref(&step);
+        let known_losses = self.latest_losses();
         self.parser
             .apply(steps, &mut self.simulation)
             .map_err(reason)?;
+        self.report_losses(&known_losses);
         let sent = self
             .simulation
             .network()
@@ -212,6 +215,26 @@ impl Backend {
         self.transcript.add_request(self.simulation.now(), id, step);
         self.collect(Input::RealClient);
         Ok(id)
+    }
+
+    /// The group and partition of each offset that kaas has lost in this millisecond.
+    fn latest_losses(&self) -> BTreeSet<(Arc<str>, String)> {
+        let cluster = self.simulation.system().kaas().into_iter();
+        cluster
+            .flat_map(|cluster| cluster.lost_offsets().since(self.simulation.now()))
+            .map(|(group, partition)| (group.clone(), partition.to_owned()))
+            .collect()
+    }
+
+    fn report_losses(&mut self, known: &BTreeSet<(Arc<str>, String)>) {
+        let losses = &self.latest_losses() - known;
+        if let Some((group, partition)) = losses.first() {
+            let notice = Message::new(keys::LAB_OFFSETS_OVERWRITTEN)
+                .with("group", brief_text(group))
+                .with("count", u64_of(losses.len()))
+                .with("example", brief_text(partition));
+            self.notices.push(notice);
+        }
     }
 
     /// Gives a notice unless it has been given before.

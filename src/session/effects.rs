@@ -1,12 +1,10 @@
 //! What a finished action has done besides moving groups.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::Run;
-use crate::analysis::inspect::unloaded_offsets;
 use crate::base::time::Millis;
-use crate::kaas::rules::LOAD_OFFSETS;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
 
@@ -26,8 +24,7 @@ pub struct SideEffects {
     pub election_ms: Option<Millis>,
     /// kaas: the moved groups whose offsets cannot be stored or loaded. `None` if not checked.
     pub offsets_at_risk: Option<Vec<Arc<str>>>,
-    /// kaas: the moved groups that lost offsets, because a commit reached the new coordinator
-    /// before it had loaded them.
+    /// kaas: the groups that lost offsets, because a broker wrote their file without loading it.
     pub offsets_overwritten: Vec<Arc<str>>,
     /// The first consumer that exceeded its `max.poll.interval.ms`, and that setting.
     pub poll_timeout: Option<(Arc<str>, u32)>,
@@ -136,36 +133,11 @@ fn offsets_at_risk(run: &Run) -> Option<Vec<Arc<str>>> {
 }
 
 fn offsets_overwritten(run: &Run) -> Vec<Arc<str>> {
-    let Ok(before) = run.before().system().kaas() else {
-        return Vec::new();
-    };
-    let (mut loaded, mut committed) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
-    for event in run.recent_events() {
-        let EventKind::OffsetsStored {
-            offsets,
-            producer: None,
-        } = &event.what
-        else {
-            continue;
-        };
-        let copy = (event.group.as_deref(), event.broker.as_deref());
-        if event.rule.as_str() == LOAD_OFFSETS.id {
-            loaded.insert(copy);
-        } else if !loaded.contains(&copy) {
-            let partitions = offsets.iter().map(|at| (at.topic.clone(), at.partition));
-            committed.entry(copy).or_default().extend(partitions);
-        }
-    }
-    let moved = run.scene().groups.iter().filter(|group| group.moved);
-    let overwritten = moved.filter(|group| {
-        let broker = group.coordinator.as_deref();
-        committed
-            .get(&(Some(&*group.id), broker))
-            .is_some_and(|committed| {
-                !unloaded_offsets(&before.group_offsets(&group.id, broker)).is_subset(committed)
-            })
-    });
-    overwritten.map(|group| group.id.clone()).collect()
+    let cluster = run.simulation().system().kaas().into_iter();
+    let losses = cluster.flat_map(|cluster| cluster.lost_offsets().since(run.before().now()));
+    let mut groups: Vec<_> = losses.map(|(group, _)| group.clone()).collect();
+    groups.dedup();
+    groups
 }
 
 fn poll_timeout(run: &Run) -> Option<(Arc<str>, u32)> {

@@ -32,7 +32,6 @@ pub use group_state::{
 };
 pub use history::{Term, is_isolated, position_with_broker, position_with_group, terms};
 pub use members::{GroupMember, Membership, client_ids};
-pub(crate) use offsets::unloaded_offsets;
 pub use offsets::{OffsetRow, OffsetsDetail, offset_rows, offsets};
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
 pub use pending::{Pending, pending_for_broker, pending_for_group, session_ends};

@@ -1,6 +1,6 @@
 //! A group's committed and pending offsets by partition.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::coordinator::live_coordinator;
@@ -132,20 +132,6 @@ pub fn offset_rows(offsets: &GroupOffsets) -> BTreeMap<(Arc<str>, i32), OffsetRo
         }
     }
     rows
-}
-
-/// The partitions whose offset in the file is not the one in the broker's cache. kaas writes the
-/// whole file from that cache, so a commit there loses those that it does not include.
-pub(crate) fn unloaded_offsets(offsets: &GroupOffsets) -> BTreeSet<(Arc<str>, i32)> {
-    let cached = offsets.memory.iter().flatten();
-    let cached: BTreeMap<_, _> = cached
-        .map(|at| ((at.topic.clone(), at.partition), at.offset))
-        .collect();
-    let stored = offsets.file.iter().flatten().flat_map(in_file);
-    stored
-        .filter(|(key, offset)| cached.get(key) != Some(&Some(*offset)))
-        .map(|(key, _)| key)
-        .collect()
 }
 
 /// A key that is not `topic/partition` is listed as a topic with partition -1.

@@ -46,7 +46,7 @@ impl Broker {
             Request::OffsetDelete(body) => {
                 return self.handle_offset_delete(context, request, body);
             }
-            Request::OffsetFetch(body) => self.handle_offset_fetch(body),
+            Request::OffsetFetch(body) => self.handle_offset_fetch(context, body),
             Request::DescribeGroups(groups) => {
                 self.handle_describe_groups(groups, context.env.rules)
             }

@@ -8,6 +8,7 @@
 //!
 //! Source: kaas-rs/kaas 44f5471, manager.rs, offset_store.rs.
 
+use crate::kaas::context::HandlerContext;
 use crate::kaas::coordinator::Broker;
 use crate::kaas::rules;
 use crate::protocol::api::{ErrorCode, GroupOffsets, OffsetFetch, Response, Topic};
@@ -16,6 +17,7 @@ use crate::protocol::rules::RuleRef;
 impl Broker {
     pub(super) fn handle_offset_fetch(
         &self,
+        context: &mut HandlerContext<'_>,
         request: &OffsetFetch,
     ) -> (Response, &'static RuleRef) {
         let mut rule = rules::COORDINATES;
@@ -32,6 +34,8 @@ impl Broker {
                     .partitions
                     .iter()
                     .map(|&partition| {
+                        let losses = &mut context.env.files.lost_offsets;
+                        losses.on_fetch(&requested.group_id, &topic.name, partition);
                         self.offsets
                             .fetch(&requested.group_id, &topic.name, partition)
                     })

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::Cluster;
 use crate::kaas::files::{AssignmentFile, Content};
+use crate::kaas::lost_offsets::LostOffsets;
 use crate::kaas::ownership::View;
 use crate::protocol::event::{Cause, EventKind};
 use crate::protocol::rules::RuleId;
@@ -22,6 +23,11 @@ impl Cluster {
     #[must_use]
     pub fn file_text(&self, path: &str) -> Option<Arc<str>> {
         self.files.text(path)
+    }
+
+    /// Returns the committed offsets that writes of offsets files have lost.
+    pub(crate) const fn lost_offsets(&self) -> &LostOffsets {
+        &self.files.lost_offsets
     }
 
     /// Returns the paths of all files under `__cluster`, sorted.

@@ -1,14 +1,11 @@
 //! Forwards group and offset requests to the simulation.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use kafka_protocol::messages::ApiKey;
 use kafka_protocol::protocol::{self as codec, Decodable, Encodable};
 
 use super::{Api, Handled, Pending, Reply, respond};
-use crate::analysis::inspect::unloaded_offsets;
-use crate::base::cast::u64_of;
 use crate::base::json::{Json, Kind};
 use crate::base::messages::{Message, keys};
 use crate::kaas::versions;
@@ -17,7 +14,7 @@ use crate::lab::codec::{Frame, FromJson, Header, ToJson, api_name};
 use crate::lab::limits::{self, GROUP_REQUEST_BYTES, REPETITIONS};
 use crate::lab::topology::{HOST, Topology};
 use crate::lab::usage::Stored;
-use crate::scenario::value::{NULL, array, brief_text, number, object, string, text_of, with};
+use crate::scenario::value::{NULL, array, number, object, string, text_of, with};
 use crate::scenario::{self, Flavor, wire};
 
 /// A request that the simulation has yet to answer.
@@ -105,10 +102,6 @@ fn send(backend: &mut Backend, frame: &Frame, mut body: Json) -> Result<u64, Mes
     if backend.flavor == Flavor::Kaas && fetches_all_topics(&body) {
         backend.hint(Message::new(keys::LAB_KAAS_ALL_OFFSETS));
     }
-    if frame.header.api == ApiKey::OffsetCommit {
-        let notice = overwrite_notice(backend, &frame.broker, &body);
-        backend.notices.extend(notice);
-    }
     let step = object([
         ("request", string(&*api.name)),
         ("apiVersion", number(version)),
@@ -117,30 +110,6 @@ fn send(backend: &mut Backend, frame: &Frame, mut body: Json) -> Result<u64, Mes
         ("body", body),
     ]);
     backend.send(step, version)
-}
-
-/// Warns of a commit that makes kaas overwrite the offsets of other partitions.
-fn overwrite_notice(backend: &Backend, broker: &str, commit: &Json) -> Option<Message> {
-    let cluster = backend.simulation().system().kaas().ok()?;
-    let group = scenario::literal(text_of(commit, "groupId")?);
-    if cluster.coordinator(group)? != broker || cluster.group(group, Some(broker)).is_some() {
-        return None;
-    }
-    let mut lost = unloaded_offsets(&cluster.group_offsets(group, Some(broker)));
-    for topic in items(commit, "topics") {
-        let name: Arc<str> = text_of(topic, "name")?.into();
-        for partition in items(topic, "partitions") {
-            lost.remove(&(name.clone(), partition.get("partitionIndex")?.as_integer()?));
-        }
-    }
-    let (topic, partition) = lost.first()?;
-    Some(
-        Message::new(keys::LAB_OFFSETS_OVERWRITTEN)
-            .with("group", brief_text(group))
-            .with("broker", broker)
-            .with("count", u64_of(lost.len()))
-            .with("example", brief_text(&format!("{topic}/{partition}"))),
-    )
 }
 
 fn stored(api: ApiKey, body: &Json) -> Option<Stored> {

@@ -2,7 +2,7 @@
 
 use orrery::lab::{Output, Source};
 use orrery::scenario::Flavor;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::replay::{follow, follower};
 use super::wire::{Request, join, start_from};
@@ -17,44 +17,67 @@ fn commit(partitions: &[i32], offset: i64) -> Vec<u8> {
     partitions.iter().fold(request, add).frame()
 }
 
-#[test]
-fn a_partial_commit_before_the_rejoin_is_reported_as_a_loss() {
-    for (joins_first, partitions, is_lost) in [
-        (false, &[0][..], true),
-        (false, &[0, 1], false),
-        (true, &[0], false),
-    ] {
-        let mut lab = start_from(Source::Empty, json!({}));
-        let pin = json!({"cluster": "pin", "groups": ["g"], "broker": "kaas-1"});
-        lab.apply(&pin.to_string()).unwrap();
-        lab.advance_to(30_000);
-        lab.connect(3, "kaas-1");
-        lab.receive(3, &commit(&[0, 1], 5));
-        lab.apply(r#"{"cluster": "kill", "broker": "kaas-1"}"#)
-            .unwrap();
-        lab.advance_to(40_000);
-        let broker = lab.simulation().cluster().coordinator_of("g").unwrap();
-        lab.connect(4, &broker);
-        lab.connect(5, &broker);
-        if joins_first {
-            lab.receive(4, &join().frame());
-        }
-        lab.receive(5, &commit(partitions, 6));
-        lab.receive(4, &join().frame());
-        // Committing the partition later does not undo the loss.
-        lab.receive(5, &commit(&[1], 1));
+fn fetch(partition: i32) -> Vec<u8> {
+    let request = Request::new(9, 1).text("g").i32(1).text("events");
+    request.i32(1).i32(partition).frame()
+}
 
-        let notices = lab.drain_output().into_iter().filter(
-            |output| matches!(output, Output::Log(message) if message.text().contains("1, such as \"events/1\"")),
-        );
-        assert_eq!(notices.count(), usize::from(is_lost), "{partitions:?}");
-        let outcome = follow(&mut follower(&lab), &lab)
-            .outcome(Flavor::Kaas)
-            .unwrap();
-        assert!(outcome.finished && outcome.moved == 1);
-        assert_eq!(
-            outcome.effects.offsets_overwritten.len(),
-            usize::from(is_lost)
-        );
+/// Commits partitions 0 and 1, kills the coordinator, applies `steps` and later sends `requests`.
+/// Returns the number of notices, and whether the page reports a loss.
+fn after_a_kill(steps: Value, requests: &[Vec<u8>]) -> (usize, bool) {
+    let mut lab = start_from(Source::Empty, json!({}));
+    let pin = json!({"cluster": "pin", "groups": ["g"], "broker": "kaas-1"});
+    lab.apply(&pin.to_string()).unwrap();
+    lab.advance_to(30_000);
+    lab.connect(3, "kaas-1");
+    lab.receive(3, &commit(&[0, 1], 5));
+    let kill = json!({"cluster": "kill", "broker": "kaas-1"});
+    let steps = [&[kill], steps.as_array().unwrap().as_slice()].concat();
+    lab.apply(&json!(steps).to_string()).unwrap();
+    lab.advance_to(40_000);
+    let broker = lab.simulation().cluster().coordinator_of("g").unwrap();
+    for (id, request) in (4..).zip(requests) {
+        lab.connect(id, &broker);
+        lab.receive(id, request);
     }
+    let notices = lab.drain_output().into_iter().filter(
+        |output| matches!(output, Output::Log(message) if message.text().contains("lost the offset of \"events/1\".")),
+    );
+    let outcome = follow(&mut follower(&lab), &lab)
+        .outcome(Flavor::Kaas)
+        .unwrap();
+    assert!(outcome.finished);
+    (
+        notices.count(),
+        !outcome.effects.offsets_overwritten.is_empty(),
+    )
+}
+
+#[test]
+fn a_partial_commit_before_the_rejoin_loses_the_other_offsets() {
+    let run = |requests: &[Vec<u8>]| after_a_kill(json!([]), requests);
+    assert_eq!(run(&[commit(&[0], 6), commit(&[0], 7)]), (1, true));
+    assert_eq!(run(&[commit(&[0, 1], 2)]), (0, false));
+    assert_eq!(run(&[join().frame(), commit(&[0], 6)]), (0, false));
+}
+
+#[test]
+fn a_commit_repairs_the_loss_only_until_the_offset_is_fetched() {
+    for (fetched, is_lost) in [(0, false), (1, true)] {
+        let requests = [
+            commit(&[0], 6),
+            join().frame(),
+            fetch(fetched),
+            commit(&[1], 9),
+        ];
+        assert_eq!(after_a_kill(json!([]), &requests), (1, is_lost));
+    }
+}
+
+#[test]
+fn a_restart_can_lose_offsets_and_a_failed_write_cannot() {
+    let restart = json!([{"cluster": "restart", "broker": "kaas-1"}]);
+    assert_eq!(after_a_kill(restart, &[commit(&[0], 6)]), (1, true));
+    let fault = json!([{"cluster": "writeFails", "path": "__consumer_offsets/g.json"}]);
+    assert_eq!(after_a_kill(fault, &[commit(&[0], 6)]), (0, false));
 }

@@ -49,7 +49,10 @@ lab-repeated = the request repeats groups or partitions more than { $limit } tim
 lab-unacknowledged = a Produce request with acks=0 failed with { $error }
 lab-no-transactions = A producer was rejected because the lab has no transactions. Remove its transactional.id.
 lab-kaas-all-offsets = A client asked for all offsets of a group. Like real kaas, the lab returns none, so kafka-consumer-groups --describe prints no rows. Add --state or --members, or start the lab with --flavor kafka.
-lab-offsets-overwritten = Group { $group } committed to { $broker } before a JoinGroup had loaded its offsets there. Like real kaas, the lab rewrites the offsets file and loses the offsets of other partitions: { $count }, such as { $example }.
+lab-offsets-overwritten = Group { $group } committed before a JoinGroup had loaded its offsets. Like real kaas, the lab rewrote the offsets file and lost { $count ->
+     [one] the offset of { $example }.
+    *[other] the offsets of { $count } partitions, such as { $example }.
+    } Committing them again repairs that, unless a consumer has fetched them first.
 lab-groups-full = groups, members and offsets take more than { $limit } bytes; stop consumers or delete groups
 lab-network-fault = The steps cut, lose and delay affect only simulated consumers. To disconnect real clients, kill or restart their broker.
 lab-journal-full = The lab has dropped its oldest history. A page that is open keeps following it, but the page cannot be opened or reloaded until the lab restarts.

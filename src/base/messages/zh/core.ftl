@@ -51,7 +51,7 @@ lab-repeated = 请求中重复的组或分区超过 { $limit } 个
 lab-unacknowledged = acks=0 的 Produce 请求失败：{ $error }
 lab-no-transactions = 实验集群不支持事务，已拒绝一个生产者。请移除其 transactional.id。
 lab-kaas-all-offsets = 客户端请求了某个组的全部 Offset。与真实的 kaas 一样，实验集群不返回任何 Offset，因此 kafka-consumer-groups --describe 不会输出任何行。请加上 --state 或 --members，或用 --flavor kafka 启动实验集群。
-lab-offsets-overwritten = 消费者组 { $group } 在 JoinGroup 加载其 Offset 之前就向 { $broker } 提交。与真实的 kaas 一样，实验集群会重写 Offset 文件，丢失其他 { $count } 个分区的 Offset，例如 { $example }。
+lab-offsets-overwritten = 消费者组 { $group } 尚未通过 JoinGroup 加载 Offset 就进行了提交。与真实的 kaas 一样，实验集群重写了 Offset 文件，丢失了 { $count } 个分区的 Offset，例如 { $example }。在消费者读取这些 Offset 之前再次提交即可恢复。
 lab-groups-full = 组、成员和 Offset 占用超过 { $limit } 字节；请停止消费者或删除组
 lab-network-fault = cut、lose 和 delay 步骤只影响模拟的消费者。要断开真实客户端，请终止或重启其 broker。
 lab-journal-full = 实验集群已丢弃最早的历史。已打开的页面会继续更新，但在重启实验集群之前无法再打开或刷新页面。
@@ -65,7 +65,7 @@ lab-step-kind = 需要不含时间和预期的 cluster、client 或 request 步�
 lab-name-reserved = 名称 { $name } 保留给真实客户端的请求；请换一个名称
 lab-step-skipped = 已跳过 { $at } ms 处的步骤：{ $reason }
 lab-scenario-full = 记录已达到场景文件的大小上限。实验集群继续运行，但保存的场景将在 { $seconds } 秒处结束。
-lab-drill-solved = 演练已解决。
+lab-drill-solved = 演练已完成。
 lab-no-edit = 运行中的实验集群不能更改历史、规则或系统，也不能跳过时间。请打开副本进行此操作。
 
 ## Input files, lists and names

@@ -4,7 +4,6 @@ mod document_menu;
 mod header;
 mod help;
 mod lab_bar;
-mod lab_drill;
 mod matching;
 mod palette;
 pub mod pickers;
@@ -139,7 +138,6 @@ fn App(props: &AppProps) -> Html {
             if let Some(lab) = state.document.lab() {
                 <LabBar key={state.document.id()} lab={lab.clone()} shows_past={!state.document.is_at_end()} {locale}
                     on_action={&callbacks.on_action} opener={callbacks.opener.clone()} />
-                if let Some(drill) = &lab.drill { { lab_drill::view(drill, state.document.primary().simulation()) } }
             }
             <NoticeBar />
             <main id="main" tabindex="-1">
