@@ -58,6 +58,10 @@ impl Lab {
             .map_err(in_argument("drill"))
     }
 
+    pub fn drill(&self) -> Result<String, JsValue> {
+        to_json(&self.0.drill())
+    }
+
     pub fn flavor(&self) -> String {
         self.0.flavor().as_str().to_owned()
     }

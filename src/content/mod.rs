@@ -17,7 +17,7 @@ use crate::base::messages::Locale;
 
 pub use claim::{Claim, Document, SentenceRef, Verdict, claims, documents};
 pub use course::{Section, course};
-pub use drill::{Drill, LabDrill, Observation};
+pub use drill::{Drill, DrillStatus, LabDrill, Observation};
 pub use evidence::{BrokerSet, Check, Evidence, InvariantCheck, MovementCheck, SearchOutcome};
 pub use lesson::{Answer, Lesson, lesson, lessons};
 pub use runbook::{RunbookEntry, runbook};

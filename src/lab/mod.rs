@@ -20,6 +20,7 @@ mod batch;
 mod codec;
 mod connection;
 mod dispatch;
+mod drill;
 mod journal;
 pub mod limits;
 mod lines;
@@ -38,10 +39,11 @@ pub use transcript::SavedScenario;
 
 use self::backend::Backend;
 use self::connection::Connection;
+use self::drill::RunningDrill;
 use crate::analysis::arguments::ArgumentError;
 use crate::base::messages::{Message, keys};
 use crate::base::time::{Millis, TimerQueue};
-use crate::content::LabDrill;
+use crate::content::{DrillStatus, LabDrill};
 use crate::protocol::event::Event;
 use crate::scenario::{Flavor, parse, read_json};
 use crate::sim::Simulation;
@@ -74,8 +76,7 @@ pub struct Lab {
     /// Unprocessed bytes of all connections.
     buffered: usize,
     output: Vec<Output>,
-    /// The drill, until it is solved.
-    drill: Option<LabDrill>,
+    drill: Option<RunningDrill>,
 }
 
 impl Lab {
@@ -106,8 +107,18 @@ impl Lab {
         let source = Source::Scenario(Box::new(parse(&drill.scenario)?));
         let mut lab = Self::new(source, &Options::default())?;
         lab.output.push(Output::Log(drill.briefing.clone()));
-        lab.drill = Some(drill);
+        lab.drill = Some(RunningDrill {
+            seed,
+            status: DrillStatus::Open,
+            content: drill,
+        });
         Ok(lab)
+    }
+
+    /// The seed of the drill, and its status at the last [`Lab::drain_output`].
+    #[must_use]
+    pub fn drill(&self) -> Option<(u32, DrillStatus)> {
+        self.drill.as_ref().map(|drill| (drill.seed, drill.status))
     }
 
     /// The simulated system.
@@ -205,18 +216,9 @@ impl Lab {
 
     /// Takes the output since the last call, in order.
     pub fn drain_output(&mut self) -> Vec<Output> {
-        if let Some(drill) = self
-            .drill
-            .take_if(|drill| drill.is_solved(self.backend.simulation()))
-        {
-            self.backend
-                .notices
-                .push(Message::new(keys::LAB_DRILL_SOLVED));
-            self.backend.notices.extend(drill.explanation);
-        }
-        let mistake = |drill: &LabDrill| drill.mistake(self.backend.simulation());
-        if let Some(mistake) = self.drill.as_ref().and_then(mistake) {
-            self.backend.hint(mistake);
+        if let Some(drill) = &mut self.drill {
+            let notices = drill.update(self.backend.simulation());
+            self.backend.notices.extend(notices);
         }
         let notices = self.backend.notices.drain(..);
         self.output.extend(notices.map(Output::Log));

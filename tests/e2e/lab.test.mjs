@@ -66,6 +66,10 @@ test("a drill shows its task in the page, and its cause once it is solved there"
   const drill = page.getByRole("complementary", { name: "Drill" });
   assert.match(await drill.innerText(), /^Your task: The group search commits no offsets/);
   await assertAccessible(page);
+  await page.getByRole("slider").fill("15000");
+  await page.getByText("Showing the past").waitFor();
+  assert.match(await drill.innerText(), /^Your task:/);
+  await button(page, "Back to live").click();
   await button(page, "Start kafka-1").click();
   await drill.getByText("Drill solved.").waitFor({ timeout: 90_000 });
   assert.match(await drill.innerText(), /has a replication factor of 1/);

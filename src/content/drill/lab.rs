@@ -1,5 +1,7 @@
 //! Drills that are solved on a running cluster, with Kafka's own tools.
 
+use serde::{Deserialize, Serialize};
+
 use super::application;
 use crate::analysis::incident::{Cause, Incident};
 use crate::analysis::inspect;
@@ -22,6 +24,17 @@ pub struct LabDrill {
     /// The topic that it consumes.
     pub topic: String,
     incident: Incident,
+}
+
+/// How far the learner has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DrillStatus {
+    /// The incident is still going on.
+    Open,
+    /// The repair is wrong.
+    Mistaken,
+    /// The repair is right.
+    Solved,
 }
 
 impl LabDrill {
@@ -70,12 +83,30 @@ impl LabDrill {
         })
     }
 
-    /// Why the learner's repair is wrong, if it is.
+    /// How far the learner has come in a cluster that continues the scenario.
     #[must_use]
-    pub fn mistake(&self, simulation: &Simulation) -> Option<Message> {
-        let skips =
-            self.incident.cause == Cause::OffsetsExpired && self.highest_offset(simulation)? != 0;
-        skips.then(|| Message::new(keys::DRILL_LAB_OFFSETS_SKIP))
+    pub fn status(&self, simulation: &Simulation) -> DrillStatus {
+        let is_about_offsets = self.incident.cause == Cause::OffsetsExpired;
+        if self.is_solved(simulation) {
+            DrillStatus::Solved
+        } else if is_about_offsets && self.highest_offset(simulation).is_some() {
+            DrillStatus::Mistaken
+        } else {
+            DrillStatus::Open
+        }
+    }
+
+    /// What to tell the learner: the task, after a mistake also why it is one, or the cause.
+    #[must_use]
+    pub fn messages(&self, status: DrillStatus) -> Vec<Message> {
+        match status {
+            DrillStatus::Open => vec![self.briefing.clone()],
+            DrillStatus::Mistaken => vec![
+                self.briefing.clone(),
+                Message::new(keys::DRILL_LAB_OFFSETS_SKIP),
+            ],
+            DrillStatus::Solved => self.explanation.clone(),
+        }
     }
 
     /// The group's highest committed offset, once it has one for every partition.

@@ -5,7 +5,7 @@
 mod lab;
 mod observations;
 
-pub use lab::LabDrill;
+pub use lab::{DrillStatus, LabDrill};
 pub use observations::Observation;
 use serde_json::Value;
 

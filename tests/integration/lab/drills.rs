@@ -1,6 +1,6 @@
 //! Drills that are solved from outside the simulation.
 
-use orrery::content::LabDrill;
+use orrery::content::{DrillStatus, LabDrill};
 use orrery::lab::{Lab, Output, limits};
 
 use super::replay::assert_replays;
@@ -34,6 +34,9 @@ fn resetting_expired_offsets_solves_their_drill() {
         commit(&mut lab, partition, 0);
     }
     assert!(reports_solved(&mut lab));
+    commit(&mut lab, 0, 200);
+    assert!(matches!(lab.drain_output()[..], [Output::Send(..)]));
+    assert_eq!(lab.drill(), Some((1, DrillStatus::Solved)));
     assert_replays(&lab);
 }
 

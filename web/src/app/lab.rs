@@ -1,9 +1,9 @@
 //! The page's connection to the lab that served it. See docs/LAB.md.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use orrery::content::LabDrill;
+use orrery::content::{DrillStatus, LabDrill};
 use orrery::session::{Edit, Follower, Session, SessionError};
 use serde::Deserialize;
 
@@ -20,7 +20,7 @@ const SLICE: u64 = 1_000;
 pub struct Lab {
     token: Rc<str>,
     pub bootstrap_servers: String,
-    pub drill: Option<LabDrill>,
+    pub drill: Option<(LabDrill, Cell<DrillStatus>)>,
     follower: RefCell<Follower>,
 }
 
@@ -37,10 +37,15 @@ pub struct Recording {
 pub async fn open(token: &Rc<str>, task: &Task) -> TaskResult<Open> {
     task.begin(keys::LAB_CATCHING_UP);
     let initial = request(token, "initial", None).await?;
-    let seed = request(token, "drill", None).await?.parse().ok();
-    let drill = seed.map(LabDrill::new).transpose();
+    let drill = match drill_status(token).await? {
+        Some((seed, status)) => {
+            let drill = LabDrill::new(seed).map_err(|reason| tell(&reason))?;
+            Some((drill, Cell::new(status)))
+        }
+        None => None,
+    };
     let lab = Lab {
-        drill: drill.map_err(|reason| tell(&reason))?,
+        drill,
         token: token.clone(),
         bootstrap_servers: request(token, "bootstrap", None).await?,
         follower: RefCell::new(Follower::new(&initial).map_err(describe)?),
@@ -62,6 +67,11 @@ impl Lab {
     /// The lab's present state.
     pub async fn latest(&self) -> Result<Session, String> {
         while self.update().await? > 0 {}
+        if let Some((_, status)) = &self.drill
+            && let Some((_, latest)) = drill_status(&self.token).await?
+        {
+            status.set(latest);
+        }
         Ok(self.follower.borrow().session())
     }
 
@@ -105,6 +115,12 @@ impl Lab {
         let json = request(&self.token, "scenario", None).await?;
         serde_json::from_str(&json).map_err(|error| error.to_string())
     }
+}
+
+/// The seed and status of the lab's drill, if it has one.
+async fn drill_status(token: &str) -> Result<Option<(u32, DrillStatus)>, String> {
+    let json = request(token, "drill", None).await?;
+    serde_json::from_str(&json).map_err(|error| error.to_string())
 }
 
 async fn request(token: &str, resource: &str, body: Option<&str>) -> Result<String, String> {

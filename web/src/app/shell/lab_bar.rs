@@ -3,6 +3,7 @@
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
+use super::lab_drill;
 use crate::app::document::DocumentAction;
 use crate::app::lab::{Lab, Recording};
 use crate::app::messages::{Locale, keys, say, t};
@@ -34,19 +35,22 @@ pub fn LabBar(props: &LabBarProps) -> Html {
         (None, false) => ("ok", keys::LAB_LIVE),
     };
     html! {
-        <section class="row lab-bar" aria-label={t(keys::LAB_TITLE)}>
-            <span class={classes!("pill", tone)} role="status">{ t(state) }</span>
-            if let Some(reason) = failure {
-                <span role="alert">{ reason }</span>
-            } else {
-                <span>{ t(keys::LAB_IN_MEMORY) }</span>
-                <code class="lab-servers">
-                    { "bootstrap.servers=" }
-                    for address in props.lab.bootstrap_servers.split_inclusive(',') { <wbr />{ address } }
-                </code>
-                { buttons(props) }
-            }
-        </section>
+        <>
+            <section class="row lab-bar" aria-label={t(keys::LAB_TITLE)}>
+                <span class={classes!("pill", tone)} role="status">{ t(state) }</span>
+                if let Some(reason) = failure {
+                    <span role="alert">{ reason }</span>
+                } else {
+                    <span>{ t(keys::LAB_IN_MEMORY) }</span>
+                    <code class="lab-servers">
+                        { "bootstrap.servers=" }
+                        for address in props.lab.bootstrap_servers.split_inclusive(',') { <wbr />{ address } }
+                    </code>
+                    { buttons(props) }
+                }
+            </section>
+            if let Some((drill, status)) = &props.lab.drill { { lab_drill::view(drill, status.get()) } }
+        </>
     }
 }
 

@@ -1,29 +1,20 @@
 //! The task of a lab's drill, and its cause once it is solved.
 
-use orrery::content::LabDrill;
-use orrery::sim::Simulation;
+use orrery::content::{DrillStatus, LabDrill};
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t};
 use crate::widgets::ui;
 
-pub fn view(drill: &LabDrill, simulation: &Simulation) -> Html {
-    let is_solved = drill.is_solved(simulation);
-    let (tone, title, messages) = match is_solved {
-        true => ("ok", keys::LAB_DRILL_SOLVED, drill.explanation.clone()),
-        false => {
-            let task = [Some(drill.briefing.clone()), drill.mistake(simulation)];
-            (
-                "warn",
-                keys::LAB_DRILL_TASK,
-                task.into_iter().flatten().collect(),
-            )
-        }
+pub fn view(drill: &LabDrill, status: DrillStatus) -> Html {
+    let (tone, title) = match status {
+        DrillStatus::Solved => ("ok", keys::LAB_DRILL_SOLVED),
+        _ => ("warn", keys::LAB_DRILL_TASK),
     };
     html! {
         <aside class={classes!("callout", "lab-drill", tone)} aria-label={t(keys::LAB_DRILL)} aria-live="polite">
             <b>{ t(title) }</b>
-            for message in &messages { { " " }{ ui::prose(message) } }
+            for message in &drill.messages(status) { { " " }{ ui::prose(message) } }
         </aside>
     }
 }

@@ -4,6 +4,7 @@ mod document_menu;
 mod header;
 mod help;
 mod lab_bar;
+mod lab_drill;
 mod matching;
 mod palette;
 pub mod pickers;
