@@ -131,7 +131,8 @@ test("broker memory and the table show pin counts, pin epochs and swept groups",
 
 test("five brokers share a row beside the editor, and the drawer leaves the inspector its height", async (t) => {
   const page = await openPage(t);
-  await button(page, "+ Broker").click({ clickCount: 2 });
+  // Not a double click: a headline of another height moves the button.
+  for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const inspector = await inspect(page, "search");
   await button(page, "assignment.json").click();
   await settled(page);

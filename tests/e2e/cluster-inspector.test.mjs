@@ -113,8 +113,8 @@ test("members show their sessions, protocols, partitions and offsets", async (t)
   const inspector = await inspect(page, "search");
   for (const fold of ["Offsets", "History", "Members", "Timers"]) await button(inspector, fold).click();
   await assertTexts(rows(inspector, "Members"), [
-    "c-1 leader Subscribed to orders, payments 44.0 s",
-    "c-2 Subscribed to orders 41.0 s",
+    "c-1 leader orders/0–1; payments/0 Subscribed to orders, payments 44.0 s",
+    "c-2 orders/2 Subscribed to orders 41.0 s",
   ]);
   await assertTexts(items(inspector, "Supported protocols"), ["range: 2 of 2 selected", "sticky: 1 of 2"]);
   await assertTexts(rows(inspector, "Assignment"), [

@@ -6,6 +6,20 @@ import { assertTexts, brokerCard, groupChip, inspect, openAssignment, region } f
 
 const assertOn = (page, group, broker) => assertInViewport(groupChip(brokerCard(page, broker), group));
 
+/** Measures the text, because a line's element is as wide as the longest line, which fits only in some fonts. */
+async function assertLineShown(editor, text) {
+  const isShown = await editor.getByText(text).evaluate(async (line) => {
+    // The editor scrolls in the next frame.
+    await new Promise(requestAnimationFrame);
+    const range = document.createRange();
+    range.selectNodeContents(line);
+    const { left, right, top, bottom } = range.getBoundingClientRect();
+    const y = (top + bottom) / 2;
+    return [left + 1, right - 1].every((x) => line.contains(line.getRootNode().elementFromPoint(x, y)));
+  });
+  assert.ok(isShown, `${text} is clipped or covered`);
+}
+
 test("journey 4: a group is pinned by menu, by dragging and in the JSON", async (t) => {
   const page = await openPage(t);
   const inspector = await inspect(page, "search");
@@ -17,11 +31,11 @@ test("journey 4: a group is pinned by menu, by dragging and in the JSON", async 
   ]);
 
   const editor = await openAssignment(page);
-  await assertInViewport(editor.getByText('"groupId": "search"'));
+  await assertLineShown(editor, '"groupId": "search"');
   await groupChip(page, "email").dragTo(brokerCard(page, "kaas-2"));
   await assertOn(page, "email", "kaas-2");
-  await assertInViewport(editor.getByText('"groupId": "email"'));
-  await assertInViewport(editor.getByText('"broker": "kaas-2"'));
+  await assertLineShown(editor, '"groupId": "email"');
+  await assertLineShown(editor, '"broker": "kaas-2"');
   await editor.getByText('"groupId": "email"').click();
   assert.equal(await groupChip(page, "email").getAttribute("aria-pressed"), "true");
 
