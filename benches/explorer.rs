@@ -18,8 +18,8 @@ mod support;
 use std::process::ExitCode;
 
 use checker::Checked;
-use orrery::analysis::explore::{Bounds, Explorer, Model};
 use orrery::protocol::rules::Rules;
+use orrery::verify::explore::{Bounds, Explorer, Model};
 use support::{Contestants, Rounds, millis};
 
 fn main() -> ExitCode {

@@ -1,8 +1,8 @@
 //! Properties that hold for any input. The fuzz targets search for violations; a test replays the corpus.
 
-use orrery::analysis::diagnose;
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
+use orrery::diagnose;
 use orrery::input::archive::Limits;
 use orrery::input::{Opened, open_file};
 use orrery::lab::{Lab, Options, Output, Source};
@@ -73,7 +73,7 @@ pub fn log(bytes: &[u8]) {
     );
     for found in &whole.diagnoses {
         assert!(!found.evidence.is_empty() && !found.summary.text().contains("{$"));
-        assert!(!orrery::analysis::incident::advice(found.cause, &found.facts).is_empty());
+        assert!(!orrery::diagnose::incident::advice(found.cause, &found.facts).is_empty());
     }
 }
 

@@ -36,14 +36,18 @@ pub mod assignor;
 pub mod base;
 pub mod client;
 pub mod content;
+pub mod diagnose;
 pub mod input;
 pub mod kaas;
 pub mod kafka;
 pub mod lab;
 pub mod protocol;
+mod released;
 pub mod scenario;
 pub mod session;
 pub mod sim;
+pub mod verify;
+pub mod view;
 
 pub use analysis::{explain, plan, volume};
 pub use base::{error, hash};

@@ -1,6 +1,6 @@
 //! Diagnoses logs that JavaScript passes in chunks.
 
-use orrery::analysis::diagnose::{Inputs, Options};
+use orrery::diagnose::{Inputs, Options};
 use orrery::input::detect::Format;
 use orrery::input::log;
 use serde::de::IgnoredAny;

@@ -1,7 +1,7 @@
 //! Exhaustive state exploration of a small cluster.
 
-use orrery::analysis::explore::{Bounds, Explorer};
 use orrery::scenario;
+use orrery::verify::explore::{Bounds, Explorer};
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;

@@ -1,8 +1,8 @@
 //! Serializes results with their sentences in the language of the command line.
 
-use orrery::analysis::explore;
 use orrery::base::messages::{Locale, Message};
 use orrery::kaas::movement::Move;
+use orrery::verify::explore;
 use orrery::volume::Finding;
 use orrery::volume::diff::DiffGaps;
 use orrery::volume::report::{Report, Verdict};

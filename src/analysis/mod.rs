@@ -1,17 +1,13 @@
-//! Questions about a cluster or a volume: explanations, findings, differences, plans and invariants.
+//! Questions about a cluster or a volume: explanations, findings, differences and plans.
 
-pub mod activity;
 pub mod arguments;
 pub mod comparison;
-pub mod compose;
 pub mod deployment;
-pub mod diagnose;
 pub mod explain;
-pub mod explore;
-pub mod incident;
-pub mod inspect;
-pub mod invariant;
+pub(crate) mod offset_rows;
 pub mod plan;
 pub mod redact;
 pub mod tables;
 pub mod volume;
+
+pub use crate::released::{diagnose, incident};

@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use crate::analysis::arguments::ArgumentError;
-use crate::analysis::explore::{Bounds, Explorer};
 use crate::base::cast::u32_of;
 use crate::base::json;
 use crate::base::limits;
 use crate::kaas::routing::Brokers;
 use crate::scenario::{self, Outcome};
+use crate::verify::explore::{Bounds, Explorer};
 
 /// One item of evidence. Serializes as `Evidence` of the npm package.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use serde::Serialize;
 
 use super::{Lesson, Section, course, lessons};
-use crate::analysis::incident::{Cause, Remedy, remedies};
 use crate::base::messages::{Locale, Message, keys};
+use crate::diagnose::incident::{Cause, Remedy, remedies};
 use crate::scenario::Flavor;
 
 /// The entries that match a query, best match first and otherwise commonest first.

@@ -13,7 +13,6 @@ use super::topology::Topology;
 use super::transcript::{Transcript, number_in_name};
 use super::usage::{GroupUsage, Stored};
 use crate::analysis::arguments::ArgumentError;
-use crate::analysis::inspect;
 use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
@@ -26,6 +25,7 @@ use crate::scenario::{
 };
 use crate::session::{Prelude, SessionError, is_command};
 use crate::sim::Simulation;
+use crate::view::inspect;
 
 /// The steps after which clients depend on the cluster's own failover.
 const BROKER_CHANGES: [&str; 7] = [

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 
 use super::limits::{self, GROUP_STATE_BYTES};
-use crate::analysis::inspect;
 use crate::base::cast::usize_of;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::sim::Simulation;
+use crate::view::inspect;
 
 /// The memory of a group or a member, apart from what its requests contain.
 const ENTITY_BYTES: usize = 1_024;

@@ -6,10 +6,10 @@ use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::script::UndoStack;
 use super::{Job, Session, SessionError};
-use crate::analysis::inspect::groups_pinned_to_running_brokers;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::client::numbered;
+use crate::view::inspect::groups_pinned_to_running_brokers;
 
 const EXAMPLE_GROUPS: [&str; 10] = [
     "analytics",

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::{ConsumerCounts, ConsumerStatus, status};
-use crate::analysis::inspect::Membership;
 use crate::client::State;
 use crate::sim::{Simulation, System};
+use crate::view::inspect::Membership;
 
 /// A group of either protocol.
 struct Group {

@@ -1,9 +1,9 @@
 //! Lanes, traffic, listings and impact of recorded runs.
 
-use orrery::analysis::activity::{
+use orrery::scenario::Playback;
+use orrery::view::activity::{
     ImpactTotals, LaneOwner, Listing, Phase, SequenceRow, Traffic, is_error, lanes,
 };
-use orrery::scenario::Playback;
 use serde_json::{Value, json};
 
 /// Runs steps on three brokers with automatic elections.

@@ -1,9 +1,9 @@
 //! Hand-written requests: defaults, validation, predictions and scripts.
 
-use orrery::analysis::activity::Traffic;
-use orrery::analysis::compose::{Composer, Draft, Prediction, ResidentGroup, Script};
 use orrery::base::json::Json;
 use orrery::scenario::{Playback, requests};
+use orrery::view::activity::Traffic;
+use orrery::view::compose::{Composer, Draft, Prediction, ResidentGroup, Script};
 use serde_json::{Value, json};
 
 use crate::activity::play;

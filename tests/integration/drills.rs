@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::incident::Cause;
 use orrery::base::messages::Locale;
 use orrery::content::{Drill, LabDrill};
+use orrery::diagnose::incident::Cause;
 use orrery::scenario::{self, Playback};
 use serde_json::{Value, json};
 

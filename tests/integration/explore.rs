@@ -4,10 +4,10 @@
 //! `cargo xtask bless` regenerates the table in docs/MODEL.md and the counterexamples.
 
 use checker::Checked;
-use orrery::analysis::explore::{self, Bounds, Explorer, Model, Report};
 use orrery::protocol::rules::Rules;
 use orrery::routing::Brokers;
 use orrery::scenario::{self, Outcome};
+use orrery::verify::explore::{self, Bounds, Explorer, Model, Report};
 use support::{files, golden, parse, stem, table_of_model};
 
 use crate::support;

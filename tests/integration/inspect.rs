@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use orrery::Simulation;
-use orrery::analysis::inspect::{
-    self, Activity, CostError, CostMetric, FileStatus, Hypothesis, Membership, NewGroupIds,
-    OwnerReason, Pending, ResidentState,
-};
 use orrery::assignment::Health::{self, Alive, Dead, Draining};
 use orrery::assignor::Why;
 use orrery::base::messages::Message;
 use orrery::scenario::{self, Playback};
+use orrery::view::inspect::{
+    self, Activity, CostError, CostMetric, FileStatus, Hypothesis, Membership, NewGroupIds,
+    OwnerReason, Pending, ResidentState,
+};
 use serde_json::{Value, json};
 
 const FLAVORS: [&str; 2] = ["kaas", "kafka"];

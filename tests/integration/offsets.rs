@@ -4,9 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::explore;
 use orrery::cluster::Cluster;
 use orrery::scenario::{self, Interpreter, Outcome};
+use orrery::verify::explore;
 use support::{golden, table_of_model};
 
 use crate::support;

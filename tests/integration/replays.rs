@@ -1,7 +1,7 @@
 //! The advice for each cause, and its replay without and with the fix.
 
-use orrery::analysis::incident::{Cause, ClientLibrary, Detail, Facts, Protocol, advice, replay};
 use orrery::base::messages::{Locale, Message};
+use orrery::diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Protocol, advice, replay};
 use orrery::scenario::{self, Flavor, Outcome};
 
 use crate::support::golden;

@@ -1,9 +1,9 @@
 //! Looks up real errors in the runbook, and generates docs/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
 
 use indexmap::IndexMap;
-use orrery::analysis::incident::Cause;
 use orrery::base::messages::Locale;
 use orrery::content::{RunbookEntry, lessons, runbook};
+use orrery::diagnose::incident::Cause;
 
 use crate::support::golden;
 
@@ -88,7 +88,7 @@ fn the_documents_are_up_to_date() {
         ## Copying a kaas volume\n\n\
         If `kaas-orrery` cannot access the volume, copy it and pass `volume.tar` instead of `/data/__cluster`:\n\n{copy}\n\n\
         With `storage.controlPlane.enabled`, use `-C /cluster`. Unless a version is given, \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n\n\
-        `cargo xtask bless` generates this page from `src/analysis/incident`, `causes.ftl` and `src/content/lessons`.\n",
+        `cargo xtask bless` generates this page from `src/diagnose/incident`, `causes.ftl` and `src/content/lessons`.\n",
         body(
             Locale::English,
             [
@@ -108,7 +108,7 @@ fn the_documents_are_up_to_date() {
         ## 复制 kaas 的卷\n\n\
         如果 `kaas-orrery` 无法访问卷，请先复制卷，再用 `volume.tar` 代替 `/data/__cluster`：\n\n{copy}\n\n\
         启用 `storage.controlPlane.enabled` 时，请改用 `-C /cluster`。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n\n\
-        本页由 `cargo xtask bless` 根据 `src/analysis/incident`、`causes.ftl` 和 `src/content/lessons` 生成。\n",
+        本页由 `cargo xtask bless` 根据 `src/diagnose/incident`、`causes.ftl` 和 `src/content/lessons` 生成。\n",
         body(
             Locale::Chinese,
             [

@@ -6,9 +6,9 @@
 
 use std::sync::LazyLock;
 
-use orrery::analysis::explore::{Model, Walk, variants};
 use orrery::protocol::rules::Rules;
 use orrery::scenario::{self, Outcome};
+use orrery::verify::explore::{Model, Walk, variants};
 use random::{Random, every_seed};
 
 use crate::support::random;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::VolumeHealth;
-use crate::analysis::inspect::offset_rows;
+use crate::analysis::offset_rows::offset_rows;
 use crate::analysis::volume::{Clock, frozen_brokers};
 use crate::base::cast::u32_of;
 use crate::input::volume::{Gap, Volume};

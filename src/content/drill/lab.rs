@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::application;
-use crate::analysis::incident::{Cause, Incident};
-use crate::analysis::inspect;
 use crate::base::cast::u64_of;
 use crate::base::messages::{Message, keys};
 use crate::client::State;
+use crate::diagnose::incident::{Cause, Incident};
 use crate::sim::Simulation;
+use crate::view::inspect;
 
 /// An incident that is still going on when its scenario ends.
 #[derive(Clone, Debug, PartialEq, Eq)]

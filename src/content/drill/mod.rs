@@ -9,12 +9,12 @@ pub use lab::{DrillStatus, LabDrill};
 pub use observations::Observation;
 use serde_json::Value;
 
-use crate::analysis::incident::{
-    Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
-};
 use crate::base::cast::usize_of;
 use crate::base::hash::xxh64;
 use crate::base::messages::{Key, Locale, Message, keys};
+use crate::diagnose::incident::{
+    Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
+};
 use crate::scenario::Flavor;
 
 /// A simulated incident with a hidden cause.

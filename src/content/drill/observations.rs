@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::analysis::incident::{Incident, Protocol, Run, timer};
 use crate::base::messages::{Locale, Message, keys};
 use crate::base::time::Millis;
+use crate::diagnose::incident::{Incident, Protocol, Run, timer};
 use crate::kaas::assignment::Health;
 use crate::protocol::event::{Event, EventKind, PartitionOffset};
 

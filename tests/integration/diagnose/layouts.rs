@@ -3,7 +3,7 @@
 use std::io::Write as _;
 
 use flate2::write::GzEncoder;
-use orrery::analysis::diagnose::{Inputs, Options, Report, Status};
+use orrery::diagnose::{Inputs, Options, Report, Status};
 use orrery::input::log::patterns;
 use serde_json::json;
 

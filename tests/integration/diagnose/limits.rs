@@ -1,6 +1,6 @@
 //! A limit is reported, and rules out the verdict "healthy".
 
-use orrery::analysis::diagnose::{Inputs, Options, Status};
+use orrery::diagnose::{Inputs, Options, Status};
 use orrery::input::log::{GROUPS_MAX, LINE_BYTES_MAX};
 
 use super::{diagnose, outline, sample};

@@ -6,7 +6,7 @@ mod recorded;
 mod rules;
 mod settings;
 
-use orrery::analysis::diagnose::{Inputs, Options, Report};
+use orrery::diagnose::{Inputs, Options, Report};
 
 use crate::support::tests;
 

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use orrery::analysis::diagnose::{Options, Report, Status};
+use orrery::diagnose::{Options, Report, Status};
 use serde_json::Value;
 
 use super::{assert_none, case, diagnose, inputs, outline, sample};

@@ -1,10 +1,10 @@
 //! Saved scenarios, and the page's copy of the simulation.
 
 use bytes::Buf;
-use orrery::analysis::activity::{SequenceRow, Traffic};
 use orrery::lab::{Lab, Options, SavedScenario, Source};
 use orrery::scenario::{self, Flavor, ParseOptions};
 use orrery::session::{Edit, Follower, Session};
+use orrery::view::activity::{SequenceRow, Traffic};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 

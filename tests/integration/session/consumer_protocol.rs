@@ -1,11 +1,11 @@
 //! The consumer group protocol (KIP-848) in edits, outcomes, the inspector's data and requests.
 
-use orrery::analysis::activity::{ResponseSummary, SequenceRow, Traffic};
-use orrery::analysis::compose::{Composer, Draft, Prediction, Script};
-use orrery::analysis::inspect::{self, Departure};
 use orrery::client::{Command, GroupProtocol, Pause};
 use orrery::protocol::api::ErrorCode;
 use orrery::session::{Edit, Milestone, NewGroups, Session, Systems};
+use orrery::view::activity::{ResponseSummary, SequenceRow, Traffic};
+use orrery::view::compose::{Composer, Draft, Prediction, Script};
+use orrery::view::inspect::{self, Departure};
 
 use super::{add_consumers, add_groups, after, consumer, example, outcome, shown};
 

@@ -1,6 +1,6 @@
 //! The explorer's model for stateright: the same events, another search.
 
-use orrery::analysis::explore::{Event, Model, State};
+use orrery::verify::explore::{Event, Model, State};
 use stateright::{Checker, Property};
 
 pub struct Checked(pub Model);

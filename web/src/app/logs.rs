@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use orrery::analysis::diagnose::{self, FileKind, Inputs, Report};
+use orrery::diagnose::{self, FileKind, Inputs, Report};
 
 use crate::app::route::{Navigation, Options, Route, View};
 use crate::app::storage::{Loaded, autosave};

@@ -1,7 +1,7 @@
 //! The parts of a replay that diagnoses and drills share.
 
-use orrery::analysis::incident::{Cause, FAULT_AT, FixedReplay, Measures};
 use orrery::base::messages::{Message, grouped};
+use orrery::diagnose::incident::{Cause, FAULT_AT, FixedReplay, Measures};
 use serde_json::Value;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Streams logs and settings into a diagnosis.
 
-use orrery::analysis::diagnose::Inputs;
+use orrery::diagnose::Inputs;
 use orrery::input::detect::Format;
 use orrery::input::log::is_diagnosable;
 use orrery::input::policy::{DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_secret};

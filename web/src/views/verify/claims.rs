@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use orrery::analysis::invariant::INVARIANTS;
 use orrery::content::{
     self, Check, Claim, Evidence, InvariantCheck, MovementCheck, SearchOutcome, Verdict,
 };
+use orrery::verify::invariant::INVARIANTS;
 use yew::prelude::*;
 
 use super::VerifyProps;

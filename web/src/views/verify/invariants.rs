@@ -1,8 +1,8 @@
 //! The table of invariants by rule variant, and their counterexamples.
 
-use orrery::analysis::explore::{Bounds, Verdict, variants};
-use orrery::analysis::invariant::INVARIANTS;
 use orrery::base::messages::grouped;
+use orrery::verify::explore::{Bounds, Verdict, variants};
+use orrery::verify::invariant::INVARIANTS;
 use yew::prelude::*;
 
 use super::VerifyProps;

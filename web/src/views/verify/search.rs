@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
-use orrery::analysis::explore::{Bounds, Explorer, Report, variants};
 use orrery::protocol::rules::Rules;
+use orrery::verify::explore::{Bounds, Explorer, Report, variants};
 use yew::prelude::*;
 
 use crate::platform::browser;

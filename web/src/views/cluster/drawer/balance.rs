@@ -1,7 +1,7 @@
 //! The numbers of groups that a broker gains and loses, as labels on its lane.
 
-use orrery::analysis::inspect::Turnover;
 use orrery::base::messages::grouped;
+use orrery::view::inspect::Turnover;
 use yew::prelude::*;
 
 use super::axis::Axis;

@@ -1,8 +1,8 @@
 //! The searchable event log.
 
-use orrery::analysis::activity::{is_error, is_placement};
 use orrery::protocol::event::Event;
 use orrery::scenario::Playback;
+use orrery::view::activity::{is_error, is_placement};
 use yew::prelude::*;
 
 use super::list::List;

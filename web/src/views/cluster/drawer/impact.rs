@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery::analysis::activity::{ImpactTotals, is_failure};
 use orrery::base::messages::grouped;
 use orrery::client::Impact;
 use orrery::protocol::api::ErrorCode;
@@ -11,6 +10,7 @@ use orrery::protocol::event::Event;
 use orrery::protocol::rules::Verdict;
 use orrery::scenario::{Playback, response_counts};
 use orrery::session::Session;
+use orrery::view::activity::{ImpactTotals, is_failure};
 use yew::prelude::*;
 
 use super::events::with_subject;

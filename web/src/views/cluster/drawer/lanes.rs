@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::analysis::activity::{Band, Lane, LaneOwner, Mark, Phase, is_error, lanes};
-use orrery::analysis::inspect::{Turnover, turnovers};
 use orrery::assignment::Health;
 use orrery::client::State;
 use orrery::protocol::event::EventKind;
+use orrery::view::activity::{Band, Lane, LaneOwner, Mark, Phase, is_error, lanes};
+use orrery::view::inspect::{Turnover, turnovers};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::activity::Listing;
 use orrery::protocol::api::ErrorCode;
+use orrery::view::activity::Listing;
 use yew::prelude::*;
 
 use super::list::List;

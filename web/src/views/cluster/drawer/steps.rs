@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use orrery::analysis::inspect;
 use orrery::base::json::{self, Json, Kind};
 use orrery::session::{Edit, Session};
+use orrery::view::inspect;
 use yew::prelude::*;
 
 use super::list::List;

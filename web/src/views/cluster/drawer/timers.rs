@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use orrery::Simulation;
-use orrery::analysis::inspect::Pending;
 use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
 use orrery::sim::System;
+use orrery::view::inspect::Pending;
 use yew::prelude::*;
 
 use super::list::List;

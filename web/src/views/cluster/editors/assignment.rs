@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{self, FileStatus};
 use orrery::base::json::Pos;
 use orrery::session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
+use orrery::view::inspect::{self, FileStatus};
 use yew::prelude::*;
 
 use super::code::{Code, CodeEvent, Reveal};

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{self, PinLocation};
 use orrery::base::json::{JsonError, Pos};
 use orrery::cluster::ASSIGNMENT;
 use orrery::protocol::rules::Rules;
 use orrery::session::AssignmentCheck;
+use orrery::view::inspect::{self, PinLocation};
 use orrery::volume::{self, Severity};
 use yew::prelude::*;
 

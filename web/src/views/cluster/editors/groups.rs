@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{self, NewGroupIds};
 use orrery::session::{Edit, NewGroups};
+use orrery::view::inspect::{self, NewGroupIds};
 use yew::prelude::*;
 
 use super::{EditorProps, Submitter, use_field, use_submitter};

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery::analysis::inspect::{self, CostError, CostMetric};
 use orrery::protocol::rules::RULES;
 use orrery::session::Edit;
+use orrery::view::inspect::{self, CostError, CostMetric};
 use yew::prelude::*;
 
 use super::{EditorProps, Submitter, use_submitter};

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect;
 use orrery::assignment::Health;
 use orrery::client::{Fault, NetworkFault, TrafficFilter};
 use orrery::kaas::coordinator::{LogLine, MoveDirection};
 use orrery::scenario::Flavor;
 use orrery::session::{Edit, SceneBroker, SceneGroup};
+use orrery::view::inspect;
 use serde_json::json;
 use yew::prelude::*;
 

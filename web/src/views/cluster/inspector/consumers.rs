@@ -1,8 +1,8 @@
 //! The group's simulated consumers, each with its partitions and a menu.
 
-use orrery::analysis::inspect::{self, Activity, ConsumerDetail, Departure};
 use orrery::client::{Command, Direction, Fault, GroupProtocol, NetworkFault, Pause};
 use orrery::session::Edit;
+use orrery::view::inspect::{self, Activity, ConsumerDetail, Departure};
 use yew::prelude::*;
 
 use super::Subject;

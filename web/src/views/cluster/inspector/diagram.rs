@@ -1,9 +1,9 @@
 //! The state machines of classic and KIP-848 groups.
 
-use orrery::analysis::inspect::ResidentState::{
+use orrery::protocol::api::consumer_group::GroupType;
+use orrery::view::inspect::ResidentState::{
     self, Absent, Assigning, Completing, Empty, Preparing, Reconciling, Stable,
 };
-use orrery::protocol::api::consumer_group::GroupType;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};

@@ -1,7 +1,7 @@
 //! Past coordinators, state transitions and events, newest first.
 
-use orrery::analysis::inspect::{self, StateTransition, Term};
 use orrery::protocol::event::Event;
+use orrery::view::inspect::{self, StateTransition, Term};
 use yew::prelude::*;
 
 use super::diagram::state_name;

@@ -1,8 +1,8 @@
 //! The coordinator's view of the group: members, protocols, and the reason for each assignment.
 
-use orrery::analysis::inspect::{self, GroupMember, Membership, OwnerReason};
 use orrery::assignor::Why;
 use orrery::client::Topics;
+use orrery::view::inspect::{self, GroupMember, Membership, OwnerReason};
 use yew::prelude::*;
 
 use super::{Subject, duration, reconciliation, remainder};

@@ -16,9 +16,9 @@ mod subject;
 mod timers;
 mod what_if;
 
-use orrery::analysis::inspect;
 use orrery::protocol::api::consumer_group::GroupType;
 use orrery::scenario::Flavor;
+use orrery::view::inspect;
 use yew::prelude::*;
 
 pub use self::pin::PinMenu;

@@ -1,10 +1,10 @@
 //! Why a broker coordinates the group.
 
-use orrery::analysis::inspect::{self, NoEntry};
 use orrery::base::messages::Message;
 use orrery::cluster::Cluster;
 use orrery::explain::{self, BrokerChoice, StepDetail};
 use orrery::sim::System;
+use orrery::view::inspect::{self, NoEntry};
 use yew::prelude::*;
 
 use super::Subject;

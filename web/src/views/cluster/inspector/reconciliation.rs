@@ -1,10 +1,10 @@
 //! A KIP-848 group at its coordinator: epochs, member states, and current against target assignment.
 
-use orrery::analysis::inspect::{self, MemberProgress};
 use orrery::protocol::api::consumer_group::{
     DescribedConsumer, DescribedConsumerGroup, GroupType, TopicPartitions,
 };
 use orrery::sim::Simulation;
+use orrery::view::inspect::{self, MemberProgress};
 use yew::prelude::*;
 
 use super::{Subject, duration, remainder};

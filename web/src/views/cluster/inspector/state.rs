@@ -1,6 +1,6 @@
 //! The group's state, what it waits for, and its stale copies.
 
-use orrery::analysis::inspect::{self, ResidentState, StaleCopy, StateTransition};
+use orrery::view::inspect::{self, ResidentState, StaleCopy, StateTransition};
 use yew::prelude::*;
 
 use super::Subject;

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{self, Pending};
 use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
 use orrery::sim::System;
+use orrery::view::inspect::{self, Pending};
 use yew::prelude::*;
 
 use super::{Subject, duration, remainder};

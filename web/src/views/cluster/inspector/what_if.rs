@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::inspect::{self, Hypothesis};
 use orrery::assignment::Health::{Alive, Dead, Draining};
 use orrery::session::Edit;
+use orrery::view::inspect::{self, Hypothesis};
 use yew::prelude::*;
 
 use super::{Subject, broker_name};

@@ -1,7 +1,7 @@
 //! One diagnosis: the cause, what to do, the evidence and the replay.
 
-use orrery::analysis::diagnose::{Confidence, Diagnosis};
-use orrery::analysis::incident::{self, advice};
+use orrery::diagnose::incident::{self, advice};
+use orrery::diagnose::{Confidence, Diagnosis};
 use yew::prelude::*;
 
 use super::lines::quote;

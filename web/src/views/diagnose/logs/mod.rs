@@ -3,7 +3,7 @@
 mod card;
 mod lines;
 
-use orrery::analysis::diagnose::{self, Remark, Status};
+use orrery::diagnose::{self, Remark, Status};
 use yew::prelude::*;
 
 use self::card::DiagnosisCard;

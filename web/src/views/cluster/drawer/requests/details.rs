@@ -1,7 +1,5 @@
 //! Why a broker responded, or will respond, as it does.
 
-use orrery::analysis::activity::{Exchange, ResponseSummary};
-use orrery::analysis::compose::{Prediction, ResidentGroup};
 use orrery::base::messages::{Arg, grouped, joined};
 use orrery::kaas::rules;
 use orrery::ownership::Tier;
@@ -9,6 +7,8 @@ use orrery::protocol::event::{EventKind, Inputs};
 use orrery::protocol::rules::{RuleId, RuleRef, Verdict};
 use orrery::scenario::{self, Action, Playback, Request};
 use orrery::sim::System;
+use orrery::view::activity::{Exchange, ResponseSummary};
+use orrery::view::compose::{Prediction, ResidentGroup};
 use yew::prelude::*;
 
 use super::super::sentences::duration;

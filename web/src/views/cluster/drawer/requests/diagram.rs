@@ -1,6 +1,6 @@
 //! Draws a sequence diagram: clients on the left, brokers on the right, labels between them.
 
-use orrery::analysis::activity::{Exchange, SequenceRow};
+use orrery::view::activity::{Exchange, SequenceRow};
 use yew::prelude::*;
 
 use super::super::lanes::percent;

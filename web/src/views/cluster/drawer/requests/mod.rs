@@ -7,8 +7,8 @@ mod sequence;
 
 use std::sync::Arc;
 
-use orrery::analysis::activity::Traffic;
-use orrery::analysis::compose::{Composer, Draft};
+use orrery::view::activity::Traffic;
+use orrery::view::compose::{Composer, Draft};
 use yew::prelude::*;
 
 use self::sequence::Sequence;

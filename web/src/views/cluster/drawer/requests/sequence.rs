@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
 use orrery::protocol::api::ErrorCode;
 use orrery::scenario::Playback;
+use orrery::view::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
 
 use super::super::events::with_subject;
 use super::super::tabs::TabProps;

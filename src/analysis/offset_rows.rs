@@ -1,0 +1,52 @@
+//! A group's committed and pending offsets by partition.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::kaas::cluster::GroupOffsets;
+use crate::kaas::offsets::OffsetsFile;
+use crate::protocol::event::PartitionOffset;
+
+/// The offset of a partition.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OffsetRow {
+    /// The committed offset: from the coordinator's memory if it is loaded, else from the offsets file.
+    pub committed: Option<i64>,
+    /// Producer id and offset of each open transactional commit.
+    pub pending: Vec<(i64, i64)>,
+}
+
+/// Offsets by topic and partition.
+#[must_use]
+pub fn offset_rows(offsets: &GroupOffsets) -> BTreeMap<(Arc<str>, i32), OffsetRow> {
+    let mut rows: BTreeMap<(Arc<str>, i32), OffsetRow> = BTreeMap::new();
+    let key = |at: &PartitionOffset| (at.topic.clone(), at.partition);
+    match (&offsets.memory, &offsets.file) {
+        (Some(memory), _) => {
+            for at in memory {
+                rows.entry(key(at)).or_default().committed = at.offset;
+            }
+        }
+        (None, Some(Ok(file))) => {
+            for (key, offset) in in_file(file) {
+                rows.entry(key).or_default().committed = Some(offset);
+            }
+        }
+        (None, _) => {}
+    }
+    for (producer, waiting) in &offsets.pending {
+        for at in waiting {
+            let pending = (*producer, at.offset.unwrap_or(-1));
+            rows.entry(key(at)).or_default().pending.push(pending);
+        }
+    }
+    rows
+}
+
+/// A key that is not `topic/partition` is listed as a topic with partition -1.
+fn in_file(file: &OffsetsFile) -> impl Iterator<Item = ((Arc<str>, i32), i64)> {
+    file.offsets.iter().map(|committed| {
+        let (topic, partition) = committed.place().unwrap_or((&committed.key, -1));
+        ((Arc::from(topic), partition), committed.offset)
+    })
+}

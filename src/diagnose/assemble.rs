@@ -1,0 +1,340 @@
+//! Runs the rules on each group and writes the report.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
+
+use super::finding::Finding;
+use super::group::{Cluster, Group};
+use super::names::Names;
+use super::snapshots::Snapshots;
+use super::timeline::{self, Entry, Index};
+use super::{
+    Confidence, Diagnosis, FileSummary, Inputs, Line, Options, Remark, Report, Role, Status,
+    TimelineEntry, facts, keys, rules, verdict,
+};
+use crate::base::cast::u64_of;
+use crate::base::messages::Message;
+use crate::diagnose::incident::Cause;
+use crate::input::log::{Field, GROUPS_MAX, Program, Setting, Signal};
+use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+
+const LINES_MAX: usize = 8;
+const TIMELINE_MAX: usize = 500;
+/// The timeline folds repeats of a message that are at most this far apart.
+const REPEAT_MS: i64 = 10_000;
+
+type Groups<'a> = BTreeMap<Option<&'a str>, Group<'a>>;
+
+pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
+    let snapshots = Snapshots::of(inputs);
+    let entries = timeline::merge(&inputs.store);
+    let cluster = cluster(inputs, &entries);
+    let mut groups = split(inputs, &entries, &snapshots);
+    share_partition_faults(&mut groups, &cluster);
+    for (id, group) in &mut groups {
+        group.id = *id;
+        group.index = Index::new(group.entries.iter().copied());
+        rules::apply(group, &cluster);
+        snapshots
+            .outages(*id)
+            .into_iter()
+            .for_each(|finding| group.report(finding));
+    }
+    drop_repeats_without_group(&mut groups);
+
+    let names = &mut Names::new(&inputs.files, options.redact);
+    let mut notes = snapshots.notes(names);
+    let mut report = Report {
+        status: Status::Unrecognized,
+        headline: Message::new(keys::HEADLINE_UNRECOGNIZED),
+        diagnoses: diagnoses(&groups, &cluster, &snapshots, names),
+        unexplained: remarks(&groups, Role::Unexplained, names),
+        harmless: remarks(&groups, Role::Harmless, names),
+        groups: groups
+            .keys()
+            .filter_map(|id| names.optional(Field::Group, *id))
+            .collect(),
+        files: (0..)
+            .zip(&inputs.files)
+            .map(|(index, file)| FileSummary {
+                name: names.file(index),
+                ..file.clone()
+            })
+            .collect(),
+        timeline: folded_timeline(&groups, names, &mut notes),
+        notes,
+    };
+    verdict::conclude(&mut report, &inputs.store, &entries, &snapshots, names);
+    report
+}
+
+fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
+    let mut settings = BTreeMap::new();
+    for block in inputs.store.settings() {
+        for key in block.values.keys() {
+            settings.entry(*key).or_insert(block);
+        }
+    }
+    Cluster {
+        index: Index::new(
+            entries
+                .iter()
+                .filter(|entry| entry.group.is_none() && entry.is_from_broker())
+                .copied(),
+        ),
+        settings,
+        last_join: entries
+            .iter()
+            .rfind(|entry| matches!(entry.signal(), Signal::Joined | Signal::Stable))
+            .map(|entry| entry.at),
+        end: entries.last().map_or(0, |entry| entry.at),
+        is_kaas: !inputs.volumes.is_empty()
+            || entries.iter().any(|entry| entry.program == Program::Kaas),
+    }
+}
+
+fn split<'a>(
+    inputs: &'a Inputs,
+    entries: &[Entry<'a>],
+    snapshots: &'a Snapshots<'_>,
+) -> Groups<'a> {
+    let mut groups = Groups::new();
+    for entry in entries {
+        groups.entry(entry.group).or_default().entries.push(*entry);
+    }
+    let named: Vec<_> = groups.keys().flatten().copied().take(2).collect();
+    let only_group = named.first().copied().filter(|_| named.len() == 1);
+    for settings in inputs
+        .store
+        .settings()
+        .filter(|settings| settings.is_of_consumer())
+    {
+        let id = settings
+            .get(Setting::Group)
+            .or(only_group.filter(|_| !settings.is_dump));
+        groups.entry(id).or_default().settings.push(settings);
+    }
+    for id in snapshots.failing_groups().take(GROUPS_MAX) {
+        groups.entry(id).or_default();
+    }
+    groups
+}
+
+/// Gives each group the first and last faults of its offsets partition.
+fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
+    let count = cluster
+        .number(Setting::OffsetsPartitions)
+        .and_then(NonZeroU32::new)
+        .unwrap_or(OFFSETS_PARTITIONS);
+    let mut faults = BTreeMap::<_, Vec<Entry<'a>>>::new();
+    let unnamed = groups
+        .get(&None)
+        .into_iter()
+        .flat_map(|group| &group.entries);
+    for fault in unnamed.filter(|entry| rules::is_partition_fault(entry)) {
+        let kept = faults.entry(fault.number(Field::Partition)).or_default();
+        kept.truncate(LINES_MAX - 1);
+        kept.push(*fault);
+    }
+    for (id, group) in groups {
+        let logged = group
+            .entries
+            .iter()
+            .find_map(|entry| entry.number(Field::Partition));
+        if let Some(faults) =
+            id.and_then(|id| faults.get(&logged.or(Some(partition_for(id, count).into()))))
+        {
+            group.entries.extend(faults);
+            group.entries.sort_by_key(|entry| entry.id);
+        }
+    }
+}
+
+/// A fault of a broker needs no entry of its own once it is reported for a named group.
+fn drop_repeats_without_group(groups: &mut Groups<'_>) {
+    let named = groups
+        .values()
+        .filter(|group| group.id.is_some())
+        .flat_map(|group| &group.findings);
+    let causes: BTreeSet<_> = named
+        .filter(|finding| finding.affects_whole_group())
+        .map(|finding| finding.cause)
+        .collect();
+    let Some(unnamed) = groups.get_mut(&None) else {
+        return;
+    };
+    unnamed
+        .findings
+        .retain(|finding| !causes.contains(&finding.cause));
+    if causes.contains(&Cause::CoordinatorMoved) {
+        unnamed.withdraw(keys::UNEXPLAINED_BROKER_LOST, Signal::BrokerSetChanged);
+    }
+}
+
+fn occurrences(finding: &Finding<'_>) -> u64 {
+    finding
+        .evidence
+        .iter()
+        .map(|entry| entry.count)
+        .sum::<u64>()
+        + u64_of(finding.quotes.len())
+}
+
+fn diagnoses<'a>(
+    groups: &Groups<'a>,
+    cluster: &Cluster<'a>,
+    snapshots: &Snapshots<'_>,
+    names: &mut Names<'_>,
+) -> Vec<Diagnosis> {
+    let mut findings: Vec<_> = groups
+        .values()
+        .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
+        .collect();
+    findings.sort_by_cached_key(|(group, finding)| {
+        (
+            finding.rank(),
+            group.id.is_none(),
+            Reverse(occurrences(finding)),
+        )
+    });
+    let diagnosis = |(group, finding): (&Group<'a>, &Finding<'a>)| {
+        let member = names.optional(Field::Member, finding.member());
+        let mut evidence = select(&finding.evidence, LINES_MAX, names);
+        evidence.extend(
+            finding
+                .quotes
+                .iter()
+                .take(LINES_MAX)
+                .map(|quote| names.quote(*quote)),
+        );
+        let mut facts = facts::collect(finding, group, cluster, names);
+        facts.members = facts.members.or_else(|| {
+            snapshots
+                .tables
+                .as_ref()?
+                .groups
+                .get(group.id?)?
+                .member_count()
+        });
+        Diagnosis {
+            group_id: names.optional(Field::Group, group.id),
+            cause: finding.cause,
+            member,
+            confidence: finding.confidence,
+            summary: finding.summary.clone(),
+            occurrences: occurrences(finding),
+            evidence,
+            consequences: select(&finding.consequences, 1, names),
+            fetch: (finding.confidence != Confidence::High).then(|| finding.cause.confirmation()),
+            coordinator: group
+                .id
+                .and_then(|id| snapshots.coordinator(id))
+                .map(|id| names.name("broker", &id)),
+            facts,
+        }
+    };
+    findings.into_iter().map(diagnosis).collect()
+}
+
+/// Up to [`LINES_MAX`] lines, with at most `repeats` of one message. Different messages take precedence.
+fn select(entries: &[Entry<'_>], repeats: usize, names: &mut Names<'_>) -> Vec<Line> {
+    let mut seen = BTreeMap::new();
+    let numbered = entries.iter().map(|entry| {
+        (
+            *seen
+                .entry(entry.pattern.text)
+                .and_modify(|count| *count += 1)
+                .or_insert(0),
+            entry,
+        )
+    });
+    let mut selected: Vec<_> = numbered.filter(|(repeat, _)| *repeat < repeats).collect();
+    selected.sort_by_key(|(repeat, entry)| (*repeat, entry.id));
+    selected.truncate(LINES_MAX);
+    selected.sort_by_key(|(_, entry)| entry.id);
+    selected
+        .into_iter()
+        .map(|(_, entry)| names.line(entry))
+        .collect()
+}
+
+fn remarks(groups: &Groups<'_>, role: Role, names: &mut Names<'_>) -> Vec<Remark> {
+    let all = groups
+        .values()
+        .flat_map(|group| group.remarks.iter().map(|remark| (group.id, remark)));
+    all.filter(|(_, ((of, _), _))| *of == role)
+        .map(|(id, ((_, key), (example, count)))| Remark {
+            group_id: names.optional(Field::Group, id),
+            text: Message::new(*key),
+            count: *count,
+            example: names.line(example),
+        })
+        .collect()
+}
+
+fn folded_timeline(
+    groups: &Groups<'_>,
+    names: &mut Names<'_>,
+    notes: &mut Vec<Message>,
+) -> Vec<TimelineEntry> {
+    let mut rows: Vec<_> = groups.values().flat_map(fold).collect();
+    if rows.len() > TIMELINE_MAX {
+        notes.push(
+            Message::new(keys::NOTE_TIMELINE)
+                .with("limit", u64_of(TIMELINE_MAX))
+                .with("count", u64_of(rows.len())),
+        );
+        rows.sort_by_key(|(role, entry)| (*role, entry.id));
+        rows.truncate(TIMELINE_MAX);
+    }
+    rows.sort_by_key(|(_, entry)| entry.id);
+    let row = |(role, entry): (Role, Entry<'_>)| TimelineEntry {
+        group_id: names.optional(Field::Group, entry.group),
+        role,
+        count: entry.count,
+        line: names.line(&entry),
+    };
+    rows.into_iter().map(row).collect()
+}
+
+/// The group's events without details of normal operation, and with repeats added to the first.
+fn fold<'a>(group: &Group<'a>) -> Vec<(Role, Entry<'a>)> {
+    let mut rows: Vec<(Role, Entry<'a>)> = Vec::new();
+    let mut latest = BTreeMap::new();
+    for entry in &group.entries {
+        let role = group.role(entry);
+        if role == Role::Context
+            && matches!(
+                entry.signal(),
+                Signal::Routine | Signal::Joining | Signal::OffsetFound | Signal::PartitionLoaded
+            )
+        {
+            continue;
+        }
+        let key = (
+            entry.pattern.text,
+            role,
+            entry.writer(),
+            entry.member,
+            entry.node(),
+            entry.get(Field::Generation),
+        );
+        let repeated = latest
+            .get(&key)
+            .filter(|(_, at)| entry.at - at <= REPEAT_MS);
+        let index = repeated.map_or(rows.len(), |(index, _)| *index);
+        match rows.get_mut(index) {
+            Some((_, first)) => first.count += entry.count,
+            None => rows.push((
+                role,
+                Entry {
+                    group: group.id,
+                    ..*entry
+                },
+            )),
+        }
+        latest.insert(key, (index, entry.at));
+    }
+    rows
+}

@@ -1,0 +1,209 @@
+//! Collects what the advice and the replay need to know about an incident.
+
+use std::collections::BTreeSet;
+
+use super::Confidence;
+use super::finding::{Finding, Quote, SKEW_MS};
+use super::group::{Cluster, Group};
+use super::names::Names;
+use super::rules::STALL_MS;
+use super::timeline::Entry;
+use crate::diagnose::incident::{Cause, ClientLibrary, Facts, Protocol};
+use crate::input::log::{Field, Program, Setting, Settings, Signal, client_of};
+use crate::scenario::Flavor;
+
+pub(super) fn collect<'a>(
+    finding: &Finding<'a>,
+    group: &Group<'a>,
+    cluster: &Cluster<'a>,
+    names: &mut Names<'_>,
+) -> Facts {
+    let settings = settings_of(finding, group);
+    let set = |key| settings?.number(key);
+    let logged = |signal, field| {
+        let mut lines = finding
+            .evidence
+            .iter()
+            .filter(|entry| entry.signal() == signal);
+        u32::try_from(lines.find_map(|entry| entry.number(field))?).ok()
+    };
+    let protocol = protocol(finding, group, settings);
+    // Under the consumer protocol, a dump lists defaults that do not apply.
+    let classic =
+        settings.filter(|settings| protocol != Some(Protocol::Consumer) || !settings.is_dump);
+    let instance = finding
+        .evidence
+        .iter()
+        .find_map(|entry| entry.event.get(Field::Instance));
+    let lines = || finding.evidence.iter().chain(&finding.consequences);
+    // A shortened member id would get a pseudonym of its own.
+    let shortens = !names.redacts;
+    let errors: BTreeSet<_> = lines()
+        .filter_map(|entry| entry.signal().error_code())
+        .collect();
+    let max_poll_interval_ms =
+        logged(Signal::PollTimeout, Field::Limit).or_else(|| set(Setting::MaxPollInterval));
+    Facts {
+        flavor: flavor(group, cluster),
+        protocol,
+        client: lines().chain(&group.entries).find_map(library),
+        detail: finding.detail,
+        is_inferred: finding.confidence == Confidence::Low || finding.evidence.is_empty(),
+        group: names.optional(Field::Group, group.id),
+        member: names.optional(
+            Field::Member,
+            finding
+                .member()
+                .map(|member| client_of(member).filter(|_| shortens).unwrap_or(member)),
+        ),
+        instance_id: names.optional(
+            Field::Instance,
+            instance.or_else(|| settings?.get(Setting::Instance)),
+        ),
+        members: members(finding, group),
+        assignors: assignors(finding, classic, group)
+            .iter()
+            .map(|name| names.value(Field::Assignor, name))
+            .collect(),
+        session_timeout_ms: logged(Signal::HeartbeatAboveSession, Field::Limit)
+            .or_else(|| classic?.number(Setting::SessionTimeout)),
+        heartbeat_interval_ms: logged(Signal::HeartbeatAboveSession, Field::Ms)
+            .or_else(|| classic?.number(Setting::HeartbeatInterval)),
+        max_poll_interval_ms,
+        min_session_timeout_ms: cluster.number(Setting::MinSessionTimeout),
+        max_session_timeout_ms: cluster.number(Setting::MaxSessionTimeout),
+        group_max_size: logged(Signal::GroupFull, Field::Limit).or_else(|| {
+            cluster
+                .number(Setting::GroupMaxSize)
+                .filter(|size| *size < 0x7fff_ffff)
+        }),
+        offsets_retention_minutes: cluster.number(Setting::OffsetsRetention),
+        duration_ms: finding
+            .duration_ms
+            .or_else(|| stall_ms(finding, group, max_poll_interval_ms?)),
+        errors: errors.into_iter().map(str::to_owned).collect(),
+        rebalanced: has_rebalanced(finding, group).then_some(true),
+        ..Facts::default()
+    }
+}
+
+/// The settings that the finding quotes, else those of its consumer, else any of the group.
+fn settings_of<'a>(finding: &Finding<'a>, group: &Group<'a>) -> Option<&'a Settings> {
+    if let Some(Quote::Setting(settings, _)) = finding.quotes.first() {
+        return Some(settings);
+    }
+    let client = finding
+        .evidence
+        .iter()
+        .find_map(|entry| entry.event.client());
+    group
+        .settings
+        .iter()
+        .copied()
+        .min_by_key(|settings| settings.get(Setting::Client) != client)
+}
+
+fn flavor(group: &Group<'_>, cluster: &Cluster<'_>) -> Option<Flavor> {
+    let shown = group.entries.iter().find_map(|entry| match entry.program {
+        Program::Kaas => Some(Flavor::Kaas),
+        Program::Kafka => Some(Flavor::Kafka),
+        _ if entry.has_kaas_member_id() => Some(Flavor::Kaas),
+        _ => client_of(entry.member?).map(|_| Flavor::Kafka),
+    });
+    shown.or(cluster.is_kaas.then_some(Flavor::Kaas))
+}
+
+fn protocol(
+    finding: &Finding<'_>,
+    group: &Group<'_>,
+    settings: Option<&Settings>,
+) -> Option<Protocol> {
+    let shown = |entry: &Entry<'_>| match entry.signal() {
+        _ if entry.pattern.is_consumer_protocol => Some(Protocol::Consumer),
+        Signal::Joined | Signal::Added | Signal::SessionExpired => Some(Protocol::Classic),
+        _ => None,
+    };
+    let set = settings
+        .filter(|settings| settings.uses_consumer_protocol())
+        .map(|_| Protocol::Consumer);
+    finding
+        .evidence
+        .iter()
+        .find_map(shown)
+        .or(set)
+        .or_else(|| group.entries.iter().find_map(shown))
+}
+
+fn library(entry: &Entry<'_>) -> Option<ClientLibrary> {
+    match entry.program {
+        Program::Java => Some(ClientLibrary::Java),
+        Program::Librdkafka => Some(ClientLibrary::Librdkafka),
+        Program::Kafkajs => Some(ClientLibrary::Kafkajs),
+        _ => None,
+    }
+}
+
+/// The size of the group before the fault.
+fn members(finding: &Finding<'_>, group: &Group<'_>) -> Option<u32> {
+    let start = finding.evidence.first()?.id;
+    let mut before = group
+        .index
+        .of(Signal::Stable)
+        .iter()
+        .rev()
+        .filter(|entry| entry.id < start);
+    before
+        .find_map(|entry| entry.number(Field::Count))?
+        .try_into()
+        .ok()
+}
+
+fn assignors(finding: &Finding<'_>, settings: Option<&Settings>, group: &Group<'_>) -> Vec<String> {
+    let set = settings
+        .map(Settings::assignors)
+        .filter(|names| !names.is_empty());
+    // A rejected member has other assignors than the one that the group chose.
+    let chosen = group
+        .entries
+        .iter()
+        .find_map(|entry| entry.get(Field::Assignor))
+        .filter(|_| finding.cause != Cause::ProtocolMismatch);
+    set.unwrap_or_else(|| chosen.into_iter().map(str::to_owned).collect())
+}
+
+/// The time between two polls: the interval, and from its expiry until the consumer rejoined.
+fn stall_ms(finding: &Finding<'_>, group: &Group<'_>, interval_ms: u32) -> Option<u64> {
+    let expiry = finding
+        .evidence
+        .first()
+        .filter(|entry| entry.signal() == Signal::PollTimeout && entry.time.is_some())?;
+    let resumed = group.entries.iter().find(|entry| {
+        entry.id > expiry.id
+            && matches!(
+                entry.signal(),
+                Signal::Joining | Signal::Joined | Signal::Added
+            )
+            && entry.may_share_consumer(expiry)
+    })?;
+    // A later join is more likely a restart.
+    (resumed.at - expiry.at <= STALL_MS)
+        .then(|| resumed.at.abs_diff(expiry.at) + u64::from(interval_ms))
+}
+
+fn has_rebalanced(finding: &Finding<'_>, group: &Group<'_>) -> bool {
+    let is_rebalance = |entry: &Entry<'_>| {
+        matches!(
+            entry.signal(),
+            Signal::Rebalance | Signal::RebalanceInProgress | Signal::UnknownMember
+        )
+    };
+    let mut symptoms = finding
+        .consequences
+        .iter()
+        .filter(|entry| is_rebalance(entry));
+    symptoms.any(|entry| {
+        group
+            .index
+            .has_within(&[Signal::Joined, Signal::Stable], entry.window(0, SKEW_MS))
+    })
+}

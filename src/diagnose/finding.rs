@@ -1,0 +1,166 @@
+//! A cause with its evidence, before names are redacted and lines are selected.
+
+use std::collections::BTreeMap;
+
+use super::Confidence;
+use super::timeline::{Entry, during};
+use crate::base::messages::{Key, Message};
+use crate::diagnose::incident::{Cause, Detail};
+use crate::input::log::{Field, Setting, Settings, client_of};
+use crate::input::tables::OffsetsPartition;
+
+/// The clocks of two machines, or the lines of two threads, may differ by this much.
+pub(super) const SKEW_MS: i64 = 5_000;
+
+pub(super) struct Finding<'a> {
+    pub cause: Cause,
+    pub detail: Option<Detail>,
+    pub confidence: Confidence,
+    /// Has no names as arguments, so that it needs no redaction.
+    pub summary: Message,
+    pub evidence: Vec<Entry<'a>>,
+    pub quotes: Vec<Quote<'a>>,
+    pub consequences: Vec<Entry<'a>>,
+    pub duration_ms: Option<u64>,
+}
+
+/// Evidence that is not a log message.
+#[derive(Clone, Copy)]
+pub(super) enum Quote<'a> {
+    Setting(&'a Settings, Setting),
+    /// A row of `kafka-topics --describe`, with the topic's `min.insync.replicas`.
+    Partition(&'a OffsetsPartition, u32),
+    /// A finding of `analyze` in a volume.
+    Snapshot {
+        file: u32,
+        line: u32,
+        code: &'static str,
+    },
+}
+
+impl<'a> Finding<'a> {
+    pub fn new(
+        cause: Cause,
+        confidence: Confidence,
+        summary: Key,
+        evidence: Vec<Entry<'a>>,
+    ) -> Self {
+        Self {
+            cause,
+            detail: None,
+            confidence,
+            summary: Message::new(summary),
+            evidence,
+            quotes: Vec::new(),
+            consequences: Vec::new(),
+            duration_ms: None,
+        }
+    }
+
+    pub fn detailed(self, detail: impl Into<Option<Detail>>) -> Self {
+        Self {
+            detail: detail.into(),
+            ..self
+        }
+    }
+
+    /// Adds an argument of the summary.
+    pub fn with(mut self, name: &'static str, value: impl Into<u64>) -> Self {
+        self.summary = self.summary.with(name, value.into());
+        self
+    }
+
+    /// Sets the duration, also as the argument `seconds`. Lines without times give none.
+    pub fn lasting(mut self, ms: u64) -> Self {
+        self.duration_ms = (ms > 0).then_some(ms);
+        self.with("seconds", ms.saturating_add(500) / 1000)
+    }
+
+    /// Adds another occurrence. The better supported one provides the summary.
+    pub fn absorb(&mut self, other: Self) {
+        if other.confidence < self.confidence {
+            (self.confidence, self.summary) = (other.confidence, other.summary);
+            self.detail = other.detail;
+        }
+        self.detail = self.detail.or(other.detail);
+        self.duration_ms = self.duration_ms.or(other.duration_ms);
+        self.quotes.extend(other.quotes);
+        self.consequences.extend(other.consequences);
+        for entry in other.evidence {
+            if let Err(at) = self
+                .evidence
+                .binary_search_by_key(&entry.id, |known| known.id)
+            {
+                self.evidence.insert(at, entry);
+            }
+        }
+    }
+
+    /// The evidence of the `reach` milliseconds before an entry, latest first.
+    pub fn before(&self, entry: &Entry<'_>, reach: i64) -> impl Iterator<Item = &Entry<'a>> {
+        during(&self.evidence, &entry.window(reach, SKEW_MS))
+            .iter()
+            .rev()
+            .take(100)
+    }
+
+    pub const fn affects_whole_group(&self) -> bool {
+        use Cause::{CoordinatorLoading, CoordinatorMoved, CoordinatorUnavailable, OffsetsExpired};
+        matches!(
+            self.cause,
+            CoordinatorMoved | CoordinatorUnavailable | CoordinatorLoading | OffsetsExpired
+        ) || matches!((self.cause, self.detail), (Cause::MetadataChanged, None))
+    }
+
+    /// The name that the evidence has most often.
+    pub fn member(&self) -> Option<&'a str> {
+        let mut counts = BTreeMap::new();
+        let names = self.evidence.iter().filter_map(|entry| self.name_in(entry));
+        for (position, name) in names.enumerate().filter(|_| !self.affects_whole_group()) {
+            counts
+                .entry(name)
+                .or_insert((0_u32, std::cmp::Reverse(position)))
+                .0 += 1;
+        }
+        counts
+            .into_iter()
+            // One join and one leave do not single out a member.
+            .filter(|(_, (count, _))| self.cause != Cause::MemberChurn || *count > 2)
+            .max_by_key(|(_, rank)| *rank)
+            .map(|(name, _)| name)
+    }
+
+    fn name_in(&self, entry: &Entry<'a>) -> Option<&'a str> {
+        let client = entry.event.client().or_else(|| client_of(entry.member?));
+        let preferred = match self.cause {
+            Cause::DuplicateInstanceId => entry.event.get(Field::Instance),
+            Cause::DuplicateMemberId => entry.member,
+            Cause::MemberChurn => client,
+            // The member ids of kaas and of the consumer protocol do not show the application.
+            _ => entry.member.filter(|member| client_of(member).is_some()),
+        };
+        preferred.or(client).or(entry.member)
+    }
+
+    /// Sorts lasting and damaging faults before those that heal by themselves.
+    pub fn rank(&self) -> (bool, u8, Confidence) {
+        let severity = match self.cause {
+            Cause::DuplicateMemberId => 0,
+            Cause::CoordinatorUnavailable | Cause::CoordinatorLoading => 2,
+            Cause::OffsetsExpired => 3,
+            Cause::PollTimeout
+            | Cause::SessionTimeout
+            | Cause::SyncTimeout
+            | Cause::RebalanceTimeout => 4,
+            Cause::MemberChurn => 5,
+            Cause::CoordinatorMoved | Cause::MetadataChanged => 6,
+            // The consumer cannot join at all.
+            _ => 1,
+        };
+        (
+            self.confidence == Confidence::Low,
+            severity,
+            self.confidence,
+        )
+    }
+}

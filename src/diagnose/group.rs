@@ -1,0 +1,134 @@
+//! The events of one group, and what the rules have concluded about them.
+
+use std::collections::BTreeMap;
+
+use super::Role;
+use super::finding::Finding;
+use super::timeline::{Entry, Index};
+use crate::base::messages::Key;
+use crate::diagnose::incident::Cause;
+use crate::input::log::{Setting, Settings, Signal};
+
+#[derive(Default)]
+pub(super) struct Group<'a> {
+    pub id: Option<&'a str>,
+    pub entries: Vec<Entry<'a>>,
+    pub index: Index<'a>,
+    /// The settings of its consumers.
+    pub settings: Vec<&'a Settings>,
+    pub findings: Vec<Finding<'a>>,
+    /// The first entry and the number of lines for each remark.
+    pub remarks: BTreeMap<(Role, Key), (Entry<'a>, u64)>,
+    /// By entry id. A rule considers only entries that have no role yet.
+    roles: BTreeMap<usize, Role>,
+}
+
+/// What concerns all groups.
+pub(super) struct Cluster<'a> {
+    /// The brokers' lines that name no group.
+    pub index: Index<'a>,
+    /// For each key, the first settings that have it.
+    pub settings: BTreeMap<Setting, &'a Settings>,
+    pub is_kaas: bool,
+    /// The time of the last event.
+    pub end: i64,
+    /// When a consumer of any group last joined.
+    pub last_join: Option<i64>,
+}
+
+impl Cluster<'_> {
+    pub fn number(&self, setting: Setting) -> Option<u32> {
+        self.settings.get(&setting)?.number(setting)
+    }
+}
+
+impl<'a> Group<'a> {
+    pub fn role(&self, entry: &Entry<'_>) -> Role {
+        self.roles.get(&entry.id).copied().unwrap_or(Role::Context)
+    }
+
+    /// The entries with these signals that have no role yet, in order.
+    pub fn open(&self, signals: &[Signal]) -> Vec<Entry<'a>> {
+        let all = signals.iter().flat_map(|signal| self.index.of(*signal));
+        let mut open: Vec<_> = all
+            .filter(|entry| !self.roles.contains_key(&entry.id))
+            .copied()
+            .collect();
+        open.sort_by_key(|entry| entry.id);
+        open
+    }
+
+    /// Records a finding, unless it has no evidence.
+    pub fn report(&mut self, mut finding: Finding<'a>) {
+        if finding.evidence.is_empty() && finding.quotes.is_empty() {
+            return;
+        }
+        finding.evidence.sort_by_key(|entry| entry.id);
+        finding.evidence.dedup_by_key(|entry| entry.id);
+        self.roles.extend(
+            finding
+                .consequences
+                .iter()
+                .map(|entry| (entry.id, Role::Consequence)),
+        );
+        self.roles
+            .extend(finding.evidence.iter().map(|entry| (entry.id, Role::Cause)));
+        // Each detail of these causes needs a fix of its own.
+        let has_kinds = matches!(
+            finding.cause,
+            Cause::ConflictingSettings | Cause::ProtocolMismatch
+        );
+        let is_same = |known: &&mut Finding<'a>| {
+            known.cause == finding.cause && (!has_kinds || known.detail == finding.detail)
+        };
+        match self.findings.iter_mut().find(is_same) {
+            Some(known) => known.absorb(finding),
+            None => self.findings.push(finding),
+        }
+    }
+
+    pub fn remark(&mut self, role: Role, key: Key, entries: &[Entry<'a>]) {
+        for entry in entries {
+            self.roles.insert(entry.id, role);
+            self.remarks.entry((role, key)).or_insert((*entry, 0)).1 += entry.count;
+        }
+    }
+
+    /// Takes back a remark on lines that the findings of other groups explain.
+    pub fn withdraw(&mut self, key: Key, signal: Signal) {
+        self.remarks.remove(&(Role::Unexplained, key));
+        for entry in self.index.of(signal) {
+            self.roles.remove(&entry.id);
+        }
+    }
+
+    /// Makes each open entry a consequence of the closest finding of the `reach` milliseconds
+    /// before it, and returns the other entries. `explains` gets a finding, one line of its
+    /// evidence, and the entry.
+    pub fn attribute(
+        &mut self,
+        signals: &[Signal],
+        reach: i64,
+        explains: impl Fn(&Finding<'a>, &Entry<'a>, &Entry<'a>) -> bool,
+    ) -> Vec<Entry<'a>> {
+        let mut open = self.open(signals);
+        open.retain(|entry| {
+            let candidates = self.findings.iter_mut().filter_map(|finding| {
+                let lines = finding
+                    .before(entry, reach)
+                    .filter(|line| explains(finding, line, entry));
+                let distance = lines
+                    .map(|line| (line.id > entry.id, line.at.abs_diff(entry.at)))
+                    .min()?;
+                Some((distance, finding))
+            });
+            let Some((_, finding)) = candidates.min_by_key(|(distance, _)| *distance) else {
+                return true;
+            };
+            finding.consequences.push(*entry);
+            self.roles.insert(entry.id, Role::Consequence);
+            false
+        });
+        open
+    }
+}

@@ -1,0 +1,32 @@
+//! The causes of consumer-group incidents, their remedies, and replays that reproduce them.
+//!
+//! Diagnoses, the runbook and drills all use this catalogue. Its texts are in `causes.ftl`.
+//!
+//! ```
+//! use orrery::diagnose::incident::{Cause, Facts, replay};
+//!
+//! let facts = Facts { max_poll_interval_ms: Some(30_000), ..Facts::default() };
+//! let replay = replay(Cause::PollTimeout, &facts).unwrap();
+//! assert!(replay.reproduced);
+//! assert!(replay.fixed.unwrap().resolved);
+//! ```
+
+mod advice;
+mod cause;
+mod facts;
+mod faults;
+mod fix;
+mod parameters;
+mod replay;
+mod run;
+mod script;
+
+pub use advice::{Remedy, advice, remedies};
+pub use cause::Cause;
+pub use facts::{ClientLibrary, Detail, Facts, Protocol};
+pub use fix::Fix;
+pub(crate) use parameters::Incident;
+pub use replay::{FixedReplay, Replay, replay};
+pub use run::Measures;
+pub(crate) use run::{Run, timer};
+pub use script::FAULT_AT;

@@ -1,0 +1,197 @@
+//! The result of a diagnosis.
+
+use serde::Serialize;
+use strum::IntoStaticStr;
+
+use super::keys;
+use crate::base::messages::Message;
+use crate::diagnose::incident::{Cause, Facts};
+
+/// How to write a [`Report`].
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Options {
+    /// Replaces the names of groups, members, topics and files with pseudonyms.
+    pub redact: bool,
+}
+
+/// What the inputs show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Report {
+    /// The result as a keyword.
+    pub status: Status,
+    /// The result in one line.
+    pub headline: Message,
+    /// The causes, most important first.
+    pub diagnoses: Vec<Diagnosis>,
+    /// Symptoms without a cause, each with the log to fetch.
+    pub unexplained: Vec<Remark>,
+    /// Lines that look alarming but are normal.
+    pub harmless: Vec<Remark>,
+    /// Limits that were reached, and the state of volumes and tables.
+    pub notes: Vec<Message>,
+    /// The groups that logs and settings name, and others that have a diagnosis.
+    pub groups: Vec<String>,
+    /// The inputs.
+    pub files: Vec<FileSummary>,
+    /// The events of all files in order of time.
+    pub timeline: Vec<TimelineEntry>,
+}
+
+/// The overall result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Status {
+    /// At least one cause was found.
+    Diagnosed,
+    /// The inputs show normal operation and nothing else.
+    Healthy,
+    /// There are symptoms without a cause, or too little was read to tell.
+    Inconclusive,
+    /// No input has a known message or setting.
+    Unrecognized,
+}
+
+/// One cause in one group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnosis {
+    /// `None` if the lines name no group.
+    pub group_id: Option<String>,
+    /// The cause.
+    pub cause: Cause,
+    /// The member id, instance id or client id that the evidence names most often.
+    pub member: Option<String>,
+    /// How well the evidence supports the cause.
+    pub confidence: Confidence,
+    /// What the evidence shows.
+    pub summary: Message,
+    /// The number of lines that show the cause.
+    pub occurrences: u64,
+    /// A selection of those lines.
+    pub evidence: Vec<Line>,
+    /// A selection of the lines that the cause explains.
+    pub consequences: Vec<Line>,
+    /// Which log would confirm the cause, unless confidence is high.
+    pub fetch: Option<Message>,
+    /// The group's coordinator according to a volume or table.
+    pub coordinator: Option<String>,
+    /// The input of the advice and the replay.
+    pub facts: Facts,
+}
+
+/// How well the evidence supports a cause, best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub enum Confidence {
+    /// A line states the cause.
+    High,
+    /// The cause follows from several lines.
+    Medium,
+    /// It is the commonest cause of the symptom.
+    Low,
+}
+
+impl Confidence {
+    /// The name, such as "high confidence".
+    #[must_use]
+    pub fn message(self) -> Message {
+        Message::new(keys::CONFIDENCE).with("level", <&str>::from(self))
+    }
+}
+
+/// A place in an input.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Line {
+    /// The input's name.
+    pub file: String,
+    /// The line number, from 1.
+    pub line: u64,
+    /// The logged time, converted to UTC if it has a zone.
+    pub time: Option<String>,
+    /// The recognized part of the line.
+    pub text: String,
+}
+
+/// A statement about similar lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remark {
+    /// `None` if the lines name no group.
+    pub group_id: Option<String>,
+    /// The statement.
+    pub text: Message,
+    /// The number of lines.
+    pub count: u64,
+    /// The first of them.
+    pub example: Line,
+}
+
+/// An event with its immediate repeats.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TimelineEntry {
+    /// `None` if the line names no group.
+    pub group_id: Option<String>,
+    /// The event's part in the incident.
+    pub role: Role,
+    /// The number of lines.
+    pub count: u64,
+    /// The first of them.
+    #[serde(flatten)]
+    pub line: Line,
+}
+
+/// An event's part in an incident, most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, IntoStaticStr)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub enum Role {
+    /// Evidence of a cause.
+    Cause,
+    /// A symptom without a cause.
+    Unexplained,
+    /// A symptom that a cause explains.
+    Consequence,
+    /// Alarming but normal.
+    Harmless,
+    /// Normal operation.
+    Context,
+}
+
+impl Role {
+    /// The name.
+    #[must_use]
+    pub fn message(self) -> Message {
+        Message::new(keys::ROLE).with("role", <&str>::from(self))
+    }
+}
+
+/// What was read of one input.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileSummary {
+    /// The input's name.
+    pub name: String,
+    /// What it contains.
+    pub kind: FileKind,
+    /// The number of lines.
+    pub lines: u64,
+    /// The number of known messages and settings.
+    pub recognized: u64,
+    /// Why it was not checked completely.
+    pub problem: Option<Message>,
+}
+
+/// What an input contains.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum FileKind {
+    /// Known log messages.
+    Log,
+    /// Group settings only.
+    Settings,
+    /// Output of Kafka's admin tools.
+    Table,
+    /// A kaas volume or its `assignment.json`.
+    Volume,
+    /// Nothing known.
+    Unknown,
+}

@@ -1,0 +1,96 @@
+//! Members that keep joining and leaving.
+//!
+//! Scaling and rolling restarts replace each member once. Churn is a chain of short memberships,
+//! each of which starts after the previous one has ended.
+
+use std::collections::BTreeMap;
+
+use super::MINUTE;
+
+use crate::base::cast::u64_of;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::group::Group;
+use crate::diagnose::incident::Cause;
+use crate::diagnose::timeline::Entry;
+use crate::diagnose::{Confidence, keys};
+use crate::input::log::Signal;
+
+/// The longest membership in a chain, and the longest pause between two.
+/// It covers Kubernetes' longest restart delay and the default poll interval, both 5 minutes.
+const SHORT_MS: i64 = 7 * MINUTE;
+const CHAIN_MIN: usize = 3;
+
+struct Membership<'a> {
+    joined: Entry<'a>,
+    left: Entry<'a>,
+}
+
+pub(super) fn check(group: &mut Group<'_>) {
+    let memberships = successive_memberships(group);
+    for chain in memberships.chunk_by(|one, next| next.joined.at - one.left.at <= SHORT_MS) {
+        let [first, .., last] = chain else { continue };
+        if chain.len() < CHAIN_MIN {
+            continue;
+        }
+        let is_one_client = first.joined.client().is_some()
+            && chain
+                .iter()
+                .all(|one| one.joined.client() == first.joined.client());
+        let may_be_stalls = chain
+            .iter()
+            .all(|one| one.left.at - one.joined.at >= 5 * MINUTE);
+        let summary = if may_be_stalls {
+            keys::CHURN_OR_STALLS
+        } else {
+            keys::CHURN
+        };
+        let confidence = if !may_be_stalls && is_one_client && chain.len() > CHAIN_MIN {
+            Confidence::High
+        } else {
+            Confidence::Medium
+        };
+        let evidence = chain
+            .iter()
+            .flat_map(|one| [one.joined, one.left])
+            .collect();
+        let count = u64_of(chain.len());
+        let period_ms = last.joined.at.abs_diff(first.joined.at) / (count - 1);
+        group.report(
+            Finding::new(Cause::MemberChurn, confidence, summary, evidence)
+                .with("count", count)
+                .lasting(period_ms),
+        );
+    }
+}
+
+/// The most short memberships that do not overlap.
+fn successive_memberships<'a>(group: &Group<'a>) -> Vec<Membership<'a>> {
+    let mut joins = BTreeMap::new();
+    let mut memberships: Vec<Membership<'a>> = Vec::new();
+    for entry in group.open(&[
+        Signal::Added,
+        Signal::Joined,
+        Signal::Left,
+        Signal::LeftWithoutReason,
+    ]) {
+        // Old Java consumers log no member id when they join.
+        let key = match entry.is_from_broker() {
+            true => (entry.member, None),
+            false => (None, Some(entry.event.writer())),
+        };
+        if matches!(entry.signal(), Signal::Added | Signal::Joined) {
+            joins.entry(key).or_insert(entry);
+        } else if let Some(joined) = joins.remove(&key)
+            && entry.at - joined.at <= SHORT_MS
+            && memberships
+                .last()
+                .is_none_or(|last| last.left.id < joined.id)
+        {
+            memberships.push(Membership {
+                joined,
+                left: entry,
+            });
+        }
+    }
+    memberships
+}

@@ -1,0 +1,418 @@
+//! Tells a coordinator that moved from one that is unavailable or loading, and both from start-up.
+//!
+//! The same errors occur in all four, so the rule judges an episode: errors without a long pause.
+
+use std::collections::BTreeMap;
+
+use super::{MINUTE, RECOVERY, SECOND, WORKING};
+use crate::diagnose::Confidence::{High, Low, Medium};
+use crate::diagnose::finding::Finding;
+use crate::diagnose::group::{Cluster, Group};
+use crate::diagnose::incident::{Cause, Detail};
+use crate::diagnose::timeline::{Entry, Index, span};
+use crate::diagnose::{Role, keys};
+use crate::input::log::Signal::{
+    self, CoordinatorDown, CoordinatorFound, CoordinatorLost, GroupLoaded, GroupUnloaded, Loading,
+    Moved, NotAvailable, NotCoordinator, PartitionLoaded, Redirected, WriteFailed,
+};
+use crate::input::log::{Field, Program};
+
+/// Longer than two of the Java client's request timeouts.
+const PAUSE_MS: i64 = 65 * SECOND;
+/// Creating `__consumer_offsets` or electing its leaders takes less than this.
+const ELECTION_MS: i64 = 15 * SECOND;
+/// Loading or reconnecting for less than this does no harm.
+const BRIEF_MS: i64 = 5 * SECOND;
+/// One closed connection is logged up to twice.
+const LOSSES_MIN: usize = 3;
+
+const ERRORS: &[Signal] = &[
+    CoordinatorLost,
+    CoordinatorDown,
+    NotCoordinator,
+    Redirected,
+    NotAvailable,
+    Loading,
+    WriteFailed,
+];
+/// An episode has `CoordinatorFound` only where the broker differs from the previous one.
+const MOVES: &[Signal] = &[Moved, GroupUnloaded, GroupLoaded, CoordinatorFound];
+
+/// Whether a broker's line reports trouble for all groups of an offsets partition.
+pub(in crate::diagnose) fn is_partition_fault(entry: &Entry<'_>) -> bool {
+    match entry.signal() {
+        PartitionLoaded => entry.number(Field::Ms) >= Some(BRIEF_MS.unsigned_abs()),
+        signal => {
+            matches!(signal, NotAvailable | WriteFailed) && entry.get(Field::Partition).is_some()
+        }
+    }
+}
+
+pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
+    let mut entries = group.open(ERRORS);
+    entries.extend(
+        group
+            .open(&[PartitionLoaded])
+            .into_iter()
+            .filter(is_partition_fault),
+    );
+    let handovers = group.open(&[Moved, GroupUnloaded, GroupLoaded]);
+    entries.extend(
+        handovers
+            .into_iter()
+            .filter(|entry| is_handover(entry, group, cluster)),
+    );
+    entries.extend(changes_of_broker(group));
+    entries.sort_by_key(|entry| entry.id);
+    let mut brief = Vec::new();
+    for entries in entries.chunk_by(|one, next| next.at - load_ms(next) - one.at <= PAUSE_MS) {
+        let Some(episode) = Episode::new(entries, group) else {
+            continue;
+        };
+        if episode.is_startup(group) {
+            group.remark(Role::Harmless, keys::HARMLESS_STARTUP, entries);
+        } else if let Some(finding) = episode.finding(group, cluster) {
+            group.report(finding);
+        } else if group
+            .index
+            .next(RECOVERY, &episode.last)
+            .is_some_and(|line| line.at - episode.first.at <= PAUSE_MS)
+        {
+            brief.push(episode);
+        } else {
+            group.remark(Role::Unexplained, keys::UNEXPLAINED_CONNECTION, entries);
+        }
+    }
+    // Idle connections close every 9 or 10 minutes.
+    for run in brief.chunk_by(|one, next| next.first.at - one.last.at <= 5 * MINUTE) {
+        let (role, key) = match run.len() {
+            ..LOSSES_MIN => (Role::Harmless, keys::HARMLESS_RECONNECT),
+            _ => (Role::Unexplained, keys::UNEXPLAINED_FLAPPING),
+        };
+        run.iter()
+            .for_each(|episode| group.remark(role, key, episode.entries));
+    }
+}
+
+/// Without `__consumer_offsets` no group has a coordinator. That is normal while brokers start.
+pub(super) fn missing_topic<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
+    let failures = cluster.index.of(Signal::NoOffsetsTopic);
+    let Some((first, last)) = failures.first().zip(failures.last()) else {
+        return;
+    };
+    let own = group.open(&[Signal::NoOffsetsTopic]);
+    if span(failures) < PAUSE_MS && cluster.last_join >= Some(last.at) {
+        return group.remark(Role::Harmless, keys::HARMLESS_STARTUP, &own);
+    }
+    if group
+        .entries
+        .first()
+        .is_some_and(|start| start.at > last.at + PAUSE_MS)
+    {
+        return;
+    }
+    let evidence = if own.is_empty() {
+        vec![*first, *last]
+    } else {
+        own
+    };
+    group.report(
+        Finding::new(
+            Cause::CoordinatorUnavailable,
+            High,
+            keys::MISSING_OFFSETS_TOPIC,
+            evidence,
+        )
+        .detailed(Detail::MissingOffsetsTopic),
+    );
+}
+
+/// A load is logged when it ends.
+fn load_ms(entry: &Entry<'_>) -> i64 {
+    let ms = entry
+        .number(Field::Ms)
+        .filter(|_| entry.signal() == PartitionLoaded);
+    ms.and_then(|ms| u32::try_from(ms).ok())
+        .map_or(0, i64::from)
+}
+
+/// A broker also loads groups when it starts, and moves groups that have no members.
+fn is_handover(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> bool {
+    let state = group.index.previous(
+        &[
+            Signal::Empty,
+            Signal::EpochBumped,
+            Signal::Added,
+            Signal::Joined,
+        ],
+        entry,
+    );
+    let is_empty = entry.number(Field::Count) == Some(0)
+        || state.is_some_and(|state| {
+            state.signal() == Signal::Empty || state.get(Field::Hash) == Some("0")
+        });
+    let mut starts = cluster.index.within(
+        &[Signal::BrokerStarted],
+        entry.window(ELECTION_MS, ELECTION_MS),
+    );
+    let is_startup =
+        entry.signal() == GroupLoaded && starts.any(|start| start.writer() == entry.writer());
+    !is_empty && !is_startup
+}
+
+/// The lines in which a consumer finds another coordinator than it had.
+fn changes_of_broker<'a>(group: &Group<'a>) -> Vec<Entry<'a>> {
+    let mut known = BTreeMap::new();
+    let from_clients = group.entries.iter().filter(|entry| !entry.is_from_broker());
+    let changes = from_clients.filter(|entry| {
+        let previous = entry
+            .node()
+            .and_then(|node| known.insert(entry.event.writer(), node));
+        entry.signal() == CoordinatorFound && previous.is_some() && previous != entry.node()
+    });
+    changes.copied().collect()
+}
+
+struct Episode<'e, 'a> {
+    entries: &'e [Entry<'a>],
+    index: Index<'a>,
+    first: Entry<'a>,
+    last: Entry<'a>,
+    /// Whether a consumer found a coordinator or joined after the last error.
+    has_recovered: bool,
+}
+
+impl<'e, 'a> Episode<'e, 'a> {
+    fn new(entries: &'e [Entry<'a>], group: &Group<'a>) -> Option<Self> {
+        let (first, last) = (*entries.first()?, *entries.last()?);
+        let recovery = group.index.next(RECOVERY, &last);
+        let has_recovered = recovery.is_some() || MOVES.contains(&last.signal());
+        Some(Self {
+            entries,
+            index: Index::new(entries.iter().copied()),
+            first,
+            last,
+            has_recovered,
+        })
+    }
+
+    fn select(&self, signals: &[Signal]) -> Vec<Entry<'a>> {
+        self.entries
+            .iter()
+            .filter(|entry| signals.contains(&entry.signal()))
+            .copied()
+            .collect()
+    }
+
+    /// The first consumer of a new cluster waits while the offsets topic is created and loaded.
+    fn is_startup(&self, group: &Group<'a>) -> bool {
+        let has_lost_membership = group
+            .index
+            .has_within(&[Signal::UnknownMember], self.last.window(0, ELECTION_MS));
+        span(self.entries) < ELECTION_MS
+            && span(self.index.of(Loading)) < BRIEF_MS
+            && !self.index.has(MOVES)
+            && !self
+                .index
+                .has(&[Redirected, WriteFailed, PartitionLoaded, CoordinatorDown])
+            && group.index.previous(WORKING, &self.first).is_none()
+            && group
+                .index
+                .next(WORKING, &self.last)
+                .is_some_and(|line| line.at - self.last.at <= PAUSE_MS)
+            && !has_lost_membership
+    }
+
+    fn finding(&self, group: &Group<'a>, cluster: &Cluster<'a>) -> Option<Finding<'a>> {
+        let mut finding = self
+            .loading()
+            .or_else(|| self.unavailable(group))
+            .or_else(|| {
+                self.moved(cluster)
+                    .filter(|_| !self.fails_after_move() && !self.may_be_first_join(group))
+            })
+            .or_else(|| self.unreachable(group))?;
+        let is_evidence = |entry: &Entry<'_>| {
+            finding
+                .evidence
+                .binary_search_by_key(&entry.id, |line| line.id)
+                .is_ok()
+        };
+        finding.consequences = self
+            .entries
+            .iter()
+            .filter(|entry| !is_evidence(entry))
+            .copied()
+            .collect();
+        // kafkajs retries for a while before it reports the crash.
+        let retries = self.first.window(2 * ELECTION_MS, 0);
+        finding
+            .consequences
+            .extend(group.index.within(&[Signal::BrokerUnreachable], retries));
+        Some(finding)
+    }
+
+    /// A coordinator that is still being elected also answers `NOT_COORDINATOR`.
+    fn may_be_first_join(&self, group: &Group<'a>) -> bool {
+        span(self.entries) < ELECTION_MS
+            && !self.index.has(MOVES)
+            && !self.index.has(&[Redirected])
+            && group
+                .index
+                .previous(&[Signal::Joining], &self.first)
+                .is_some()
+            && group.index.previous(WORKING, &self.first).is_none()
+    }
+
+    /// Whether the last coordinator that a consumer found did not work either.
+    fn fails_after_move(&self) -> bool {
+        let since_move = self
+            .entries
+            .rsplit(|entry| MOVES.contains(&entry.signal()))
+            .next();
+        let losses = Index::new(since_move.unwrap_or_default().iter().copied());
+        losses.of(CoordinatorLost).len() >= LOSSES_MIN
+            && span(losses.of(CoordinatorLost)) >= 2 * ELECTION_MS
+    }
+
+    fn loading(&self) -> Option<Finding<'a>> {
+        let measured = self.entries.iter().map(load_ms).max().unwrap_or(0);
+        // Two quick loads in one episode are not one slow load.
+        let runs = self
+            .entries
+            .split(|entry| matches!(entry.signal(), Moved | CoordinatorFound));
+        let waits = runs.map(|run| span(Index::new(run.iter().copied()).of(Loading)));
+        let ms = waits.fold(measured, i64::max);
+        let confidence = match ms {
+            BRIEF_MS.. => High,
+            _ if self.last.signal() == Loading && !self.has_recovered && !self.index.has(MOVES) => {
+                Medium
+            }
+            _ => return None,
+        };
+        let evidence = self.select(&[Loading, PartitionLoaded]);
+        Some(
+            Finding::new(
+                Cause::CoordinatorLoading,
+                confidence,
+                keys::LOADING,
+                evidence,
+            )
+            .lasting(ms.unsigned_abs()),
+        )
+    }
+
+    fn unavailable(&self, group: &Group<'a>) -> Option<Finding<'a>> {
+        let evidence = self.select(&[NotAvailable, WriteFailed]);
+        let (first, last, ms) = (*evidence.first()?, *evidence.last()?, span(&evidence));
+        let has_moved = self
+            .index
+            .next(MOVES, &last)
+            .or_else(|| self.index.next(&[Redirected], &last))
+            .is_some();
+        let is_passing = if has_moved {
+            ms < 2 * ELECTION_MS
+        } else {
+            ms < BRIEF_MS && self.has_recovered && !self.index.has(&[WriteFailed])
+        };
+        if is_passing {
+            return None;
+        }
+        // A coordinator that completes joins between the errors is up, but cannot write.
+        let is_up = group
+            .index
+            .next(&[Signal::Joined], &first)
+            .is_some_and(|joined| joined.id < last.id);
+        let cannot_write = is_up || self.index.has(&[WriteFailed]);
+        let summary = if cannot_write {
+            keys::WRITES_FAILED
+        } else {
+            keys::NOT_AVAILABLE
+        };
+        let confidence = if ms >= BRIEF_MS || first.is_from_broker() {
+            High
+        } else {
+            Medium
+        };
+        let finding = Finding::new(Cause::CoordinatorUnavailable, confidence, summary, evidence);
+        Some(
+            finding
+                .detailed(cannot_write.then_some(Detail::BelowMinIsr))
+                .lasting(ms.unsigned_abs()),
+        )
+    }
+
+    fn moved(&self, cluster: &Cluster<'a>) -> Option<Finding<'a>> {
+        let (confidence, mut evidence) = match self.select(MOVES) {
+            moves if moves.is_empty() => (Medium, self.select(&[Redirected, NotCoordinator])),
+            moves if moves.iter().all(|entry| entry.signal() == GroupLoaded) => (Medium, moves),
+            moves => (High, moves),
+        };
+        let target = evidence
+            .iter()
+            .find_map(|entry| entry.node())
+            .filter(|_| confidence == High);
+        let arrival = *evidence.first()?;
+        if arrival.id != self.first.id {
+            evidence.insert(0, self.first);
+        }
+        let summary = if target.is_some() {
+            keys::MOVED_TO
+        } else {
+            keys::MOVED
+        };
+        let is_orderly = cluster.index.has_within(
+            &[Signal::BrokerStopping],
+            self.first.window(ELECTION_MS, BRIEF_MS),
+        );
+        let mut finding = Finding::new(Cause::CoordinatorMoved, confidence, summary, evidence);
+        finding.summary = finding
+            .summary
+            .with("broker", target.unwrap_or(0).to_string());
+        Some(
+            finding
+                .detailed(is_orderly.then_some(Detail::BrokerShutdown))
+                .lasting(arrival.at.abs_diff(self.first.at)),
+        )
+    }
+
+    fn unreachable(&self, group: &Group<'a>) -> Option<Finding<'a>> {
+        let evidence = self.select(&[CoordinatorLost, CoordinatorDown]);
+        let ms = span(&evidence);
+        let is_lasting = evidence.len() >= LOSSES_MIN && (ms >= BRIEF_MS || !self.has_recovered);
+        if !is_lasting && !self.index.has(&[CoordinatorDown]) {
+            return None;
+        }
+        let was_connected = self.index.has(&[CoordinatorLost])
+            || group.index.previous(WORKING, &self.first).is_some();
+        // By default, these clients log that they lost a coordinator but not that they found one.
+        let has_timed_out = group.index.has_within(
+            &[Signal::HeartbeatTimeout],
+            self.first.at..=self.last.at + MINUTE,
+        );
+        if matches!(self.first.program, Program::Librdkafka | Program::Kafkajs)
+            && !group.index.has(&[CoordinatorFound])
+            && was_connected
+            && !has_timed_out
+            && ms < ELECTION_MS
+        {
+            return Some(Finding::new(
+                Cause::CoordinatorMoved,
+                Low,
+                keys::PROBABLY_MOVED,
+                evidence,
+            ));
+        }
+        let finding = Finding::new(
+            Cause::CoordinatorUnavailable,
+            Medium,
+            keys::UNREACHABLE,
+            evidence,
+        );
+        Some(
+            finding
+                .detailed(Detail::Unreachable)
+                .lasting(ms.unsigned_abs()),
+        )
+    }
+}

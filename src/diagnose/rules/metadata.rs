@@ -1,0 +1,83 @@
+//! Rebalances for changed topics or subscriptions.
+
+use super::SECOND;
+use crate::diagnose::Confidence::{High, Medium};
+use crate::diagnose::finding::Finding;
+use crate::diagnose::group::Group;
+use crate::diagnose::incident::{Cause, Detail};
+use crate::diagnose::keys;
+use crate::diagnose::timeline::Entry;
+use crate::input::log::Field;
+use crate::input::log::Signal::{self, Added, EpochBumped, Left, Rejoined};
+
+const MEMBERSHIP_CHANGES: &[Signal] = &[
+    Added,
+    Left,
+    Signal::SessionExpired,
+    Signal::PollTimeout,
+    Signal::RejoinTimeout,
+];
+
+pub(super) fn check(group: &mut Group<'_>) {
+    // The metadata includes the racks of replicas, so it also changes when a broker fails.
+    let changed = group.attribute(&[Signal::MetadataChanged], 30 * SECOND, |finding, _, _| {
+        finding.affects_whole_group()
+    });
+    let mut inferred = group.attribute(&[Rejoined], 30 * SECOND, |_, _, _| true);
+    inferred.retain(|entry| entry.time.is_some() && !may_be_second_round(group, entry));
+    inferred.extend(
+        group
+            .open(&[EpochBumped])
+            .into_iter()
+            .filter(|entry| has_new_hash(group, entry)),
+    );
+
+    group.report(Finding::new(
+        Cause::MetadataChanged,
+        High,
+        keys::METADATA_CHANGED,
+        changed,
+    ));
+    let resubscribed = group.open(&[Signal::SubscriptionChanged]);
+    let finding = Finding::new(
+        Cause::MetadataChanged,
+        High,
+        keys::SUBSCRIPTION_CHANGED,
+        resubscribed,
+    );
+    group.report(finding.detailed(Detail::SubscriptionChanged));
+    group.report(Finding::new(
+        Cause::MetadataChanged,
+        Medium,
+        keys::SAME_MEMBERS,
+        inferred,
+    ));
+}
+
+/// Whether the hash of the subscribed topics changed while the members did not. It is 0 for no topics.
+fn has_new_hash(group: &Group<'_>, entry: &Entry<'_>) -> bool {
+    let previous = group.index.previous(&[EpochBumped], entry);
+    let hashes = previous
+        .and_then(|previous| previous.event.get(Field::Hash))
+        .zip(entry.get(Field::Hash));
+    hashes.is_some_and(|(old, new)| old != new && old != "0" && new != "0")
+        && !group
+            .index
+            .has_within(MEMBERSHIP_CHANGES, entry.window(SECOND, 0))
+}
+
+/// A cooperative rebalance has a second round once the members have revoked partitions.
+fn may_be_second_round(group: &Group<'_>, entry: &Entry<'_>) -> bool {
+    let recent = |signals: &[Signal], ms: i64| {
+        group
+            .index
+            .previous(signals, entry)
+            .filter(|line| entry.at - line.at <= ms)
+    };
+    // The first round of a new group revokes nothing.
+    let follows_join = recent(&[Added, Rejoined], 30 * SECOND)
+        .is_some_and(|line| line.signal() == Added)
+        && recent(&[Signal::Stable], 30 * SECOND)
+            .is_some_and(|line| line.number(Field::Generation) > Some(1));
+    follows_join || recent(&[Signal::Stable], 5 * SECOND).is_some()
+}

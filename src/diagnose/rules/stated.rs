@@ -1,0 +1,52 @@
+//! Causes that a single line states.
+
+use super::MINUTE;
+use crate::base::messages::Key;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::group::{Cluster, Group};
+use crate::diagnose::incident::{Cause, Detail};
+use crate::diagnose::timeline::Entry;
+use crate::diagnose::{Confidence, keys};
+use crate::input::log::{Field, Signal};
+
+#[rustfmt::skip]
+const STATED: &[(Signal, Cause, Option<Detail>, Key)] = &[
+    (Signal::PollTimeout, Cause::PollTimeout, None, keys::POLL_TIMEOUT),
+    (Signal::InstanceFenced, Cause::DuplicateInstanceId, None, keys::INSTANCE_FENCED),
+    (Signal::InstanceUnreleased, Cause::DuplicateInstanceId, None, keys::INSTANCE_UNRELEASED),
+    (Signal::InconsistentProtocol, Cause::ProtocolMismatch, None, keys::INCONSISTENT_PROTOCOL),
+    (Signal::UnsupportedProtocol, Cause::ProtocolMismatch, Some(Detail::UnsupportedProtocol), keys::UNSUPPORTED_PROTOCOL),
+    (Signal::UnsupportedAssignor, Cause::ProtocolMismatch, Some(Detail::UnsupportedAssignor), keys::UNSUPPORTED_ASSIGNOR),
+    (Signal::MalformedResponse, Cause::ProtocolMismatch, Some(Detail::MalformedResponse), keys::MALFORMED_RESPONSE),
+    (Signal::WriteRejected, Cause::CoordinatorUnavailable, Some(Detail::WriteRejected), keys::ASSIGNMENT_NOT_STORED),
+    (Signal::GroupFull, Cause::GroupFull, None, keys::GROUP_FULL),
+    (Signal::InvalidSessionTimeout, Cause::InvalidSessionTimeout, None, keys::SESSION_REJECTED),
+    (Signal::NotAuthorized, Cause::NotAuthorized, None, keys::NOT_AUTHORIZED),
+    (Signal::HeartbeatAboveSession, Cause::ConflictingSettings, None, keys::SETTINGS_REJECTED),
+    (Signal::PollBelowSession, Cause::ConflictingSettings, Some(Detail::PollBelowSession), keys::SETTINGS_REJECTED),
+    (Signal::ClassicSettings, Cause::ConflictingSettings, Some(Detail::ClassicSettings), keys::CLASSIC_SETTINGS),
+];
+
+pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
+    for &(signal, cause, detail, summary) in STATED {
+        let evidence = group.open(&[signal]);
+        let confidence = match signal {
+            _ if evidence.iter().all(|entry| entry.is_mention()) => Confidence::Low,
+            Signal::MalformedResponse if !cluster.is_kaas => Confidence::Medium,
+            Signal::WriteRejected => Confidence::Medium,
+            _ => Confidence::High,
+        };
+        let has_crashed = signal == Signal::InstanceUnreleased
+            && evidence.iter().any(|entry| owner_expired(group, entry));
+        let detail = detail.or(has_crashed.then_some(Detail::RestartAfterCrash));
+        group.report(Finding::new(cause, confidence, summary, evidence).detailed(detail));
+    }
+}
+
+/// Whether the member that held the instance id turned out to be dead.
+fn owner_expired(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
+    let mut expired = group
+        .index
+        .within(&[Signal::SessionExpired], refusal.window(0, MINUTE));
+    expired.any(|entry| entry.member == refusal.get(Field::Member))
+}

@@ -1,0 +1,147 @@
+//! Marks the remaining lines as consequences, harmless or unexplained.
+
+use super::members::removes_member;
+use super::{MINUTE, RECOVERY, SECOND, STALL_MS, WORKING};
+use crate::diagnose::Role::{Harmless, Unexplained};
+use crate::diagnose::group::{Cluster, Group};
+use crate::diagnose::keys;
+use crate::diagnose::timeline::{Entry, span};
+use crate::input::log::{Field, Program, Signal};
+
+const EVICTION: &[Signal] = &[
+    Signal::UnknownMember,
+    Signal::IllegalGeneration,
+    Signal::EpochFenced,
+    Signal::CommitFailed,
+    Signal::PartitionsLost,
+];
+const REBALANCING: &[Signal] = &[
+    Signal::Joining,
+    Signal::Rebalance,
+    Signal::RebalanceInProgress,
+    Signal::Added,
+];
+const SETTLED: &[Signal] = &[Signal::Joined, Signal::Stable, Signal::Left, Signal::Empty];
+
+/// A broker that is away for longer is not just restarting.
+const RESTART_MS: i64 = 2 * MINUTE;
+/// A consumer that joins this often without a long pause is hardly consuming.
+const STORM_JOINS: usize = 10;
+
+pub(super) fn classify(group: &mut Group<'_>, cluster: &Cluster<'_>) {
+    let evictions = group.attribute(EVICTION, STALL_MS, removes_member);
+    group.remark(Unexplained, keys::UNEXPLAINED_EVICTION, &evictions);
+    let errors = group.attribute(&[Signal::OtherError], STALL_MS, removes_member);
+    group.remark(Unexplained, keys::UNEXPLAINED_ERROR, &errors);
+    // Brief warnings are common, as when a topic is created moments after its consumers start.
+    let warnings = group.attribute(&[Signal::Warning], STALL_MS, removes_member);
+    if span(&warnings) > 10 * SECOND {
+        group.remark(Unexplained, keys::UNEXPLAINED_ERROR, &warnings);
+    }
+    connections(group);
+    rebalances(group, cluster);
+    kaas_controller(group);
+    for (signal, key) in [
+        (Signal::MemberIdRequired, keys::HARMLESS_MEMBER_ID),
+        (Signal::RebalanceInProgress, keys::HARMLESS_REBALANCE),
+        (Signal::NoOffset, keys::HARMLESS_NO_OFFSET),
+        (Signal::GroupDeleted, keys::HARMLESS_DELETED),
+    ] {
+        group.remark(Harmless, key, &group.open(&[signal]));
+    }
+}
+
+fn connections(group: &mut Group<'_>) {
+    let failures = group.attribute(&[Signal::BrokerUnreachable], STALL_MS, |finding, _, _| {
+        finding.affects_whole_group()
+    });
+
+    let (passed, lasting): (Vec<_>, Vec<_>) = failures.into_iter().partition(|entry| {
+        group
+            .index
+            .next(RECOVERY, entry)
+            .is_some_and(|line| line.at - entry.at < RESTART_MS)
+    });
+    group.remark(Harmless, keys::HARMLESS_RECONNECT, &passed);
+    // A Java member would also log the loss of its coordinator.
+    let is_other_broker = span(&lasting) < RESTART_MS
+        && lasting.iter().all(|entry| {
+            entry.program == Program::Java && group.index.previous(WORKING, entry).is_some()
+        });
+    match is_other_broker {
+        true => group.remark(Harmless, keys::HARMLESS_OTHER_BROKER, &lasting),
+        false => group.remark(Unexplained, keys::UNEXPLAINED_CONNECTION, &lasting),
+    }
+}
+
+fn rebalances(group: &mut Group<'_>, cluster: &Cluster<'_>) {
+    let started = [
+        Signal::Rebalance,
+        Signal::RebalanceInProgress,
+        Signal::EpochBumped,
+    ];
+    group.attribute(&started, 10 * SECOND, |_, line, entry| line.id < entry.id);
+    if !group.findings.is_empty() {
+        return;
+    }
+    let mut unfinished = group.open(REBALANCING);
+    unfinished.retain(|entry| is_unfinished(entry, group, cluster));
+    group.remark(Unexplained, keys::UNEXPLAINED_UNFINISHED, &unfinished);
+    // A broker's log gives the reason for each rebalance, and the other rules have judged those.
+    let mut repeated = group.open(&[if group.index.has(&[Signal::Added]) {
+        Signal::Rebalance
+    } else {
+        Signal::Joined
+    }]);
+    repeated.retain(|entry| {
+        !group
+            .index
+            .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
+    });
+    repeated.sort_by_key(|entry| entry.event.writer());
+    let runs = repeated
+        .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= 6 * MINUTE);
+    for storm in runs.filter(|run| run.len() >= STORM_JOINS) {
+        group.remark(Unexplained, keys::UNEXPLAINED_STORM, storm);
+    }
+}
+
+/// Whether the rebalance that a line belongs to took over a minute, or has no end in the logs.
+fn is_unfinished(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> bool {
+    match group.index.next(SETTLED, entry) {
+        // A stale epoch or a new member need not change any assignment.
+        _ if entry.pattern.is_consumer_protocol && entry.signal() != Signal::Joining => false,
+        Some(end) => end.at - entry.at > MINUTE,
+        // The line that ends it may name the group.
+        None if group.id.is_none() => cluster.last_join < Some(entry.at),
+        // A busy broker's log always ends during some rebalance.
+        None if entry.is_from_broker() => {
+            !group.index.has(SETTLED) || cluster.end - entry.at > MINUTE
+        }
+        None => !group
+            .index
+            .has_within(&[Signal::Left], entry.window(SECOND, 0)),
+    }
+}
+
+fn kaas_controller(group: &mut Group<'_>) {
+    let brokers =
+        |entry: &Entry<'_>, field| entry.get(field).map_or(0, |list| list.split(',').count());
+    let mut losses = group.open(&[Signal::BrokerSetChanged]);
+    losses.retain(|entry| {
+        brokers(entry, Field::After) < brokers(entry, Field::Before)
+            && !group
+                .index
+                .has_within(&[Signal::BrokerStopping], entry.window(10 * SECOND, 0))
+    });
+    group.remark(Unexplained, keys::UNEXPLAINED_BROKER_LOST, &losses);
+    for run in group
+        .open(&[Signal::StaleAssignment])
+        .chunk_by(|one, next| next.at - one.at <= 10 * SECOND)
+    {
+        match span(run) < 30 * SECOND {
+            true => group.remark(Harmless, keys::HARMLESS_STALE_ASSIGNMENT, run),
+            false => group.remark(Unexplained, keys::UNEXPLAINED_STALE_ASSIGNMENT, run),
+        }
+    }
+}

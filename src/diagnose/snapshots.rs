@@ -1,0 +1,246 @@
+//! What volumes and admin tables add to logs: each group's coordinator, and whether it works.
+
+use std::collections::BTreeMap;
+
+use super::finding::{Finding, Quote};
+use super::names::Names;
+use super::{Confidence, Inputs, keys};
+use crate::analysis::tables::{self, Kind};
+use crate::analysis::volume::report::{Status, analyze};
+use crate::analysis::volume::{Severity, Volume};
+use crate::base::messages::Message;
+use crate::diagnose::incident::{Cause, Detail};
+use crate::input::tables::{Location, TableError, Tables};
+
+#[derive(Clone)]
+pub(super) struct VolumeState {
+    file: u32,
+    headline: Message,
+    has_trouble: bool,
+    is_healthy: bool,
+    coordinators: BTreeMap<String, String>,
+    /// The code and line of the finding for each group whose coordinator does not work.
+    outages: BTreeMap<String, (&'static str, u32)>,
+}
+
+const FROZEN: &str = "broker-stopped-committing";
+
+impl VolumeState {
+    pub fn of(file: u32, volume: &Volume) -> Self {
+        let report = analyze(volume);
+        let mut outages = BTreeMap::new();
+        let unserved = report
+            .groups
+            .iter()
+            .filter(|group| report.assignment_accepted && !group.served);
+        outages
+            .extend(unserved.map(|group| (group.group_id.clone(), ("coordinator-not-alive", 1))));
+        for finding in report
+            .findings
+            .iter()
+            .filter(|finding| [FROZEN, "entry-names-dead-broker"].contains(&finding.code()))
+        {
+            let place = (finding.code(), finding.at.map_or(1, |at| at.line));
+            outages.extend(finding.groups.iter().map(|group| (group.clone(), place)));
+        }
+        Self {
+            file,
+            has_trouble: !matches!(report.verdict.status, Status::Healthy | Status::Incomplete)
+                || volume.gaps().iter().any(|gap| gap.is_damage()),
+            is_healthy: report.verdict.status == Status::Healthy,
+            headline: report.verdict.headline,
+            coordinators: report
+                .groups
+                .into_iter()
+                .filter_map(|group| Some((group.group_id, group.owner?)))
+                .collect(),
+            outages,
+        }
+    }
+
+    fn outage(&self, group: &str) -> Option<Finding<'_>> {
+        let &(code, line) = self.outages.get(group)?;
+        let mut finding = match code {
+            FROZEN => Finding::new(
+                Cause::CoordinatorUnavailable,
+                Confidence::Medium,
+                keys::VOLUME_FROZEN,
+                Vec::new(),
+            )
+            .detailed(Detail::Unreachable),
+            _ => Finding::new(
+                Cause::CoordinatorUnavailable,
+                Confidence::High,
+                keys::VOLUME_UNSERVED,
+                Vec::new(),
+            ),
+        };
+        finding.quotes.push(Quote::Snapshot {
+            file: self.file,
+            line,
+            code,
+        });
+        Some(finding)
+    }
+}
+
+pub(super) struct Snapshots<'a> {
+    volumes: &'a [VolumeState],
+    /// Their files are named by index.
+    pub tables: Option<Tables>,
+    error: Option<TableError>,
+    findings: Vec<tables::Finding>,
+}
+
+impl<'a> Snapshots<'a> {
+    pub fn of(inputs: &'a Inputs) -> Self {
+        let texts: Vec<_> = inputs
+            .tables
+            .iter()
+            .map(|(file, text)| (file.to_string(), text.as_str()))
+            .collect();
+        let read = (!texts.is_empty())
+            .then(|| Tables::read(texts.iter().map(|(file, text)| (file.as_str(), *text))));
+        let (tables, error) = read
+            .transpose()
+            .map_or_else(|error| (None, Some(error)), |tables| (tables, None));
+        let findings = tables.as_ref().map(tables::findings).unwrap_or_default();
+        Self {
+            volumes: &inputs.volumes,
+            tables,
+            error,
+            findings,
+        }
+    }
+
+    /// The groups that have an outage. `None` stands for those that the tables do not list.
+    pub fn failing_groups(&self) -> impl Iterator<Item = Option<&str>> {
+        let listed = self.table_outages().flat_map(|found| &found.groups);
+        let named = self
+            .volumes
+            .iter()
+            .flat_map(|volume| volume.outages.keys())
+            .chain(listed);
+        let unlisted = self.table_outages().filter(|found| found.groups.is_empty());
+        named
+            .map(|group| Some(group.as_str()))
+            .chain(unlisted.map(|_| None))
+    }
+
+    fn table_outages(&self) -> impl Iterator<Item = &tables::Finding> {
+        self.findings.iter().filter(|found| {
+            matches!(
+                found.kind,
+                Kind::OffsetsPartitionOffline | Kind::OffsetsBelowMinIsr
+            )
+        })
+    }
+
+    pub fn outages(&self, group: Option<&str>) -> Vec<Finding<'_>> {
+        let partition = self
+            .tables
+            .as_ref()
+            .zip(group)
+            .map(|(tables, group)| tables.partition_of(group));
+        let affecting = self.table_outages().filter(|found| {
+            partition.map_or(found.groups.is_empty(), |partition| {
+                found.partitions.contains(&partition)
+            })
+        });
+        let in_volumes = self
+            .volumes
+            .iter()
+            .filter_map(|volume| volume.outage(group?));
+        affecting
+            .filter_map(|found| table_outage(found, self.tables.as_ref()?, partition))
+            .chain(in_volumes)
+            .collect()
+    }
+
+    pub fn coordinator(&self, group: &str) -> Option<String> {
+        let in_volume = self
+            .volumes
+            .iter()
+            .rev()
+            .find_map(|volume| volume.coordinators.get(group).cloned());
+        in_volume.or_else(|| Some(self.tables.as_ref()?.coordinator(group)?.to_string()))
+    }
+
+    /// Whether something is wrong or unreadable, even if it is not a known cause.
+    pub fn has_trouble(&self) -> bool {
+        self.error.is_some()
+            || self.warnings().next().is_some()
+            || self.volumes.iter().any(|volume| volume.has_trouble)
+    }
+
+    pub fn shows_operation(&self) -> bool {
+        self.volumes.iter().any(|volume| volume.is_healthy)
+            || self
+                .tables
+                .iter()
+                .flat_map(|tables| tables.groups.values())
+                .any(|group| group.member_count() > Some(0))
+    }
+
+    fn warnings(&self) -> impl Iterator<Item = &tables::Finding> {
+        self.findings
+            .iter()
+            .filter(|found| found.kind.severity() != Severity::Info)
+    }
+
+    pub fn notes(&self, names: &Names<'_>) -> Vec<Message> {
+        let at = |key, at: &Location| {
+            Message::new(key)
+                .with("file", names.file(file_of(at)))
+                .with("line", at.line)
+        };
+        // The messages of tables contain names.
+        let detail = |message: &Message| {
+            if names.redacts {
+                Message::new(keys::HIDDEN)
+            } else {
+                message.clone()
+            }
+        };
+        let volumes = self.volumes.iter().map(|volume| {
+            Message::new(keys::NOTE_VOLUME)
+                .with("file", names.file(volume.file))
+                .with("verdict", vec![volume.headline.clone()])
+        });
+        let error = self.error.iter().map(|error| {
+            at(keys::NOTE_TABLE_ERROR, &error.at).with("reason", vec![detail(&error.reason)])
+        });
+        let findings = self.warnings().map(|found| {
+            at(keys::NOTE_TABLE, &found.at)
+                .with("code", found.kind.code())
+                .with("finding", vec![detail(&found.message)])
+        });
+        volumes.chain(error).chain(findings).collect()
+    }
+}
+
+pub(super) fn file_of(at: &Location) -> u32 {
+    at.file.parse().unwrap_or(0)
+}
+
+fn table_outage<'t>(
+    found: &tables::Finding,
+    tables: &'t Tables,
+    partition: Option<u32>,
+) -> Option<Finding<'t>> {
+    let topic = tables.offsets_topic.as_ref()?;
+    let index = partition.or(found.partitions.first().copied())?;
+    let row = topic.partitions.iter().find(|row| row.index == index)?;
+    let (summary, detail) = match found.kind {
+        Kind::OffsetsBelowMinIsr => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
+        _ => (keys::TABLE_OFFLINE, None),
+    };
+    let mut finding = Finding::new(
+        Cause::CoordinatorUnavailable,
+        Confidence::High,
+        summary,
+        Vec::new(),
+    );
+    finding.quotes.push(Quote::Partition(row, topic.min_isr));
+    Some(finding.detailed(detail))
+}

@@ -1,0 +1,319 @@
+//! A bounded model checker for small kaas clusters.
+//!
+//! [`Explorer`] searches all event orders breadth first, so each counterexample is a shortest one.
+//! The caller runs the search in batches and may read [`Explorer::report`] or stop between them.
+//!
+//! The search is our own because it must be resumable on a browser's single thread and check
+//! invariants on transitions. `stateright` runs on OS threads and checks states; the tests use it
+//! to cross-check the state counts.
+
+mod replay;
+mod walk;
+
+use serde::{Serialize, Serializer};
+pub use walk::Walk;
+
+use super::model::Transition;
+pub use super::model::{Event, Model, State};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::error::ModelError;
+use crate::base::json::Json;
+use crate::base::lookup::Lookup;
+use crate::base::messages::Message;
+use crate::protocol::rules::{RULES, Rules, faulty_variants};
+use crate::scenario::{self, Outcome, ParseOptions};
+use crate::verify::invariant::{INVARIANTS, Invariant};
+
+/// The size of the model and the limits of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Bounds {
+    /// Number of brokers, at most 4.
+    pub brokers: u32,
+    /// Number of groups, at most 2.
+    pub groups: u32,
+    /// Maximum number of events in a trace.
+    pub depth: u32,
+    /// The search stops after finding this many states.
+    pub states: u32,
+}
+
+/// A resumable breadth-first search.
+pub struct Explorer {
+    model: Model,
+    bounds: Bounds,
+    /// Whether the two groups are interchangeable, so that only one state of each symmetric pair is
+    /// stored.
+    is_symmetric: bool,
+    /// All states in discovery order. Also the search queue.
+    states: Vec<State>,
+    seen: Lookup<State, ()>,
+    /// The predecessor and incoming event of each state.
+    origins: Vec<(u32, Event)>,
+    /// Number of new states at each depth.
+    levels: Vec<u32>,
+    /// Index of the next state to expand.
+    next: u32,
+    /// Index of the first state of the next depth.
+    level_ends: u32,
+    changes: u64,
+    /// By invariant.
+    violations: Vec<Option<Violation>>,
+}
+
+/// The first transition found that violates an invariant.
+struct Violation {
+    from: u32,
+    event: Event,
+}
+
+/// The results of a search so far.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    /// Number of brokers.
+    pub brokers: u32,
+    /// Number of groups.
+    pub groups: u32,
+    /// Distinct states reached.
+    pub states: u32,
+    /// Transitions examined.
+    pub changes: u64,
+    /// Number of new states at each depth, starting at depth 0.
+    pub levels: Vec<u32>,
+    /// Whether the state space is exhausted, so that the verdicts hold at any depth.
+    pub is_complete: bool,
+    /// One for each invariant.
+    pub verdicts: Vec<Verdict>,
+}
+
+/// Whether an invariant holds in all states that were reached.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Verdict {
+    /// Id of the invariant.
+    pub invariant: &'static str,
+    /// The statement of the invariant.
+    #[serde(serialize_with = "Message::as_text")]
+    pub sentence: Message,
+    /// The events of a shortest counterexample; empty if the invariant holds.
+    #[serde(serialize_with = "sentences")]
+    pub steps: Vec<Message>,
+    /// A scenario that replays the counterexample and fails on its final assertion. `None` if the
+    /// violation exists only between loading an assignment and sweeping, which is one step in a
+    /// scenario.
+    pub scenario: Option<String>,
+}
+
+impl Explorer {
+    /// Starts a search from the initial state.
+    ///
+    /// # Errors
+    /// More brokers or groups than can be explored.
+    pub fn new(bounds: Bounds, rules: Rules) -> Result<Self, ModelError> {
+        let model = Model::new(bounds.brokers, bounds.groups, rules)?;
+        Ok(Self::of(model, bounds, false))
+    }
+
+    /// Like [`Self::new`], with distinct group ids in place of `bounds.groups`. If both groups hash
+    /// to the same broker, symmetric states count once.
+    ///
+    /// # Errors
+    /// More brokers or groups than can be explored.
+    pub fn with_groups(bounds: Bounds, groups: &[&str], rules: Rules) -> Result<Self, ModelError> {
+        let model = Model::of(bounds.brokers, groups, rules)?;
+        let groups = u32_of(groups.len());
+        let is_symmetric = model.table.are_groups_symmetric();
+        Ok(Self::of(model, Bounds { groups, ..bounds }, is_symmetric))
+    }
+
+    fn of(model: Model, bounds: Bounds, is_symmetric: bool) -> Self {
+        let start = State::default();
+        let mut seen = Lookup::with_capacity(0);
+        seen.insert(start, ());
+        Self {
+            model,
+            bounds,
+            is_symmetric,
+            states: vec![start],
+            seen,
+            origins: vec![(0, Event::Recompute { unreported: None })],
+            levels: vec![1],
+            next: 0,
+            level_ends: 0,
+            changes: 0,
+            violations: INVARIANTS.iter().map(|_| None).collect(),
+        }
+    }
+
+    /// Expands up to `states` states and returns whether more remain.
+    pub fn search(&mut self, states: u32) -> bool {
+        for _ in 0..states {
+            if !self.has_more() {
+                break;
+            }
+            self.step();
+        }
+        self.has_more()
+    }
+
+    /// Number of states found so far.
+    #[must_use]
+    pub fn states(&self) -> u32 {
+        u32_of(self.states.len())
+    }
+
+    /// The results so far.
+    #[must_use]
+    pub fn report(&self) -> Report {
+        let verdicts = INVARIANTS.iter().zip(&self.violations);
+        Report {
+            brokers: self.bounds.brokers,
+            groups: self.bounds.groups,
+            states: self.states(),
+            changes: self.changes,
+            levels: self.levels.clone(),
+            is_complete: usize_of(self.next) == self.states.len(),
+            verdicts: verdicts
+                .map(|(invariant, found)| self.verdict(invariant, found.as_ref()))
+                .collect(),
+        }
+    }
+
+    fn has_more(&self) -> bool {
+        let found = u32_of(self.states.len());
+        let is_deep = self.next == self.level_ends && u32_of(self.levels.len()) > self.bounds.depth;
+        self.next < found && found < self.bounds.states && !is_deep
+    }
+
+    /// Generates and checks all successors of the next state.
+    fn step(&mut self) {
+        let Some(before) = self.states.get(usize_of(self.next)).copied() else {
+            return;
+        };
+        if self.next == self.level_ends {
+            self.level_ends = u32_of(self.states.len());
+            self.levels.push(0);
+        }
+        let (from, table) = (self.next, &self.model.table);
+        self.next += 1;
+        self.model.for_each_successor(&before, |event, after| {
+            self.changes += 1;
+            let transition = Transition {
+                table,
+                before: &before,
+                event,
+                after: &after,
+            };
+            let canonical = canonical(table, after, self.is_symmetric);
+            let is_new = self.seen.insert(canonical, ()).is_none();
+            for (invariant, found) in INVARIANTS.iter().zip(&mut self.violations) {
+                if found.is_none() && (is_new || !invariant.is_state_property) {
+                    let is_broken = (invariant.check)(&transition).is_some();
+                    *found = is_broken.then_some(Violation { from, event });
+                }
+            }
+            if is_new {
+                self.states.push(canonical);
+                self.origins.push((from, event));
+                if let Some(level) = self.levels.last_mut() {
+                    *level += 1;
+                }
+            }
+        });
+    }
+
+    fn verdict(&self, invariant: &Invariant, found: Option<&Violation>) -> Verdict {
+        let found = found.and_then(|found| {
+            let (trace, after) = self.trace(found);
+            let (before, event) = trace.last()?;
+            let expected = (invariant.check)(&Transition {
+                table: &self.model.table,
+                before,
+                event: *event,
+                after: &after,
+            })?;
+            Some((trace, expected))
+        });
+        Verdict::of(&self.model, invariant, found)
+    }
+
+    /// Reconstructs the trace to a violation as (state before, event) pairs, and the final state.
+    fn trace(&self, found: &Violation) -> (Vec<(State, Event)>, State) {
+        let mut events = vec![found.event];
+        let mut at = found.from;
+        while at > 0 {
+            let Some((from, event)) = self.origins.get(usize_of(at)) else {
+                break;
+            };
+            events.push(*event);
+            at = *from;
+        }
+        let table = &self.model.table;
+        let mut trace = Vec::new();
+        let mut state = State::default();
+        for event in events.into_iter().rev() {
+            // Events were recorded against the canonical state.
+            let is_canonical = canonical(table, state, self.is_symmetric) == state;
+            let event = if is_canonical { event } else { event.swapped() };
+            let before = state;
+            trace.push((before, event));
+            self.model.for_each_successor(&before, |next, after| {
+                if next == event {
+                    state = after;
+                }
+            });
+        }
+        (trace, state)
+    }
+}
+
+/// The representative of a state under group symmetry.
+fn canonical(table: &RuleTable, state: State, is_symmetric: bool) -> State {
+    if is_symmetric {
+        state.min(state.swapped(table))
+    } else {
+        state
+    }
+}
+
+impl Verdict {
+    /// Builds a verdict from an optional counterexample: a trace and the assertion that fails after
+    /// it.
+    fn of(
+        Model { table, .. }: &Model,
+        invariant: &Invariant,
+        found: Option<(Vec<(State, Event)>, Json)>,
+    ) -> Self {
+        let sentence = |(_, event): &(State, Event)| event.sentence(table);
+        let steps = found.iter().flat_map(|(trace, _)| trace).map(sentence);
+        let steps = steps.collect();
+        let scenario = found.and_then(|(trace, expected)| {
+            let broken = RULES.iter().filter_map(|rule| {
+                let word = table.rules.get(rule.id)?;
+                (rule.variants.first() != Some(&word)).then_some(word)
+            });
+            let name: Vec<&str> = [invariant.id].into_iter().chain(broken).collect();
+            let head = (&*name.join("-"), invariant.sentence().text());
+            let script = replay::to_scenario(table, head, &trace, vec![expected]);
+            let script = scenario::checked(&script, ParseOptions::default()).ok()?;
+            let is_reproduced = scenario::run(&script, None).outcome() == Outcome::Failed;
+            is_reproduced.then(|| script.to_text())
+        });
+        Self {
+            invariant: invariant.id,
+            sentence: invariant.sentence(),
+            steps,
+            scenario,
+        }
+    }
+}
+
+/// The incorrect rule variants that affect this model, as (rule, variant). Bootstrap is not
+/// modelled.
+pub fn variants() -> impl Iterator<Item = (&'static str, &'static str)> {
+    faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
+}
+
+fn sentences<S: Serializer>(steps: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(steps.iter().map(Message::text))
+}

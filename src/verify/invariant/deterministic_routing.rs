@@ -1,0 +1,18 @@
+//! Every broker computes the same coordinator from the same version.
+
+use super::{Invariant, at_most_one_accepts};
+use crate::base::json::Json;
+use crate::base::messages::keys;
+use crate::verify::model::Transition;
+
+pub(super) const INVARIANT: Invariant = Invariant {
+    id: "one-answer-per-version",
+    source: "The coordinator is a pure function",
+    statement: keys::INVARIANT_ONE_ANSWER,
+    is_state_property: true,
+    check,
+};
+
+fn check(transition: &Transition<'_>) -> Option<Json> {
+    at_most_one_accepts(transition, |one, other| one.applied == other.applied)
+}

@@ -1,0 +1,28 @@
+//! The divisor is the full broker set, so that the loss of a broker moves its own groups only.
+
+use super::{Invariant, expected_owner};
+use crate::base::json::Json;
+use crate::base::messages::keys;
+use crate::kaas::assignment::Health;
+use crate::verify::model::{Event, RuleTable, Transition};
+
+pub(super) const INVARIANT: Invariant = Invariant {
+    id: "narrow-moves",
+    source: "The coordinator is a pure function: stable divisor",
+    statement: keys::INVARIANT_NARROW_MOVES,
+    is_state_property: false,
+    check,
+};
+
+fn check(transition: &Transition<'_>) -> Option<Json> {
+    let Event::Health { broker, .. } = transition.event else {
+        return None;
+    };
+    let (group, home) = transition.ownerships().find_map(|(group, before, after)| {
+        let home = transition.table.home(group)?;
+        let is_alive = RuleTable::health(transition.after.file(), home) == Health::Alive;
+        let moved = before.coordinator == Some(home) && after.coordinator != Some(home);
+        (moved && is_alive && home != broker).then_some((group, home))
+    })?;
+    Some(expected_owner(transition, group, Some(home)))
+}

@@ -1,0 +1,19 @@
+//! At most one broker accepts a group. kaas violates this until all brokers have loaded the latest
+//! assignment.
+
+use super::{Invariant, at_most_one_accepts};
+use crate::base::json::Json;
+use crate::base::messages::keys;
+use crate::verify::model::Transition;
+
+pub(super) const INVARIANT: Invariant = Invariant {
+    id: "one-coordinator",
+    source: "Two-tier ownership",
+    statement: keys::INVARIANT_ONE_COORDINATOR,
+    is_state_property: true,
+    check,
+};
+
+fn check(transition: &Transition<'_>) -> Option<Json> {
+    at_most_one_accepts(transition, |_, _| true)
+}
