@@ -13,8 +13,8 @@ mod walk;
 use serde::{Serialize, Serializer};
 pub use walk::Walk;
 
-use super::model::Transition;
 pub use super::model::{Event, Model, State};
+use super::model::{RuleTable, Transition};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::json::Json;
