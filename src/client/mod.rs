@@ -9,6 +9,7 @@ mod impact;
 pub(crate) mod leader;
 pub(crate) mod positions;
 pub mod rules;
+mod totals;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,6 +19,7 @@ pub use consumer::{Consumer, MemberState, Pause, Settings, State};
 pub use impact::{ErrorResponse, Impact, PartitionStats};
 pub use positions::Positions;
 use regex::Regex;
+pub use totals::ImpactTotals;
 
 use self::consumer::{OutboundRequest, Producer};
 use self::impact::ImpactTracker;

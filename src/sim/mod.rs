@@ -7,6 +7,7 @@
 mod command;
 mod history;
 mod network;
+mod runner;
 mod simulation;
 mod snapshot;
 mod system;
@@ -14,6 +15,8 @@ mod system;
 pub use command::{Command, ScriptedRequest};
 pub use history::{History, Replay};
 pub(crate) use network::{Exchange, SentRequest};
+pub use runner::Progress;
+pub(crate) use runner::{Uninterrupted, complete};
 pub use simulation::{DeadlineSource, NextDeadline, Simulation};
 pub(crate) use simulation::{Observer, Output};
 pub use snapshot::{BrokerSnapshot, ClientSnapshot, GroupSnapshot, Snapshot};

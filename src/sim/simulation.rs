@@ -9,7 +9,7 @@ use super::{Command, Setup, Snapshot, System};
 use crate::base::error::ModelError;
 use crate::base::limits::{CLIENTS_MAX, INSTANTS_MAX, TIME_MAX, within};
 use crate::base::time::Millis;
-use crate::client::{self, Clients, ClusterMetadata, Impact};
+use crate::client::{self, Clients, ClusterMetadata, Impact, ImpactTotals};
 use crate::protocol::Cluster;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
@@ -149,6 +149,16 @@ impl Simulation {
     #[must_use]
     pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
         self.clients.impact(self.now())
+    }
+
+    /// The impact on all groups since an earlier state of this simulation.
+    pub(crate) fn impact_since(&self, before: &Self) -> ImpactTotals {
+        let earlier = before.impact();
+        let mut totals = ImpactTotals::default();
+        for (group, impact) in &self.impact() {
+            totals.add_since(impact, earlier.get(group).unwrap_or(&Impact::default()));
+        }
+        totals
     }
 
     /// The virtual time.

@@ -1,9 +1,8 @@
 //! Lanes, traffic, listings and impact of recorded runs.
 
+use orrery::client::ImpactTotals;
 use orrery::scenario::Playback;
-use orrery::view::activity::{
-    ImpactTotals, LaneOwner, Listing, Phase, SequenceRow, Traffic, is_error, lanes,
-};
+use orrery::view::activity::{LaneOwner, Listing, Phase, SequenceRow, Traffic, is_error, lanes};
 use serde_json::{Value, json};
 
 /// Runs steps on three brokers with automatic elections.
@@ -146,10 +145,13 @@ fn the_member_id_handshake_is_neither_an_error_nor_a_cost() {
     );
     assert!(sequence(&playback, 9000).contains(&"JoinGroup Code(MemberIdRequired)".to_owned()));
     assert!(!playback.events().iter().any(is_error));
-    assert_eq!(
-        ImpactTotals::of(playback.impact(playback.len()).values()),
-        ImpactTotals::default()
-    );
+    let totals = ImpactTotals::of(playback.impact(playback.len()).values());
+    let only_the_handshake = ImpactTotals {
+        errors: [("MEMBER_ID_REQUIRED", 1)].into(),
+        ..ImpactTotals::default()
+    };
+    assert_eq!(totals, only_the_handshake);
+    assert_eq!(totals.error_count(), 0);
 }
 
 #[test]

@@ -15,11 +15,11 @@ mod verdict;
 
 use serde::Serialize;
 
-use super::plan::{Progress, Uninterrupted, complete};
 use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::base::time::Millis;
 use crate::scenario::Flavor;
+use crate::sim::{Progress, Uninterrupted, complete};
 
 /// A group whose consumers restart one at a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::progress::Progress;
 use crate::base::limits::within;
 use crate::base::time::Millis;
-use crate::client::{self, Settings};
+use crate::client::{self, ImpactTotals, Settings};
 use crate::kaas::command::{Clock, Command, Setup};
 use crate::kaas::group::State;
 use crate::protocol::Elections;
+use crate::sim::Progress;
 use crate::sim::{self, Simulation};
 
 /// The consumers that each active group is assumed to have.
@@ -88,23 +88,33 @@ impl Failover {
         let mut simulation = stable_group(consumers, is_controller, progress).await?;
         simulation.apply(&sim::Command::Kaas(command))?;
         let limit = 60_000 + 2 * u64::from(consumers.session_timeout_ms);
-        while !has_recovered(&simulation) && simulation.step(Millis::MAX)? {
-            progress.step().await?;
-            simulation.drain_events();
-            within("ms for consumers to rejoin", simulation.now(), limit)?;
-        }
-        let impact = simulation.impact().remove(GROUP).unwrap_or_default();
-        let mut errors = BTreeMap::new();
-        for (response, count) in impact.refusals {
-            *errors.entry(response.error).or_default() += count;
-        }
-        let unconsumed = impact.partitions.values().map(|stats| stats.unread_ms);
+        run_until_rejoined(&mut simulation, limit, progress, has_recovered).await?;
+        let impact = ImpactTotals::of(simulation.impact().values());
         Ok(FailoverEstimate {
-            errors,
-            unconsumed_ms: unconsumed.max().unwrap_or_default(),
+            errors: impact.errors,
+            unconsumed_ms: impact.longest_unconsumed_ms,
             recovery_ms: simulation.now() - FAILURE_AT,
         })
     }
+}
+
+/// Runs until the consumers have recovered, which must happen by the time `limit`.
+pub(super) async fn run_until_rejoined<P: Progress>(
+    simulation: &mut Simulation,
+    limit: Millis,
+    progress: &P,
+    has_recovered: fn(&Simulation) -> bool,
+) -> Result<(), P::Error> {
+    let is_done = |simulation: &mut Simulation| {
+        simulation.drain_events();
+        Ok(has_recovered(simulation))
+    };
+    if !simulation.run_until(limit, progress, is_done).await?
+        && let Some(next) = simulation.next_deadline()
+    {
+        within("ms for consumers to rejoin", next.at, limit)?;
+    }
+    Ok(())
 }
 
 async fn stable_group<P: Progress>(

@@ -6,10 +6,10 @@ use serde::Serialize;
 use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::classes::Groups;
-use super::progress::Progress;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
 use crate::base::messages::{Message, keys};
+use crate::sim::Progress;
 
 /// A quantity of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, AsRefStr, EnumString, VariantNames)]

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
-use super::progress::Progress;
+use crate::sim::Progress;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -10,7 +10,6 @@ pub mod impact;
 mod kafka;
 mod order;
 mod play;
-mod progress;
 mod rollout;
 mod start;
 mod verdict;
@@ -30,8 +29,6 @@ pub use self::kafka::KafkaPlanner;
 pub use self::order::Order;
 pub(crate) use self::play::DryRun;
 use self::play::simulate;
-pub use self::progress::Progress;
-pub(super) use self::progress::{Uninterrupted, complete};
 pub use self::rollout::{Rollout, VariantOutcome, rollout, rollout_with_progress};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
@@ -40,6 +37,8 @@ use crate::base::error::ModelError;
 use crate::base::messages::Message;
 use crate::kaas::movement::Move;
 use crate::protocol::rules::Rules;
+pub use crate::sim::Progress;
+use crate::sim::{Uninterrupted, complete};
 
 /// A change of brokers or of their rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups};
 use super::play::simulate;
-use super::progress::Progress;
 use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
@@ -14,6 +13,7 @@ use crate::base::messages::{Message, keys};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::api::node_id;
 use crate::protocol::rules::Rules;
+use crate::sim::Progress;
 
 /// The restart order with the fewest moves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -7,7 +7,6 @@ use super::classes::{GroupClasses, reduced_assignment};
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
-use super::progress::Progress;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -19,6 +18,7 @@ use crate::kaas::command::{Command, Setup};
 use crate::kaas::movement::{self, Move};
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
+use crate::sim::Progress;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.

@@ -5,7 +5,6 @@ use serde::Serialize;
 use super::classes::{GroupClasses, Groups, hash_period};
 use super::order::{Order, search_orders};
 use super::play::simulate;
-use super::progress::{Progress, Uninterrupted, complete};
 use super::verdict::consumers_assumption;
 use super::{Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, forecast};
 use crate::base::cast::u64_of;
@@ -13,6 +12,7 @@ use crate::base::collect::grouped;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::protocol::rules::{Rules, faulty_variants};
+use crate::sim::{Progress, Uninterrupted, complete};
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]

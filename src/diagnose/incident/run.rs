@@ -9,13 +9,12 @@ use super::parameters::{MINUTE, Setting};
 use super::script::{AUTO_COMMIT_MS, FAULT_AT, Script};
 use super::{Cause, Incident};
 use crate::base::cast::u64_of;
-use crate::base::error::ModelError;
 use crate::base::messages::{Key, Message, keys};
 use crate::base::time::Millis;
 use crate::client::State;
 use crate::protocol::event::{self, Event, EventKind};
-use crate::scenario::{self, ParseOptions, Scenario};
-use crate::sim::Simulation;
+use crate::scenario::{self, ParseOptions};
+use crate::sim::{Simulation, Uninterrupted, complete};
 
 /// A simulated incident.
 pub(crate) struct Run {
@@ -95,8 +94,8 @@ impl Incident {
                         .collect(),
                 )
             })?;
-        let (before, mut simulation) =
-            simulate(&scenario).map_err(|error| invalid(vec![error.message()]))?;
+        let [before, mut simulation] = complete(scenario.play_across(FAULT_AT, &Uninterrupted))
+            .map_err(|error| invalid(vec![error.message()]))?;
         let events = simulation.drain_events();
         Ok(Run {
             scenario: file,
@@ -118,22 +117,6 @@ impl Incident {
         }
         Ok(())
     }
-}
-
-/// Returns the states just before the fault and at the end.
-fn simulate(scenario: &Scenario) -> Result<(Simulation, Simulation), ModelError> {
-    let mut simulation = scenario.head.start(None)?;
-    let mut before = simulation.clone();
-    for step in &scenario.steps {
-        if simulation.now() < FAULT_AT && step.at >= FAULT_AT {
-            simulation.advance_to(FAULT_AT)?;
-            simulation.drain_events();
-            before = simulation.clone();
-        }
-        simulation.advance_to(step.at)?;
-        step.action.apply(&mut simulation, None)?;
-    }
-    Ok((before, simulation))
 }
 
 impl Run {
@@ -187,12 +170,13 @@ impl Symptom {
 
 impl Measures {
     fn between(before: &Simulation, after: &Simulation, events: &[Event]) -> Self {
-        let mut measures = Self::default();
-        measures.add_impact(after, u64::saturating_add);
-        measures.add_impact(before, u64::saturating_sub);
-        measures
-            .errors
-            .retain(|error, count| *count > 0 && *error != "MEMBER_ID_REQUIRED");
+        let impact = after.impact_since(before);
+        let mut measures = Self {
+            unconsumed_ms: impact.unconsumed_ms,
+            duplicated_ms: impact.duplicate_ms,
+            errors: impact.failures(),
+            ..Self::default()
+        };
         for event in events {
             match &event.what {
                 EventKind::StateChanged {
@@ -213,19 +197,6 @@ impl Measures {
         let states = after.clients().iter().map(|(_, client)| client.state());
         measures.failed_consumers = u64_of(states.filter(|state| *state != State::Stable).count());
         measures
-    }
-
-    fn add_impact(&mut self, simulation: &Simulation, combine: fn(u64, u64) -> u64) {
-        for impact in simulation.impact().values() {
-            for partition in impact.partitions.values() {
-                self.unconsumed_ms = combine(self.unconsumed_ms, partition.unread_ms);
-                self.duplicated_ms = combine(self.duplicated_ms, partition.contested_ms);
-            }
-            for (response, count) in &impact.refusals {
-                let total = self.errors.entry(response.error).or_default();
-                *total = combine(*total, *count);
-            }
-        }
     }
 
     /// The label and both values of each measure that is not zero in both runs.

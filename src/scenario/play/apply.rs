@@ -6,6 +6,7 @@ use super::resolve::{Usage, resolve};
 use crate::assignor::Assignor;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
+use crate::base::time::Millis;
 use crate::client::leader;
 use crate::kaas::versions;
 use crate::protocol::api::{self, Bytes, Response};
@@ -13,7 +14,9 @@ use crate::protocol::handler;
 use crate::scenario::step::{Action, Lost, Request};
 use crate::scenario::value::text_of;
 use crate::scenario::{Flavor, Head, Scenario, fields, wire};
-use crate::sim::{Command, Exchange, Observer, ScriptedRequest, Setup, Simulation, System};
+use crate::sim::{
+    Command, Exchange, Observer, Progress, ScriptedRequest, Setup, Simulation, System,
+};
 use crate::{kaas, kafka};
 
 /// The outcome of [`Scenario::apply_step`].
@@ -45,6 +48,31 @@ impl Head {
 }
 
 impl Scenario {
+    /// Plays all steps. Returns the state at `time`, before the steps of that time, and the final
+    /// state. Each holds the events of its own part of the run.
+    pub(crate) async fn play_across<P: Progress>(
+        &self,
+        time: Millis,
+        progress: &P,
+    ) -> Result<[Simulation; 2], P::Error> {
+        let mut simulation = self.head.start(None)?;
+        let (earlier, later) = self
+            .steps
+            .split_at(self.steps.partition_point(|step| step.at < time));
+        for step in earlier {
+            simulation.run_to(step.at, progress).await?;
+            step.action.apply(&mut simulation, None)?;
+        }
+        simulation.run_to(time, progress).await?;
+        let before = simulation.clone();
+        simulation.drain_events();
+        for step in later {
+            simulation.run_to(step.at, progress).await?;
+            step.action.apply(&mut simulation, None)?;
+        }
+        Ok([before, simulation])
+    }
+
     /// Applies all steps at the simulation's current time, each with the timers that it makes due.
     pub(crate) fn apply_now(&self, simulation: &mut Simulation) -> Result<(), ModelError> {
         let mut index = 0;

@@ -1,14 +1,12 @@
 //! Summaries of a recorded run of either system: states over time, traffic and impact.
 
 mod fields;
-mod impact;
 mod lanes;
 mod listing;
 mod sequence;
 mod summary;
 mod traffic;
 
-pub use impact::ImpactTotals;
 pub use lanes::{Band, Lane, LaneOwner, Mark, Phase, lanes};
 pub use listing::Listing;
 pub use sequence::SequenceRow;

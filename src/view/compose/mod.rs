@@ -20,7 +20,7 @@ use crate::protocol::api::consumer_group::DescribedConsumerGroup;
 use crate::protocol::event::PartitionOffset;
 use crate::protocol::handler::ResponseEnvelope;
 use crate::scenario::{Action, Flavor, Playback, Request, StepParser};
-use crate::sim::{Simulation, System};
+use crate::sim::{Simulation, System, Uninterrupted, complete};
 
 const GROUP_HEARTBEAT: &str = "ConsumerGroupHeartbeat";
 /// How far ahead a prediction looks: twice the default rebalance timeout.
@@ -264,14 +264,14 @@ fn has_response(simulation: &Simulation, id: u64) -> bool {
 /// Runs until a request has its response or a limit is reached. Returns the time covered.
 fn run_until_response(simulation: &mut Simulation, id: u64) -> Result<Millis, Message> {
     let horizon = simulation.now().saturating_add(PREDICTION_MS);
-    for _ in 0..PREDICTION_DEADLINES_MAX {
-        if has_response(simulation, id) {
-            break;
-        }
-        if !simulation.step(horizon).map_err(|error| error.message())? {
-            return Ok(horizon);
-        }
+    let mut budget = 0..PREDICTION_DEADLINES_MAX;
+    let is_done = |simulation: &mut Simulation| {
         simulation.drain_events();
+        Ok(has_response(simulation, id) || budget.next().is_none())
+    };
+    let stopped = complete(simulation.run_until(horizon, &Uninterrupted, is_done));
+    if !stopped.map_err(|error| error.message())? {
+        return Ok(horizon);
     }
     Ok(simulation.now())
 }

@@ -5,16 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::PlannedGroup;
 use super::leadership::Action;
-use crate::analysis::plan::failover::Consumers;
+use crate::analysis::plan::failover::{Consumers, run_until_rejoined};
 use crate::analysis::plan::impact::{ErrorCount, Impact};
-use crate::analysis::plan::progress::Progress;
 use crate::base::error::ModelError;
-use crate::base::limits::within;
 use crate::base::time::Millis;
 use crate::client::{self, Settings, State};
 use crate::kafka::cluster::{Command, Setup};
 use crate::kafka::config::Config;
 use crate::protocol::Elections;
+use crate::sim::Progress;
 use crate::sim::{self, Simulation};
 
 pub(super) struct Estimates(BTreeMap<Action, Estimate>);
@@ -22,7 +21,8 @@ pub(super) struct Estimates(BTreeMap<Action, Estimate>);
 /// What a consumer has gone through.
 struct Estimate {
     errors: BTreeMap<&'static str, u64>,
-    rebalances: u32,
+    /// How often it joined the group again.
+    rejoins: u32,
     unconsumed_ms: Millis,
     elapsed_ms: Millis,
 }
@@ -35,8 +35,7 @@ impl Estimates {
     ) -> Result<Self, P::Error> {
         let mut estimates = BTreeMap::new();
         for action in actions.collect::<BTreeSet<_>>() {
-            progress.step().await?;
-            estimates.insert(action, failover(action, consumers)?);
+            estimates.insert(action, failover(action, consumers, progress).await?);
         }
         Ok(Self(estimates))
     }
@@ -46,8 +45,8 @@ impl Estimates {
         let Some(estimate) = self.0.get(&action) else {
             return;
         };
-        impact.rebalances += estimate.rebalances;
-        impact.unmeasured_rebalances += u32::from(group.consumed == 0) * estimate.rebalances;
+        impact.rebalances += estimate.rejoins;
+        impact.unmeasured_rebalances += u32::from(group.consumed == 0) * estimate.rejoins;
         impact.unowned_seconds += (estimate.unconsumed_ms * group.consumed).div_ceil(1000);
         impact.recovery_seconds = impact
             .recovery_seconds
@@ -66,9 +65,13 @@ impl Estimates {
     }
 }
 
-fn failover(action: Action, consumers: &Consumers) -> Result<Estimate, ModelError> {
+async fn failover<P: Progress>(
+    action: Action,
+    consumers: &Consumers,
+    progress: &P,
+) -> Result<Estimate, P::Error> {
     let mut simulation = stable_consumer(consumers)?;
-    let before = Estimate::of(&simulation);
+    let before = simulation.clone();
     let broker = COORDINATOR.to_owned();
     simulation.apply(&sim::Command::Kafka(match action {
         Action::Kill => Command::Kill { broker },
@@ -80,10 +83,14 @@ fn failover(action: Action, consumers: &Consumers) -> Result<Estimate, ModelErro
         simulation.apply(&sim::Command::Kafka(Command::Shutdown { broker }))?;
     }
     let limit = 60_000 + 3 * u64::from(consumers.session_timeout_ms);
-    while !has_recovered(&simulation) && simulation.step(Millis::MAX)? {
-        within("ms for consumers to rejoin", simulation.now(), limit)?;
-    }
-    Ok(Estimate::of(&simulation).since(&before))
+    run_until_rejoined(&mut simulation, limit, progress, has_recovered).await?;
+    let impact = simulation.impact_since(&before);
+    Ok(Estimate {
+        errors: impact.errors,
+        rejoins: assignments_received(&simulation) - assignments_received(&before),
+        unconsumed_ms: impact.unconsumed_ms,
+        elapsed_ms: simulation.now() - before.now(),
+    })
 }
 
 fn stable_consumer(consumers: &Consumers) -> Result<Simulation, ModelError> {
@@ -124,36 +131,9 @@ fn has_recovered(simulation: &Simulation) -> bool {
     })
 }
 
-impl Estimate {
-    fn of(simulation: &Simulation) -> Self {
-        let impact = simulation.impact().remove(GROUP).unwrap_or_default();
-        let mut errors = BTreeMap::new();
-        for (response, count) in &impact.refusals {
-            *errors.entry(response.error).or_default() += count;
-        }
-        let consumer = simulation.clients().get(CONSUMER);
-        Self {
-            errors,
-            rebalances: consumer.map_or(0, |consumer| consumer.rebalances()),
-            unconsumed_ms: impact
-                .partitions
-                .values()
-                .map(|stats| stats.unread_ms)
-                .sum(),
-            elapsed_ms: simulation.now(),
-        }
-    }
-
-    fn since(mut self, before: &Self) -> Self {
-        self.errors.retain(|error, count| {
-            *count -= before.errors.get(error).unwrap_or(&0);
-            *count > 0
-        });
-        self.rebalances -= before.rebalances;
-        self.unconsumed_ms -= before.unconsumed_ms;
-        self.elapsed_ms -= before.elapsed_ms;
-        self
-    }
+fn assignments_received(simulation: &Simulation) -> u32 {
+    let consumer = simulation.clients().get(CONSUMER);
+    consumer.map_or(0, |consumer| consumer.rebalances())
 }
 
 /// In a controlled shutdown, a broker serves requests until its next heartbeat to the controller.

@@ -12,7 +12,6 @@ use self::failover::Estimates;
 use self::leadership::Leadership;
 use self::steps::Step;
 use super::impact::Impact;
-use super::progress::{Progress, Uninterrupted, complete};
 use super::verdict::consumers_assumption;
 use super::{Active, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::analysis::arguments::{ArgumentError, changes_for_brokers};
@@ -25,6 +24,7 @@ use crate::input::tables::{Pseudonyms, Tables, UNNAMED_GROUP};
 use crate::kaas::movement::{Handover, Move};
 use crate::kafka::rules;
 use crate::protocol::rules::RuleId;
+use crate::sim::{Progress, Uninterrupted, complete};
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery::base::messages::grouped;
-use orrery::client::Impact;
+use orrery::client::{Impact, ImpactTotals};
 use orrery::protocol::api::ErrorCode;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Verdict;
 use orrery::scenario::{Playback, response_counts};
 use orrery::session::Session;
-use orrery::view::activity::{ImpactTotals, is_failure};
+use orrery::view::activity::is_failure;
 use yew::prelude::*;
 
 use super::events::with_subject;
@@ -26,10 +26,10 @@ type Metric = fn(&ImpactTotals) -> String;
 
 const METRICS: [(Key, Metric); 5] = [
     (keys::DRAWER_UNCONSUMED, |totals| {
-        duration(totals.unconsumed_ms)
+        duration(totals.longest_unconsumed_ms)
     }),
     (keys::DRAWER_DUPLICATE, |totals| {
-        duration(totals.duplicate_ms)
+        duration(totals.longest_duplicate_ms)
     }),
     (keys::DRAWER_PARTITIONS_MOVED, |totals| {
         grouped(totals.moved)
@@ -117,7 +117,7 @@ pub fn ImpactTab(tab: &TabProps) -> Html {
 fn table(tab: &TabProps, columns: &[(String, ImpactTotals)]) -> Html {
     let errors: BTreeSet<&str> = columns
         .iter()
-        .flat_map(|(_, totals)| totals.errors.keys().copied())
+        .flat_map(|(_, totals)| totals.failures().into_keys())
         .collect();
     let row = |name: Html, value: &dyn Fn(&ImpactTotals) -> String| {
         html! {
