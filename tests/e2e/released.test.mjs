@@ -1,24 +1,26 @@
-// What release f4fd655 wrote or documented keeps working: links, browser storage, scenario files, URL parameters and
-// the <kaas-orrery> element. The fixtures were written by that release and are never regenerated.
+// What the releases wrote or documented keeps working: links, browser storage, scenario files, exported data, URL
+// parameters and the <kaas-orrery> element. The fixtures were written by the releases and are never regenerated.
 import assert from "node:assert/strict";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { deflateSync, inflateSync } from "node:zlib";
 import { Cluster } from "../../npm/dist/node.js";
+import { differences } from "../node/release/compare.mjs";
 import { coordinators, download, heading, temporaryFolder, titled } from "./support/documents.mjs";
-import { button, clipboard, copyLink, idle, openFile, ready, serve } from "./support/page.mjs";
+import { button, clipboard, copyLink, idle, openFile, ready, serve, singleFile } from "./support/page.mjs";
 import { open } from "./support.mjs";
 
 const WIDE = { viewport: { width: 1600, height: 1000 }, permissions: ["clipboard-read", "clipboard-write"] };
 const LESSON = "A new consumer gets no partitions";
 
-const fixture = (name) => fileURLToPath(new URL(`../fixtures/stored-f4fd655/${name}`, import.meta.url));
-const read = (name) => JSON.parse(readFileSync(fixture(name), "utf8"));
-const links = read("links.json");
-const scenario = read("new-scenario.json");
-const { localStorage: stored, mustComeBack: session } = read("storage.json");
+const fixture = (path) => fileURLToPath(new URL(`../fixtures/${path}`, import.meta.url));
+const read = (path) => JSON.parse(readFileSync(fixture(path), "utf8"));
+const SCENARIO_FILE = fixture("stored-f4fd655/new-scenario.json");
+const links = read("stored-f4fd655/links.json");
+const scenario = read("stored-f4fd655/new-scenario.json");
+const { localStorage: stored, mustComeBack: session } = read("stored-f4fd655/storage.json");
 
 for (const { description, fragment, visible } of links) {
   test(`a stored link opens whole: ${description}`, async (t) => {
@@ -49,12 +51,7 @@ for (const { description, fragment, visible } of links) {
 }
 
 test("a stored session comes back with its selection and its unapplied draft", async (t) => {
-  const url = await serve(t);
-  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
-  const storageState = { cookies: [], origins: [{ origin: url, localStorage }] };
-  // The stored language wins over that of the browser.
-  const page = await open(t, { url, context: { ...WIDE, locale: "zh-CN", storageState } });
-  await ready(page);
+  const page = await startWithStorage(t, stored);
   await assertSession(page);
   await page.locator(".cm-content").click();
   await page.keyboard.press("Control+a");
@@ -100,15 +97,61 @@ test("an older Kafka link keeps the outages for which it has leader steps", asyn
 
 test("a stored scenario file opens whole", async (t) => {
   const page = await start(t, "/");
-  await openFile(page, fixture("new-scenario.json"));
+  await openFile(page, SCENARIO_FILE);
   await assertSession(page);
   await assertNoProblem(page);
   await assertSteps(page, scenario);
 });
 
 test("a link of format s opens whole", async (t) => {
-  const page = await start(t, `/#s=${readFileSync(fixture("new-scenario.json"), "base64url")}`);
+  const page = await start(t, `/#s=${readFileSync(SCENARIO_FILE, "base64url")}`);
   await assertSession(page);
+  await assertNoProblem(page);
+});
+
+for (const { description, fragment, visible } of read("stored-76c84844/links.json")) {
+  test(`a stored link of format 2 opens whole: ${description}`, async (t) => {
+    const page = await start(t, `/${fragment}`);
+    await shows(page, visible, "body");
+    await assertNoProblem(page);
+    assert.deepEqual(differences(unpack(fragment), unpack(await copyLink(page))), []);
+  });
+}
+
+test("a stored session of format 2 comes back with its volume and its view", async (t) => {
+  const { localStorage, mustComeBack } = read("stored-76c84844/storage.json");
+  const page = await startWithStorage(t, localStorage);
+  await titled(page, "messy.tar");
+  await shows(page, mustComeBack.visible);
+  await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+  await button(page, "Dismiss").click();
+  const entry = JSON.parse(Object.values(localStorage)[0]);
+  const { document, volume } = unpack(`#${entry.session}`);
+  assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
+});
+
+test("a lab's recording opens whole", async (t) => {
+  const recording = read("stored-76c84844/lab-recording.json");
+  const page = await start(t, "/");
+  await openFile(page, fixture("stored-76c84844/lab-recording.json"));
+  await titled(page, recording.title);
+  await assertNoProblem(page);
+  assert.deepEqual(await coordinators(page), { billing: "kafka-2" });
+  const requests = ({ steps }) =>
+    steps.filter(isCommand).map(({ at, request, cluster, body }) => [at, request ?? cluster, body]);
+  assert.deepEqual(requests(JSON.parse((await download(page, "Download scenario")).text)), requests(recording));
+});
+
+test("the data of an exported page opens in this page", async (t) => {
+  const file = join(temporaryFolder(t), "exported.html");
+  const data = readFileSync(fixture("stored-76c84844/exported-data.html"), "utf8");
+  const html = readFileSync(new URL(singleFile), "utf8");
+  const end = html.lastIndexOf("</body>");
+  writeFileSync(file, html.slice(0, end) + data + html.slice(end));
+  const page = await open(t, { url: pathToFileURL(file).href, context: WIDE });
+  await ready(page);
+  await idle(page);
+  await shows(page, ["orders", "search"]);
   await assertNoProblem(page);
 });
 
@@ -159,8 +202,18 @@ async function start(t, path) {
   return page;
 }
 
-async function shows(page, texts) {
-  for (const text of texts) await page.locator("#main").getByText(text).filter({ visible: true }).first().waitFor();
+/** The stored language wins over that of the browser. */
+async function startWithStorage(t, entries) {
+  const url = await serve(t);
+  const localStorage = Object.entries(entries).map(([name, value]) => ({ name, value }));
+  const storageState = { cookies: [], origins: [{ origin: url, localStorage }] };
+  const page = await open(t, { url, context: { ...WIDE, locale: "zh-CN", storageState } });
+  await ready(page);
+  return page;
+}
+
+async function shows(page, texts, part = "#main") {
+  for (const text of texts) await page.locator(part).getByText(text).filter({ visible: true }).first().waitFor();
 }
 
 /** The cluster that both storage.json and new-scenario.json describe. */

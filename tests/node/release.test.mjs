@@ -1,20 +1,22 @@
 // Everything that was released keeps working. The fixtures come from release/record.mjs.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { differences, maskProse } from "./release/compare.mjs";
-import { corrected } from "./release/corrections.mjs";
+import { additions, differences, maskProse } from "./release/compare.mjs";
 import { fixtures } from "./release/inputs.mjs";
-import { observe, SUITES } from "./release/suites.mjs";
-import { folder, home, json, tests } from "./support/project.mjs";
+import { expected, observe, RELEASES, releasesWith, SUITES } from "./release/suites.mjs";
+import { folder, home, tests } from "./support/project.mjs";
 
 for (const suite of SUITES) {
-  test(`${suite}: results are compatible with the release`, async () => {
-    const expected = await corrected(suite, json(`fixtures/release/${suite}.json`));
-    const found = differences(expected, await observe(suite, home), suite);
+  test(`${suite}: results are compatible with ${releasesWith(suite).join(" and ")}`, async () => {
+    const actual = await observe(suite, home);
+    const found = [];
+    for (const release of releasesWith(suite)) {
+      found.push(...differences(await expected(release, suite), actual, `${release} ${suite}`));
+    }
     assert.ok(found.length === 0, found.join("\n"));
   });
 }
@@ -38,10 +40,16 @@ test("additions and reworded prose pass; removals, renames and changed values fa
   }
 });
 
+test("a later release records only what it adds", () => {
+  const earlier = { same: { a: 1 }, list: [{ a: 1 }, { a: 2 }, 3] };
+  const later = { same: { a: 1 }, list: [{ a: 1 }, { a: 2, b: null }, 3], added: false };
+  assert.deepEqual(additions(earlier, later), { list: [{}, { b: null }, 3], added: false });
+  assert.deepEqual(differences(additions(earlier, later), later), []);
+  assert.equal(additions(later, later), undefined);
+});
+
 // Paths<T> lists the fields and string literals of T: none may disappear. Widen<T> lets unions in results grow.
 const TYPE_CHECKS = `
-import type * as Now from "kaas-orrery";
-import type * as Released from "./types.js";
 type Assignable<From extends To, To> = From;
 type Paths<T, Depth extends 0[] = []> = Depth["length"] extends 5 ? never
   : T extends string ? \`=\${T}\`
@@ -66,17 +74,27 @@ function typePairs(kind, name) {
   return pairs;
 }
 
+/** A module that compiles if `entry` is compatible with the released declarations in `file`. */
+function typeChecks(declarations, file, entry) {
+  // An overloaded function is declared several times.
+  const exported = new Set(declarations.match(/(?<=^export )\w+ \w+/gm));
+  assert.ok(exported.size > 0);
+  const pairs = [...exported].flatMap((item) => typePairs(...item.split(" ")));
+  const imports = `import type * as Now from "${entry}";\nimport type * as Released from "${file}";`;
+  return imports + TYPE_CHECKS + pairs.map((pair, index) => `type Check${index} = Assignable<${pair}>;`).join("\n");
+}
+
 test("programs typed against the released declarations compile", () => {
   const project = folder();
   mkdirSync(join(project, "node_modules"));
   symlinkSync(home, join(project, "node_modules/kaas-orrery"));
-  for (const name of ["types.d.ts", "program.ts"]) copyFileSync(join(fixtures, name), join(project, name));
-  const exported = [...readFileSync(join(fixtures, "types.d.ts"), "utf8").matchAll(/^export (\w+) (\w+)/gm)];
-  assert.ok(exported.length > 0);
-  const checks = exported.flatMap(([, kind, name]) =>
-    typePairs(kind, name).map((pair, index) => `type ${name}${index} = Assignable<${pair}>;`),
-  );
-  writeFileSync(join(project, "checks.ts"), TYPE_CHECKS + checks.join("\n"));
+  for (const [release, { declarations }] of Object.entries(RELEASES)) {
+    cpSync(join(fixtures, release), join(project, release), { recursive: true });
+    for (const [file, entry] of Object.entries(declarations)) {
+      const released = readFileSync(join(fixtures, release, `${file}.d.ts`), "utf8");
+      writeFileSync(join(project, release, `${file}-checks.ts`), typeChecks(released, `./${file}.js`, entry));
+    }
+  }
   writeFileSync(join(project, "package.json"), '{"type": "module"}');
   const compilerOptions = { module: "nodenext", target: "es2022", strict: true, noEmit: true, types: [] };
   writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions }));

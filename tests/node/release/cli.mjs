@@ -1,14 +1,10 @@
-// Release cases: every command and flag, with exit code and JSON. Text is checked only for the mark that a flag leaves.
-import { spawn, spawnSync } from "node:child_process";
+// Release cases: the commands and flags of f4fd655, with exit code and JSON. Text is checked only for the mark that a flag leaves.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
+import { ANY, CHINESE, commandCases, MARKDOWN, run, start, whole, withoutRandomParts } from "./command.mjs";
 import { claimed, explored, keyed, twinned } from "./compare.mjs";
-
-const CHINESE = /\p{Script=Han}/u;
-const MARKDOWN = /^# /;
-const ANY = /\S/;
 
 /** Command line, and a pattern for stdout. */
 const TEXT = {
@@ -50,7 +46,6 @@ const TEXT = {
   "claims hash-is-the-absolute-value --scenario smallest-hash-is-partition-0": /"scenario": ?1/,
 };
 
-const whole = (result) => result;
 const planSummary = ({ moves, bill, steps }) => ({
   moves,
   bill,
@@ -116,36 +111,22 @@ const REJECTED = [
   "claims nothing",
 ];
 
-export function* cases({ home, manifest, directory }) {
-  const bin = join(home, manifest.bin["kaas-orrery"]);
-  const run = (line, observe) => {
-    const args = line.split(" ").filter(Boolean);
-    const input = args.includes("-") ? readFileSync(join(directory, "volume.tar")) : undefined;
-    const options = { cwd: directory, input, encoding: "utf8", maxBuffer: 2 ** 28 };
-    const { status, stdout, stderr } = spawnSync(process.execPath, [bin, ...args], options);
-    return { status, ...observe(stdout, stderr) };
-  };
-  for (const [line, pattern] of Object.entries(TEXT)) {
-    yield [line, () => run(line, (stdout) => ({ matches: pattern.test(stdout) }))];
-  }
-  for (const [line, select] of Object.entries(DOCUMENTS)) {
-    const documents = (stdout) => (line.startsWith("run") ? stdout.split("\n") : [stdout]).filter(Boolean);
-    const observe = (stdout) => ({ json: documents(stdout).map((text) => select(JSON.parse(text))) });
-    yield [`${line} --format json`, () => run(`${line} --format json`, observe)];
-  }
-  for (const line of REJECTED) yield [line, () => run(line, (stdout, stderr) => ({ stdout, explains: stderr !== "" }))];
+export function* cases(context) {
+  const { directory } = context;
+  yield* commandCases(context, { text: TEXT, documents: DOCUMENTS, rejected: REJECTED });
   for (const line of ["run holes.json --record", "run rerecord.json --record --all"]) {
-    yield [line, () => run(line, () => ({ file: JSON.parse(readFileSync(join(directory, line.split(" ")[1]))) }))];
+    const file = () => ({ file: JSON.parse(readFileSync(join(directory, line.split(" ")[1]))) });
+    yield [line, () => run(context, line, file)];
   }
-  for (const line of ["open", "open volume --port 0"]) yield [line, () => open([bin, ...line.split(" ")], directory)];
+  for (const line of ["open", "open volume --port 0"]) yield [line, () => open(context, line)];
 }
 
-async function open(args, cwd) {
-  const server = spawn(process.execPath, args, { cwd });
+async function open(context, line) {
+  const server = start(context, line);
   try {
     for await (const address of createInterface(server.stdout)) {
       const { status } = await fetch(address, { method: "HEAD" });
-      return { status, address: address.replace(/:\d+/, ":PORT").replace(/[0-9a-f]{32}/, "TOKEN") };
+      return { status, address: withoutRandomParts(address) };
     }
   } finally {
     server.kill();

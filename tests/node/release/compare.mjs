@@ -1,9 +1,11 @@
 // What counts as compatible: a result may gain fields and its prose may change. Everything else must stay.
+import { createHash } from "node:crypto";
 
 const PROSE = "<prose>";
 const PROSE_FIELDS = new Set(
-  `about action advice args assumption consumers inputs message note problem reason
-   says sentence stopped text title why`.split(/\s+/),
+  `about action advice args assumption assumptions briefing change checks columns consumers difference effects
+   explanation fetch gaps headline inputs message note notes problem reason remedies replaySummary says sentence
+   stopped summary systems text title unchecked warnings why`.split(/\s+/),
 );
 
 /** The result of a call as JSON data, or the error that it threw. */
@@ -42,6 +44,33 @@ export function differences(recorded, actual, path = "$") {
     return Object.entries(recorded).flatMap(([key, field]) => differences(field, actual[key], `${path}.${key}`));
   }
   return recorded === actual ? [] : [`${path}: was ${brief(recorded)}, is ${brief(actual)}`];
+}
+
+/** The parts of `later` that `earlier` does not record, or undefined if there are none. */
+export function additions(earlier, later) {
+  if (earlier === undefined) return later;
+  if (Array.isArray(earlier) && Array.isArray(later)) {
+    const added = later.map((item, index) => additions(earlier[index], item));
+    if (added.every((item) => item === undefined)) return undefined;
+    return added.map((item, index) => item ?? (isObject(later[index]) ? {} : later[index]));
+  }
+  if (!isObject(earlier) || !isObject(later)) return undefined;
+  const added = Object.entries(later)
+    .map(([key, field]) => [key, additions(earlier[key], field)])
+    .filter(([, field]) => field !== undefined);
+  return added.length > 0 ? Object.fromEntries(added) : undefined;
+}
+
+/** A hash of a large result without its prose. JSON text is parsed first. */
+export function digest(value) {
+  const data = typeof value === "string" ? JSON.parse(value) : value;
+  return (
+    data &&
+    createHash("sha256")
+      .update(JSON.stringify(maskProse(data)))
+      .digest("hex")
+      .slice(0, 16)
+  );
 }
 
 /** Turns a list that may grow into an object, so that a new element counts as an addition. */

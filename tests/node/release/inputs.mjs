@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 export const tests = fileURLToPath(new URL("../..", import.meta.url));
 export const fixtures = join(tests, "fixtures/release");
+export const savedScenario = join(fixtures, "f4fd655/new-scenario.json");
 
 const TIME = "2026-01-01T00:00:00Z";
 export const brokers = ["kaas-0", "kaas-1", "kaas-2"];
@@ -83,7 +84,11 @@ export function writeInputs(directory) {
   mkdirSync(at("empty"));
   mkdirSync(at("linked"));
   symlinkSync("../volume/__cluster", at("linked/__cluster"));
-  copyFileSync(join(fixtures, "new-scenario.json"), at("new-scenario.json"));
+  copyFileSync(savedScenario, at("new-scenario.json"));
+  copyFileSync(join(tests, "fixtures/stored-76c84844/lab-recording.json"), at("lab-recording.json"));
+  for (const name of ["logs", "kafka-tables", "kaas-runs"]) symlinkSync(join(tests, "cases", name), at(name));
+  symlinkSync(join(tests, "snapshots"), at("snapshots"));
+  write("consumer.properties", "group.id=billing\nsession.timeout.ms=3000\nheartbeat.interval.ms=3000\n");
   const tar = (...args) => execFileSync("tar", args, { cwd: directory });
   tar("-cf", "volume.tar", "volume");
   tar("-czf", "volume.tar.gz", "volume");

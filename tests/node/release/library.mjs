@@ -1,9 +1,9 @@
-// Release cases: every function of the package, with each form of its arguments.
+// Release cases: every function of f4fd655, with each form of its arguments.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { claimed, explored, keyed, twinned } from "./compare.mjs";
-import { ASSIGNORS, assignment, brokers, degraded, fixtures, group, scenarios, tests, volume } from "./inputs.mjs";
+import { ASSIGNORS, assignment, brokers, degraded, group, savedScenario, scenarios, tests, volume } from "./inputs.mjs";
 
 const VARIANTS = {
   divisor: ["full-broker-set", "alive-count"],
@@ -146,10 +146,7 @@ function* simulations({ api }) {
     yield [`runScenario ${name}`, () => api.runScenario(scenario)];
   yield ["runScenario seed", () => api.runScenario(text(seeded), { seed: Number.MAX_SAFE_INTEGER })];
   yield ["runScenario with files", () => api.runScenario(snapshot, { snapshot: volume })];
-  yield [
-    "runScenario saved by the page",
-    () => api.runScenario(readFileSync(join(fixtures, "new-scenario.json"), "utf8")),
-  ];
+  yield ["runScenario saved by the page", () => api.runScenario(readFileSync(savedScenario, "utf8"))];
   yield ["recordScenario", () => JSON.parse(api.recordScenario(holes))];
   yield ["recordScenario all", () => JSON.parse(api.recordScenario(text(seeded), { all: true }))];
   yield ["recordScenario with files", () => JSON.parse(api.recordScenario(snapshot, { snapshot: assignment }))];

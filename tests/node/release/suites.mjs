@@ -1,14 +1,38 @@
 // Runs the release cases against a built package.
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { outcome } from "./compare.mjs";
-import { writeInputs } from "./inputs.mjs";
+import { corrected } from "./corrections.mjs";
+import { fixtures, writeInputs } from "./inputs.mjs";
 
-/** Each suite is a module in this directory and a file in tests/fixtures/release. */
-export const SUITES = ["entries", "library", "errors", "cluster", "cli"];
+const FIRST = ["entries", "library", "errors", "cluster", "cli"];
+
+/**
+ * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
+ * and a file there. The file holds only what the earlier releases' files do not.
+ */
+export const RELEASES = {
+  f4fd655: { suites: FIRST, declarations: { types: "kaas-orrery" } },
+  "76c84844": {
+    suites: [...FIRST, "diagnose", "tables", "volumes", "simulations", "learning", "lab"],
+    declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" },
+  },
+};
+
+export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
+
+export function releasesWith(suite) {
+  return Object.keys(RELEASES).filter((release) => RELEASES[release].suites.includes(suite));
+}
+
+/** What a release recorded for a suite, with its corrections applied. */
+export function expected(release, suite) {
+  const recorded = JSON.parse(readFileSync(join(fixtures, release, `${suite}.json`), "utf8"));
+  return corrected(recorded, suite, release, releasesWith(suite)[0]);
+}
 
 /** The outcome of each case of a suite, by name. `home` is the directory of the package's package.json. */
 export async function observe(suite, home) {
@@ -17,7 +41,7 @@ export async function observe(suite, home) {
   const directory = mkdtempSync(join(tmpdir(), "kaas-orrery-release-"));
   try {
     writeInputs(directory);
-    const context = { api: require("kaas-orrery"), manifest: require("./package.json"), home, directory };
+    const context = { api: require("kaas-orrery"), require, manifest: require("./package.json"), home, directory };
     const outcomes = {};
     for (const [name, call] of cases(context)) {
       if (name in outcomes) throw new Error(`two cases are named "${name}"`);

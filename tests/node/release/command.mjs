@@ -1,0 +1,51 @@
+// Runs the package's command in the directory of the inputs.
+import { spawn, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+export const CHINESE = /\p{Script=Han}/u;
+export const MARKDOWN = /^# /;
+export const ANY = /\S/;
+
+export const whole = (result) => result;
+
+/**
+ * One case per command line, with its exit code. `text` gives a pattern for stdout. `documents` gives the part of each
+ * JSON document to record, and its lines get `--format json`. `rejected` lists lines that are errors.
+ */
+export function* commandCases(context, { text = {}, documents = {}, rejected = [] }) {
+  for (const [line, pattern] of Object.entries(text)) {
+    yield [line, () => run(context, line, (stdout) => ({ matches: pattern.test(stdout) }))];
+  }
+  for (const [line, select] of Object.entries(documents)) {
+    const texts = (stdout) => (line.startsWith("run ") ? stdout.split("\n") : [stdout]).filter(Boolean);
+    const observe = (stdout) => ({ json: texts(stdout).map((text) => select(JSON.parse(text))) });
+    yield [`${line} --format json`, () => run(context, `${line} --format json`, observe)];
+  }
+  for (const line of rejected) {
+    yield [line, () => run(context, line, (stdout, stderr) => ({ stdout, explains: stderr !== "" }))];
+  }
+}
+
+/** The exit code, and what `observe` makes of stdout and stderr. `-` reads the file of a word `<FILE`, or volume.tar. */
+export function run(context, line, observe) {
+  const file = /<(\S+)/.exec(line)?.[1] ?? "volume.tar";
+  const args = argumentsOf(context, line.replace(/<\S+/, ""));
+  const input = args.includes("-") ? readFileSync(join(context.directory, file)) : undefined;
+  const options = { cwd: context.directory, input, encoding: "utf8", maxBuffer: 2 ** 28 };
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+  return { status, ...observe(stdout, stderr) };
+}
+
+/** Starts a command that runs until it is stopped. */
+export function start(context, line) {
+  return spawn(process.execPath, argumentsOf(context, line), { cwd: context.directory });
+}
+
+export function withoutRandomParts(addresses) {
+  return addresses.replace(/:\d+/g, ":PORT").replace(/[0-9a-f]{32}/, "TOKEN");
+}
+
+function argumentsOf({ home, manifest }, line) {
+  return [join(home, manifest.bin["kaas-orrery"]), ...line.split(" ").filter(Boolean)];
+}
