@@ -56,6 +56,7 @@ mod plan_random;
 mod playback;
 mod recorded_volumes;
 mod redact;
+mod release;
 mod replays;
 mod rollout;
 mod rules;
