@@ -5,7 +5,6 @@ import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { analyzeTables, explainInTables, findTables } from "./kafka-tables.js";
-import { translatablePlan } from "./plan.js";
 import { ANALYSIS_OPTIONS, explainGroup, openReport, withLoaded } from "./report.js";
 import { play, record } from "./scenarios.js";
 
@@ -13,6 +12,7 @@ export { drill, runbook } from "./learn.js";
 export { OrreryError };
 export { diagnose } from "./diagnose.js";
 export { compareDeployment } from "./deployment.js";
+export { plan } from "./plan.js";
 export { coordinatorsFor, Placement } from "./bulk.js";
 export { groupFromTables } from "./kafka-tables.js";
 
@@ -70,10 +70,6 @@ export function diff(before, after, settings) {
   const { redact = false } = check.options(settings, "options", ["redact"]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
   return core().diff(left.files, right.files, check.flag(redact, "redact"));
-}
-
-export function plan(files, changes, settings) {
-  return translatablePlan(files, changes, settings).plan;
 }
 
 export function runScenario(scenario, settings) {

@@ -6,12 +6,8 @@ import { consume, findTables } from "./kafka-tables.js";
 
 /** @import { Plan } from "./types.js" */
 
-/**
- * Computes a plan, whose sentences are English. `translate` gives each in the command line's language.
- * @param {Parameters<typeof import("./types.js").plan>} args
- * @returns {{ plan: Plan, translate: (sentence: string) => string }}
- */
-export function translatablePlan(...[files, changes, settings]) {
+/** @type {typeof import("./types.js").plan} */
+export function plan(files, changes, settings) {
   const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn", "flavor"]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
@@ -34,8 +30,7 @@ export function translatablePlan(...[files, changes, settings]) {
       rules: rules.written,
     }),
   );
-  const translations = new Map(encoded.translations);
-  return { plan: withMoves(encoded), translate: (sentence) => translations.get(sentence) ?? sentence };
+  return withMoves(encoded);
 }
 
 /**

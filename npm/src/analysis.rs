@@ -3,7 +3,6 @@
 use orrery::analysis::arguments;
 use orrery::analysis::redact::Redaction;
 use orrery::assignment::Assignment;
-use orrery::base::messages::Message;
 use orrery::explain::Explanation;
 use orrery::kaas::controller::Decision;
 use orrery::ownership::View;
@@ -16,8 +15,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
-use crate::localize::Localized;
-use crate::messages::locale;
+use crate::localize::{localized, texts};
 use crate::report::options;
 use crate::volume::LoadedVolume;
 
@@ -34,12 +32,9 @@ pub fn explain(
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
     let analyzed = LazyReport::of(&volume, options(now, slots));
     let findings = analyzed.group_findings(&volume, group);
-    let texts = |messages: &[Message]| {
-        Vec::from_iter(messages.iter().map(|message| message.text_in(locale())))
-    };
     to_json(&GroupExplanation {
-        lookup: Localized(orrery::explain::explain(&view, group, &rules)),
-        findings: findings.into_iter().map(Localized).collect(),
+        lookup: localized(orrery::explain::explain(&view, group, &rules)),
+        findings: localized(findings),
         notes: texts(&orrery::explain::notes(&volume, group)),
         unchecked: texts(&analyzed.report.verdict.unchecked),
     })
@@ -98,8 +93,8 @@ pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
 #[derive(Serialize)]
 struct GroupExplanation {
     #[serde(flatten)]
-    lookup: Localized<Explanation>,
-    findings: Vec<Localized<Finding>>,
+    lookup: Explanation,
+    findings: Vec<Finding>,
     notes: Vec<String>,
     unchecked: Vec<String>,
 }

@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::messages::locale;
+use crate::localize::texts;
 
 /// Runs one round of an assignor, and also returns the group as it would rejoin.
 #[wasm_bindgen]
@@ -47,10 +47,7 @@ pub fn compare_assignors(left: &str, right: &str, group: &str) -> Result<JsValue
 #[wasm_bindgen(js_name = groupWarnings)]
 pub fn group_warnings(group: &str) -> Result<Vec<String>, JsValue> {
     let group = parse_group(group).map_err(in_argument("group"))?;
-    Ok(unknown_topics(&group)
-        .iter()
-        .map(|note| note.text_in(locale()))
-        .collect())
+    Ok(texts(&unknown_topics(&group)))
 }
 
 #[derive(Serialize)]

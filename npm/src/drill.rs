@@ -1,6 +1,6 @@
 //! Drills.
 
-use orrery::base::messages::{Locale, Message};
+use orrery::base::messages::{Locale, Localize, Message};
 use orrery::content::Drill;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -37,13 +37,7 @@ pub fn drill(
         "causes": Vec::from_iter(drill.causes().iter().map(|cause| choice(cause.id(), &cause.title()))),
         "fixes": Vec::from_iter(fixes.iter().map(|(fix, text)| choice(fix.id(), text))),
         "correct": correct,
-        "fixed": fixed.map(|fixed| json!({
-            "change": fixed.change.text_in(locale),
-            "scenario": fixed.scenario,
-            "resolved": fixed.resolved,
-            "measures": fixed.measures,
-            "difference": fixed.difference.text_in(locale),
-        })),
+        "fixed": fixed.localized(locale),
         "solution": is_revealed.then(|| json!({
             "cause": drill.cause(),
             "explanation": texts(&drill.explanation()),

@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::localize::Localized;
+use crate::localize::localized;
 
 /// Checks the invariants under the rules set in a scenario head.
 #[wasm_bindgen]
@@ -20,7 +20,7 @@ pub fn explore(head: &str, brokers: u32, groups: u32, depth: u32) -> Result<JsVa
     };
     let mut explorer = Explorer::new(bounds, rules).map_err(in_argument("options"))?;
     explorer.search(STATES_MAX);
-    to_js(&Localized(explorer.report()))
+    to_js(&localized(explorer.report()))
 }
 
 /// This many states take about 500 MB.

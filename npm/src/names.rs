@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::files::{JsFile, read_volume};
-use crate::messages::locale;
+use crate::localize::texts;
 
 /// Splits names at commas, semicolons and white space.
 #[wasm_bindgen(js_name = splitNames)]
@@ -40,10 +40,5 @@ pub fn parse_group_ids(text: &str, files: Vec<JsFile>) -> Result<JsValue, JsValu
     let known = group_ids(&volume);
     let list = list::parse_ids(text, &|id| known.binary_search(&id).is_ok())
         .map_err(in_argument("groups"))?;
-    let notes: Vec<String> = list
-        .notes
-        .iter()
-        .map(|note| note.text_in(locale()))
-        .collect();
-    to_js(&(list.ids, notes))
+    to_js(&(list.ids, texts(&list.notes)))
 }

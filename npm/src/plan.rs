@@ -17,7 +17,7 @@ use crate::analysis::parse_rules;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
-use crate::messages::locale;
+use crate::localize::localized;
 
 /// Computes which groups move in each step of the broker changes.
 #[wasm_bindgen]
@@ -71,22 +71,6 @@ fn parse_consumers(text: Option<String>) -> Result<Consumers, ArgumentError> {
     arguments::consumers_from_json(&json::parse(text.as_deref().unwrap_or("{}"))?)
 }
 
-/// Each sentence of the plan, in English and in the command line's language.
-fn translations(rollout: &Rollout, handovers: &[&Arc<Handover>]) -> Vec<(String, String)> {
-    let verdict = &rollout.verdict;
-    std::iter::once(&verdict.headline)
-        .chain(&verdict.effects)
-        .chain(&verdict.warnings)
-        .chain(&verdict.assumptions)
-        .chain(rollout.gates.iter().map(|gate| &gate.text))
-        .chain(rollout.plan.steps.iter().map(|step| &step.action))
-        .chain(rollout.wrong.iter().map(|variant| &variant.text))
-        .chain(rollout.order.iter().map(|order| &order.text))
-        .chain(handovers.iter().map(|handover| &handover.reason))
-        .map(|message| (message.text(), message.text_in(locale())))
-        .collect()
-}
-
 /// Returns the number and error messages of the first invalid change in a list, or null.
 #[wasm_bindgen(js_name = invalidStep)]
 pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<JsValue, JsValue> {
@@ -129,10 +113,9 @@ pub fn encode(mut rollout: Rollout) -> Result<String, JsValue> {
         indexes.push(pairs);
     }
     let encoded = EncodedPlan {
-        rollout: &rollout,
-        translations: translations(&rollout, &handovers.values),
+        rollout: localized(rollout),
         groups: groups.values,
-        handovers: handovers.values,
+        handovers: localized(handovers.values.into_iter().cloned().collect()),
         moves: indexes,
     };
     to_json(&encoded)
@@ -140,12 +123,11 @@ pub fn encode(mut rollout: Rollout) -> Result<String, JsValue> {
 
 #[derive(Serialize)]
 struct EncodedPlan<'a> {
-    rollout: &'a Rollout,
+    rollout: Rollout,
     groups: Vec<&'a Arc<str>>,
-    handovers: Vec<&'a Arc<Handover>>,
+    handovers: Vec<Arc<Handover>>,
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.
     moves: Vec<Vec<usize>>,
-    translations: Vec<(String, String)>,
 }
 
 /// Assigns an index to each distinct shared value.

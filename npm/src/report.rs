@@ -5,6 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::analysis::redact::Redaction;
+use orrery::base::messages::Localize;
 use orrery::base::time::WallTime;
 use orrery::volume::diff::LazyDiff;
 use orrery::volume::report::{LazyReport, Options};
@@ -14,7 +15,7 @@ use serde_json::json;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_json;
-use crate::localize::Localized;
+use crate::localize::localized;
 use crate::messages::locale;
 use crate::volume::LoadedVolume;
 
@@ -44,6 +45,7 @@ impl VolumeReport {
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);
         }
+        analyzed.report.localize(locale());
         Self {
             kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
@@ -54,7 +56,7 @@ impl VolumeReport {
 
     /// The report without its groups and findings.
     pub fn json(&self) -> Result<String, JsValue> {
-        to_json(&Localized(&self.analyzed.report))
+        to_json(&self.analyzed.report)
     }
 
     /// Returns groups `start..end`.
@@ -103,7 +105,7 @@ impl VolumeReport {
             if let Some(redaction) = &self.redaction {
                 redaction.finding(&mut finding);
             }
-            Localized(finding)
+            localized(finding)
         }))
     }
 }
@@ -151,7 +153,7 @@ impl VolumeDiff {
         if let Some(redaction) = &self.redaction {
             redaction.gaps(&mut gaps);
         }
-        to_json(&Localized(gaps))
+        to_json(&localized(gaps))
     }
 
     /// Returns moves `start..end`.
@@ -160,7 +162,7 @@ impl VolumeDiff {
         if let Some(redaction) = &self.redaction {
             redaction.moves(&mut moves);
         }
-        json_lines(moves.into_iter().map(Localized))
+        json_lines(localized(moves).into_iter())
     }
 
     /// Returns groups `start..end` of those that only the first volume has.

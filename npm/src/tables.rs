@@ -2,9 +2,8 @@
 
 use std::num::NonZeroU32;
 
-use orrery::analysis::tables::{self, Explanation, Finding, Kind, Report};
+use orrery::analysis::tables::{self, Kind};
 use orrery::base::json;
-use orrery::base::messages::Message;
 use orrery::input::tables::{self as input, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
@@ -14,7 +13,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::{to_js, to_json};
 use crate::error::{ThrownError, in_argument};
 use crate::files::JsFile;
-use crate::localize::{HasMessages, Localized, list, verdict_messages};
+use crate::localize::{localized, texts};
 use crate::messages::locale;
 use crate::plan::{encode, parse_options};
 
@@ -52,7 +51,7 @@ impl KafkaTables {
     /// The report as JSON.
     pub fn analyze(&self, redact: bool) -> Result<String, JsValue> {
         let redacted = redact.then(|| self.0.redacted());
-        to_json(&Localized(tables::analyze(
+        to_json(&localized(tables::analyze(
             redacted.as_ref().unwrap_or(&self.0),
         )))
     }
@@ -60,7 +59,7 @@ impl KafkaTables {
     /// The explanation as JSON.
     pub fn explain(&self, group: &str, partitions: Option<u32>) -> Result<String, JsValue> {
         let partitions = partitions.and_then(NonZeroU32::new);
-        to_json(&Localized(tables::explain(&self.0, group, partitions)))
+        to_json(&localized(tables::explain(&self.0, group, partitions)))
     }
 
     /// The plan, encoded like that of a volume.
@@ -89,7 +88,7 @@ impl KafkaTables {
         to_js(&json!({
             "group": input.group.to_json().to_text(),
             "assignor": input.assignor.map(|assignor| assignor.as_str()),
-            "notes": Vec::from_iter(input.notes.iter().map(|note| note.text_in(locale()))),
+            "notes": texts(&input.notes),
         }))
     }
 }
@@ -113,39 +112,4 @@ pub fn table_finding_kinds() -> Result<JsValue, JsValue> {
 fn thrown(error: TableError) -> JsValue {
     let file = error.at.file.to_string();
     ThrownError::new("tables", error).in_file(file).into()
-}
-
-impl HasMessages for Report {
-    fn messages(&self) -> Vec<(String, Message)> {
-        [
-            verdict_messages(&self.verdict),
-            finding_messages(&self.findings),
-        ]
-        .concat()
-    }
-}
-
-impl HasMessages for Explanation {
-    fn messages(&self) -> Vec<(String, Message)> {
-        [
-            list("/headline", [&self.headline]),
-            list("/steps/*/text", self.steps.iter().map(|step| &step.text)),
-            list("/notes/*", &self.notes),
-            list("/unchecked/*", &self.unchecked),
-            finding_messages(&self.findings),
-        ]
-        .concat()
-    }
-}
-
-fn finding_messages(findings: &[Finding]) -> Vec<(String, Message)> {
-    let advice: Vec<_> = findings.iter().map(Finding::advice).collect();
-    [
-        list(
-            "/findings/*/message",
-            findings.iter().map(|finding| &finding.message),
-        ),
-        list("/findings/*/advice", &advice),
-    ]
-    .concat()
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 use crate::base::cast::u32_of;
-use crate::base::messages::{Key, Message, keys};
+use crate::base::messages::{Key, Message, keys, localize_fields};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Ownership, Tier, View};
 use crate::protocol::rules::RuleId;
@@ -20,6 +20,8 @@ pub struct Move {
     pub handover: Arc<Handover>,
 }
 
+localize_fields!(Move: handover);
+
 /// The source, destination and reason of a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handover {
@@ -32,6 +34,8 @@ pub struct Handover {
     /// The rule that caused the move.
     pub rule: RuleId,
 }
+
+localize_fields!(Handover: reason);
 
 impl Deref for Move {
     type Target = Handover;

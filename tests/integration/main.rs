@@ -49,6 +49,7 @@ mod lab;
 mod layers;
 mod lessons;
 mod lists;
+mod localize;
 mod messages;
 mod offsets;
 mod plan;

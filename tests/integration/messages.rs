@@ -46,16 +46,11 @@ fn text_arguments_are_inserted_verbatim() {
 
 #[test]
 fn nested_messages_use_the_same_locale() {
-    let inner = Message {
-        key: Key::new(Catalogue::Core, "json-empty"),
-        args: Vec::new(),
-    };
+    let inner = Message::new(Key::new(Catalogue::Core, "json-empty"));
     let text = inner.text_in(Locale::Chinese);
     assert_ne!(text, inner.text());
-    let outer = Message {
-        key: Key::new(Catalogue::Core, "json-expected-value"),
-        args: vec![("found", vec![inner.clone(), inner].into())],
-    };
+    let outer = Message::new(Key::new(Catalogue::Core, "json-expected-value"))
+        .with("found", vec![inner.clone(), inner]);
     let expected = format!("{text} + {text}");
     assert!(outer.text_in(Locale::Chinese).contains(&expected));
 }

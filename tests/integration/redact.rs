@@ -209,7 +209,7 @@ fn names(volume: &Volume) -> BTreeSet<String> {
     names
 }
 
-fn volume(name: &str) -> Volume {
+pub fn volume(name: &str) -> Volume {
     let bytes = std::fs::read(support::tests().join(format!("snapshots/{name}.tar"))).unwrap();
     let mut archive = tar::Archive::new(bytes.as_slice());
     let files = archive.entries().unwrap().map(|entry| {

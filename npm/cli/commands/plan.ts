@@ -3,7 +3,6 @@ import { Command } from "commander";
 import { refuse } from "../../lib/error.js";
 import { invalidStep, unknownGroups } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import { translatablePlan } from "../../lib/plan.js";
 import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
@@ -85,9 +84,9 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const active = await loadActive(options.active, volume.files);
 
   progress("plan-progress");
-  const { plan, translate } = withVolume(volume, (files) => {
+  const plan = withVolume(volume, (files) => {
     try {
-      return translatablePlan(files, changes, { active, consumers, failOn, redact, flavor });
+      return orrery.plan(files, changes, { active, consumers, failOn, redact, flavor });
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;
@@ -100,12 +99,12 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   if (Array.isArray(active) && volume.single === undefined && !volume.tables)
     warnUnknown(unknownGroups(volume.files, active), redact);
   await printResult(options, plan, (all) =>
-    planDocument(plan, translate, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
+    planDocument(plan, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
   );
 
   const failed = plan.gates.filter(({ status }) => status !== "passed");
   // On a terminal, the verdict says the same.
-  if (!process.stdout.isTTY) for (const { text } of failed) warn(`--fail-on: ${translate(text)}`);
+  if (!process.stdout.isTTY) for (const { text } of failed) warn(`--fail-on: ${text}`);
   if (failed.some(({ status }) => status === "exceeded")) process.exitCode = ExitCode.checkFailed;
   else if (failed.length > 0) process.exitCode = ExitCode.badInput;
 }

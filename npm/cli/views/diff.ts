@@ -3,10 +3,8 @@ import type { Diff, Move } from "../../types.d.ts";
 import { type Block, columns, items, type List, line, section, table, title } from "../document.ts";
 import { count, named } from "../words.js";
 
-type MoveRow = Pick<Move, "groupId" | "from" | "to" | "reason">;
-
 export interface LazyDiff {
-  moved: List<MoveRow>;
+  moved: List<Move>;
   onlyBefore: List<string>;
   onlyAfter: List<string>;
   totals: Diff["totals"];
@@ -38,7 +36,7 @@ function headline({ moved, groups, onlyBefore, onlyAfter }: Diff["totals"], isPa
   return sentence("diff-title-partial", groups === 0 ? { groups: "none" } : counts);
 }
 
-export function moveTable(moves: List<MoveRow>, all: boolean, limit?: number): Block[] {
-  const row = ({ groupId, from, to, reason }: MoveRow) => [...[groupId, from, to].map((id) => named(id, all)), reason];
+export function moveTable(moves: List<Move>, all: boolean, limit?: number): Block[] {
+  const row = ({ groupId, from, to, reason }: Move) => [...[groupId, from, to].map((id) => named(id, all)), reason];
   return table(columns("group", "from", "to", "reason"), moves, row, all, limit);
 }

@@ -4,30 +4,25 @@ import { type Block, columns, items, line, section, table, title } from "../docu
 import { count, named } from "../words.js";
 import { moveTable } from "./diff.ts";
 
-type Translate = (sentence: string) => string;
-
 const STEP_MOVES_MAX = 10;
 const GATE_TONES = { passed: "ok", exceeded: "error", unknown: "warning" } as const;
 
-export function planDocument(plan: Plan, translate: Translate, path: string, all: boolean, isKafka: boolean): Block[] {
+export function planDocument(plan: Plan, path: string, all: boolean, isKafka: boolean): Block[] {
   const { headline, effects, warnings, assumptions } = plan.verdict;
-  const list = (texts: string[]) => (texts.length === 0 ? [] : items(texts, all, translate));
-  const moves = (moved: Move[]) => {
-    const rows = moved.map(({ groupId, from, to, reason }) => ({ groupId, from, to, reason: translate(reason) }));
-    return moveTable(rows, all, STEP_MOVES_MAX);
-  };
-  const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${translate(action)}`);
+  const list = (texts: string[]) => (texts.length === 0 ? [] : items(texts, all));
+  const moves = (moved: Move[]) => moveTable(moved, all, STEP_MOVES_MAX);
+  const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${action}`);
   const errors = plan.bill.refusals.map((errors) => `${count(errors.count)} ${errors.error}`).join(", ");
   return [
-    title(translate(headline)),
+    title(headline),
     line(path, "dim"),
-    ...plan.gates.map(({ text, status }) => line(translate(text), GATE_TONES[status])),
-    ...warnings.map((text) => line(translate(text), "warning")),
+    ...plan.gates.map(({ text, status }) => line(text, GATE_TONES[status])),
+    ...warnings.map((text) => line(text, "warning")),
     ...list(effects),
     ...section(sentence("plan-assumptions"), list(assumptions)),
     ...section(sentence("plan-steps"), stepTable(plan, labels, all, isKafka)),
     ...(errors === "" ? [] : [line(sentence("plan-errors", { errors }))]),
-    ...(plan.order === null ? [] : [line(translate(plan.order.text))]),
+    ...(plan.order === null ? [] : [line(plan.order.text)]),
     ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved))),
     ...section(sentence("plan-net-moves"), plan.steps.length > 1 ? moves(plan.moved) : []),
     ...section(sentence("plan-variants"), list(differingVariants(plan))),

@@ -16,7 +16,7 @@ mod verdict;
 use serde::Serialize;
 
 use crate::base::error::ModelError;
-use crate::base::messages::Message;
+use crate::base::messages::{Message, localize_fields};
 use crate::base::time::Millis;
 use crate::scenario::Flavor;
 use crate::sim::{Progress, Uninterrupted, complete};
@@ -95,6 +95,8 @@ pub struct DeploymentComparison {
     /// Eager, cooperative and consumer, in this order.
     pub outcomes: Vec<Outcome>,
 }
+
+localize_fields!(DeploymentComparison: headline, warnings, assumptions);
 
 /// The impact under one protocol, from the first stop to the end of the simulation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

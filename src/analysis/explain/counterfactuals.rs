@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use crate::kaas::controller::{Inputs, recompute};
 use crate::kaas::ownership::View;
@@ -23,6 +23,8 @@ pub struct Counterfactual {
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
+
+localize_fields!(Counterfactual: text);
 
 /// One change to the health of a broker or to the group's entry.
 ///

@@ -3,7 +3,7 @@
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 use crate::base::cast::{u32_of, u64_of};
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Ownership, Tier, View};
 use crate::protocol::rules::{Divisor, RuleId};
@@ -18,6 +18,8 @@ pub struct Step {
     /// The step's result as data.
     pub finding: StepDetail,
 }
+
+localize_fields!(Step: message);
 
 /// The structured result of a [`Step`], for graphical views. Not serialized.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,6 +12,7 @@ pub use self::lookup::{BrokerChoice, Step, StepDetail};
 pub use self::notes::notes;
 pub use self::trials::{Trial, TrialChange, trials};
 use crate::base::limits::COUNTERFACTUAL_BROKERS_MAX;
+use crate::base::messages::localize_fields;
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::{Tier, View};
 use crate::protocol::rules::Rules;
@@ -52,6 +53,8 @@ pub struct Explanation {
     /// `false` if there are too many brokers to search.
     pub counterfactual_searched: bool,
 }
+
+localize_fields!(Explanation: steps, counterfactual);
 
 /// Explains which broker coordinates a group and what would change that.
 #[must_use]

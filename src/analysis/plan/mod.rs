@@ -34,7 +34,7 @@ pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
 use crate::analysis::comparison::causes;
 use crate::base::error::ModelError;
-use crate::base::messages::Message;
+use crate::base::messages::{Message, localize_fields};
 use crate::kaas::movement::Move;
 use crate::protocol::rules::Rules;
 pub use crate::sim::Progress;
@@ -155,6 +155,8 @@ pub struct Forecast {
     pub plan: Plan,
 }
 
+localize_fields!(Gate: text);
+
 /// The predicted effect of a list of changes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -177,6 +179,8 @@ pub struct Plan {
     /// Consumer impact of all steps.
     pub bill: Impact,
 }
+
+localize_fields!(Plan: assumption, moved, steps);
 
 /// One action of a plan and its effect.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -201,6 +205,8 @@ pub struct PlanStep {
     /// Consumer impact of the step.
     pub bill: Impact,
 }
+
+localize_fields!(PlanStep: action, moved);
 
 /// How many groups a broker coordinates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -9,7 +9,7 @@ use super::play::simulate;
 use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::api::node_id;
 use crate::protocol::rules::Rules;
@@ -28,6 +28,8 @@ pub struct Order {
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
+
+localize_fields!(Order: text);
 
 /// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
 pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {

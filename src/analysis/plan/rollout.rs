@@ -10,7 +10,7 @@ use super::{Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, forec
 use crate::base::cast::u64_of;
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::protocol::rules::{Rules, faulty_variants};
 use crate::sim::{Progress, Uninterrupted, complete};
 
@@ -35,6 +35,8 @@ pub struct Rollout {
     pub order: Option<Order>,
 }
 
+localize_fields!(Rollout: verdict, gates, plan, consumers, wrong, order);
+
 /// The outcome of a plan under an incorrect variant of one rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct VariantOutcome {
@@ -50,6 +52,8 @@ pub struct VariantOutcome {
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
+
+localize_fields!(VariantOutcome: text);
 
 /// Computes a [`plan`](super::plan) and compares it with other rule variants and restart orders.
 ///

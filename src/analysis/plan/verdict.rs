@@ -1,12 +1,12 @@
 //! A plan in words: its result, what is unknown and what was assumed.
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use super::classes::Groups;
 use super::failover::{Consumers, Failover};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth};
 use crate::base::cast::u32_of;
-use crate::base::messages::{Key, Message, keys};
+use crate::base::messages::{Key, Message, keys, localize_fields};
 use crate::input::volume::Gap;
 
 /// The sentences that summarize a plan. They contain no names and need no redaction.
@@ -16,19 +16,17 @@ pub struct Verdict {
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// What consumers and operators will notice.
-    #[serde(serialize_with = "as_texts")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub effects: Vec<Message>,
     /// The volume's findings, and the data that the plan lacks.
-    #[serde(serialize_with = "as_texts")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub warnings: Vec<Message>,
     /// What the numbers depend on.
-    #[serde(serialize_with = "as_texts")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub assumptions: Vec<Message>,
 }
 
-fn as_texts<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(messages.iter().map(Message::text))
-}
+localize_fields!(Verdict: headline, effects, warnings, assumptions);
 
 impl Verdict {
     /// `replaced` is the number of moves if restarted pods leave the broker list.

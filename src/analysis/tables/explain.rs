@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::{Finding, GroupReport, describe_offsets_topic, group_findings, listed};
 use crate::base::cast::u32_of;
 use crate::base::hash::java_hash_code;
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::base::names::hint;
 use crate::input::tables::{OffsetsPartition, Tables};
 use crate::protocol::api::offsets_topic::partition_for;
@@ -49,6 +49,8 @@ pub struct Explanation {
     pub command: String,
 }
 
+localize_fields!(Explanation: headline, steps, findings, notes, unchecked);
+
 /// One step of the calculation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ExplanationStep {
@@ -56,6 +58,8 @@ pub struct ExplanationStep {
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
 }
+
+localize_fields!(ExplanationStep: text);
 
 /// Finds a group's offsets partition and, if the tables show it, its coordinator.
 ///

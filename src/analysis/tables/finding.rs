@@ -6,7 +6,7 @@ use strum::{IntoStaticStr, VariantArray};
 
 use super::{BOOTSTRAP, describe_offsets_topic};
 use crate::analysis::volume::{Severity, shell_word};
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::input::tables::{Location, UNNAMED_GROUP};
 
 /// A type of finding, worst first.
@@ -90,6 +90,8 @@ pub struct Finding {
     pub(super) is_redacted: bool,
 }
 
+localize_fields!(Finding: message);
+
 impl Finding {
     pub(super) fn new(kind: Kind, at: &Location, message: Message) -> Self {
         Self {
@@ -105,7 +107,9 @@ impl Finding {
     /// What to do about it.
     #[must_use]
     pub fn advice(&self) -> Message {
-        self.kind.advice()
+        let mut advice = self.message.clone();
+        advice.key = self.kind.advice().key;
+        advice
     }
 
     /// A command that shows the current state. It changes nothing, as the tables may be outdated.

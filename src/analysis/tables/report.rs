@@ -7,7 +7,7 @@ use super::{Finding, findings, listed};
 use crate::analysis::volume::Severity;
 use crate::analysis::volume::report::{Status, Verdict};
 use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 use crate::input::tables::{Group, Tables};
 
 /// The result of [`analyze`].
@@ -27,6 +27,8 @@ pub struct Report {
     /// The findings, worst first.
     pub findings: Vec<Finding>,
 }
+
+localize_fields!(Report: verdict, findings);
 
 /// The number of groups, and of findings by severity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

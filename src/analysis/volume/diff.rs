@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::analysis::volume::clock::{Clock, PRECISION_MS};
 use crate::analysis::volume::report::view_of;
 use crate::base::cast::u32_of;
-use crate::base::messages::Message;
+use crate::base::messages::{Message, localize_fields};
 use crate::input::volume::{Gap, Volume};
 use crate::kaas::movement::{Move, moves};
 use crate::kaas::ownership::View;
@@ -42,6 +42,8 @@ pub struct DiffGaps {
     #[serde(serialize_with = "Message::as_texts")]
     pub after: Vec<Message>,
 }
+
+localize_fields!(DiffGaps: before, after);
 
 /// Counts of a diff.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]

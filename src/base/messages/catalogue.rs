@@ -3,7 +3,7 @@
 use super::{Arg, Translations};
 
 /// A supported language.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Locale {
     /// English, also the fallback for messages without a translation.
     #[default]

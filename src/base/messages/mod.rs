@@ -1,15 +1,19 @@
 //! User-facing messages and their translations.
 //!
 //! The core returns a [`Message`], a key with arguments, and the caller formats it in a [`Locale`].
+//! [`Localize`] selects the locale for all messages of a result that is to be serialized.
 //! The texts for the core, the npm package and the command line are Fluent files in `en/`
 //! and `zh/`; see [`Catalogue`].
 
 mod catalogue;
 mod key;
+mod localize;
 mod translations;
 
 pub use catalogue::{Catalogue, Locale};
 pub use key::Key;
+pub use localize::Localize;
+pub(crate) use localize::localize_fields;
 use serde::{Serialize, Serializer, ser::SerializeMap};
 pub use translations::{Segment, Translations};
 
@@ -27,6 +31,8 @@ pub struct Message {
     pub key: Key,
     /// The named arguments, in insertion order.
     pub args: Vec<(&'static str, Arg)>,
+    /// The locale of [`Self::text`].
+    locale: Locale,
 }
 
 /// An argument of a message.
@@ -58,24 +64,26 @@ fn serialize_messages<S: Serializer>(
 
 impl Message {
     /// Creates a message without arguments.
-    pub(crate) fn new(key: Key) -> Self {
+    #[must_use]
+    pub fn new(key: Key) -> Self {
         Self {
             key,
             args: Vec::new(),
+            locale: Locale::English,
         }
     }
 
     /// Adds one argument.
     #[must_use]
-    pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
+    pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.args.push((name, value.into()));
         self
     }
 
-    /// Formats the message in English.
+    /// Formats the message in English, unless it is [localized](Localize).
     #[must_use]
     pub fn text(&self) -> String {
-        self.text_in(Locale::English)
+        self.text_in(self.locale)
     }
 
     /// Formats the message in `locale`, or in English if it has no translation.
@@ -84,7 +92,7 @@ impl Message {
         self.key.format(locale, &self.args)
     }
 
-    /// Serializes the English text instead of the arguments.
+    /// Serializes [`Self::text`] instead of the arguments.
     pub(crate) fn as_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
     }

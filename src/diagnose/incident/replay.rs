@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::run::Run;
 use super::{Cause, Facts, Fix, Incident, Measures};
-use crate::base::messages::{Message, keys};
+use crate::base::messages::{Message, keys, localize_fields};
 
 /// Simulates an incident with this cause, and again with the proposed fix.
 ///
@@ -77,6 +77,8 @@ pub struct FixedReplay {
     #[serde(serialize_with = "Message::as_text")]
     pub difference: Message,
 }
+
+localize_fields!(FixedReplay: change, outcome, difference);
 
 impl Replay {
     /// The verdict, the fix and its effect.

@@ -10,7 +10,7 @@
 mod replay;
 mod walk;
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 pub use walk::Walk;
 
 pub use super::model::{Event, Model, State};
@@ -19,7 +19,7 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::lookup::Lookup;
-use crate::base::messages::Message;
+use crate::base::messages::{Message, localize_fields};
 use crate::protocol::rules::{RULES, Rules, faulty_variants};
 use crate::scenario::{self, Outcome, ParseOptions};
 use crate::verify::invariant::{INVARIANTS, Invariant};
@@ -86,6 +86,8 @@ pub struct Report {
     pub verdicts: Vec<Verdict>,
 }
 
+localize_fields!(Report: verdicts);
+
 /// Whether an invariant holds in all states that were reached.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -96,13 +98,15 @@ pub struct Verdict {
     #[serde(serialize_with = "Message::as_text")]
     pub sentence: Message,
     /// The events of a shortest counterexample; empty if the invariant holds.
-    #[serde(serialize_with = "sentences")]
+    #[serde(serialize_with = "Message::as_texts")]
     pub steps: Vec<Message>,
     /// A scenario that replays the counterexample and fails on its final assertion. `None` if the
     /// violation exists only between loading an assignment and sweeping, which is one step in a
     /// scenario.
     pub scenario: Option<String>,
 }
+
+localize_fields!(Verdict: sentence, steps);
 
 impl Explorer {
     /// Starts a search from the initial state.
@@ -312,8 +316,4 @@ impl Verdict {
 /// modelled.
 pub fn variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
-}
-
-fn sentences<S: Serializer>(steps: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(steps.iter().map(Message::text))
 }

@@ -26,7 +26,7 @@ pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
 use crate::base::json::{JsonError, Path, Pos};
-use crate::base::messages::{Arg, Key, Message};
+use crate::base::messages::{Arg, Key, Message, localize_fields};
 use crate::input::volume::AssignmentFile;
 use crate::kaas::assignment::JsonIndex;
 use crate::kaas::offsets::OffsetsFile;
@@ -51,6 +51,8 @@ pub struct Finding {
     /// Whether the names are pseudonyms, which must not appear in a command.
     pub(crate) is_redacted: bool,
 }
+
+localize_fields!(Finding: message);
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
@@ -187,13 +189,12 @@ impl Finding {
     /// The advice as a translatable message.
     #[must_use]
     pub fn advice_message(&self) -> Message {
-        Message {
-            key: self.kind.advice,
-            args: self.message.args.clone(),
-        }
+        let mut advice = self.message.clone();
+        advice.key = self.kind.advice;
+        advice
     }
 
-    /// The advice in English.
+    /// The [text](Message::text) of the advice.
     #[must_use]
     pub fn advice(&self) -> String {
         self.advice_message().text()

@@ -16,6 +16,7 @@ pub use self::verdict::{Status, Verdict};
 use crate::analysis::volume::findings::Finding;
 use crate::analysis::volume::groups::GroupRef;
 use crate::base::json;
+use crate::base::messages::localize_fields;
 use crate::base::time::WallTime;
 use crate::input::volume::Volume;
 use crate::kaas::assignment::Health;
@@ -64,6 +65,9 @@ pub struct Report {
     /// Counts.
     pub totals: Totals,
 }
+
+localize_fields!(Report: verdict, findings);
+localize_fields!(Verdict: headline, summary, unchecked);
 
 /// A broker listed in `assignment.json`, with its load.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -1,0 +1,107 @@
+//! Localizing a result translates all of its sentences and changes nothing else.
+
+use std::num::NonZeroU32;
+
+use orrery::analysis::deployment::{self, Deployment};
+use orrery::analysis::tables;
+use orrery::base::messages::{Locale, Localize};
+use orrery::input::tables::Tables;
+use orrery::plan::{
+    AllKeyword, BrokerSelection, Change, PlanOptions, PlanStart, ShutdownMode, VolumeHealth,
+    rollout,
+};
+use orrery::protocol::rules::{Divisor, Rules};
+use orrery::verify::explore::{Bounds, Explorer};
+use orrery::volume::Volume;
+use orrery::volume::diff::diff;
+use orrery::volume::report::{analyze, view_of};
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::redact::volume;
+use crate::support::{read, tests};
+
+#[test]
+fn results_for_a_volume() {
+    let (healthy, rules) = (volume("healthy"), Rules::default());
+    check(analyze(&volume("messy")));
+    check(orrery::explain::explain(
+        &view_of(&healthy).unwrap(),
+        "search",
+        &rules,
+    ));
+    let diff = diff(&healthy, &Volume::default());
+    check(diff.moved);
+    check(diff.gaps);
+
+    let start = PlanStart::of_volume(&healthy, VolumeHealth::of(&healthy)).unwrap();
+    let restart = Change::Restart {
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
+        batch: NonZeroU32::MIN,
+    };
+    let options = PlanOptions {
+        limits: vec!["moves>1".parse().unwrap()],
+        ..PlanOptions::default()
+    };
+    check(rollout(&start, &[restart], &options).unwrap());
+}
+
+#[test]
+fn results_for_admin_tables() {
+    let text = read(&tests().join("cases/kafka-tables/faults/one-replica.txt"));
+    let tables = Tables::read([("input", text.as_str())]).unwrap();
+    check(tables::analyze(&tables));
+    check(tables::explain(&tables, "orders", None));
+}
+
+#[test]
+fn results_of_simulations() {
+    let deployment = Deployment {
+        consumers: 2,
+        ..Deployment::default()
+    };
+    check(deployment::compare(&deployment).unwrap());
+
+    let bounds = Bounds {
+        brokers: 3,
+        groups: 1,
+        depth: 3,
+        states: 10_000,
+    };
+    let rules = Rules {
+        divisor: Divisor::AliveCount,
+        ..Rules::default()
+    };
+    let mut explorer = Explorer::new(bounds, rules).unwrap();
+    explorer.search(bounds.states);
+    check(explorer.report());
+}
+
+fn check(result: impl Localize + Serialize) {
+    let english = serde_json::to_value(&result).unwrap();
+    let chinese = serde_json::to_value(result.localized(Locale::Chinese)).unwrap();
+    assert_ne!(english, chinese);
+    compare("$", &english, &chinese);
+}
+
+fn compare(path: &str, english: &Value, chinese: &Value) {
+    match english {
+        Value::Object(fields) if !path.ends_with(".args") => {
+            for (name, value) in fields {
+                compare(&format!("{path}.{name}"), value, &chinese[name]);
+            }
+        }
+        Value::Array(items) => {
+            for (index, item) in items.iter().enumerate() {
+                compare(&format!("{path}[{index}]"), item, &chinese[index]);
+            }
+        }
+        Value::String(text) if text.contains(' ') && text.ends_with('.') => {
+            assert_ne!(english, chinese, "{path}");
+        }
+        // Headlines and the actions of a plan have no full stop.
+        Value::String(text) if text.contains(' ') && !path.ends_with(".command") => {}
+        _ => assert_eq!(english, chinese, "{path}"),
+    }
+}
