@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-use orrery::analysis::tables::{self, Kind};
+use orrery::analysis::tables;
 use orrery::base::json;
 use orrery::input::tables::{self as input, TableError, Tables};
 use orrery::plan::KafkaPlanner;
@@ -103,9 +103,9 @@ pub fn may_hold_tables(name: &str) -> bool {
 /// Returns `[code, advice]` for each kind of finding.
 #[wasm_bindgen(js_name = tableFindingKinds)]
 pub fn table_finding_kinds() -> Result<JsValue, JsValue> {
-    let kinds = Kind::ALL
+    let kinds = tables::finding_kinds()
         .iter()
-        .map(|kind| (kind.code(), kind.advice().text_in(locale())));
+        .map(|kind| (kind.code(), kind.advice.format(locale(), &[])));
     to_js(&kinds.collect::<Vec<_>>())
 }
 

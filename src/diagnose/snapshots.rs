@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::finding::{Finding, Quote};
 use super::names::Names;
 use super::{Confidence, Inputs, keys};
-use crate::analysis::tables::{self, Kind};
+use crate::analysis::tables;
 use crate::analysis::volume::report::{Status, analyze};
-use crate::analysis::volume::{Severity, Volume};
+use crate::analysis::volume::{self, Severity, Volume, catalog};
 use crate::base::messages::Message;
 use crate::diagnose::incident::{Cause, Detail};
 use crate::input::tables::{Location, TableError, Tables};
@@ -89,7 +89,7 @@ pub(super) struct Snapshots<'a> {
     /// Their files are named by index.
     pub tables: Option<Tables>,
     error: Option<TableError>,
-    findings: Vec<tables::Finding>,
+    findings: Vec<volume::Finding>,
 }
 
 impl<'a> Snapshots<'a> {
@@ -127,12 +127,13 @@ impl<'a> Snapshots<'a> {
             .chain(unlisted.map(|_| None))
     }
 
-    fn table_outages(&self) -> impl Iterator<Item = &tables::Finding> {
+    fn table_outages(&self) -> impl Iterator<Item = &volume::Finding> {
         self.findings.iter().filter(|found| {
-            matches!(
-                found.kind,
-                Kind::OffsetsPartitionOffline | Kind::OffsetsBelowMinIsr
-            )
+            [
+                catalog::OFFSETS_PARTITION_OFFLINE,
+                catalog::OFFSETS_BELOW_MIN_ISR,
+            ]
+            .contains(&found.kind)
         })
     }
 
@@ -144,7 +145,7 @@ impl<'a> Snapshots<'a> {
             .map(|(tables, group)| tables.partition_of(group));
         let affecting = self.table_outages().filter(|found| {
             partition.map_or(found.groups.is_empty(), |partition| {
-                found.partitions.contains(&partition)
+                found.partitions().contains(&partition)
             })
         });
         let in_volumes = self
@@ -182,10 +183,10 @@ impl<'a> Snapshots<'a> {
                 .any(|group| group.member_count() > Some(0))
     }
 
-    fn warnings(&self) -> impl Iterator<Item = &tables::Finding> {
+    fn warnings(&self) -> impl Iterator<Item = &volume::Finding> {
         self.findings
             .iter()
-            .filter(|found| found.kind.severity() != Severity::Info)
+            .filter(|found| found.kind.severity != Severity::Info)
     }
 
     pub fn notes(&self, names: &Names<'_>) -> Vec<Message> {
@@ -211,7 +212,7 @@ impl<'a> Snapshots<'a> {
             at(keys::NOTE_TABLE_ERROR, &error.at).with("reason", vec![detail(&error.reason)])
         });
         let findings = self.warnings().map(|found| {
-            at(keys::NOTE_TABLE, &found.at)
+            at(keys::NOTE_TABLE, &found.location())
                 .with("code", found.kind.code())
                 .with("finding", vec![detail(&found.message)])
         });
@@ -224,15 +225,15 @@ pub(super) fn file_of(at: &Location) -> u32 {
 }
 
 fn table_outage<'t>(
-    found: &tables::Finding,
+    found: &volume::Finding,
     tables: &'t Tables,
     partition: Option<u32>,
 ) -> Option<Finding<'t>> {
     let topic = tables.offsets_topic.as_ref()?;
-    let index = partition.or(found.partitions.first().copied())?;
+    let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
     let (summary, detail) = match found.kind {
-        Kind::OffsetsBelowMinIsr => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
+        catalog::OFFSETS_BELOW_MIN_ISR => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
         _ => (keys::TABLE_OFFLINE, None),
     };
     let mut finding = Finding::new(

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Finding, Kind, listed};
+use super::listed;
+use crate::analysis::volume::{Finding, FindingKind, catalog};
 use crate::base::cast::u32_of;
 use crate::base::collect::grouped;
-use crate::base::messages::{Key, Message, keys};
-use crate::input::tables::{Group, OffsetsPartition, Tables};
+use crate::base::messages::{Key, keys};
+use crate::input::tables::{Group, Location, OffsetsPartition, Tables};
 
 /// All findings, worst first.
 #[must_use]
@@ -14,19 +15,22 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
     let mut all = replication(tables);
     all.extend(skewed_leaders(tables).or_else(|| skewed_groups(tables)));
     all.extend(tables.groups.keys().flat_map(|id| of_group(tables, id)));
-    all.sort_by_key(|finding| finding.kind);
+    all.sort_by_key(|finding| finding.kind.id);
     all
 }
 
 /// The findings about a group or its offsets partition, even if no table names the group.
 #[must_use]
 pub fn group_findings(tables: &Tables, group: &str) -> Vec<Finding> {
-    let mut all = replication(tables);
-    let row = tables.offsets_partition(group);
-    all.retain(|finding| row.is_some_and(|row| finding.partitions.contains(&row.index)));
-    if let Some((finding, row)) = all.first_mut().zip(row) {
-        (finding.at, finding.groups) = (row.at.clone(), vec![group.to_owned()]);
-    }
+    let of_partition = tables.offsets_partition(group).and_then(|row| {
+        let mut all = replication(tables).into_iter();
+        let shared = all.find(|finding| finding.partitions().contains(&row.index))?;
+        let mut own = Finding::in_tables(shared.kind, &row.at);
+        (own.message, own.partitions) = (shared.message, shared.partitions);
+        own.groups = vec![group.to_owned()];
+        Some(own)
+    });
+    let mut all = Vec::from_iter(of_partition);
     all.extend(of_group(tables, group));
     all
 }
@@ -41,21 +45,25 @@ fn replication(tables: &Tables) -> Vec<Finding> {
         .collect()
 }
 
-fn partition_problem(row: &OffsetsPartition) -> Option<(Kind, Key)> {
+fn partition_problem(row: &OffsetsPartition) -> Option<(&'static FindingKind, Key)> {
     let replicas = u32_of(row.replicas.len());
-    Some(if row.leader.is_none() {
-        (Kind::OffsetsPartitionOffline, keys::TABLES_OFFLINE)
+    let kind = if row.leader.is_none() {
+        catalog::OFFSETS_PARTITION_OFFLINE
     } else if replicas < row.min_isr {
-        (Kind::OffsetsBelowMinIsr, keys::TABLES_TOO_FEW_REPLICAS)
+        return Some((
+            catalog::OFFSETS_BELOW_MIN_ISR,
+            keys::TABLES_TOO_FEW_REPLICAS,
+        ));
     } else if !row.is_writable() {
-        (Kind::OffsetsBelowMinIsr, keys::TABLES_MIN_ISR)
+        catalog::OFFSETS_BELOW_MIN_ISR
     } else if row.isr.len() < row.replicas.len() {
-        (Kind::OffsetsUnderReplicated, keys::TABLES_UNDER_REPLICATED)
+        catalog::OFFSETS_UNDER_REPLICATED
     } else if replicas == row.min_isr {
-        (Kind::OffsetsNoRedundancy, keys::TABLES_NO_REDUNDANCY)
+        catalog::OFFSETS_NO_REDUNDANCY
     } else {
         return None;
-    })
+    };
+    Some((kind, kind.message))
 }
 
 fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Finding> {
@@ -67,7 +75,8 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
             .iter()
             .filter(|id| row.leader.is_none() || !row.isr.contains(id))
     });
-    let message = Message::new(key)
+    let mut finding = Finding::in_tables(kind, &first.at)
+        .worded(key)
         .with("count", u32_of(rows.len()))
         .with("total", tables.partition_count().get())
         .with("items", listed(&partitions))
@@ -79,11 +88,9 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
             .partition
             .is_some_and(|index| partitions.binary_search(&index).is_ok())
     });
-    Some(Finding {
-        groups: groups.map(|(id, _)| id.clone()).collect(),
-        partitions,
-        ..Finding::new(kind, &first.at, message)
-    })
+    finding.groups = groups.map(|(id, _)| id.clone()).collect();
+    finding.partitions = Some(partitions);
+    Some(finding)
 }
 
 /// How often each broker occurs.
@@ -117,8 +124,8 @@ impl Spread {
         })
     }
 
-    fn message(&self, key: Key) -> Message {
-        Message::new(key)
+    fn finding(&self, at: &Location) -> Finding {
+        Finding::in_tables(catalog::COORDINATORS_SKEWED, at)
             .with("broker", self.most.1.to_string())
             .with("count", self.most.0)
             .with("total", self.total)
@@ -132,9 +139,7 @@ fn skewed_leaders(tables: &Tables) -> Option<Finding> {
     let topic = tables.offsets_topic.as_ref()?;
     let spread = Spread::of(tables, topic.partitions.iter().filter_map(|row| row.leader))?;
     let tolerance = (spread.total / spread.brokers / 2).max(2);
-    let message = spread.message(keys::TABLES_SKEWED_LEADERS);
-    (spread.most.0 - spread.fewest.0 > tolerance)
-        .then(|| Finding::new(Kind::CoordinatorsSkewed, &topic.at, message))
+    (spread.most.0 - spread.fewest.0 > tolerance).then(|| spread.finding(&topic.at))
 }
 
 /// Groups are placed by hash, so small clusters need a wide margin.
@@ -153,9 +158,7 @@ fn skewed_groups(tables: &Tables) -> Option<Finding> {
         .groups
         .iter()
         .find(|(id, _)| tables.coordinator(id) == Some(broker))?;
-    let message = spread.message(key);
-    (most >= 2 * mean_of_others + 10)
-        .then(|| Finding::new(Kind::CoordinatorsSkewed, &group.at, message))
+    (most >= 2 * mean_of_others + 10).then(|| spread.finding(&group.at).worded(key))
 }
 
 fn of_group(tables: &Tables, id: &str) -> Vec<Finding> {
@@ -169,8 +172,7 @@ fn of_group(tables: &Tables, id: &str) -> Vec<Finding> {
         .or(group.is_rebalancing().then_some(&group.at))
     {
         // Idle members and unassigned partitions are normal until it ends.
-        let message = Message::new(keys::TABLES_REBALANCING);
-        found.push(Finding::new(Kind::GroupRebalancing, at, message));
+        found.push(Finding::in_tables(catalog::GROUP_REBALANCING, at));
     } else {
         found.extend(
             [unassigned(group), idle(group), empty_with_lag(group)]
@@ -178,11 +180,9 @@ fn of_group(tables: &Tables, id: &str) -> Vec<Finding> {
                 .flatten(),
         );
     }
-    let named = found.into_iter().map(|finding| Finding {
-        message: finding.message.with("group", id),
-        groups: vec![id.to_owned()],
-        is_redacted: tables.is_redacted,
-        ..finding
+    let named = found.into_iter().map(|mut finding| {
+        finding.is_redacted = tables.is_redacted;
+        finding.group(id)
     });
     named.collect()
 }
@@ -192,11 +192,11 @@ fn mismatch(group: &Group, leader: Option<u32>) -> Option<Finding> {
         .coordinator
         .zip(leader)
         .filter(|(one, other)| one != other)?;
-    let message = Message::new(keys::TABLES_MISMATCH)
+    let finding = Finding::in_tables(catalog::COORDINATOR_MISMATCH, &group.at)
         .with("broker", reported.to_string())
         .with("leader", leader.to_string())
         .with("partition", group.partition?);
-    Some(Finding::new(Kind::CoordinatorMismatch, &group.at, message))
+    Some(finding)
 }
 
 /// Ignores topics without any owner: offsets outlive a subscription.
@@ -210,14 +210,10 @@ fn unassigned(group: &Group) -> Option<Finding> {
     let names = rows
         .iter()
         .map(|(_, (topic, index))| format!("{topic}-{index}"));
-    let message = Message::new(keys::TABLES_UNASSIGNED)
+    let finding = Finding::in_tables(catalog::PARTITIONS_UNASSIGNED, rows.first()?.0)
         .with("count", u32_of(rows.len()))
         .with("items", listed(names));
-    Some(Finding::new(
-        Kind::PartitionsUnassigned,
-        rows.first()?.0,
-        message,
-    ))
+    Some(finding)
 }
 
 fn idle(group: &Group) -> Option<Finding> {
@@ -228,21 +224,21 @@ fn idle(group: &Group) -> Option<Finding> {
         return None;
     }
     let partitions: u64 = busy.iter().map(|member| u64::from(member.partitions)).sum();
-    let message = Message::new(keys::TABLES_IDLE)
+    let at = idle.first().map_or(&group.at, |member| &member.at);
+    let finding = Finding::in_tables(catalog::IDLE_MEMBERS, at)
         .with("count", count)
         .with("total", total)
         .with("partitions", partitions)
         .with("named", u32_of(idle.len()))
         .with("items", listed(idle.iter().map(|member| &member.id)));
-    let at = idle.first().map_or(&group.at, |member| &member.at);
-    Some(Finding::new(Kind::IdleMembers, at, message))
+    Some(finding)
 }
 
 fn empty_with_lag(group: &Group) -> Option<Finding> {
     let has_members = group.member_count() > Some(0) || !group.members().is_empty();
     let row = group.offsets.iter().find(|row| row.lag > Some(0))?;
-    let message = Message::new(keys::TABLES_EMPTY_LAG)
+    let finding = Finding::in_tables(catalog::EMPTY_GROUP_LAG, &row.at)
         .with("lag", group.lag()?)
         .with("unknown", group.partitions_without_lag());
-    (!has_members).then(|| Finding::new(Kind::EmptyGroupLag, &row.at, message))
+    (!has_members).then_some(finding)
 }

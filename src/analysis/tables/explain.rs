@@ -4,7 +4,8 @@ use std::num::NonZeroU32;
 
 use serde::Serialize;
 
-use super::{Finding, GroupReport, describe_offsets_topic, group_findings, listed};
+use super::{GroupReport, group_findings, listed};
+use crate::analysis::volume::{Finding, describe_offsets_topic};
 use crate::base::cast::u32_of;
 use crate::base::hash::java_hash_code;
 use crate::base::messages::{Message, keys, localize_fields};

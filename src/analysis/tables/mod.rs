@@ -3,27 +3,20 @@
 mod assign;
 mod checks;
 mod explain;
-mod finding;
 mod report;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub(crate) use self::checks::tally;
 pub use self::checks::{findings, group_findings};
 pub use self::explain::{Explanation, ExplanationStep, explain};
-pub use self::finding::{Finding, Kind};
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
+pub use super::volume::catalog::table_kinds as finding_kinds;
 
 /// The commands whose output allows every check.
 pub const COLLECT_COMMANDS: &str = r#"kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --describe --topic __consumer_offsets
 kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" --list --state
 kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" --describe --all-groups
 kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" --describe --all-groups --state"#;
-
-const BOOTSTRAP: &str = r#"--bootstrap-server "$BOOTSTRAP""#;
-
-fn describe_offsets_topic() -> String {
-    format!("kafka-topics.sh {BOOTSTRAP} --describe --topic __consumer_offsets")
-}
 
 /// Joins the first few items with commas.
 pub(crate) fn listed<T: ToString>(items: impl IntoIterator<Item = T>) -> String {

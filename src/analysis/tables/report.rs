@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use super::checks::tally;
-use super::{Finding, findings, listed};
-use crate::analysis::volume::Severity;
+use super::{findings, listed};
 use crate::analysis::volume::report::{Status, Verdict};
+use crate::analysis::volume::{Finding, Severity};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Message, keys, localize_fields};
 use crate::input::tables::{Group, Tables};
@@ -96,7 +96,7 @@ pub fn analyze(tables: &Tables) -> Report {
         u32_of(
             findings
                 .iter()
-                .filter(|finding| finding.kind.severity() == severity)
+                .filter(|finding| finding.kind.severity == severity)
                 .count(),
         )
     };

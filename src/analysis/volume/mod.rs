@@ -14,11 +14,11 @@ pub mod report;
 mod slots;
 
 pub(crate) use clock::Clock;
-pub(crate) use findings::frozen_brokers;
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
     lint, shell_word,
 };
+pub(crate) use findings::{catalog, describe_offsets_topic, frozen_brokers};
 pub use forecast::next_recompute;
 
 pub use crate::input::Repair;

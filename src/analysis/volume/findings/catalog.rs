@@ -29,7 +29,7 @@ pub struct Kind {
     /// Key of the advice.
     pub advice: Key,
     pub(super) action: Action,
-    pub(super) id: Id,
+    pub(crate) id: Id,
 }
 
 impl Kind {
@@ -47,32 +47,41 @@ impl Kind {
     }
 }
 
-/// All finding kinds, sorted by code.
+/// The kinds of findings in a volume, sorted by code.
 #[must_use]
 pub fn kinds() -> &'static [&'static Kind] {
-    ALL
+    IN_VOLUMES
+}
+
+/// The kinds of findings in Apache Kafka's admin tables, worst first.
+#[must_use]
+pub fn table_kinds() -> &'static [&'static Kind] {
+    IN_TABLES
 }
 
 macro_rules! kinds {
-    ($($name:ident $severity:ident $action:ident $row:literal $message:ident $advice:ident;)+) => {
-        /// Orders kinds by code without comparing strings.
+    ($([$list:ident]
+        $($name:ident $severity:ident $action:ident$(($flags:literal))? $row:literal $message:ident $advice:ident;)+
+    )+) => {
+        /// Orders kinds as they are listed, without comparing strings.
         #[allow(non_camel_case_types, reason = "named after the constants")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(super) enum Id { $($name,)+ }
-        $(pub(crate) const $name: &Kind = &Kind {
+        pub(crate) enum Id { $($($name,)+)+ }
+        $($(pub(crate) const $name: &Kind = &Kind {
             severity: Severity::$severity,
             row: $row,
             message: keys::$message,
             advice: keys::$advice,
-            action: Action::$action,
+            action: Action::$action$(($flags))?,
             id: Id::$name,
-        };)+
-        const ALL: &[&Kind] = &[$($name,)+];
+        };)+)+
+        $(const $list: &[&Kind] = &[$($name,)+];)+
     };
 }
 
-// Sorted by code.
 kinds! {
+    // Sorted by code.
+    [IN_VOLUMES]
     ASSIGNMENT_LEFTOVER Info Nothing "A8" FINDING_ASSIGNMENT_LEFTOVER FINDING_ASSIGNMENT_LEFTOVER_ADVICE;
     ASSIGNMENT_MISSING Error List "" FINDING_ASSIGNMENT_MISSING FINDING_ASSIGNMENT_MISSING_ADVICE;
     ASSIGNMENT_REFUSED Error Recompute "" FINDING_ASSIGNMENT_REFUSED FINDING_ASSIGNMENT_REFUSED_ADVICE;
@@ -153,4 +162,17 @@ kinds! {
     TRANSACTION_OWES_MARKERS Warning Log "T8" FINDING_TRANSACTION_OWES_MARKERS FINDING_TRANSACTION_OWES_MARKERS_ADVICE;
     TRANSACTION_STUCK_PREPARED Error Nothing "T7" FINDING_TRANSACTION_STUCK_PREPARED FINDING_TRANSACTION_STUCK_PREPARED_ADVICE;
     TRANSACTION_WITHOUT_TIMEOUT Warning Nothing "T6" FINDING_TRANSACTION_WITHOUT_TIMEOUT FINDING_TRANSACTION_WITHOUT_TIMEOUT_ADVICE;
+
+    // Worst first.
+    [IN_TABLES]
+    OFFSETS_PARTITION_OFFLINE Error OffsetsTopic(" --unavailable-partitions") "" FINDING_OFFSETS_PARTITION_OFFLINE FINDING_OFFSETS_PARTITION_OFFLINE_ADVICE;
+    OFFSETS_BELOW_MIN_ISR Error OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR FINDING_OFFSETS_BELOW_MIN_ISR_ADVICE;
+    OFFSETS_UNDER_REPLICATED Warning OffsetsTopic(" --under-replicated-partitions") "" FINDING_OFFSETS_UNDER_REPLICATED FINDING_OFFSETS_UNDER_REPLICATED_ADVICE;
+    OFFSETS_NO_REDUNDANCY Warning OffsetsTopic("") "" FINDING_OFFSETS_NO_REDUNDANCY FINDING_OFFSETS_NO_REDUNDANCY_ADVICE;
+    COORDINATORS_SKEWED Warning OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED FINDING_COORDINATORS_SKEWED_ADVICE;
+    COORDINATOR_MISMATCH Warning Group(" --state") "" FINDING_COORDINATOR_MISMATCH FINDING_COORDINATOR_MISMATCH_ADVICE;
+    GROUP_REBALANCING Warning Group(" --state") "" FINDING_GROUP_REBALANCING FINDING_GROUP_REBALANCING_ADVICE;
+    PARTITIONS_UNASSIGNED Warning Group(" --members --verbose") "" FINDING_PARTITIONS_UNASSIGNED FINDING_PARTITIONS_UNASSIGNED_ADVICE;
+    IDLE_MEMBERS Warning Group(" --members --verbose") "" FINDING_IDLE_MEMBERS FINDING_IDLE_MEMBERS_ADVICE;
+    EMPTY_GROUP_LAG Info Group("") "" FINDING_EMPTY_GROUP_LAG FINDING_EMPTY_GROUP_LAG_ADVICE;
 }

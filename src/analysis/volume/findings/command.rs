@@ -5,6 +5,7 @@
 
 use super::{Finding, NO_BROKER};
 use crate::base::messages::{Arg, Message, keys, needs_escaping};
+use crate::input::tables::UNNAMED_GROUP;
 
 /// What the command of a finding does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,6 +28,15 @@ pub(super) enum Action {
     Slots,
     /// Lists the members of the finding's group.
     Members,
+    /// Describes Apache Kafka's `__consumer_offsets`, with these further flags.
+    OffsetsTopic(&'static str),
+    /// Describes the finding's group in Apache Kafka, with these further flags.
+    Group(&'static str),
+}
+
+/// The command that shows the leaders and ISRs of Apache Kafka's offsets partitions.
+pub(crate) fn describe_offsets_topic() -> String {
+    format!("kafka-topics.sh {BOOTSTRAP} --describe --topic __consumer_offsets")
 }
 
 /// Explains the shell variables that [`Finding::command`] uses.
@@ -83,6 +93,12 @@ impl Finding {
                     "kafka-consumer-groups.sh {BOOTSTRAP} --describe --members --group{separator}{group}"
                 )
             }
+            Action::OffsetsTopic(flags) => describe_offsets_topic() + flags,
+            Action::Group(flags) => {
+                let group = self.groups.first().filter(|id| *id != UNNAMED_GROUP);
+                let group = shell_word("", group.map_or(GROUP_PLACEHOLDER, String::as_str));
+                format!("kafka-consumer-groups.sh {BOOTSTRAP} --describe --group={group}{flags}")
+            }
         })
     }
 
@@ -102,7 +118,7 @@ impl super::Kind {
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {
         Finding::new(self, "FILE")
-            .group("GROUP")
+            .group(GROUP_PLACEHOLDER)
             .with("broker", "kaas-N")
             .command_with_names()
     }
@@ -145,6 +161,7 @@ fn backup_name(path: &str) -> String {
         .collect()
 }
 
+const GROUP_PLACEHOLDER: &str = "GROUP";
 const BACKUP_NAME_MAX: usize = 60;
 /// Runs a command in any one broker pod.
 const EXEC: &str = "kubectl exec \"sts/$RELEASE-kaas\" -c broker --";

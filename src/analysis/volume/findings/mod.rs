@@ -1,9 +1,9 @@
-//! Findings: problems and facts in a volume, each with a code, severity, location, message and
-//! advice.
+//! Findings: problems and facts in a volume or in admin tables, each with a code, severity,
+//! location, message and advice.
 
 mod activity;
 mod assignment;
-mod catalog;
+pub(crate) mod catalog;
 mod command;
 mod entries;
 mod list;
@@ -21,12 +21,14 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 pub(crate) use self::activity::frozen_brokers;
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
+pub(crate) use self::command::describe_offsets_topic;
 pub use self::command::{command_legend, shell_word};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
 use crate::base::json::{JsonError, Path, Pos};
 use crate::base::messages::{Arg, Key, Message, localize_fields};
+use crate::input::tables::Location;
 use crate::input::volume::AssignmentFile;
 use crate::kaas::assignment::JsonIndex;
 use crate::kaas::offsets::OffsetsFile;
@@ -36,7 +38,7 @@ use crate::kaas::offsets::OffsetsFile;
 pub struct Finding {
     /// The type of finding.
     pub kind: &'static Kind,
-    /// File, relative to `__cluster`.
+    /// File. In a volume, it is relative to `__cluster`.
     pub file: String,
     /// JSON path of the value concerned.
     pub path: Option<String>,
@@ -46,6 +48,8 @@ pub struct Finding {
     pub message: Message,
     /// The affected groups.
     pub groups: Vec<String>,
+    /// The affected offsets partitions. `None` in a volume, as kaas has none.
+    pub(crate) partitions: Option<Vec<u32>>,
     /// The start of the object that contains the value at `at`, if the value means little alone.
     parent_at: Option<Pos>,
     /// Whether the names are pseudonyms, which must not appear in a command.
@@ -91,9 +95,42 @@ impl Finding {
             at: None,
             message: Message::new(kind.message),
             groups: Vec::new(),
+            partitions: None,
             parent_at: None,
             is_redacted: false,
         }
+    }
+
+    /// A finding at a line of admin tables.
+    pub(crate) fn in_tables(kind: &'static Kind, at: &Location) -> Self {
+        Self {
+            at: Some(Pos {
+                line: at.line,
+                column: 1,
+            }),
+            partitions: Some(Vec::new()),
+            ..Self::new(kind, &at.file)
+        }
+    }
+
+    /// The file and line. The line is 1 if the finding is about the whole file.
+    #[must_use]
+    pub fn location(&self) -> Location {
+        Location {
+            file: self.file.as_str().into(),
+            line: self.at.map_or(1, |at| at.line),
+        }
+    }
+
+    /// The affected offsets partitions.
+    pub(crate) fn partitions(&self) -> &[u32] {
+        self.partitions.as_deref().unwrap_or_default()
+    }
+
+    /// Uses another message than that of its kind, with the same arguments.
+    pub(crate) const fn worded(mut self, key: Key) -> Self {
+        self.message.key = key;
+        self
     }
 
     pub(crate) fn at(mut self, path: &Path, at: Pos) -> Self {
@@ -226,7 +263,8 @@ impl Finding {
 
 impl Serialize for Finding {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut out = serializer.serialize_struct("Finding", 11)?;
+        let fields = 11 + usize::from(self.partitions.is_some());
+        let mut out = serializer.serialize_struct("Finding", fields)?;
         out.serialize_field("code", self.code())?;
         out.serialize_field("severity", &self.kind.severity)?;
         out.serialize_field("file", &self.file)?;
@@ -237,6 +275,9 @@ impl Serialize for Finding {
         out.serialize_field("advice", &self.advice())?;
         out.serialize_field("command", &self.command())?;
         out.serialize_field("groups", &self.groups)?;
+        if let Some(partitions) = &self.partitions {
+            out.serialize_field("partitions", partitions)?;
+        }
         out.serialize_field("args", &self.message)?;
         out.end()
     }

@@ -49,15 +49,15 @@ tables-needs-offsets = The partitions of { $count ->
 
 ## Findings
 
-tables-offline = { $count } of { $total } offsets partitions { $count ->
+finding-offsets-partition-offline = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
 } offline ({ $items }), so { $count ->
     [one] its
    *[other] their
 } groups get COORDINATOR_NOT_AVAILABLE. Brokers with the replicas: { $brokers }.
-tables-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
-tables-min-isr = { $count } of { $total } offsets partitions { $count ->
+finding-offsets-partition-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
     [one] has
    *[other] have
 } fewer in-sync replicas than min.insync.replicas={ $minimum } ({ $items }), so { $count ->
@@ -65,28 +65,28 @@ tables-min-isr = { $count } of { $total } offsets partitions { $count ->
    *[other] their
 } groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
 tables-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
-tables-min-isr-advice = Start or repair the brokers that are out of sync, or add replicas with kafka-reassign-partitions. Lowering min.insync.replicas of __consumer_offsets restores commits at once, but one more failure can then lose them.
-tables-under-replicated = { $count } of { $total } offsets partitions { $count ->
+finding-offsets-below-min-isr-advice = Start or repair the brokers that are out of sync, or add replicas with kafka-reassign-partitions. Lowering min.insync.replicas of __consumer_offsets restores commits at once, but one more failure can then lose them.
+finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
 } under-replicated ({ $items }). Commits still succeed. Brokers out of sync: { $brokers }.
-tables-under-replicated-advice = Wait until all replicas of __consumer_offsets are in sync before you stop another broker.
-tables-no-redundancy = { $count } of { $total } offsets partitions cannot be written while any one replica is down: the replication factor is { $replicas } and min.insync.replicas={ $minimum }.
-tables-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
-tables-skewed-leaders = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
+finding-offsets-under-replicated-advice = Wait until all replicas of __consumer_offsets are in sync before you stop another broker.
+finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cannot be written while any one replica is down: the replication factor is { $replicas } and min.insync.replicas={ $minimum }.
+finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
+finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
 tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
-tables-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred. Otherwise reorder the replicas with kafka-reassign-partitions.
-tables-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
-tables-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
-tables-rebalancing = Group "{ $group }" was rebalancing when it was described.
-tables-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, pass the logs of its coordinator and consumers to kaas-orrery diagnose.
-tables-unassigned = Group "{ $group }" has members, but no owner for { $count ->
+finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred. Otherwise reorder the replicas with kafka-reassign-partitions.
+finding-coordinator-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
+finding-coordinator-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
+finding-group-rebalancing = Group "{ $group }" was rebalancing when it was described.
+finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, pass the logs of its coordinator and consumers to kaas-orrery diagnose.
+finding-partitions-unassigned = Group "{ $group }" has members, but no owner for { $count ->
     [one] 1 partition
    *[other] { $count } partitions
 } of the topics that it consumes: { $items }.
-tables-unassigned-advice = A cooperative rebalance leaves partitions unassigned briefly. If it lasts, check that all members have the same subscription and assignor, then restart one to force a rebalance.
-tables-idle = { $count } of { $total } members of "{ $group }" { $count ->
+finding-partitions-unassigned-advice = A cooperative rebalance leaves partitions unassigned briefly. If it lasts, check that all members have the same subscription and assignor, then restart one to force a rebalance.
+finding-idle-members = { $count } of { $total } members of "{ $group }" { $count ->
     [one] is
    *[other] are
 } idle; the group consumes { $partitions ->
@@ -96,15 +96,15 @@ tables-idle = { $count } of { $total } members of "{ $group }" { $count ->
     [0] .
    *[other] . Idle: { $items }.
 }
-tables-idle-advice = A partition has one consumer per group. Unless the idle members are standbys, add partitions or run fewer consumers. With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
-tables-empty-lag = Group "{ $group }" has no members and a lag { $unknown ->
+finding-idle-members-advice = A partition has one consumer per group. Unless the idle members are standbys, add partitions or run fewer consumers. With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
+finding-empty-group-lag = Group "{ $group }" has no members and a lag { $unknown ->
     [0] of
    *[other] of at least
 } { $lag ->
     [one] 1 record
    *[other] { $lag } records
 }.
-tables-empty-lag-advice = This is normal for batch jobs and for consumers that assign partitions manually. Otherwise start the consumers before offsets.retention.minutes (7 days by default) deletes the offsets.
+finding-empty-group-lag-advice = This is normal for batch jobs and for consumers that assign partitions manually. Otherwise start the consumers before offsets.retention.minutes (7 days by default) deletes the offsets.
 
 ## explain
 

@@ -33,35 +33,35 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 
 ## Findings
 
-tables-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
-tables-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
-tables-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
+finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
+finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
+finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
 tables-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
-tables-min-isr-advice = 启动或修复未同步的 broker，或用 kafka-reassign-partitions 增加副本。降低 __consumer_offsets 的 min.insync.replicas 可立即恢复提交，但再发生一次故障就可能丢失这些提交。
-tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
-tables-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。
-tables-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
-tables-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
-tables-skewed-leaders = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
+finding-offsets-below-min-isr-advice = 启动或修复未同步的 broker，或用 kafka-reassign-partitions 增加副本。降低 __consumer_offsets 的 min.insync.replicas 可立即恢复提交，但再发生一次故障就可能丢失这些提交。
+finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
+finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。
+finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
+finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
+finding-coordinators-skewed = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
 tables-skewed-groups = 协调器分布不均：{ $total } 个消费者组中，broker { $broker } 协调 { $count } 个，broker { $other } 只协调 { $fewest } 个。
 tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
-tables-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred；否则用 kafka-reassign-partitions 调整副本顺序。
-tables-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
-tables-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
-tables-rebalancing = 消费者组“{ $group }”在查询时正在重平衡。
-tables-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请用 kaas-orrery diagnose 分析其协调器和消费者的日志。
-tables-unassigned = 消费者组“{ $group }”有成员，但所消费的主题中有 { $count } 个分区未分配：{ $items }。
-tables-unassigned-advice = 协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡。
-tables-idle = “{ $group }”的 { $total } 个成员中有 { $count } 个空闲；该组消费 { $partitions } 个分区{ $named ->
+finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred；否则用 kafka-reassign-partitions 调整副本顺序。
+finding-coordinator-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
+finding-coordinator-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
+finding-group-rebalancing = 消费者组“{ $group }”在查询时正在重平衡。
+finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请用 kaas-orrery diagnose 分析其协调器和消费者的日志。
+finding-partitions-unassigned = 消费者组“{ $group }”有成员，但所消费的主题中有 { $count } 个分区未分配：{ $items }。
+finding-partitions-unassigned-advice = 协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡。
+finding-idle-members = “{ $group }”的 { $total } 个成员中有 { $count } 个空闲；该组消费 { $partitions } 个分区{ $named ->
     [0] 。
    *[other] 。空闲成员：{ $items }。
 }
-tables-idle-advice = 一个分区在一个组内只有一个消费者。如果空闲成员不是备用实例，请增加分区或减少消费者。订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
-tables-empty-lag = 消费者组“{ $group }”没有成员，{ $unknown ->
+finding-idle-members-advice = 一个分区在一个组内只有一个消费者。如果空闲成员不是备用实例，请增加分区或减少消费者。订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
+finding-empty-group-lag = 消费者组“{ $group }”没有成员，{ $unknown ->
     [0] 积压
    *[other] 至少积压
 } { $lag } 条记录。
-tables-empty-lag-advice = 对批处理任务和手动分配分区的消费者，这是正常的。否则请在 Offset 因 offsets.retention.minutes（默认 7 天）被删除之前启动消费者。
+finding-empty-group-lag-advice = 对批处理任务和手动分配分区的消费者，这是正常的。否则请在 Offset 因 offsets.retention.minutes（默认 7 天）被删除之前启动消费者。
 
 ## explain
 

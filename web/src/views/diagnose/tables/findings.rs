@@ -1,6 +1,7 @@
 //! The findings in admin tables, each with the line that shows it.
 
-use orrery::analysis::tables::{Finding, Report};
+use orrery::analysis::tables::Report;
+use orrery::volume::Finding;
 use yew::prelude::*;
 
 use super::lists::ListProps;
@@ -25,7 +26,7 @@ pub fn Findings(props: &ListProps) -> Html {
         html! {
             <div class="diagnose-finding">
                 <button type="button" aria-expanded={is_open.to_string()} onclick={move |_| set_expanded.set((!is_open).then_some(index))}>
-                    { severity_icon(finding.kind.severity()) }
+                    { severity_icon(finding.kind.severity) }
                     <span class="grow">{ sentence(&finding.message) }</span>
                     { ui::icon_as("chev", "diagnose-chevron") }
                 </button>
@@ -34,7 +35,7 @@ pub fn Findings(props: &ListProps) -> Html {
         }
     };
     let sections = SEVERITIES.map(|(severity, heading)| {
-        let own: Vec<_> = all.iter().enumerate().filter(|(_, finding)| finding.kind.severity() == severity).collect();
+        let own: Vec<_> = all.iter().enumerate().filter(|(_, finding)| finding.kind.severity == severity).collect();
         let (shown, set_limit) = (*limit, limit.setter());
         html! {
             if !own.is_empty() {
@@ -56,14 +57,14 @@ pub fn Findings(props: &ListProps) -> Html {
 }
 
 fn details(finding: &Finding, props: &ListProps) -> Html {
-    let tables = &props.opened.tables;
-    let words: Vec<String> = match tables.cells(&finding.at) {
+    let (tables, at) = (&props.opened.tables, finding.location());
+    let words: Vec<String> = match tables.cells(&at) {
         Some(cells) => cells
             .iter()
             .map(|(heading, cell)| format!("{heading}={cell}"))
             .collect(),
         None => tables
-            .line(&finding.at)
+            .line(&at)
             .split_whitespace()
             .map(str::to_owned)
             .collect(),
@@ -76,8 +77,8 @@ fn details(finding: &Finding, props: &ListProps) -> Html {
     html! {
         <div class="diagnose-details">
             <div class="stack">
-                <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice()) }</p>
-                { ui::command(&finding.command()) }
+                <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice_message()) }</p>
+                if let Some(command) = finding.command() { { ui::command(&command) } }
                 <p class="hint">{ t(keys::DIAGNOSE_BOOTSTRAP) }</p>
             </div>
             <div class="stack">
@@ -90,14 +91,14 @@ fn details(finding: &Finding, props: &ListProps) -> Html {
                 if !finding.groups.is_empty() { <b>{ t(keys::DIAGNOSE_IN_CLUSTER) }</b> }
                 { for finding.groups.iter().take(GROUPS_SHOWN).map(group_button) }
                 if more > 0 { { say(keys::COMMON_AND_MORE).count("count", more).text() } }
-                <code class="dim">{ finding.kind.code() }</code>
+                <code class="dim">{ finding.code() }</code>
             </div>
         </div>
     }
 }
 
 fn location(finding: &Finding) -> String {
-    format!("{}:{}", finding.at.file, finding.at.line)
+    format!("{}:{}", finding.file, finding.location().line)
 }
 
 pub fn markdown(
@@ -109,12 +110,12 @@ pub fn markdown(
     let mut blocks = vec![format!("# {}", text(&verdict.headline))];
     blocks.extend(verdict.summary.iter().chain(&verdict.unchecked).map(text));
     blocks.extend(findings.iter().map(|finding| {
-        let title = format!("- **{}** {}", finding.kind.code(), code(&location(finding)));
+        let title = format!("- **{}** {}", finding.code(), code(&location(finding)));
         [
             title,
             text(&finding.message),
-            text(&finding.advice()),
-            code(&finding.command()),
+            text(&finding.advice_message()),
+            code(&finding.command().unwrap_or_default()),
         ]
         .join("  \n  ")
     }));
