@@ -9,5 +9,6 @@ pub mod limits;
 pub(crate) mod lookup;
 pub mod messages;
 pub mod names;
+pub(crate) mod pseudonyms;
 pub(crate) mod re2;
 pub mod time;

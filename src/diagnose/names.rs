@@ -1,11 +1,10 @@
 //! Writes names and lines for the report. Every name in a report passes through here.
 
-use std::collections::BTreeMap;
-
 use super::finding::Quote;
 use super::snapshots::file_of;
 use super::{FileSummary, Line};
 use crate::base::cast::usize_of;
+use crate::base::pseudonyms::Pseudonyms;
 use crate::input::log::{Event, Field, Setting, Settings};
 
 /// Protocol names that reveal nothing.
@@ -22,16 +21,15 @@ const ASSIGNORS: [&str; 7] = [
 pub(super) struct Names<'a> {
     pub redacts: bool,
     files: &'a [FileSummary],
-    /// The number of each name, by kind.
-    pseudonyms: BTreeMap<&'static str, BTreeMap<String, usize>>,
+    pseudonyms: Pseudonyms,
 }
 
 impl<'a> Names<'a> {
-    pub const fn new(files: &'a [FileSummary], redacts: bool) -> Self {
+    pub fn new(files: &'a [FileSummary], redacts: bool) -> Self {
         Self {
             redacts,
             files,
-            pseudonyms: BTreeMap::new(),
+            pseudonyms: Pseudonyms::default(),
         }
     }
 
@@ -60,9 +58,7 @@ impl<'a> Names<'a> {
         if !self.redacts {
             return name.to_owned();
         }
-        let numbers = self.pseudonyms.entry(kind).or_default();
-        let next = numbers.len() + 1;
-        format!("{kind}-{}", numbers.entry(name.to_owned()).or_insert(next))
+        self.pseudonyms.of(kind, name).to_string()
     }
 
     pub fn line(&mut self, event: &Event) -> Line {

@@ -14,15 +14,15 @@ use crate::analysis::plan::{Load, Rollout};
 use crate::analysis::volume::diff::{Diff, DiffGaps};
 use crate::analysis::volume::report::{GroupReport, LazyReport, Report};
 use crate::analysis::volume::{Finding, LAYOUT, Volume};
-use crate::base::cast::u32_of;
 use crate::base::json;
 use crate::base::messages::{Arg, Message};
+use crate::base::pseudonyms::Pseudonyms;
 use crate::kaas::movement::{Handover, Move};
 
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]
 pub struct Redaction {
-    pseudonyms: BTreeMap<String, Arc<str>>,
+    pseudonyms: Pseudonyms,
 }
 
 impl Redaction {
@@ -175,19 +175,12 @@ impl Redaction {
         error
     }
 
-    fn add(&mut self, kind: &str, names: impl IntoIterator<Item = String>) {
-        let names: BTreeSet<String> = names.into_iter().collect();
-        let taken = self
-            .pseudonyms
-            .values()
-            .filter(|pseudonym| pseudonym.starts_with(kind));
-        let mut number = u32_of(taken.count());
-        for name in names.into_iter().filter(|name| !name.is_empty()) {
-            self.pseudonyms.entry(name).or_insert_with(|| {
-                number += 1;
-                let pseudonym = format!("{kind}-{number}");
-                Arc::from(pseudonym)
-            });
+    /// A name keeps its first kind, because messages do not say of which kind their arguments are.
+    fn add(&mut self, kind: &'static str, names: impl IntoIterator<Item = String>) {
+        for name in BTreeSet::from_iter(names) {
+            if !name.is_empty() && self.pseudonyms.get(&name).is_none() {
+                self.pseudonyms.of(kind, name);
+            }
         }
     }
 
@@ -321,7 +314,7 @@ impl Redaction {
 
     /// Redacts a comma-separated list argument. Items may be quoted or followed by a number.
     fn list(&self, text: &str) -> String {
-        if text.is_empty() || self.pseudonyms.contains_key(text) {
+        if text.is_empty() || self.pseudonyms.get(text).is_some() {
             return self.name(text);
         }
         let items = text.split(", ").map(|item| self.item(item));
@@ -336,7 +329,7 @@ impl Redaction {
             .rsplit_once([' ', '='])
             .filter(|(_, count)| is_number(count));
         match (unquoted, counted) {
-            _ if self.pseudonyms.contains_key(item) => self.name(item),
+            _ if self.pseudonyms.get(item).is_some() => self.name(item),
             (Some(name), _) => format!("\"{}\"", self.name(name)),
             (None, Some((name, count))) => {
                 let ch = item.get(name.len()..=name.len()).unwrap_or_default();

@@ -23,7 +23,6 @@ use std::sync::Arc;
 
 pub use self::group::{Group, Member, Offset};
 pub use self::lines::{is_group_list, is_table, may_hold_tables};
-pub(crate) use self::redact::Pseudonyms;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
 use crate::base::cast::{u32_of, usize_of};

@@ -1,17 +1,16 @@
 //! Replaces the names in tables.
 
-use std::collections::BTreeMap;
-
 use super::{Group, Location, Tables, UNNAMED_GROUP};
 use crate::assignor::Assignor;
+use crate::base::pseudonyms::Pseudonyms;
 
-/// Numbers the names of each kind in the order in which they are first used.
+/// Replaces the names of one set of tables.
 #[derive(Default)]
-pub(crate) struct Pseudonyms(BTreeMap<&'static str, BTreeMap<String, usize>>);
+struct Redaction(Pseudonyms);
 
-impl Pseudonyms {
+impl Redaction {
     /// Numbers the groups first, so that all results for these tables agree.
-    pub fn new(tables: &Tables) -> Self {
+    fn new(tables: &Tables) -> Self {
         let mut names = Self::default();
         for id in tables.groups.keys() {
             names.of("group", id);
@@ -19,13 +18,11 @@ impl Pseudonyms {
         names
     }
 
-    pub fn of(&mut self, kind: &'static str, name: &str) -> String {
+    fn of(&mut self, kind: &'static str, name: &str) -> String {
         if name == UNNAMED_GROUP {
             return name.to_owned();
         }
-        let numbers = self.0.entry(kind).or_default();
-        let next = numbers.len() + 1;
-        format!("{kind}-{}", numbers.entry(name.to_owned()).or_insert(next))
+        self.0.of(kind, name).to_string()
     }
 
     fn replace<'a>(&mut self, kind: &'static str, names: impl IntoIterator<Item = &'a mut String>) {
@@ -65,10 +62,16 @@ impl Pseudonyms {
 }
 
 impl Tables {
+    /// Maps group ids to the pseudonyms that they have in [`Self::redacted`].
+    pub(crate) fn group_pseudonyms(&self) -> impl FnMut(&str) -> String {
+        let mut names = Redaction::new(self);
+        move |id| names.of("group", id)
+    }
+
     /// A copy with pseudonyms for groups, topics, members and files. Groups keep their partitions.
     #[must_use]
     pub fn redacted(&self) -> Self {
-        let mut names = Pseudonyms::new(self);
+        let mut names = Redaction::new(self);
         let mut copy = self.clone();
         copy.is_redacted = true;
         for file in &mut copy.files {

@@ -20,7 +20,7 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
-use crate::input::tables::{Pseudonyms, Tables, UNNAMED_GROUP};
+use crate::input::tables::{Tables, UNNAMED_GROUP};
 use crate::kaas::movement::{Handover, Move};
 use crate::kafka::rules;
 use crate::protocol::rules::RuleId;
@@ -77,10 +77,10 @@ impl<'t> KafkaPlanner<'t> {
             mut plan,
         } = complete(self.forecast(options, &Uninterrupted))?;
         if redact {
-            let mut names = Pseudonyms::new(self.tables);
+            let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);
             for moved in steps.chain(&mut plan.moved) {
-                moved.group_id = names.of("group", &moved.group_id).into();
+                moved.group_id = pseudonym(&moved.group_id).into();
             }
         }
         Ok(Rollout {
