@@ -1,15 +1,14 @@
-//! Compares two cluster states: groups per coordinator before and after, and the causes of the
-//! moves.
+//! Arranges the [diff](LazyDiff) of two cluster states by broker: groups per coordinator before and
+//! after, and the causes of the moves.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::volume::report::{group_ids, view_of};
+use crate::analysis::volume::diff::LazyDiff;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::messages::{Arg, Key, Message, keys};
-use crate::input::volume::Volume;
 use crate::kaas::assignment::Health;
-use crate::kaas::movement::{self, Move};
+use crate::kaas::movement::Move;
 use crate::kaas::ownership::{Tier, View};
 
 /// One side of a comparison.
@@ -105,15 +104,6 @@ pub struct Load {
 }
 
 impl Side {
-    /// The state of a volume under the default rules.
-    #[must_use]
-    pub fn of_volume(volume: &Volume) -> Self {
-        Self {
-            view: view_of(volume).map(Arc::new),
-            groups: group_ids(volume).into_iter().map(Arc::from).collect(),
-        }
-    }
-
     fn row(&self, broker: &str) -> BrokerStatus {
         let Some(view) = &self.view else {
             return BrokerStatus::default();
@@ -154,16 +144,19 @@ impl Comparison {
     /// Compares two sides.
     #[must_use]
     pub fn new(before: &Side, after: &Side) -> Self {
+        let mut diff = LazyDiff::between(
+            [before, after].map(|side| side.view.clone()),
+            [before, after].map(|side| side.groups.iter().map(|id| &**id).collect()),
+        );
+        diff.exclude_created_and_deleted();
         let brokers = brokers(before, after);
         let mut compared = Self {
             counts: vec![0; (brokers.len() + 2) * (brokers.len() + 2)],
             brokers,
             groups: Vec::new(),
-            moves: Vec::new(),
+            moves: diff.moves(0..usize::MAX),
         };
-        let mut groups = before.groups.clone();
-        groups.extend(after.groups.iter().cloned());
-        for group in groups.iter() {
+        for group in before.groups.union(&after.groups) {
             compared.add(before, after, group);
         }
         compared
@@ -172,10 +165,9 @@ impl Comparison {
     fn add(&mut self, before: &Side, after: &Side, group: &Arc<str>) {
         let (from, was) = before.locate(group, &self.brokers);
         let (to, is) = after.locate(group, &self.brokers);
-        let known = from != Location::Unknown && to != Location::Unknown;
-        let moved = (known && from != to)
-            .then(|| movement::moved(before.view.as_deref(), after.view.as_deref(), group))
-            .flatten();
+        let moved = self
+            .moves
+            .binary_search_by_key(&group, |moved| &moved.group_id);
         let at = self.cell(from, to);
         if let Some(count) = self.counts.get_mut(at) {
             *count += 1;
@@ -186,9 +178,8 @@ impl Comparison {
             to,
             was,
             is,
-            moved: moved.is_some().then_some(u32_of(self.moves.len())),
+            moved: moved.ok().map(u32_of),
         });
-        self.moves.extend(moved);
     }
 
     /// All locations: brokers in slot order, then "no coordinator", then "does not exist".

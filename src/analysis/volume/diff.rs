@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::analysis::volume::clock::{Clock, PRECISION_MS};
-use crate::analysis::volume::report::view_of;
+use crate::analysis::volume::report::{group_ids, view_of};
 use crate::base::cast::u32_of;
 use crate::base::messages::{Message, localize_fields};
 use crate::input::volume::{Gap, Volume};
@@ -88,41 +88,56 @@ pub struct LazyDiff {
     pub reversed: bool,
     moved: Vec<Arc<str>>,
     groups: u32,
-    before: Option<View>,
-    after: Option<View>,
+    /// The assignments before and after.
+    views: [Option<Arc<View>>; 2],
 }
 
 impl LazyDiff {
     /// Compares two volumes.
     #[must_use]
     pub fn of(before: &Volume, after: &Volume) -> Self {
-        let (before, after) = (Side::of(before), Side::of(after));
-        let mut only_after: Vec<_> = after.groups().filter(|id| !before.has(id)).collect();
-        let (mut only_before, mut moved, mut groups) = (Vec::new(), Vec::new(), 0);
-        for id in before.groups().chain(only_after.iter().cloned()) {
-            groups += 1;
-            if !after.has(&id) {
-                only_before.push(id.clone());
-            }
-            if before.coordinator(&id) != after.coordinator(&id) {
-                moved.push(id);
-            }
-        }
-        for ids in [&mut only_before, &mut only_after, &mut moved] {
-            ids.sort_unstable();
-        }
+        let gaps = |volume: &Volume| volume.gaps().iter().map(Gap::message).collect();
         Self {
+            gaps: DiffGaps {
+                before: gaps(before),
+                after: gaps(after),
+            },
+            reversed: is_older(after, before),
+            ..Self::between(
+                [before, after].map(|volume| view_of(volume).map(Arc::new)),
+                [before, after].map(group_ids),
+            )
+        }
+    }
+
+    /// Compares two complete states, given their assignments and their sorted group ids.
+    pub(crate) fn between(views: [Option<Arc<View>>; 2], [before, after]: [Vec<&str>; 2]) -> Self {
+        let only = |ids: &[&str], others: &[&str]| -> Vec<Arc<str>> {
+            let only = ids.iter().filter(|id| others.binary_search(id).is_err());
+            only.copied().map(Arc::from).collect()
+        };
+        let (only_before, only_after) = (only(&before, &after), only(&after, &before));
+        let has_moved = |id: &&str| {
+            let [from, to] = views.each_ref().map(|view| view.as_ref()?.coordinator(id));
+            from != to
+        };
+        let all = before
+            .iter()
+            .copied()
+            .chain(only_after.iter().map(|id| &**id));
+        let mut moved: Vec<Arc<str>> = all.filter(has_moved).map(Arc::from).collect();
+        moved.sort_unstable();
+        Self {
+            groups: u32_of(before.len() + only_after.len()),
             only_before,
             only_after,
             gaps: DiffGaps {
-                before: before.gaps(),
-                after: after.gaps(),
+                before: Vec::new(),
+                after: Vec::new(),
             },
-            reversed: is_older(after.volume, before.volume),
+            reversed: false,
             moved,
-            groups,
-            before: before.view,
-            after: after.view,
+            views,
         }
     }
 
@@ -145,7 +160,8 @@ impl LazyDiff {
     #[must_use]
     pub fn moves(&self, range: Range<usize>) -> Vec<Move> {
         let ids = self.moved.iter().skip(range.start).take(range.len());
-        moves(self.before.as_ref(), self.after.as_ref(), ids)
+        let [before, after] = &self.views;
+        moves(before.as_deref(), after.as_deref(), ids)
     }
 
     /// Counts.
@@ -169,51 +185,5 @@ fn is_older(volume: &Volume, other: &Volume) -> bool {
     match clock.assignment_ms.zip(other.assignment_ms) {
         Some((time, other)) if time != other => time < other,
         _ => writes.is_some_and(|(time, other)| other.saturating_sub(time) > PRECISION_MS),
-    }
-}
-
-/// One of the two volumes.
-struct Side<'a> {
-    volume: &'a Volume,
-    view: Option<View>,
-}
-
-impl<'a> Side<'a> {
-    fn of(volume: &'a Volume) -> Self {
-        let view = view_of(volume);
-        Self { volume, view }
-    }
-
-    /// Each group with an entry or a top-level offsets file, once.
-    fn groups(&self) -> impl Iterator<Item = Arc<str>> {
-        let first_entries = self.view.iter().flat_map(|view| {
-            view.assignment().consumer_groups.iter().filter(|entry| {
-                let first = view.entry_of(&entry.group_id);
-                first.is_some_and(|first| std::ptr::eq(first, *entry))
-            })
-        });
-        let files = self.volume.groups.iter().map(|file| file.group_id.as_str());
-        let unpinned = files.filter(|id| !self.is_pinned(id)).map(Arc::from);
-        first_entries
-            .map(|entry| entry.group_id.clone())
-            .chain(unpinned)
-    }
-
-    fn gaps(&self) -> Vec<Message> {
-        self.volume.gaps().iter().map(Gap::message).collect()
-    }
-
-    fn has(&self, id: &str) -> bool {
-        self.is_pinned(id) || (!id.contains('/') && self.volume.file_of(id).is_some())
-    }
-
-    fn is_pinned(&self, id: &str) -> bool {
-        self.view
-            .as_ref()
-            .is_some_and(|view| view.entry_of(id).is_some())
-    }
-
-    fn coordinator(&self, id: &str) -> Option<&str> {
-        self.view.as_ref()?.coordinator(id)
     }
 }
