@@ -1,22 +1,18 @@
 //! Analyses of a volume that is passed as a list of files.
 
-use orrery::analysis::arguments;
 use orrery::analysis::redact::Redaction;
-use orrery::assignment::Assignment;
 use orrery::explain::Explanation;
-use orrery::kaas::controller::Decision;
 use orrery::ownership::View;
-use orrery::protocol::rules::Rules;
 use orrery::volume::Finding;
 use orrery::volume::report::LazyReport;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::{to_js, to_json};
-use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::{localized, texts};
 use crate::report::options;
+use crate::rules::parse_rules;
 use crate::volume::LoadedVolume;
 
 /// Explains which broker coordinates a group, as JSON.
@@ -40,31 +36,6 @@ pub fn explain(
     })
 }
 
-/// Computes the controller's next assignment and its decision for each group.
-#[wasm_bindgen]
-pub fn recompute(
-    previous: Option<String>,
-    inputs: &str,
-    rules: Option<String>,
-) -> Result<JsValue, JsValue> {
-    let previous = previous
-        .as_deref()
-        .map(Assignment::parse)
-        .transpose()
-        .map_err(in_argument("previous"))?;
-    let next = arguments::recompute_text(previous.as_ref(), inputs, &parse_rules(rules)?)
-        .map_err(in_argument("inputs"))?;
-    let (text, json) = (
-        next.assignment.to_text(),
-        arguments::for_javascript(&next.assignment),
-    );
-    to_js(&Recomputed {
-        text,
-        json,
-        decisions: next.decisions,
-    })
-}
-
 /// Lists the groups whose coordinator differs between two volumes.
 #[wasm_bindgen]
 pub fn diff(before: Vec<JsFile>, after: Vec<JsFile>, redact: bool) -> Result<JsValue, JsValue> {
@@ -85,11 +56,6 @@ pub fn unknown_groups(files: Vec<JsFile>, mut groups: Vec<String>) -> Vec<String
     groups
 }
 
-/// Parses the optional `rules` argument.
-pub fn parse_rules(text: Option<String>) -> Result<Rules, JsValue> {
-    arguments::parse_rules(text.as_deref()).map_err(in_argument("rules"))
-}
-
 #[derive(Serialize)]
 struct GroupExplanation {
     #[serde(flatten)]
@@ -97,12 +63,4 @@ struct GroupExplanation {
     findings: Vec<Finding>,
     notes: Vec<String>,
     unchecked: Vec<String>,
-}
-
-#[derive(Serialize)]
-struct Recomputed {
-    text: String,
-    /// JSON text, because only JSON.parse keeps an unknown field named `__proto__`.
-    json: String,
-    decisions: Vec<Decision>,
 }

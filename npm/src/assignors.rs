@@ -1,12 +1,13 @@
 //! Partition assignors.
 
-use orrery::analysis::arguments::{parse_assignor, parse_group, unknown_topics};
+use orrery::analysis::assignors::{parse_assignor, unknown_topics};
 use orrery::assignor::{Difference, Report, differences, rebalance};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::in_argument;
+use crate::group::parse_group;
 use crate::localize::texts;
 
 /// Runs one round of an assignor, and also returns the group as it would rejoin.

@@ -1,6 +1,6 @@
 //! A rolling deployment under three protocols.
 
-use orrery::analysis::{arguments, deployment};
+use orrery::analysis::deployment;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
@@ -10,7 +10,7 @@ use crate::localize::localized;
 /// Simulates the deployment under each protocol.
 #[wasm_bindgen(js_name = compareDeployment)]
 pub fn compare_deployment(options: &str) -> Result<JsValue, JsValue> {
-    let options = arguments::parse_deployment(options).map_err(in_argument("options"))?;
+    let options = deployment::parse_deployment(options).map_err(in_argument("options"))?;
     let comparison = deployment::compare(&options).map_err(in_argument("options"))?;
     to_js(&localized(comparison))
 }

@@ -1,7 +1,6 @@
 //! Lists and broker names on the command line.
 
-use orrery::analysis::arguments;
-use orrery::input::list;
+use orrery::input::{brokers, list};
 use orrery::volume::report::group_ids;
 use wasm_bindgen::prelude::*;
 
@@ -23,14 +22,14 @@ pub fn split_names(text: &str) -> Vec<String> {
 /// Parses a list or a count of brokers.
 #[wasm_bindgen(js_name = parseBrokers)]
 pub fn parse_brokers(text: &str) -> Result<Vec<String>, JsValue> {
-    arguments::parse_brokers(text).map_err(in_argument("brokers"))
+    brokers::parse_brokers(text).map_err(in_argument("brokers"))
 }
 
 /// Returns the id of the known broker that a name means.
 #[wasm_bindgen(js_name = resolveBroker)]
 pub fn resolve_broker(name: &str, known: Vec<String>) -> Result<String, JsValue> {
     let known: Vec<&str> = known.iter().map(String::as_str).collect();
-    arguments::resolve_broker(name, &known).map_err(in_argument("broker"))
+    brokers::resolve_broker(name, &known).map_err(in_argument("broker"))
 }
 
 /// Parses a list of a volume's groups. Returns `[ids, notes]`.

@@ -5,19 +5,19 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
-use orrery::analysis::arguments::{self, ArgumentError, StepError};
+use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
 use orrery::kaas::movement::{Handover, Move};
-use orrery::plan::{Consumers, Limit, PlanOptions, Rollout};
+use orrery::plan::{self, Consumers, Limit, PlanOptions, Rollout, StepError};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::analysis::parse_rules;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::localized;
+use crate::rules::parse_rules;
 
 /// Computes which groups move in each step of the broker changes.
 #[wasm_bindgen]
@@ -37,8 +37,8 @@ pub fn plan(
         ..parse_options(active, consumers, &limits)?
     };
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-    let plan = arguments::parse_changes(changes, &assignment)
-        .and_then(|changes| arguments::plan_of_volume(&volume, &changes, &options));
+    let plan = plan::parse_changes(changes, &assignment)
+        .and_then(|changes| plan::rollout_of_volume(&volume, &changes, &options));
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),
         None => error,
@@ -56,8 +56,7 @@ pub fn parse_options(
     consumers: Option<String>,
     limits: &[String],
 ) -> Result<PlanOptions, JsValue> {
-    let active =
-        arguments::parse_active_groups(active.as_deref()).map_err(in_argument("active"))?;
+    let active = plan::parse_active_groups(active.as_deref()).map_err(in_argument("active"))?;
     let limits: Result<Vec<Limit>, _> = limits.iter().map(|limit| limit.parse()).collect();
     Ok(PlanOptions {
         active,
@@ -68,7 +67,7 @@ pub fn parse_options(
 }
 
 fn parse_consumers(text: Option<String>) -> Result<Consumers, ArgumentError> {
-    arguments::consumers_from_json(&json::parse(text.as_deref().unwrap_or("{}"))?)
+    plan::consumers_from_json(&json::parse(text.as_deref().unwrap_or("{}"))?)
 }
 
 /// Returns the number and error messages of the first invalid change in a list, or null.
@@ -78,7 +77,7 @@ pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<J
     let assignment = accepted_assignment(&volume, "files")?;
     let changes = json::parse(changes).map_err(in_argument("changes"))?;
     let steps = changes.as_array().unwrap_or_default();
-    let Err(StepError { step, mut error }) = arguments::check_steps(steps, &assignment) else {
+    let Err(StepError { step, mut error }) = plan::check_steps(steps, &assignment) else {
         return Ok(JsValue::NULL);
     };
     if redact {

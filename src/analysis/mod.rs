@@ -1,6 +1,7 @@
 //! Questions about a cluster or a volume: explanations, findings, differences and plans.
 
 pub mod arguments;
+pub mod assignors;
 pub mod comparison;
 pub mod deployment;
 pub mod explain;

@@ -185,7 +185,7 @@ impl Topic {
 
 impl Partition {
     /// Returns the partitions of `topic` with the given numbers.
-    pub(crate) fn of_topic(
+    pub fn of_topic(
         topic: Arc<str>,
         numbers: impl IntoIterator<Item = i32>,
     ) -> impl Iterator<Item = Self> {

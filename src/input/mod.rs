@@ -3,6 +3,7 @@
 //! [`open()`] is the entry for bytes of any kind.
 
 pub mod archive;
+pub mod brokers;
 mod compression;
 pub mod detect;
 mod error;

@@ -43,7 +43,7 @@ pub use step_parser::{StepParser, command, command_from_json};
 pub(crate) use syntax::setting_names;
 pub use touch::{TOUCH, Touch};
 pub(crate) use touch::{is_touch_step, touched_group};
-pub(crate) use value::for_javascript;
+pub use value::for_javascript;
 pub(crate) use write::{head_json, lines_to_text, rules_json, to_text, with_at, without_nulls};
 
 use crate::base::json::Json;

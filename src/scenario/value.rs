@@ -178,7 +178,7 @@ pub(crate) fn truth(truth: bool) -> Json {
 }
 
 /// Converts integers beyond 2^53-1 to decimal strings, which JavaScript reads without loss.
-pub(crate) fn for_javascript(value: &Json) -> Json {
+pub fn for_javascript(value: &Json) -> Json {
     Json::new(match &value.kind {
         Kind::Number(digits) => match integer(value) {
             Some(whole) if whole.unsigned_abs() <= SAFE_INTEGER => return number(whole),

@@ -1,7 +1,6 @@
 //! The rolling deployment under three protocols.
 
-use orrery::analysis::arguments::parse_deployment;
-use orrery::analysis::deployment::{DeploymentComparison, compare};
+use orrery::analysis::deployment::{DeploymentComparison, compare, parse_deployment};
 use orrery::base::messages::Locale;
 use orrery::scenario;
 

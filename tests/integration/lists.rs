@@ -1,6 +1,7 @@
 //! Lists, broker names and assignor names as people type them.
 
-use orrery::analysis::arguments::{new_broker, parse_assignor, parse_brokers, resolve_broker};
+use orrery::analysis::assignors::parse_assignor;
+use orrery::input::brokers::{new_broker, parse_brokers, resolve_broker};
 use orrery::input::detect::is_file_name_of;
 use orrery::input::list::parse_ids;
 

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery::analysis::arguments::{ArgumentError, parse_changes, plan_of_volume};
+use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::redact::Redaction;
-use orrery::plan::PlanOptions;
+use orrery::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery::volume::{File, FileKind, Volume, diff::diff, report::analyze};
 use serde_json::Value;
 
@@ -29,7 +29,7 @@ fn removes_all_names_and_preserves_structure() {
         compare(&names, &before, &serde_json::to_value(&moved).unwrap());
 
         let changes = r#"[{"restart":"all","batch":2},{"add":"acme-9"},{"down":"acme-9"}]"#;
-        let mut plan = plan_of_volume(
+        let mut plan = rollout_of_volume(
             &volume,
             &parse_changes(changes, volume.accepted().unwrap()).unwrap(),
             &PlanOptions::default(),
@@ -46,7 +46,7 @@ fn removes_all_names_and_preserves_structure() {
 fn redacts_errors() {
     let volume = volume("healthy");
     let changes = parse_changes(r#"{"down":"secret"}"#, volume.accepted().unwrap()).unwrap();
-    let error = plan_of_volume(&volume, &changes, &PlanOptions::default()).unwrap_err();
+    let error = rollout_of_volume(&volume, &changes, &PlanOptions::default()).unwrap_err();
     let text = |error: &ArgumentError| error.problems[0].message.text();
     assert!(text(&error).starts_with("Broker \"secret\" is not in the cluster (kaas-0, "));
     let redacted = Redaction::of(&[&volume]).refusal(error);

@@ -144,6 +144,20 @@ test("names of every kind are kept, and are never keys", () => {
   assert.deepEqual(JSON.parse(next.text), next.assignment);
 });
 
+test("a recompute carries over what it does not touch", () => {
+  const partitions = [{ topic: "t", partition: 0, broker: "kaas-0", epoch: 1, role: "leader" }];
+  const previous = { controllerEpoch: 3, assignmentVersion: 7, generatedAt: "t", controller: "kaas-0", brokers: [], partitions };
+  const next = recompute(previous, { brokers: [{ id: "kaas-0", health: "alive" }], reported: ["g"] });
+  const brokers = [{ id: "kaas-0", health: "alive", lastSeen: "t" }];
+  const consumerGroups = [{ groupId: "g", broker: "kaas-0", epoch: 1 }];
+  assert.equal(next.text, JSON.stringify({ ...previous, assignmentVersion: 8, brokers, consumerGroups }));
+});
+
+test("an unknown variant is reported with its position and the known ones", () => {
+  const message = /Invalid value "never"; expected one of: resident, owned, none\./;
+  assert.throws(() => recompute(null, { brokers: [], reported: [] }, '{"sweep":"never"}'), { message, path: "$.sweep", line: 1, column: 10 });
+});
+
 test("numbers beyond 2^53 stay exact", () => {
   const text = JSON.stringify(assignment).replace('"assignmentVersion":7', '"assignmentVersion":9223372036854775000');
   assert.equal(explain("orders", text).assignmentVersion, "9223372036854775000");

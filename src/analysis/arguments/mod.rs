@@ -1,64 +1,32 @@
-//! Parses the JSON arguments of the library's functions: rule variants, recompute inputs, planned
-//! changes and assignor groups. Unknown fields are errors.
+//! What the parsers of JSON arguments share: a strict reader and the error that it returns.
 
-mod assignor;
-mod brokers;
-mod deployment;
 mod error;
-mod plan;
-mod recompute;
 mod syntax;
 
-pub use assignor::{parse_assignor, parse_group, unknown_topics};
-pub(crate) use brokers::pod_name;
-pub use brokers::{new_broker, parse_brokers, resolve_broker};
-pub use deployment::parse_deployment;
 pub use error::{ArgumentError, Problem};
-pub(crate) use plan::changes_for_brokers;
-pub use plan::{
-    StepError, assignment_of, changes_from_json, check_steps, consumers_from_json,
-    parse_active_groups, parse_changes, plan_of_volume,
-};
-pub use recompute::{for_javascript, recompute_text};
+pub(crate) use syntax::{BrokerList, Count, GroupSelection, Selection};
+pub use syntax::{HealthName, TopicId, read};
 
-use crate::base::json;
-use crate::protocol::rules::{RULES, Rules};
+use crate::base::messages::{Message, keys};
+use crate::input::volume::{AssignmentFile, Content, Volume};
 
-/// Parses `{rule: variant}`. Omitted rules keep kaas' behaviour.
+/// The `assignment.json` of a volume.
 ///
 /// # Errors
-/// A rule or variant is unknown.
-pub fn parse_rules(text: Option<&str>) -> Result<Rules, ArgumentError> {
-    let mut rules = Rules::default();
-    let Some(text) = text else {
-        return Ok(rules);
-    };
-    syntax::read(&json::parse(text)?, |node| {
-        node.deny_unknown_fields(&rule_ids());
-        for rule in RULES {
-            if let Some(variant) = node.get(rule.id) {
-                rules.set(rule.id, variant.one_of(rule.variants)?);
-            }
+/// The file is missing or unreadable, or brokers would reject it.
+pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> {
+    match &volume.assignment {
+        Some(Content::Loaded(file)) => Ok(file),
+        Some(Content::Refused(error)) => Err(error.clone().into()),
+        Some(Content::Empty) => Err(Message::new(keys::JSON_EMPTY).into()),
+        Some(Content::Unreadable(problem)) => {
+            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
+            Err(message.with("reason", problem.as_str()).into())
         }
-        Some(rules)
-    })
-}
-
-fn rule_ids() -> Vec<&'static str> {
-    RULES.iter().map(|rule| rule.id).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_unknown_variant_lists_the_known_ones() {
-        assert_eq!(
-            parse_rules(Some(r#"{"sweep":"never"}"#))
-                .unwrap_err()
-                .to_string(),
-            "Invalid value \"never\"; expected one of: resident, owned, none. ($.sweep, 1:10)"
-        );
+        Some(Content::Directory) => {
+            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
+            Err(message.with("reason", "directory").into())
+        }
+        None => Err(Message::new(keys::REQUEST_ASSIGNMENT_MISSING).into()),
     }
 }

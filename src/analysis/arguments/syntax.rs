@@ -14,10 +14,10 @@ use crate::kaas::assignment::Health;
 
 /// Reads an argument and reports one problem. An unknown field takes precedence, because a
 /// misspelled name also leaves a field missing.
-pub(super) fn read<T>(
-    json: &Json,
-    parse: impl FnOnce(Node<'_>) -> Option<T>,
-) -> Result<T, ArgumentError> {
+///
+/// # Errors
+/// `parse` reported a problem.
+pub fn read<T>(json: &Json, parse: impl FnOnce(Node<'_>) -> Option<T>) -> Result<T, ArgumentError> {
     DIALECT.read(json, parse).map_err(|issues| {
         let first = issues
             .into_iter()
@@ -43,6 +43,7 @@ constrained! {
     Count(NonZeroU32) = |node| {
         node.integer(1..=u32::MAX.into());
     };
+    /// `alive`, `draining` or `dead`.
     HealthName(String) = |node| {
         if node.json.as_str().and_then(Health::from_word).is_none() {
             node.report(found(node, keys::JSON_HEALTH_UNKNOWN));
@@ -67,12 +68,22 @@ pub(crate) enum Selection {
     Ids(Vec<String>),
 }
 
+impl HealthName {
+    /// The health that it names.
+    #[must_use]
+    pub fn decode(&self) -> Option<Health> {
+        Health::from_word(&self.0)
+    }
+}
+
 impl TopicId {
-    pub(super) fn encode(id: u128) -> Self {
+    pub(crate) fn encode(id: u128) -> Self {
         Self(URL_SAFE_NO_PAD.encode(id.to_be_bytes()))
     }
 
-    pub(super) fn decode(&self) -> Option<u128> {
+    /// The 128 bits of the id.
+    #[must_use]
+    pub fn decode(&self) -> Option<u128> {
         let bytes = URL_SAFE_NO_PAD.decode(&self.0).ok()?;
         bytes.try_into().ok().map(u128::from_be_bytes)
     }

@@ -10,11 +10,13 @@
 //! ```
 
 mod measure;
+mod parse;
 mod script;
 mod verdict;
 
 use serde::Serialize;
 
+pub use self::parse::parse_deployment;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, localize_fields};
 use crate::base::time::Millis;

@@ -2,6 +2,7 @@
 //!
 //! The library, the command line and the page all call [`plan`], or [`KafkaPlanner`] for Apache Kafka.
 
+mod changes;
 mod classes;
 mod failover;
 mod gate;
@@ -11,6 +12,7 @@ mod kafka;
 mod order;
 mod play;
 mod rollout;
+mod settings;
 mod start;
 mod verdict;
 
@@ -20,6 +22,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::{GroupClasses, Groups};
 pub use self::failover::Consumers;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
@@ -27,9 +30,11 @@ pub use self::health::VolumeHealth;
 use self::impact::Impact;
 pub use self::kafka::KafkaPlanner;
 pub use self::order::Order;
-pub(crate) use self::play::DryRun;
 use self::play::simulate;
-pub use self::rollout::{Rollout, VariantOutcome, rollout, rollout_with_progress};
+pub use self::rollout::{
+    Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
+};
+pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
 use crate::analysis::comparison::causes;

@@ -78,13 +78,13 @@ pub(super) fn check_step_count(steps: usize) -> Result<(), ModelError> {
 }
 
 /// Checks changes one at a time on a cluster without groups, which do not affect their validity.
-pub(crate) struct DryRun {
+pub(super) struct DryRun {
     cluster: Cluster,
     steps: usize,
 }
 
 impl DryRun {
-    pub(crate) fn new(assignment: &Assignment) -> Result<Self, ModelError> {
+    pub(super) fn new(assignment: &Assignment) -> Result<Self, ModelError> {
         let cluster = start_cluster(
             &reduced_assignment(assignment, Vec::new()),
             Rules::default(),
@@ -92,7 +92,7 @@ impl DryRun {
         Ok(Self { cluster, steps: 0 })
     }
 
-    pub(crate) fn apply(&mut self, change: &Change) -> Result<(), ModelError> {
+    pub(super) fn apply(&mut self, change: &Change) -> Result<(), ModelError> {
         for step in expand_change(&self.cluster, change) {
             self.steps += 1;
             check_step_count(self.steps)?;

@@ -6,11 +6,15 @@ use super::classes::{GroupClasses, Groups, hash_period};
 use super::order::{Order, search_orders};
 use super::play::simulate;
 use super::verdict::consumers_assumption;
-use super::{Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, forecast};
+use super::{
+    Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, VolumeHealth, forecast,
+};
+use crate::analysis::arguments::{ArgumentError, assignment_of};
 use crate::base::cast::u64_of;
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys, localize_fields};
+use crate::input::volume::Volume;
 use crate::protocol::rules::{Rules, faulty_variants};
 use crate::sim::{Progress, Uninterrupted, complete};
 
@@ -70,6 +74,21 @@ pub fn rollout(
         options,
         &Uninterrupted,
     ))
+}
+
+/// Like [`rollout()`], from the state of a volume.
+///
+/// # Errors
+/// Also those of [`assignment_of`].
+pub fn rollout_of_volume(
+    volume: &Volume,
+    changes: &[Change],
+    options: &PlanOptions,
+) -> Result<Rollout, ArgumentError> {
+    assignment_of(volume)?;
+    let start = PlanStart::of_volume(volume, VolumeHealth::of(volume))
+        .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
+    Ok(rollout(&start, changes, options)?)
 }
 
 /// Like [`rollout()`], and can be suspended or cancelled at each step.

@@ -60,7 +60,7 @@ macro_rules! constrained {
         $(
             $(#[$attribute])*
             #[derive(serde::Deserialize)]
-            pub(crate) struct $name(pub(crate) $inner);
+            pub struct $name(pub(crate) $inner);
         )+
 
         fn constrain(name: &str, node: Node<'_>) {
@@ -111,7 +111,7 @@ pub(crate) struct Envelope<'a> {
 
 /// A value that is being read, with its path and the issues found so far.
 #[derive(Clone, Copy)]
-pub(crate) struct Node<'a> {
+pub struct Node<'a> {
     pub(crate) json: &'a Json,
     parent: Option<(&'a Node<'a>, Segment<'a>)>,
     role: Role<'a>,
@@ -139,7 +139,7 @@ enum Role<'a> {
 
 impl<'a> Node<'a> {
     /// Deserializes the value. Returns `None` if that reported an issue.
-    pub(crate) fn parse<T: DeserializeOwned>(self) -> Option<T> {
+    pub fn parse<T: DeserializeOwned>(self) -> Option<T> {
         let before = self.issue_count();
         let value = T::deserialize(self);
         if self.issue_count() > before {
@@ -156,7 +156,7 @@ impl<'a> Node<'a> {
     }
 
     /// The member with this key.
-    pub(crate) fn get(&'a self, key: &'a str) -> Option<Self> {
+    pub fn get(&'a self, key: &'a str) -> Option<Self> {
         Some(self.child(Segment::Key(key), self.json.get(key)?))
     }
 
@@ -173,7 +173,7 @@ impl<'a> Node<'a> {
     }
 
     /// Reports a value that is not an object, or each of its fields that is not in `known`.
-    pub(crate) fn deny_unknown_fields(self, known: &[&str]) {
+    pub fn deny_unknown_fields(self, known: &[&str]) {
         self.require("object", Json::as_object);
         for (member, node) in self.members() {
             if !known.contains(&member.key.as_str()) {
@@ -183,7 +183,7 @@ impl<'a> Node<'a> {
     }
 
     /// Returns the word that the value equals, or reports that there is none.
-    pub(crate) fn one_of<'w>(self, words: &[&'w str]) -> Option<&'w str> {
+    pub fn one_of<'w>(self, words: &[&'w str]) -> Option<&'w str> {
         let text = self.value()?.as_str();
         let word = words.iter().copied().find(|word| text == Some(word));
         if word.is_none() {
@@ -491,7 +491,7 @@ impl<'de> VariantAccess<'de> for Variant<'_> {
 }
 
 /// The members of an object in file order, including duplicates.
-pub(crate) struct Entries<T>(pub(crate) Vec<(String, T)>);
+pub struct Entries<T>(pub(crate) Vec<(String, T)>);
 
 impl<T> IntoIterator for Entries<T> {
     type Item = (String, T);

@@ -26,6 +26,7 @@ mod path;
 mod value;
 mod writer;
 
+pub use de::{Entries, Node};
 pub(crate) use fields::{Fields, integer, list, not_an_object, string, variant};
 pub(crate) use parser::rows::{RowReader, RowSink, Scalar};
 pub use parser::{parse, parse_skipping};

@@ -11,10 +11,11 @@ use std::sync::Arc;
 use self::failover::Estimates;
 use self::leadership::Leadership;
 use self::steps::Step;
+use super::changes::changes_for_brokers;
 use super::impact::Impact;
 use super::verdict::consumers_assumption;
 use super::{Active, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
-use crate::analysis::arguments::{ArgumentError, changes_for_brokers};
+use crate::analysis::arguments::ArgumentError;
 use crate::analysis::tables::tally;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
@@ -52,7 +53,7 @@ struct Outcome {
 }
 
 impl<'t> KafkaPlanner<'t> {
-    /// Checks changes in the form of [`parse_changes`](crate::analysis::arguments::parse_changes).
+    /// Checks changes in the form of [`parse_changes`](super::parse_changes).
     ///
     /// # Errors
     /// The offsets topic is not described, or a change is invalid or applies only to kaas.

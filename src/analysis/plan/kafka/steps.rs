@@ -1,7 +1,6 @@
 //! Expands changes into steps on numbered brokers.
 
 use super::leadership::{Action, Leadership};
-use crate::analysis::arguments::pod_name;
 use crate::analysis::plan::play::check_step_count;
 use crate::analysis::plan::{BrokerSelection, Change, ShutdownMode};
 use crate::analysis::tables::listed;
@@ -9,6 +8,7 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys};
 use crate::base::names::split_number;
+use crate::input::brokers::pod_name;
 
 pub(super) struct Step {
     pub action: Action,

@@ -1,7 +1,7 @@
 //! A deployment as view options, as a form and as a command. Options are named like the flags.
 
-use orrery::analysis::arguments::{Problem, parse_deployment};
-use orrery::analysis::deployment::Deployment;
+use orrery::analysis::arguments::Problem;
+use orrery::analysis::deployment::{Deployment, parse_deployment};
 use serde_json::Value;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
-use orrery::analysis::arguments::{self, ArgumentError};
+use orrery::analysis::arguments::ArgumentError;
 use orrery::base::json::Json;
 use orrery::input::list::split_names;
 use orrery::plan::{self, Change, Forecast, KafkaPlanner, PlanOptions, PlanStart};
@@ -246,20 +246,16 @@ impl Request {
     }
 
     pub fn changes(&self, start: &PlanStart) -> Result<Vec<Change>, String> {
-        let assignment = &start.assignment;
-        let steps: Vec<_> = steps(&self.options).iter().map(Step::changes).collect();
-        let changes = Json::from(Value::from(steps.concat()));
+        let steps = steps(&self.options).into_iter();
         let steps: Vec<Json> = steps
-            .into_iter()
-            .map(|step| Value::from(step).into())
+            .map(|step| Value::from(step.changes()).into())
             .collect();
-        arguments::check_steps(&steps, assignment).map_err(|invalid| {
+        plan::check_steps(&steps, &start.assignment).map_err(|invalid| {
             say(keys::PLAN_STEP_ERROR)
                 .count("number", invalid.step)
                 .arg("error", describe(invalid.error))
                 .text()
-        })?;
-        arguments::changes_from_json(&changes, assignment).map_err(describe)
+        })
     }
 
     pub fn plan_options(&self) -> Result<PlanOptions, String> {
@@ -268,10 +264,10 @@ impl Request {
             .options
             .get("active")
             .map(|word| json!(word).to_string());
-        let active = arguments::parse_active_groups(active.as_deref()).map_err(describe)?;
+        let active = plan::parse_active_groups(active.as_deref()).map_err(describe)?;
         Ok(PlanOptions {
             active,
-            consumers: arguments::consumers_from_json(&consumers).map_err(describe)?,
+            consumers: plan::consumers_from_json(&consumers).map_err(describe)?,
             rules: self.rules,
             limits: Vec::new(),
         })

@@ -1,8 +1,7 @@
 //! The options of a deployment comparison.
 
-use super::ArgumentError;
-use super::syntax::read;
-use crate::analysis::deployment::Deployment;
+use super::Deployment;
+use crate::analysis::arguments::{ArgumentError, read};
 use crate::base::json;
 use crate::base::limits::DEPLOYMENT_CONSUMERS_MAX;
 

@@ -1,22 +1,18 @@
-//! The arguments of a rollout plan: its changes, active groups and volume.
+//! The changes of a plan as JSON. Both planners and every front end read them here.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
-use std::sync::Arc;
 
 use serde::Deserialize;
 
-use super::syntax::{BrokerList, Count, GroupSelection, Selection, read};
-use super::{ArgumentError, new_broker, resolve_broker, rule_ids};
-use crate::analysis::plan::{
-    Active, AllKeyword, BrokerSelection, Change, Consumers, DryRun, PlanOptions, PlanStart,
-    Rollout, ShutdownMode, VolumeHealth, rollout,
-};
-use crate::analysis::volume::{AssignmentFile, Content, Volume};
+use super::play::DryRun;
+use super::{AllKeyword, BrokerSelection, Change, ShutdownMode};
+use crate::analysis::arguments::{ArgumentError, BrokerList, Count, Selection, read};
 use crate::base::json::de::{Envelope, Mismatch, Node};
 use crate::base::json::{self, Json, Kind};
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
+use crate::input::brokers::{new_broker, resolve_broker};
 use crate::kaas::assignment::Assignment;
 use crate::protocol::rules::RULES;
 
@@ -28,18 +24,7 @@ use crate::protocol::rules::RULES;
 /// A change is malformed, the assignment has no brokers, or `scale` is used with broker ids that have
 /// no ordinals.
 pub fn parse_changes(text: &str, assignment: &Assignment) -> Result<Vec<Change>, ArgumentError> {
-    changes_from_json(&json::parse(text)?, assignment)
-}
-
-/// Like [`parse_changes`], for a JSON value.
-///
-/// # Errors
-/// As for [`parse_changes`].
-pub fn changes_from_json(
-    json: &Json,
-    assignment: &Assignment,
-) -> Result<Vec<Change>, ArgumentError> {
-    changes_for_brokers(json, &mut broker_ids(assignment))
+    changes_for_brokers(&json::parse(text)?, &mut broker_ids(assignment))
 }
 
 /// The first step of a plan that is malformed or cannot be applied.
@@ -51,22 +36,24 @@ pub struct StepError {
     pub error: ArgumentError,
 }
 
-/// Checks the steps of a plan in one pass. Each step is a change or a list of changes.
+/// Parses steps and checks that they can be applied. Each step is a change or a list of changes.
 ///
 /// # Errors
 /// The first invalid step. An assignment that no plan can start from fails step 1.
-pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<(), StepError> {
+pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<Vec<Change>, StepError> {
     let mut brokers = broker_ids(assignment);
     let mut run = DryRun::new(assignment);
-    let mut check = |json: &Json| -> Result<(), ArgumentError> {
+    let mut check = |json: &Json| -> Result<Vec<Change>, ArgumentError> {
         let changes = changes_for_brokers(json, &mut brokers)?;
         let run = run.as_mut().map_err(|error| error.message())?;
-        Ok(changes.iter().try_for_each(|change| run.apply(change))?)
+        changes.iter().try_for_each(|change| run.apply(change))?;
+        Ok(changes)
     };
+    let mut changes = Vec::new();
     for (step, json) in (1..).zip(steps) {
-        check(json).map_err(|error| StepError { step, error })?;
+        changes.extend(check(json).map_err(|error| StepError { step, error })?);
     }
-    Ok(())
+    Ok(changes)
 }
 
 fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
@@ -75,7 +62,7 @@ fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
 }
 
 /// Parses changes and updates `brokers`, on which a later `scale` depends.
-pub(crate) fn changes_for_brokers(
+pub(super) fn changes_for_brokers(
     json: &Json,
     brokers: &mut BTreeSet<String>,
 ) -> Result<Vec<Change>, ArgumentError> {
@@ -102,109 +89,6 @@ pub(crate) fn changes_for_brokers(
         changes.extend(these);
     }
     Ok(changes)
-}
-
-/// Parses which groups have members: `"entries"`, `"all"` or a list of group ids.
-///
-/// # Errors
-/// The text is none of these.
-pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> {
-    let Some(text) = text else {
-        return Ok(Active::default());
-    };
-    let GroupSelection(groups) = read(&json::parse(text)?, |node| node.parse())?;
-    Ok(match groups {
-        Selection::Keyword(keyword) if keyword == "all" => Active::All,
-        Selection::Keyword(_) => Active::Entries,
-        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect()),
-    })
-}
-
-/// The `assignment.json` of a volume.
-///
-/// # Errors
-/// The file is missing or unreadable, or brokers would reject it.
-pub fn assignment_of(volume: &Volume) -> Result<&AssignmentFile, ArgumentError> {
-    match &volume.assignment {
-        Some(Content::Loaded(file)) => Ok(file),
-        Some(Content::Refused(error)) => Err(error.clone().into()),
-        Some(Content::Empty) => Err(Message::new(keys::JSON_EMPTY).into()),
-        Some(Content::Unreadable(problem)) => {
-            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
-            Err(message.with("reason", problem.as_str()).into())
-        }
-        Some(Content::Directory) => {
-            let message = Message::new(keys::REQUEST_ASSIGNMENT_UNREADABLE);
-            Err(message.with("reason", "directory").into())
-        }
-        None => Err(Message::new(keys::REQUEST_ASSIGNMENT_MISSING).into()),
-    }
-}
-
-/// Parses the consumers of each active group. Omitted fields have their defaults.
-///
-/// # Errors
-/// A field is unknown or out of range, or heartbeats are too rare for the session timeout.
-pub fn consumers_from_json(json: &Json) -> Result<Consumers, ArgumentError> {
-    let mut consumers = Consumers::default();
-    let fields = [
-        ("count", 1..=1_000, &mut consumers.count),
-        (
-            "heartbeatIntervalMs",
-            100..=1_800_000,
-            &mut consumers.heartbeat_interval_ms,
-        ),
-        (
-            "sessionTimeoutMs",
-            6_000..=1_800_000,
-            &mut consumers.session_timeout_ms,
-        ),
-        (
-            "maxPollIntervalMs",
-            1_000..=i32::MAX.unsigned_abs(),
-            &mut consumers.max_poll_interval_ms,
-        ),
-        ("partitions", 1..=100_000, &mut consumers.partitions),
-    ];
-    read(json, |node| {
-        node.deny_unknown_fields(&fields.each_ref().map(|(name, ..)| *name));
-        for (name, range, value) in fields {
-            let Some(field) = node.get(name) else {
-                continue;
-            };
-            let number = field.json.as_integer::<u32>();
-            match number.filter(|number| range.contains(number)) {
-                Some(number) => *value = number,
-                None => field.report(
-                    Message::new(keys::PLAN_CONSUMERS_RANGE)
-                        .with("field", name)
-                        .with("low", *range.start())
-                        .with("high", *range.end())
-                        .with("found", field.json.excerpt()),
-                ),
-            }
-        }
-        Some(())
-    })?;
-    if consumers.heartbeat_interval_ms >= consumers.session_timeout_ms {
-        return Err(Message::new(keys::PLAN_CONSUMERS_HEARTBEAT).into());
-    }
-    Ok(consumers)
-}
-
-/// Plans changes for the groups that have an entry or an offsets file, or are listed as active.
-///
-/// # Errors
-/// Those of [`assignment_of`] and [`rollout`].
-pub fn plan_of_volume(
-    volume: &Volume,
-    changes: &[Change],
-    options: &PlanOptions,
-) -> Result<Rollout, ArgumentError> {
-    assignment_of(volume)?;
-    let start = PlanStart::of_volume(volume, VolumeHealth::of(volume))
-        .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    Ok(rollout(&start, changes, options)?)
 }
 
 /// Replaces pod names by broker ids. The simulation reports the names that stay unknown.
@@ -317,7 +201,9 @@ fn operation(node: Node<'_>) -> Option<Operation> {
 /// Not derived, because the valid variants depend on the rule.
 fn rule_change(node: Node<'_>) -> Option<Change> {
     node.deny_unknown_fields(&["rule", "variant"]);
-    let rule = node.get("rule")?.one_of(&rule_ids())?;
+    let rule = node
+        .get("rule")?
+        .one_of(&Vec::from_iter(RULES.iter().map(|rule| rule.id)))?;
     let Some(variant) = node.get("variant") else {
         node.mismatch(Mismatch::MissingField("variant"));
         return None;
