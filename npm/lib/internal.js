@@ -49,6 +49,25 @@ export function assignRounds(assignor, group) {
 }
 
 /**
+ * Splits `IDS[:how=MODE][:batch=N]`.
+ * @param {string} text
+ * @returns {[brokers: string, how: string | null, batch: string | null]}
+ */
+export function splitRestartFlag(text) {
+  return core().splitRestartFlag(text);
+}
+
+/**
+ * Returns the changes that one step flag stands for.
+ * @param {string} kind
+ * @param {string} value
+ * @returns {BrokerChange[]}
+ */
+export function changesOfStep(kind, value, how = "", batch = "") {
+  return core().changesOfStep(kind, value, how, batch);
+}
+
+/**
  * Finds the first change that `plan` rejects. Steps count from 1.
  * @param {Volume} files
  * @param {readonly BrokerChange[]} changes

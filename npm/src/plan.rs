@@ -9,7 +9,7 @@ use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
 use orrery::kaas::movement::{Handover, Move};
-use orrery::plan::{self, Consumers, Limit, PlanOptions, Rollout, StepError};
+use orrery::plan::{self, Consumers, Limit, PlanOptions, Rollout, StepError, WrittenStep};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -68,6 +68,31 @@ pub fn parse_options(
 
 fn parse_consumers(text: Option<String>) -> Result<Consumers, ArgumentError> {
     plan::consumers_from_json(&json::parse(text.as_deref().unwrap_or("{}"))?)
+}
+
+/// Returns `[brokers, how, batch]` of the value of `--restart`.
+#[wasm_bindgen(js_name = splitRestartFlag)]
+pub fn split_restart_flag(text: &str) -> Result<JsValue, JsValue> {
+    to_js(&plan::split_restart_flag(text))
+}
+
+/// Returns the changes that one flag of `kaas-orrery plan` stands for.
+#[wasm_bindgen(js_name = changesOfStep)]
+pub fn changes_of_step(
+    kind: String,
+    value: String,
+    how: String,
+    batch: String,
+) -> Result<JsValue, JsValue> {
+    to_js(
+        &WrittenStep {
+            kind,
+            value,
+            how,
+            batch,
+        }
+        .changes(),
+    )
 }
 
 /// Returns the number and error messages of the first invalid change in a list, or null.

@@ -1,7 +1,7 @@
 import { Command } from "commander";
 
 import { refuse } from "../../lib/error.js";
-import { invalidStep, unknownGroups } from "../../lib/internal.js";
+import { changesOfStep, invalidStep, splitRestartFlag, unknownGroups } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
 import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
@@ -113,36 +113,21 @@ function parseChanges(steps: Step[], options: Options): BrokerChange[] {
   if (steps.length === 0)
     throw new UsageError("usage-steps", { known: STEP_KINDS.map((kind) => `--${kind}`).join(", ") });
   const defaults = { how: parseHow(options.how ?? "crash"), batch: parseBatch(options.batch ?? "1") };
-  return steps.flatMap(({ kind, value }): BrokerChange | BrokerChange[] => {
-    switch (kind) {
-      case "restart":
-        return { ...defaults, ...parseRestart(value) };
-      case "scale":
-        return { scale: parseInteger(value, "--scale", 1, COUNT_MAX) };
-      case "rule": {
-        // The core checks both names.
-        const [rule, ...variant] = value.split("=");
-        return { rule, variant: variant.join("=") } as BrokerChange;
-      }
-      default:
-        return parseNames([value], `--${kind}`).map((broker) => ({ [kind]: broker }) as BrokerChange);
+  // Values are checked here first, so that a usage error names its flag.
+  return steps.flatMap(({ kind, value }) => {
+    if (kind === "restart") {
+      const [brokers, how, batch] = splitRestartFlag(value);
+      parseNames([brokers], "--restart");
+      return changesOfStep(kind, brokers, parseHow(how ?? defaults.how), parseBatch(batch ?? defaults.batch));
     }
+    if (kind === "scale") parseInteger(value, "--scale", 1, COUNT_MAX);
+    else if (kind !== "rule") parseNames([value], `--${kind}`);
+    return changesOfStep(kind, value);
   });
 }
 
 const parseHow = (text: string) => oneOf(text, "--how", ["crash", "replace", "kill", "drain"]);
-const parseBatch = (text: string) => parseInteger(text, "--batch", 1, COUNT_MAX);
-
-/** Parses `IDS[:how=MODE][:batch=N]`. */
-function parseRestart(text: string) {
-  const [ids, ...settings] = text.split(/:(?=how=|batch=)/);
-  const { how, batch } = Object.fromEntries(settings.map((setting) => setting.split(/=(.*)/s)));
-  return {
-    restart: ids.trim().toLowerCase() === "all" ? ("all" as const) : parseNames([ids], "--restart"),
-    ...(how !== undefined && { how: parseHow(how) }),
-    ...(batch !== undefined && { batch: parseBatch(batch) }),
-  };
-}
+const parseBatch = (text: string) => String(parseInteger(text, "--batch", 1, COUNT_MAX));
 
 /** The core checks the ranges. */
 function parseConsumers(options: Options): PlanConsumers {

@@ -15,6 +15,7 @@ mod rollout;
 mod settings;
 mod start;
 mod verdict;
+mod written;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
@@ -37,6 +38,7 @@ pub use self::rollout::{
 pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
+pub use self::written::{WrittenStep, number_or_text, split_restart_flag, step_flags};
 use crate::analysis::comparison::causes;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, localize_fields};

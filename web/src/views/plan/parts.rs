@@ -2,7 +2,6 @@
 
 use orrery::base::messages::Message;
 use orrery::session::Systems;
-use serde_json::Value;
 use yew::prelude::*;
 
 use crate::app::document::DocumentAction;
@@ -63,13 +62,6 @@ pub fn number_field(
 ) -> Html {
     let oninput = on_input.reform(|event: InputEvent| dom::value(&event));
     html! { <label class="plan-number">{ label }<input inputmode="numeric" placeholder={default.to_string()} value={value.to_owned()} {oninput} /></label> }
-}
-
-/// Text that is not a number stays text, so that an error can quote it.
-pub fn number_or_text(text: &str) -> Value {
-    text.trim()
-        .parse::<u32>()
-        .map_or_else(|_| text.into(), Value::from)
 }
 
 pub fn markdown_list(messages: &[Message]) -> String {

@@ -2,12 +2,13 @@
 
 use orrery::analysis::arguments::Problem;
 use orrery::analysis::deployment::{Deployment, parse_deployment};
+use orrery::plan::number_or_text;
 use serde_json::Value;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::route::{Navigation, Options};
-use crate::views::plan::parts::{choice_field, number_field, number_or_text, set_option};
+use crate::views::plan::parts::{choice_field, number_field, set_option};
 
 /// The option, the core's field, the label and the value.
 type NumberField = (&'static str, &'static str, Key, fn(&Deployment) -> u32);

@@ -1,10 +1,10 @@
 //! Other ways to restart the brokers, and the plan under each faulty rule variant.
 
 use orrery::base::messages::grouped;
-use orrery::plan::{self, Cost, Order, Plan, PlanStart, VariantOutcome};
+use orrery::plan::{self, Cost, Order, Plan, PlanStart, VariantOutcome, WrittenStep};
 use yew::prelude::*;
 
-use super::request::{Request, Step, steps};
+use super::request::{Request, steps};
 use crate::app::messages::{Key, keys, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
@@ -90,14 +90,14 @@ async fn evaluate(
 }
 
 /// Variations of the default rolling restart, whose plan is `usual`.
-fn standard_restarts(usual: &Plan) -> Vec<(Key, Vec<Step>)> {
+fn standard_restarts(usual: &Plan) -> Vec<(Key, Vec<WrittenStep>)> {
     let starts = usual.steps.iter().filter(|step| step.code == "plan-back");
     let reversed: Vec<_> = starts.rev().flat_map(|step| step.brokers.clone()).collect();
     let restart = |brokers: &str, how: &str, batch: &str| {
-        vec![Step {
+        vec![WrittenStep {
             how: how.to_owned(),
             batch: batch.to_owned(),
-            ..Step::restart(brokers)
+            ..WrittenStep::restart(brokers)
         }]
     };
     vec![

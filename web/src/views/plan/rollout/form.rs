@@ -1,10 +1,10 @@
 //! The form for a plan's steps and assumptions.
 
-use orrery::plan::Consumers;
+use orrery::plan::{Consumers, WrittenStep};
 use orrery::protocol::rules::RULES;
 use yew::prelude::*;
 
-use super::request::{self, Request, STEP_KINDS, Start, Step};
+use super::request::{self, Request, STEP_KINDS, Start};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::dom;
@@ -53,7 +53,7 @@ pub fn form(request: &Request, revealed: &Revealed, on_navigate: &Callback<Navig
         <section class="card stack plan-form" aria-label={t(keys::PLAN_CHANGES)}>
             <h2>{ t(keys::PLAN_CHANGES) }</h2>
             <div class="stack">for (index, step) in steps.iter().enumerate() { { form.step(index, step, steps.len() > 1) } }</div>
-            <button id="plan-add" type="button" class="btn" onclick={form.edit(|steps, _| steps.push(Step::restart("all")))}>
+            <button id="plan-add" type="button" class="btn" onclick={form.edit(|steps, _| steps.push(WrittenStep::restart("all")))}>
                 { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
             </button>
             { form.number("consumers", &t(consumers), defaults.count) }
@@ -89,7 +89,7 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn edit<T: 'static>(&self, change: impl Fn(&mut Vec<Step>, T) + 'static) -> Callback<T> {
+    fn edit<T: 'static>(&self, change: impl Fn(&mut Vec<WrittenStep>, T) + 'static) -> Callback<T> {
         let options = self.request.options.clone();
         self.on_navigate.reform(move |input| {
             let mut steps = request::steps(&options);
@@ -98,16 +98,16 @@ impl Form<'_> {
         })
     }
 
-    fn step(&self, index: usize, step: &Step, can_remove: bool) -> Html {
+    fn step(&self, index: usize, step: &WrittenStep, can_remove: bool) -> Html {
         let start = self.request.start.clone();
         let mut kinds = translated(STEP_KINDS);
         kinds.retain(|(kind, _)| !start.is_kafka() || !["scale", "rule"].contains(&kind.as_str()));
         let placeholder = format!("{0}2, {0}1", start.broker_prefix());
         let on_kind = self.edit(move |steps, kind: String| {
-            steps[index] = Step {
+            steps[index] = WrittenStep {
                 value: example_value(&kind, &start),
                 kind,
-                ..Step::default()
+                ..WrittenStep::default()
             };
         });
         let on_value = self.edit(move |steps, value| steps[index].value = value);
@@ -134,7 +134,7 @@ impl Form<'_> {
         }
     }
 
-    fn restart_settings(&self, index: usize, step: &Step) -> Html {
+    fn restart_settings(&self, index: usize, step: &WrittenStep) -> Html {
         let shutdowns = if self.request.start.is_kafka() {
             KAFKA_SHUTDOWNS
         } else {

@@ -4,8 +4,10 @@
 
 use orrery::analysis::arguments::ArgumentError;
 use orrery::base::json::Json;
-use orrery::input::list::split_names;
-use orrery::plan::{self, Change, Forecast, KafkaPlanner, PlanOptions, PlanStart};
+use orrery::plan::{
+    self, Change, Forecast, KafkaPlanner, PlanOptions, PlanStart, WrittenStep, number_or_text,
+    step_flags,
+};
 use orrery::protocol::rules::Rules;
 use orrery::volume::shell_word;
 use serde_json::{Value, json};
@@ -15,7 +17,6 @@ use crate::app::progress::TaskResult;
 use crate::app::route::Options;
 use crate::app::tables::OpenedTables;
 use crate::views::plan::background::StepCounter;
-use crate::views::plan::parts::number_or_text;
 use crate::widgets::same::Same;
 
 pub const STEP_KINDS: &[(&str, Key)] = &[
@@ -37,79 +38,14 @@ const CONSUMER_SETTINGS: [(&str, &str); 5] = [
     ("partitions", "partitions"),
 ];
 
-/// One step flag and its value. In the URL it is `step1=restart:all`, with `how1` and `batch1`.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Step {
-    pub kind: String,
-    pub value: String,
-    /// How a restart stops brokers. Empty for the default.
-    pub how: String,
-    /// How many brokers restart together. Empty for the default.
-    pub batch: String,
-}
-
-impl Step {
-    pub fn restart(brokers: &str) -> Self {
-        Self {
-            kind: "restart".to_owned(),
-            value: brokers.to_owned(),
-            ..Self::default()
-        }
-    }
-
-    pub fn is_restart(&self) -> bool {
-        self.kind == "restart"
-    }
-
-    pub fn restarts_all(&self) -> bool {
-        self.is_restart() && self.value.trim().eq_ignore_ascii_case("all")
-    }
-
-    /// The names and values of a restart's settings, without defaults.
-    fn settings(&self) -> Vec<(&'static str, &str)> {
-        let mut all = vec![("how", self.how.trim()), ("batch", self.batch.trim())];
-        all.retain(|(_, value)| self.is_restart() && !value.is_empty());
-        all
-    }
-
-    fn changes(&self) -> Vec<Value> {
-        let value = self.value.trim();
-        let mut ids = split_names(value);
-        if ids.is_empty() {
-            // Lets the core report the missing name.
-            ids.push("");
-        }
-        match self.kind.as_str() {
-            "restart" => {
-                let brokers = if self.restarts_all() {
-                    json!("all")
-                } else {
-                    json!(ids)
-                };
-                let settings = self.settings().into_iter();
-                let mut change: Value = settings
-                    .map(|(name, value)| (name, number_or_text(value)))
-                    .collect();
-                change["restart"] = brokers;
-                vec![change]
-            }
-            "scale" => vec![json!({"scale": number_or_text(value)})],
-            "rule" => {
-                let (rule, variant) = value.split_once('=').unwrap_or_default();
-                vec![json!({"rule": rule, "variant": variant})]
-            }
-            kind => ids.iter().map(|id| json!({kind: id})).collect(),
-        }
-    }
-}
-
-/// The steps in the URL, or else a rolling restart.
-pub fn steps(options: &Options) -> Vec<Step> {
+/// The steps in the URL, such as `step1=restart:all` with `how1` and `batch1`, or else a rolling
+/// restart.
+pub fn steps(options: &Options) -> Vec<WrittenStep> {
     let steps = (1..).map_while(|number| {
         let option = |name: &str| options.get(&format!("{name}{number}"));
         let text = option("step")?;
         let (kind, value) = text.split_once(':').unwrap_or((text, ""));
-        Some(Step {
+        Some(WrittenStep {
             kind: kind.to_owned(),
             value: value.to_owned(),
             how: option("how").unwrap_or_default().to_owned(),
@@ -118,13 +54,13 @@ pub fn steps(options: &Options) -> Vec<Step> {
     });
     let steps: Vec<_> = steps.collect();
     if steps.is_empty() {
-        vec![Step::restart("all")]
+        vec![WrittenStep::restart("all")]
     } else {
         steps
     }
 }
 
-pub fn with_steps(options: &Options, new: &[Step]) -> Options {
+pub fn with_steps(options: &Options, new: &[WrittenStep]) -> Options {
     let mut result = options.clone();
     for number in 1..=steps(options).len() {
         for name in ["step", "how", "batch"] {
@@ -141,26 +77,6 @@ pub fn with_steps(options: &Options, new: &[Step]) -> Options {
         }
     }
     result
-}
-
-/// The flags for the steps. Settings that all restarts share become `--how` and `--batch`.
-fn step_flags(steps: &[Step]) -> Vec<(&str, String)> {
-    let restarts = || steps.iter().filter(|step| step.is_restart());
-    let mut shared = restarts().next().map(Step::settings).unwrap_or_default();
-    shared.retain(|setting| restarts().all(|step| step.settings().contains(setting)));
-    let flags = steps.iter().map(|step| {
-        let own = step
-            .settings()
-            .into_iter()
-            .filter(|setting| !shared.contains(setting));
-        let value = own.fold(step.value.trim().to_owned(), |text, (name, value)| {
-            format!("{text}:{name}={value}")
-        });
-        (step.kind.as_str(), value)
-    });
-    flags
-        .chain(shared.iter().map(|&(name, value)| (name, value.to_owned())))
-        .collect()
 }
 
 /// An object with a field for each of these options that is set.
@@ -215,7 +131,7 @@ pub struct Request {
 }
 
 impl Request {
-    pub fn with_steps(&self, steps: &[Step]) -> Self {
+    pub fn with_steps(&self, steps: &[WrittenStep]) -> Self {
         Self {
             options: with_steps(&self.options, steps),
             ..self.clone()
@@ -236,7 +152,7 @@ impl Request {
             Start::Kafka(opened) => {
                 let changes: Value = steps(&self.options)
                     .iter()
-                    .flat_map(Step::changes)
+                    .flat_map(WrittenStep::changes)
                     .collect();
                 let planner =
                     KafkaPlanner::new(&opened.tables, &changes.into()).map_err(describe)?;
