@@ -5,52 +5,38 @@ import { readFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 
 import { sentence } from "../lib/messages.js";
-import { analyzeCommand } from "./commands/analyze.ts";
-import { assignCommand } from "./commands/assign.ts";
-import { claimsCommand } from "./commands/claims.ts";
-import { deployCommand } from "./commands/deploy.ts";
-import { diagnoseCommand } from "./commands/diagnose.ts";
-import { diffCommand } from "./commands/diff.ts";
-import { drillCommand } from "./commands/drill.ts";
-import { explainCommand } from "./commands/explain.ts";
-import { exploreCommand } from "./commands/explore.ts";
-import { exportCommand } from "./commands/export.ts";
-import { labCommand } from "./commands/lab.ts";
-import { learnCommand } from "./commands/learn.ts";
-import { openCommand } from "./commands/open.ts";
-import { planCommand } from "./commands/plan.ts";
-import { runCommand } from "./commands/run.ts";
-import { runbookCommand } from "./commands/runbook.ts";
-import { twinCommand } from "./commands/twin.ts";
+import { OrreryError } from "../lib/orrery-error.js";
+import type * as Api from "../types.d.ts";
 import { localized, selectLanguage } from "./language.ts";
-import { orrery } from "./library.ts";
 import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
 import { checkFormat, rejectOptionsAsValues, UsageError } from "./usage.ts";
 
-const COMMANDS = [
-  diagnoseCommand,
-  analyzeCommand,
-  explainCommand,
-  diffCommand,
-  planCommand,
-  deployCommand,
-  assignCommand,
-  runCommand,
-  twinCommand,
-  openCommand,
-  labCommand,
-  exportCommand,
-  exploreCommand,
-  runbookCommand,
-  learnCommand,
-  drillCommand,
-  claimsCommand,
-];
+/** In the order of the help text. */
+const COMMANDS: Record<string, () => Promise<Command>> = {
+  diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand(),
+  analyze: async () => (await import("./commands/analyze.ts")).analyzeCommand(),
+  explain: async () => (await import("./commands/explain.ts")).explainCommand(),
+  diff: async () => (await import("./commands/diff.ts")).diffCommand(),
+  plan: async () => (await import("./commands/plan.ts")).planCommand(),
+  deploy: async () => (await import("./commands/deploy.ts")).deployCommand(),
+  assign: async () => (await import("./commands/assign.ts")).assignCommand(),
+  run: async () => (await import("./commands/run.ts")).runCommand(),
+  twin: async () => (await import("./commands/twin.ts")).twinCommand(),
+  open: async () => (await import("./commands/open.ts")).openCommand(),
+  lab: async () => (await import("./commands/lab.ts")).labCommand(),
+  export: async () => (await import("./commands/export.ts")).exportCommand(),
+  explore: async () => (await import("./commands/explore.ts")).exploreCommand(),
+  runbook: async () => (await import("./commands/runbook.ts")).runbookCommand(),
+  learn: async () => (await import("./commands/learn.ts")).learnCommand(),
+  drill: async () => (await import("./commands/drill.ts")).drillCommand(),
+  claims: async () => (await import("./commands/claims.ts")).claimsCommand(),
+};
 
 async function main(args: string[]): Promise<void> {
   try {
     selectLanguage(args);
-    const program = createProgram().hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
+    const program = createProgram(await loadCommands(args[0]));
+    program.hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
     program.hook("preAction", (_, command) => checkFormat(command));
     await program.parseAsync(resolveHelpTopic(program, args), { from: "user" });
   } catch (error) {
@@ -58,7 +44,15 @@ async function main(args: string[]): Promise<void> {
   }
 }
 
-function createProgram(): Command {
+/** Loads the named command or, for help and suggestions, all of them. */
+async function loadCommands(name: string): Promise<Command[]> {
+  // The lab has a Wasm module of its own.
+  if (name !== "lab") await import("./library.ts");
+  const loaders = Object.hasOwn(COMMANDS, name) ? [COMMANDS[name]] : Object.values(COMMANDS);
+  return Promise.all(loaders.map((load) => load()));
+}
+
+function createProgram(commands: Command[]): Command {
   const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   const program = localized(new Command("kaas-orrery"))
     .description(sentence("help-program"))
@@ -69,8 +63,8 @@ function createProgram(): Command {
     .configureOutput({ writeErr: warn })
     .enablePositionalOptions()
     .exitOverride();
-  for (const create of COMMANDS) {
-    const command = localized(create()).copyInheritedSettings(program);
+  for (const command of commands) {
+    localized(command).copyInheritedSettings(program);
     program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
   }
   return program;
@@ -91,8 +85,8 @@ function reportError(error: unknown, commandName?: string): number {
     warn(sentence("usage-help", { name: commandName }));
     return ExitCode.badInput;
   }
-  if (error instanceof orrery.OrreryError) {
-    printProblems(error);
+  if (error instanceof OrreryError) {
+    printProblems(error as Api.OrreryError);
     return ExitCode.badInput;
   }
   // Not from the catalogue: formatting a message needs the Wasm module, which may be what failed.

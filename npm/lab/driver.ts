@@ -1,8 +1,8 @@
 // Connects the core to sockets and to the clock.
 import type { Socket } from "node:net";
 
-import type { Lab as Core } from "../lib/core-glue.js";
 import { refuse } from "../lib/error.js";
+import type { Core } from "./module.ts";
 
 /** The longest sleep. A timer is always set, so the process stays alive while every broker is down. */
 const IDLE_MS = 60_000;

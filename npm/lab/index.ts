@@ -1,6 +1,4 @@
 // The entry point of `kaas-orrery/lab`. lab.d.ts documents it.
-import "../lib/node.js";
-
 import type { Lab, LabOptions } from "../lab.d.ts";
 import * as check from "../lib/arguments.js";
 import { ask, refuse } from "../lib/error.js";

@@ -1,11 +1,10 @@
 // Checks the types of startLab's options. The core checks their values.
 import type { LabOptions } from "../lab.d.ts";
 import * as check from "../lib/arguments.js";
-import { core } from "../lib/core.js";
-import type { Lab as Core } from "../lib/core-glue.js";
 import { ask, refuse } from "../lib/error.js";
 import { SEED_MAX } from "../lib/learn.js";
 import { filesOf } from "../lib/scenarios.js";
+import { Core } from "./module.ts";
 
 const CLUSTER = ["flavor", "brokers", "topics", "config", "rules", "scenario", "volume"] as const;
 const NAMES = [...CLUSTER, "drill", "port", "page", "log"];
@@ -25,7 +24,7 @@ export function parseOptions(given: unknown) {
 function createDrill(options: LabOptions): Core {
   const name = CLUSTER.find((name) => options[name] !== undefined);
   if (name !== undefined) refuse("lab-drill-option", { name });
-  return ask(() => core().Lab.withDrill(check.integer(options.drill, "drill", 0, SEED_MAX)));
+  return ask(() => Core.withDrill(check.integer(options.drill, "drill", 0, SEED_MAX)));
 }
 
 function createCore({ flavor, brokers, topics, config, rules, scenario, volume }: LabOptions): Core {
@@ -40,8 +39,7 @@ function createCore({ flavor, brokers, topics, config, rules, scenario, volume }
   const { text, written } = check.optionalJson(scenario, "scenario", "JSON text or an object");
   const volumeFiles = volume === undefined ? undefined : check.volume(volume, "volume").files;
   const files = text === undefined ? volumeFiles : filesOf(text, volume);
-  const { Lab } = core();
-  return ask(() => new Lab(cluster, text, files), { scenario: written });
+  return ask(() => new Core(cluster, text, files), { scenario: written });
 }
 
 function isPath(value: unknown): boolean {

@@ -1,6 +1,6 @@
 // Whether an argument is what it should be. The core is asked only with arguments that it can take.
-import { core } from "./core.js";
 import { refuse } from "./error.js";
+import { anyModule } from "./modules.js";
 
 /** A string with a UTF-8 form. */
 export function text(value, name) {
@@ -52,7 +52,7 @@ export function json(value, name, expected = "JSON text or an object") {
 /** Removes a byte order mark or kubectl's notices from JSON text. */
 function repaired(value) {
   if ("{[".includes(value[0]) && "}]".includes(value.trimEnd().at(-1))) return { text: value };
-  const [text, repairs] = core().repairText(value);
+  const [text, repairs] = anyModule().repairText(value);
   return { text, repairs };
 }
 

@@ -1,22 +1,19 @@
 // @ts-check
-// Access to the Wasm module, which the entry points (node.js, inline.js, browser.js) instantiate.
+// Access to the library's Wasm module, which the entry points (node.js, inline.js, browser.js) instantiate.
 import instantiate, * as bindings from "./core-glue.js";
-import { OrreryError } from "./orrery-error.js";
+import { notInitialized, register } from "./modules.js";
 
 let ready = false;
 
 /** Returns the module's exports, or throws if it has not been instantiated. */
 export function core() {
-  if (ready) return bindings;
-  // This message cannot come from the catalogue, which is inside the module.
-  throw new OrreryError('kaas-orrery is not initialized: call "await init()" first, or import "kaas-orrery/inline"', {
-    code: "not-initialized",
-  });
+  return ready ? bindings : notInitialized();
 }
 
 /** @param {BufferSource} bytes The content of core.wasm. */
 export function loadSync(bytes) {
   bindings.initSync({ module: bytes });
+  register(bindings);
   ready = true;
 }
 
@@ -31,6 +28,7 @@ export async function load(url) {
   loading ??= instantiate({ module_or_path: url });
   try {
     await loading;
+    register(bindings);
     ready = true;
   } finally {
     loading = undefined;

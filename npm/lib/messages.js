@@ -1,28 +1,16 @@
 // @ts-check
-import { core } from "./core.js";
+import { anyModule, language } from "./modules.js";
 
-/** @type {"en" | "zh"} */
-let current = "en";
-
-/** The language of messages and errors. Only the command line changes it. */
-export function language() {
-  return current;
-}
-
-/** @param {"en" | "zh"} tag */
-export function setLanguage(tag) {
-  current = tag;
-  core().setLanguage(tag);
-}
+export { language, setLanguage } from "./modules.js";
 
 /**
- * Formats a message of the core's catalogues package.ftl and cli.ftl.
+ * Formats a message of npm/shared/messages, or of the core.
  * @param {string} key
  * @param {Record<string, unknown>} [args] Inserted as `String(value)`, without escaping or digit grouping.
  * @param {string} [lang] A language tag. Messages without a translation are in English.
  */
-export function sentence(key, args = {}, lang = current) {
-  const text = core().formatMessage(key, lang, Object.keys(args), Object.values(args).map(String));
+export function sentence(key, args = {}, lang = language()) {
+  const text = anyModule().formatMessage(key, lang, Object.keys(args), Object.values(args).map(String));
   if (text === undefined) throw new Error(`no catalogue has the message "${key}"`);
   return text;
 }

@@ -2,6 +2,7 @@
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
+import { anyModule } from "./modules.js";
 
 /** The scenario with its expectations filled in. */
 export function record(scenario, all, { snapshot, stem }) {
@@ -37,5 +38,5 @@ export function refuseWrong(scenario) {
 
 /** The directory that a scenario lays its volume over, if it names one. */
 export function snapshotOf(text) {
-  return core().snapshotOf(text);
+  return anyModule().snapshotOf(text);
 }

@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
-use orrery::protocol::event::Event;
 use orrery::protocol::handler::Deadline;
 use orrery::scenario::Interpreter;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::{to_js, to_json};
+use crate::convert::to_js;
 use crate::error::in_argument;
+use crate::events::events_json;
 
 /// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
@@ -65,22 +65,6 @@ impl Cluster {
             next: cluster.deadlines().collect(),
         })
     }
-}
-
-/// Writes events as JSON, each with its line of the trace.
-pub fn events_json(events: Vec<Event>) -> Result<String, JsValue> {
-    let with_text = |event: Event| EventWithText {
-        text: event.to_string(),
-        event,
-    };
-    to_json(&events.into_iter().map(with_text).collect::<Vec<_>>())
-}
-
-#[derive(Serialize)]
-struct EventWithText {
-    #[serde(flatten)]
-    event: Event,
-    text: String,
 }
 
 #[derive(Serialize)]

@@ -4,7 +4,7 @@ use std::io::{self, Read};
 
 use orrery::input::archive::{Limits, ReaderAt};
 use orrery::input::detect::Format;
-use orrery::input::{self, InputError, Opened, Text};
+use orrery::input::{self, InputError, Opened};
 use orrery::volume::File;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
@@ -96,13 +96,6 @@ impl Input {
             .into_files(&self.name, locale())
             .map_err(thrown(&self.name))
     }
-}
-
-/// Removes a byte order mark and notices. Returns `[text, repairs]`.
-#[wasm_bindgen(js_name = repairText)]
-pub fn repair_text(text: String) -> Result<JsValue, JsValue> {
-    let Text { text, repairs } = Text::repaired(text);
-    to_js(&(text, repairs))
 }
 
 /// The messages name the input themselves, so the error has no subject.

@@ -1,13 +1,12 @@
 //! Running, recording and translating scenarios.
 
 use orrery::scenario::{self, Outcome, ParseOptions};
-use orrery::volume::{File, FileKind};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
 use crate::error::in_argument;
-use crate::files::JsFile;
+use crate::files::{JsFile, contents};
 use crate::messages::locale;
 
 /// Runs a scenario on top of the files of its snapshot.
@@ -85,13 +84,6 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
         .map_err(in_argument("scenario"))
 }
 
-/// Returns the snapshot directory that a scenario names.
-#[wasm_bindgen(js_name = snapshotOf)]
-#[must_use]
-pub fn snapshot_of(text: &str) -> Option<String> {
-    scenario::snapshot_of(text)
-}
-
 #[derive(Serialize)]
 struct RunResult {
     json: String,
@@ -100,19 +92,4 @@ struct RunResult {
     failed: bool,
     stopped: bool,
     trace: Option<String>,
-}
-
-/// The path and text of each file of a snapshot.
-pub fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
-    let content = |file: File| {
-        Some((
-            file.path,
-            file.text.filter(|_| file.kind == FileKind::File)?,
-        ))
-    };
-    let files = snapshot.into_iter().map(File::from);
-    files
-        .filter(|file| !file.view().is_desktop_metadata())
-        .filter_map(content)
-        .collect()
 }

@@ -115,12 +115,16 @@ fn messages_for_the_page_are_translated() {
 
 #[test]
 fn translations_use_only_the_ids_and_variables_of_the_english_catalogue() {
-    for file in std::fs::read_dir(tests().join("../src/base/messages/zh")).unwrap() {
-        let path = file.unwrap().path();
-        let english = variables_by_id("en", stem(&path));
-        for (id, variables) in variables_by_id("zh", stem(&path)) {
-            assert!(english.contains_key(&id), "{id} has no English text");
-            assert!(variables.is_subset(&english[&id]), "{id}: {variables:?}");
+    for directory in ["../src/base/messages", "../npm/shared/messages"] {
+        let directory = tests().join(directory);
+        // Listing the files also checks them, as the build script does for the core.
+        codegen::catalogues(&directory.join("en")).unwrap();
+        for path in codegen::catalogues(&directory.join("zh")).unwrap() {
+            let english = variables_in(&directory.join("en").join(path.file_name().unwrap()));
+            for (id, variables) in variables_in(&path) {
+                assert!(english.contains_key(&id), "{id} has no English text");
+                assert!(variables.is_subset(&english[&id]), "{id}: {variables:?}");
+            }
         }
     }
 }

@@ -356,15 +356,15 @@ test("--redact leaves no name in any format, and the same answers", () => {
 
 test("the command line uses every message of its catalogue and no missing one", () => {
   const read = (path) => readFileSync(join(tests, "..", path), "utf8");
-  const keys = (name) => read(`src/base/messages/${name}.ftl`).match(/^[a-z0-9-]+(?= =)/gm);
+  const keys = (name, root = "npm/shared") => read(`${root}/messages/${name}.ftl`).match(/^[a-z0-9-]+(?= =)/gm);
   const sources = readdirSync(join(tests, "../npm/cli"), { recursive: true }).filter((name) => /\.[jt]s$/.test(name));
-  sources.push(...readdirSync(join(tests, "../npm/lab")).map((name) => `../lab/${name}`));
+  sources.push(...readdirSync(join(tests, "../npm/lab")).filter((name) => name.endsWith(".ts")).map((name) => `../lab/${name}`));
   const code = sources.map((name) => read(`npm/cli/${name}`)).join("\n");
   const english = keys("en/cli");
   const isUsed = (key) => new RegExp(`">?${key.replace(/^column-/, "")}"`).test(code);
   assert.deepEqual(english.filter((key) => !isUsed(key)), [], "unused");
   const used = code.match(/(?<=(sentence|refuse|progress)\(")[^"]+|(?<=")(help|usage|show|gate|learn|claims)-[a-z-]+(?=")/g);
-  const known = [...english, ...keys("en/package"), ...keys("en/diagnose")];
+  const known = [...english, ...keys("en/package"), ...keys("en/diagnose", "src/base")];
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
   assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });

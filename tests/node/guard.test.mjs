@@ -23,7 +23,7 @@ test("types.d.ts lists each rule's default variant first", () => {
 });
 
 test("package.ftl has exactly the messages that the package uses", () => {
-  const defined = read("src/base/messages/en/package.ftl").match(/^[a-z0-9-]+(?= =)/gm);
+  const defined = read("npm/shared/messages/en/package.ftl").match(/^[a-z0-9-]+(?= =)/gm);
   const files = readdirSync(join(tests, "../npm/lib")).map((name) => `npm/lib/${name}`);
   for (const name of readdirSync(join(tests, "../npm/cli"), { recursive: true })) if (/\.[jt]s$/.test(name)) files.push(`npm/cli/${name}`);
   const used = new Set([

@@ -102,7 +102,7 @@ test("a port that was taken during an outage does not keep other brokers from re
 });
 
 test("no length at any position of any request grows the Wasm memory", async () => {
-  const { Lab, moduleMemory } = await import(new URL("core-glue.js", import.meta.resolve("kaas-orrery/lab")));
+  const { Lab, moduleMemory } = await import(new URL("lab-glue.js", import.meta.resolve("kaas-orrery/lab")));
   const core = new Lab('{"flavor": "kafka", "brokers": 1}');
   const before = moduleMemory().buffer.byteLength;
   let [id, closed] = [0, 0];

@@ -7,7 +7,7 @@ import { gzipSync } from "node:zlib";
 import { buildPackage } from "./package.js";
 import { buildSite } from "./site.js";
 
-for (const module of ["target/bindgen/app_bg.wasm", "target/bindgen/core_bg.wasm"]) {
+for (const module of ["app", "core", "lab"].map((name) => `target/bindgen/${name}_bg.wasm`)) {
   if (!existsSync(module)) {
     console.error(`${module} is missing: run \`cargo xtask build\` without --only first.`);
     process.exit(1);
@@ -18,7 +18,7 @@ const siteInputs = await buildSite();
 await buildPackage(siteInputs);
 
 printRow("size in bytes", "raw", "gzip");
-for (const path of ["dist/web/app.js", "dist/orrery.html", "npm/dist/core.wasm", "npm/dist/cli.js"]) {
+for (const path of ["dist/web/app.js", "dist/orrery.html", "npm/dist/core.wasm", "npm/dist/lab.wasm"]) {
   const bytes = readFileSync(path);
   printRow(path, bytes.length, gzipSync(bytes).length);
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// Builds npm/dist: the library, its Wasm module, the command and a copy of the page.
+// Builds npm/dist: the library, its Wasm modules, the command and a copy of the page.
 import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 
@@ -9,8 +9,6 @@ import { notices } from "./notices.js";
 
 const COPIES = {
   "npm/lib": "npm/dist",
-  "target/bindgen/core_bg.wasm": "npm/dist/core.wasm",
-  "target/bindgen/core.d.ts": "npm/dist/core-glue.d.ts",
   "docs/FINDINGS.md": "npm/dist/FINDINGS.md",
   "docs/FINDINGS.zh.md": "npm/dist/FINDINGS.zh.md",
   "dist/web": "npm/dist/site",
@@ -39,8 +37,12 @@ export async function buildPackage(siteInputs) {
   for (const name of readdirSync("npm")) {
     if (name.endsWith(".d.ts")) cpSync(`npm/${name}`, `npm/dist/${name}`);
   }
-  const glue = readFileSync("target/bindgen/core.js", "utf8");
-  writeFileSync("npm/dist/core-glue.js", glue.replace("./core.d.ts", "./core-glue.d.ts"));
+  for (const name of ["core", "lab"]) {
+    cpSync(`target/bindgen/${name}_bg.wasm`, `npm/dist/${name}.wasm`);
+    cpSync(`target/bindgen/${name}.d.ts`, `npm/dist/${name}-glue.d.ts`);
+    const glue = readFileSync(`target/bindgen/${name}.js`, "utf8");
+    writeFileSync(`npm/dist/${name}-glue.js`, glue.replace(`./${name}.d.ts`, `./${name}-glue.d.ts`));
+  }
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
   writeFileSync("npm/dist/core-base64.js", `export default "${readFileSync("npm/dist/core.wasm", "base64")}";\n`);
 
@@ -48,6 +50,8 @@ export async function buildPackage(siteInputs) {
     entryPoints: { cli: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
     outdir: "npm/dist",
     bundle: true,
+    // A command loads only its own code, and only the Wasm module that it needs.
+    splitting: true,
     platform: "node",
     format: "esm",
     target: "node20.19",
@@ -59,5 +63,5 @@ export async function buildPackage(siteInputs) {
   chmodSync("npm/dist/cli.js", 0o755);
 
   const inputs = [...siteInputs, ...Object.keys(metafile.inputs)];
-  writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-web"], inputs));
+  writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-lab", "orrery-web"], inputs));
 }

@@ -1,6 +1,6 @@
-//! Compiles the two Wasm modules, generates their JavaScript glue and runs the bundler.
+//! Compiles the Wasm modules, generates their JavaScript glue and runs the bundler.
 
-use std::{env, path::PathBuf, process::Command};
+use std::{collections::BTreeSet, env, path::PathBuf, process::Command};
 
 use anyhow::{Context as _, Result, ensure};
 use wasm_bindgen_cli_support::Bindgen;
@@ -11,7 +11,7 @@ use crate::{
     workspace::{WASM, WASM_TARGET, root, target_dir},
 };
 
-/// The Cargo profile of both Wasm modules.
+/// The Cargo profile of all Wasm modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
     /// Lightly optimised and incremental, with function names for stack traces.
@@ -34,7 +34,7 @@ impl Profile {
 pub enum Part {
     /// The page's Wasm module and all JavaScript.
     Page,
-    /// The library's Wasm module and all JavaScript.
+    /// The Wasm modules of the library and the lab, and all JavaScript.
     Library,
     /// JavaScript, HTML and CSS. Compiles no Rust.
     Js,
@@ -44,13 +44,13 @@ pub enum Part {
 pub fn run(profile: Profile, only: Option<Part>) -> Result<String> {
     setup::node_modules()?;
     let modules: &[Module] = match only {
-        None => &[PAGE, LIBRARY],
+        None => &[PAGE, LIBRARY, LAB],
         Some(Part::Page) => &[PAGE],
-        Some(Part::Library) => &[LIBRARY],
+        Some(Part::Library) => &[LIBRARY, LAB],
         Some(Part::Js) => &[],
     };
     if !modules.is_empty() {
-        let targets = modules.iter().map(|module| module.cargo_target);
+        let targets: BTreeSet<_> = modules.iter().map(|module| module.cargo_target).collect();
         cargo_wasm("build", profile)?.args(targets).run()?;
     }
     for module in modules {
@@ -128,4 +128,10 @@ const LIBRARY: Module = Module {
     name: "core",
     cargo_target: "--lib",
     artifact: "orrery_npm.wasm",
+};
+
+const LAB: Module = Module {
+    name: "lab",
+    cargo_target: "--lib",
+    artifact: "orrery_lab.wasm",
 };

@@ -6,10 +6,9 @@ import { BROKERS_MAX, PORT_MAX } from "../../lab/options.ts";
 import type { Lab, LabOptions } from "../../lab.d.ts";
 import { SEED_MAX } from "../../lib/learn.js";
 import { sentence } from "../../lib/messages.js";
-import { loadScenarioOrVolume, loadSnapshot } from "../input.ts";
+import { openBrowser } from "../browser.ts";
 import { print, warn } from "../output.ts";
 import { collect, invalidValue, oneOf, parseInteger, reasonOf, UsageError } from "../usage.ts";
-import { openBrowser } from "./open.ts";
 
 interface Options {
   flavor?: string;
@@ -115,6 +114,7 @@ function parsePair(text: string, option: string): [string, string | number] {
 
 async function source(path: string | undefined): Promise<LabOptions> {
   if (path === undefined) return {};
+  const { loadScenarioOrVolume, loadSnapshot } = await import("../input.ts");
   const input = await loadScenarioOrVolume(path);
   return typeof input === "string" ? { scenario: input, volume: await loadSnapshot(path, input) } : { volume: input };
 }

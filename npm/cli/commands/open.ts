@@ -1,6 +1,7 @@
 import { Command } from "commander";
 
 import { sentence } from "../../lib/messages.js";
+import { openBrowser } from "../browser.ts";
 import { isRereadable, loadPageFiles } from "../input.ts";
 import { volumes } from "../library.ts";
 import { print, warn } from "../output.ts";
@@ -42,16 +43,4 @@ function parsePorts(text: string): PortRange {
 async function volumeSource(path: string): Promise<VolumeSource> {
   const files = await loadPageFiles(path);
   return (await isRereadable(path)) ? async () => (await volumes.readTree(path)).files : async () => files;
-}
-
-/** The server keeps running if no browser starts. */
-export async function openBrowser(url: string): Promise<void> {
-  const failed = () => warn(sentence("no-browser"));
-  try {
-    const { default: launch } = await import("open");
-    const launcher = await launch(url);
-    launcher.once("error", failed).once("exit", (code) => code === 0 || failed());
-  } catch {
-    failed();
-  }
 }

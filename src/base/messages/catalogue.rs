@@ -50,10 +50,6 @@ pub enum Catalogue {
     Findings,
     /// Diagnosis of logs and settings.
     Diagnose,
-    /// Errors of the npm package.
-    Package,
-    /// Output of the command line.
-    Cli,
 }
 
 impl Catalogue {
@@ -75,8 +71,6 @@ impl Catalogue {
             Self::Causes => "causes",
             Self::Findings => "findings",
             Self::Diagnose => "diagnose",
-            Self::Package => "package",
-            Self::Cli => "cli",
         }
     }
 }

@@ -2,8 +2,7 @@
 //!
 //! The core returns a [`Message`], a key with arguments, and the caller formats it in a [`Locale`].
 //! [`Localize`] selects the locale for all messages of a result that is to be serialized.
-//! The texts for the core, the npm package and the command line are Fluent files in `en/`
-//! and `zh/`; see [`Catalogue`].
+//! The texts are Fluent files in `en/` and `zh/`; see [`Catalogue`].
 
 mod catalogue;
 mod key;

@@ -89,7 +89,7 @@ impl Translations {
 }
 
 fn parse(source: &str, locale: Locale) -> Bundle {
-    // The build script rejects syntax errors and duplicate ids.
+    // The build scripts and tests reject syntax errors and duplicate ids.
     let resource = FluentResource::try_new(source.to_owned()).unwrap_or_else(|(valid, _)| valid);
     let mut bundle = Bundle::new_concurrent(locale.tag().parse().into_iter().collect());
     // Bidi isolation marks would end up in JSON, terminals and copied commands.

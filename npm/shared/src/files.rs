@@ -75,3 +75,18 @@ pub fn accepted_assignment(
         .assignment
         .clone())
 }
+
+/// The path and text of each file of a snapshot.
+pub fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
+    let content = |file: File| {
+        Some((
+            file.path,
+            file.text.filter(|_| file.kind == FileKind::File)?,
+        ))
+    };
+    let files = snapshot.into_iter().map(File::from);
+    files
+        .filter(|file| !file.view().is_desktop_metadata())
+        .filter_map(content)
+        .collect()
+}

@@ -1,16 +1,15 @@
-//! The core of `kaas-orrery/lab`. The sockets and the clock are in npm/lab.
+//! The Wasm module of `kaas-orrery/lab`. The TypeScript files beside it supply the sockets and the clock.
 
 use orrery::lab::{self, ConnectionId, Options, Output, Source};
 use orrery::scenario::{self, ParseOptions};
 use orrery::volume::{File, Volume};
 use wasm_bindgen::prelude::*;
 
-use crate::cluster::events_json;
-use crate::convert::to_json;
-use crate::error::in_argument;
-use crate::files::{JsFile, accepted_assignment};
-use crate::messages::locale;
-use crate::scenarios::contents;
+use orrery_shared::convert::to_json;
+use orrery_shared::error::in_argument;
+use orrery_shared::events::events_json;
+use orrery_shared::files::{JsFile, accepted_assignment, contents};
+use orrery_shared::messages::locale;
 
 #[wasm_bindgen]
 extern "C" {

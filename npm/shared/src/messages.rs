@@ -2,8 +2,20 @@
 
 use std::cell::Cell;
 
-use orrery::base::messages::{Arg, Catalogue, Locale};
+use orrery::base::messages::{Arg, Catalogue, Locale, Translations};
 use wasm_bindgen::prelude::*;
+
+macro_rules! embed {
+    ($name:literal) => {
+        Translations::new(
+            include_str!(concat!("../messages/en/", $name, ".ftl")),
+            include_str!(concat!("../messages/zh/", $name, ".ftl")),
+        )
+    };
+}
+
+/// The errors of the library, and the output of the command line.
+static CATALOGUES: [Translations; 2] = [embed!("package"), embed!("cli")];
 
 thread_local! {
     static LOCALE: Cell<Locale> = const { Cell::new(Locale::English) };
@@ -31,14 +43,12 @@ pub fn format_message(
 ) -> Option<String> {
     let names = names.iter().map(String::as_str);
     let args: Vec<_> = names.zip(values.into_iter().map(argument)).collect();
-    [
-        Catalogue::Package,
-        Catalogue::Cli,
-        Catalogue::Core,
-        Catalogue::Diagnose,
-    ]
-    .into_iter()
-    .find_map(|catalogue| catalogue.format(id, Locale::from_tag(language), &args))
+    let locale = Locale::from_tag(language);
+    let own = CATALOGUES
+        .iter()
+        .find_map(|own| own.format(id, locale, &args));
+    own.or_else(|| Catalogue::Core.format(id, locale, &args))
+        .or_else(|| Catalogue::Diagnose.format(id, locale, &args))
 }
 
 /// Numbers arrive formatted. Only 1 has a plural form of its own in the supported languages.

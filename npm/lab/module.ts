@@ -1,0 +1,11 @@
+// Loads the lab's Wasm module. The library's module is not needed to run a lab.
+import { readFileSync } from "node:fs";
+
+import * as bindings from "../lib/lab-glue.js";
+import { register } from "../lib/modules.js";
+
+bindings.initSync({ module: readFileSync(new URL("./lab.wasm", import.meta.url)) });
+register(bindings);
+
+export const Core = bindings.Lab;
+export type Core = bindings.Lab;
