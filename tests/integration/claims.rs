@@ -1,4 +1,4 @@
-//! Rechecks every claim and generates docs/CLAIMS*.md; `ORRERY_BLESS=1` rewrites the files.
+//! Rechecks every claim and generates docs/reference/CLAIMS*.md; `ORRERY_BLESS=1` rewrites the files.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,8 @@ use orrery::scenario::{self, Outcome};
 use orrery::session::Session;
 use serde_json::{Value, json};
 
-use crate::support::{files, golden, read, stem, tests};
+use crate::reference::generated_page;
+use crate::support::{files, read, stem, tests};
 
 #[test]
 fn the_model_reproduces_all_evidence() {
@@ -154,8 +155,7 @@ fn the_claims_reference_is_up_to_date() {
         conditions. A claim without evidence is not modelled.\n\n\
         Paragraph numbers (¶) count the non-empty lines of a document from 1. Headings and references are skipped. A stated goal is\n\
         treated as a claim that the goal is met.\n\n\
-        `cargo xtask bless` generates this page from `src/content/claims/`. A scenario used as evidence must also be listed in\n\
-        `src/content/scenarios.rs`.",
+        A scenario used as evidence must also be listed in `src/content/scenarios.rs`.",
         "Document",
         [
             "Holds.",
@@ -164,18 +164,18 @@ fn the_claims_reference_is_up_to_date() {
             "Not modelled.",
         ],
     );
-    golden("../docs/CLAIMS.md", &english);
+    generated_page("CLAIMS", Locale::English, "`src/content/claims/`", &english);
     let chinese = reference(
         Locale::Chinese,
         "关于消费者组协调的论断\n\n\
         本页转述两份文档中所有可验证的论断，并给出模型的结论。测试会重新验证全部依据；每条论断下方的命令可重新验证并显示该论断的依据。\n\n\
         依据全部支持时，论断成立；全部反对时，不成立；两者都有时，有条件成立；没有依据的论断属于未建模。\n\n\
         段落编号（¶）按文档的非空行从 1 开始计数。标题和参考资料不算论断。文档提出的目标按“该目标已实现”来验证。\n\n\
-        本页由 `cargo xtask bless` 根据 `src/content/claims/` 生成。用作依据的场景还须列入 `src/content/scenarios.rs`。",
+        用作依据的场景还须列入 `src/content/scenarios.rs`。",
         "文档",
         ["成立。", "有条件成立。", "不成立。", "未建模。"],
     );
-    golden("../docs/CLAIMS.zh.md", &chinese);
+    generated_page("CLAIMS", Locale::Chinese, "`src/content/claims/`", &chinese);
 }
 
 /// `verdicts` has the labels in the order of [`Verdict::ALL`].

@@ -1,4 +1,4 @@
-//! Generates docs/FINDINGS*.md from the catalogues; `ORRERY_BLESS=1` rewrites the files.
+//! Generates docs/reference/FINDINGS*.md from the catalogues; `ORRERY_BLESS=1` rewrites the files.
 //!
 //! `kaas-orrery analyze --explain` splits them at `## CODE`, so they can have no other such heading.
 
@@ -8,7 +8,7 @@ use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::{Severity, command_legend, finding_kinds};
 
 use crate::messages::variables_by_id;
-use crate::support::golden;
+use crate::reference::generated_page;
 
 #[test]
 fn findings_and_explanations_have_the_same_codes() {
@@ -24,28 +24,36 @@ fn the_findings_reference_is_up_to_date() {
         "Findings\n\n\
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
         `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
-        the volume. The last column refers to the [findings of the sample volume](../tests/snapshots/messy.findings.md).\n\n\
+        the volume. The last column refers to the [findings of the sample volume](../../tests/snapshots/messy.findings.md).\n\n\
         LEGEND\nNo command deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
         With `fullnameOverride`, write that name for `$RELEASE-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
-        `cargo xtask bless` generates this page from `core.ftl` and `findings.ftl` in `src/base/messages/en/`.\n\n\
         | Code | Severity | Row in the sample |",
         ["Error.", "Warning.", "Note."],
         ["Why it matters:", "What to do:"],
     );
-    golden("../docs/FINDINGS.md", &english);
+    generated_page(
+        "FINDINGS",
+        Locale::English,
+        "`core.ftl` and `findings.ftl` in `src/base/messages/en/`",
+        &english,
+    );
     let chinese = reference(
         Locale::Chinese,
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
-        问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应[示例卷的检查结果](../tests/snapshots/messy.findings.md)。\n\n\
+        问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应[示例卷的检查结果](../../tests/snapshots/messy.findings.md)。\n\n\
         LEGEND\n这些命令不会删除、覆盖或重启任何东西，需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `$RELEASE-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
-        本页由 `cargo xtask bless` 根据 `src/base/messages/zh/` 中的 `core.ftl` 和 `findings.ftl` 生成。\n\n\
         | 代码 | 严重程度 | 示例中的行 |",
         ["错误。", "警告。", "提示。"],
         ["为何重要：", "处理方法："],
     );
-    golden("../docs/FINDINGS.zh.md", &chinese);
+    generated_page(
+        "FINDINGS",
+        Locale::Chinese,
+        "`src/base/messages/zh/` 中的 `core.ftl` 和 `findings.ftl`",
+        &chinese,
+    );
 }
 
 fn reference(

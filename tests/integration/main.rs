@@ -57,6 +57,7 @@ mod plan_random;
 mod playback;
 mod recorded_volumes;
 mod redact;
+mod reference;
 mod release;
 mod replays;
 mod rollout;

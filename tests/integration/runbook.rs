@@ -1,11 +1,11 @@
-//! Looks up real errors in the runbook, and generates docs/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
+//! Looks up real errors in the runbook, and generates docs/reference/ONCALL*.md; `ORRERY_BLESS=1` rewrites them.
 
 use indexmap::IndexMap;
 use orrery::base::messages::Locale;
 use orrery::content::{RunbookEntry, lessons, runbook};
 use orrery::diagnose::incident::Cause;
 
-use crate::support::golden;
+use crate::reference::generated_page;
 
 fn ids(query: &str) -> Vec<&'static str> {
     runbook(query, Locale::English)
@@ -87,8 +87,7 @@ fn the_documents_are_up_to_date() {
         ## Index\n\n| You see | Possible causes, commonest first |\n|---|---|\n{}\n\
         ## Copying a kaas volume\n\n\
         If `kaas-orrery` cannot access the volume, copy it and pass `volume.tar` instead of `/data/__cluster`:\n\n{copy}\n\n\
-        With `storage.controlPlane.enabled`, use `-C /cluster`. Unless a version is given, \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n\n\
-        `cargo xtask bless` generates this page from `src/diagnose/incident`, `causes.ftl` and `src/content/lessons`.\n",
+        With `storage.controlPlane.enabled`, use `-C /cluster`. Unless a version is given, \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n",
         body(
             Locale::English,
             [
@@ -99,7 +98,12 @@ fn the_documents_are_up_to_date() {
             ]
         )
     );
-    golden("../docs/ONCALL.md", &english);
+    generated_page(
+        "ONCALL",
+        Locale::English,
+        "`src/diagnose/incident`, `causes.ftl` and `src/content/lessons`",
+        &english,
+    );
     let chinese = format!(
         "# 值班手册\n\n\
         如果有日志，请运行 `kaas-orrery diagnose FILE`。否则请在下表中查找错误，或运行 `kaas-orrery runbook TEXT`。\n\
@@ -107,8 +111,7 @@ fn the_documents_are_up_to_date() {
         ## 索引\n\n| 看到的信息 | 可能的原因（最常见的在前） |\n|---|---|\n{}\n\
         ## 复制 kaas 的卷\n\n\
         如果 `kaas-orrery` 无法访问卷，请先复制卷，再用 `volume.tar` 代替 `/data/__cluster`：\n\n{copy}\n\n\
-        启用 `storage.controlPlane.enabled` 时，请改用 `-C /cluster`。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n\n\
-        本页由 `cargo xtask bless` 根据 `src/diagnose/incident`、`causes.ftl` 和 `src/content/lessons` 生成。\n",
+        启用 `storage.controlPlane.enabled` 时，请改用 `-C /cluster`。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n",
         body(
             Locale::Chinese,
             [
@@ -119,7 +122,12 @@ fn the_documents_are_up_to_date() {
             ]
         )
     );
-    golden("../docs/ONCALL.zh.md", &chinese);
+    generated_page(
+        "ONCALL",
+        Locale::Chinese,
+        "`src/diagnose/incident`、`causes.ftl` 和 `src/content/lessons`",
+        &chinese,
+    );
 }
 
 fn body(locale: Locale, [no_error, remedies, checks, lesson]: [&str; 4]) -> String {

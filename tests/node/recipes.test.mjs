@@ -1,4 +1,4 @@
-// What the READMEs tell people to copy: every recipe runs and says what it says there. ORRERY_BLESS=1 rewrites the golden file.
+// What the READMEs and the examples of docs/CLI.md tell people to copy: every recipe runs and says what it says there. ORRERY_BLESS=1 rewrites the golden file.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { copyFileSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
@@ -12,6 +12,8 @@ const volume = snapshot("healthy");
 test("recipes in JavaScript", () => {
   const place = folder();
   copyFileSync(join(tests, "scenarios/leader-assigns.json"), join(place, "scenario.json"));
+  const tables = ["offsets-topic", "describe", "state"].map((name) => readFileSync(join(tests, `cases/kafka-tables/healthy/${name}.txt`), "utf8"));
+  writeFileSync(join(place, "cluster.txt"), tables.join("\n"));
   const said = blocks("js").map((code, at) => {
     const script = join(place, `${at}.mjs`);
     // A folder of its own has no package: it is named by its file.
@@ -30,7 +32,7 @@ test("commands", () => {
   utimesSync(assignment, written, written);
   const lines = [...blocks("console"), ...blocks("")].flatMap((block) => block.split("\n"));
   const commands = lines.map((line) => /^(?:\$|npx) kaas-orrery (.*?)(?: > .*)?$/.exec(line)?.[1]).filter(Boolean);
-  assert.equal(commands.length, 16);
+  assert.equal(commands.length, 17);
   const statuses = commands.map((command) => {
     const words = here(command).match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ""));
     return `${cli(words, { cwd: volume }).status} ${command}`;
@@ -39,7 +41,7 @@ test("commands", () => {
 });
 
 function blocks(language) {
-  const texts = ["../README.md", "../npm/README.md"].map((path) => readFileSync(join(tests, path), "utf8"));
+  const texts = ["../README.md", "../docs/CLI.md", "../npm/README.md"].map((path) => readFileSync(join(tests, path), "utf8"));
   return texts.flatMap((text) => [...text.matchAll(/^```(\w*)\n([^]*?)\n```$/gm)]).filter(([, name]) => name === language).map(([, , code]) => code);
 }
 

@@ -9,13 +9,15 @@ const json = (path) => JSON.parse(read(path));
 const crates = JSON.parse(execFileSync("cargo", ["metadata", "--no-deps", "--format-version=1"])).packages;
 const published = json("npm/package.json");
 
-test("docs/DEPENDENCIES.md lists exactly the direct dependencies", () => {
+test("docs/CONTRIBUTING.md lists exactly the direct dependencies", () => {
   const rust = crates.flatMap((crate) => crate.dependencies).filter((dependency) => !dependency.path);
   const npm = ["package.json", "npm/package.json", "tests/newer-node/package.json"]
     .map(json)
     .flatMap((each) => Object.keys({ ...each.dependencies, ...each.devDependencies, ...each.optionalDependencies }));
   const used = [...new Set([...rust.map(({ name }) => name), ...npm])];
-  const documented = read("docs/DEPENDENCIES.md").match(/(?<=^\| `)[^`]+/gm);
+  const documented = read("docs/CONTRIBUTING.md")
+    .split("\n## Dependencies\n")[1]
+    .match(/(?<=^\| `)[^`]+/gm);
   assert.deepEqual(documented.sort(), used.sort());
 });
 
