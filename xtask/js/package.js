@@ -9,8 +9,8 @@ import { notices } from "./notices.js";
 
 const COPIES = {
   "npm/lib": "npm/dist",
-  "docs/FINDINGS.md": "npm/dist/FINDINGS.md",
-  "docs/FINDINGS.zh.md": "npm/dist/FINDINGS.zh.md",
+  "docs/reference/FINDINGS.md": "npm/dist/FINDINGS.md",
+  "docs/reference/FINDINGS.zh.md": "npm/dist/FINDINGS.zh.md",
   "dist/web": "npm/dist/site",
   "dist/orrery.html": "npm/dist/orrery.html",
   LICENSE: "npm/LICENSE",

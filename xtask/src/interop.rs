@@ -32,7 +32,7 @@ fn require(programs: &[(&str, &str)]) -> Result<()> {
         command(program)
             .arg(version_argument)
             .read()
-            .with_context(|| format!("install {program}: see docs/INTEROP.md"))?;
+            .with_context(|| format!("install {program}: see docs/VECTORS.md"))?;
     }
     Ok(())
 }

@@ -1,5 +1,5 @@
 # Why each finding matters, by code. Its message and advice are in core.ftl.
-# Used for docs/FINDINGS.md, which `analyze --explain` prints.
+# Used for docs/reference/FINDINGS.md, which `analyze --explain` prints.
 
 assignment-leftover = The copy was taken during a write, or the controller crashed during one. Brokers keep the previous version.
 assignment-missing = Running brokers keep the assignment that they have loaded. In a new cluster, no consumer can join until a controller is elected.

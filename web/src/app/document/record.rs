@@ -1,4 +1,4 @@
-//! The JSON record of a document in links and in browser storage. See docs/LINKS.md.
+//! The JSON record of a document in links and in browser storage. See docs/PAGE.md.
 
 use orrery::base::json::Json;
 use orrery::base::time::Millis;
