@@ -16,25 +16,30 @@ pub struct OffsetRow {
     pub pending: Vec<(i64, i64)>,
 }
 
-/// Offsets by topic and partition.
+/// A kaas group's offsets by topic and partition.
 #[must_use]
 pub fn offset_rows(offsets: &GroupOffsets) -> BTreeMap<(Arc<str>, i32), OffsetRow> {
+    let memory = offsets.memory.as_deref();
+    let mut rows = memory_rows(memory.unwrap_or_default(), &offsets.pending);
+    if let (None, Some(Ok(file))) = (memory, &offsets.file) {
+        for (key, offset) in in_file(file) {
+            rows.entry(key).or_default().committed = Some(offset);
+        }
+    }
+    rows
+}
+
+/// The offsets in a broker's memory by topic and partition.
+pub(crate) fn memory_rows(
+    committed: &[PartitionOffset],
+    pending: &[(i64, Vec<PartitionOffset>)],
+) -> BTreeMap<(Arc<str>, i32), OffsetRow> {
     let mut rows: BTreeMap<(Arc<str>, i32), OffsetRow> = BTreeMap::new();
     let key = |at: &PartitionOffset| (at.topic.clone(), at.partition);
-    match (&offsets.memory, &offsets.file) {
-        (Some(memory), _) => {
-            for at in memory {
-                rows.entry(key(at)).or_default().committed = at.offset;
-            }
-        }
-        (None, Some(Ok(file))) => {
-            for (key, offset) in in_file(file) {
-                rows.entry(key).or_default().committed = Some(offset);
-            }
-        }
-        (None, _) => {}
+    for at in committed {
+        rows.entry(key(at)).or_default().committed = at.offset;
     }
-    for (producer, waiting) in &offsets.pending {
+    for (producer, waiting) in pending {
         for at in waiting {
             let pending = (*producer, at.offset.unwrap_or(-1));
             rows.entry(key(at)).or_default().pending.push(pending);

@@ -7,6 +7,7 @@ use super::files::Files;
 use super::group::{Group, State};
 use crate::base::messages::Arg;
 use crate::base::time::TimerId;
+use crate::protocol::Timer;
 use crate::protocol::api::Response;
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
@@ -14,7 +15,7 @@ use crate::protocol::rules::{RuleRef, Rules};
 
 /// A timer of a broker.
 #[derive(Clone, Debug)]
-pub(crate) struct Timer {
+pub(crate) struct BrokerTimer {
     pub(crate) broker: Arc<str>,
     pub(crate) kind: TimerKind,
 }
@@ -36,7 +37,7 @@ pub(crate) enum TimerKind {
 
 /// The context of one request or timer on a kaas broker.
 pub(crate) type HandlerContext<'t> =
-    crate::protocol::handler::HandlerContext<'t, BrokerEnv<'t>, Timer>;
+    crate::protocol::handler::HandlerContext<'t, BrokerEnv<'t>, BrokerTimer>;
 
 /// The shared volume and the settings available to a handler.
 pub(crate) struct BrokerEnv<'t> {
@@ -58,16 +59,16 @@ pub(crate) struct GroupContext<'w, 't> {
 }
 
 impl TimerKind {
-    /// Returns the timer's name in traces, its group and its member.
-    pub(crate) fn describe(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
+    /// Returns the kind of timer, its group and its member.
+    pub(crate) fn describe(&self) -> (Timer, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
-                ("session", Some(group.clone()), Some(member.clone()))
+                (Timer::Session, Some(group.clone()), Some(member.clone()))
             }
-            Self::JoinPhase { group } => ("round", Some(group.clone()), None),
-            Self::Arrival(_) => ("arrival", None, None),
-            Self::Lease => ("lease", None, None),
-            Self::ControllerGrace => ("controller-grace", None, None),
+            Self::JoinPhase { group } => (Timer::Round, Some(group.clone()), None),
+            Self::Arrival(_) => (Timer::Arrival, None, None),
+            Self::Lease => (Timer::Lease, None, None),
+            Self::ControllerGrace => (Timer::ControllerGrace, None, None),
         }
     }
 }
@@ -75,7 +76,7 @@ impl TimerKind {
 impl HandlerContext<'_> {
     /// Schedules a timer to fire in `after` ms.
     pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
-        let timer = Timer {
+        let timer = BrokerTimer {
             broker: self.broker.clone(),
             kind,
         };

@@ -6,10 +6,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::time::{Millis, TimerId};
-use crate::protocol::api::{Bytes, JoinedMember, Protocol};
+use crate::protocol::api::{ApiKey, Bytes, JoinedMember, Protocol};
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::CorrelationId;
 
-/// State of a group, with Kafka's names.
+/// The states of [`GroupState`] that kaas has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum State {
     /// No members.
@@ -71,17 +72,35 @@ pub(crate) struct PendingRequest {
 impl State {
     /// Returns Kafka's name for the state.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Empty => "Empty",
-            Self::PreparingRebalance => "PreparingRebalance",
-            Self::CompletingRebalance => "CompletingRebalance",
-            Self::Stable => "Stable",
+    pub fn as_str(self) -> &'static str {
+        GroupState::from(self).as_str()
+    }
+}
+
+impl From<State> for GroupState {
+    fn from(state: State) -> Self {
+        match state {
+            State::Empty => Self::Empty,
+            State::PreparingRebalance => Self::PreparingRebalance,
+            State::CompletingRebalance => Self::CompletingRebalance,
+            State::Stable => Self::Stable,
         }
     }
 }
 
 impl Group {
+    /// Returns the API of each member's deferred request. A JoinGroup hides a SyncGroup.
+    pub(crate) fn pending_requests(&self) -> BTreeMap<&str, ApiKey> {
+        let mut pending = BTreeMap::new();
+        for (requests, api) in [
+            (&self.syncs, ApiKey::SyncGroup),
+            (&self.joins, ApiKey::JoinGroup),
+        ] {
+            pending.extend(requests.iter().map(|request| (&*request.member, api)));
+        }
+        pending
+    }
+
     /// Returns the longest rebalance timeout of any member.
     pub(crate) fn rebalance_timeout_ms(&self) -> u32 {
         let timeouts = self

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 pub use super::command::{Command, PartitionSelector, Setup};
 use super::config::Config;
-use super::context::{HandlerContext, ShardEnv, Timer, TimerKind};
+use super::context::{BrokerTimer, HandlerContext, ShardEnv, TimerKind};
 use super::coordinator::{Coordinator, Topics};
 use super::elections::place_replicas;
 use super::leaders::Handover;
@@ -49,7 +49,7 @@ pub struct Cluster {
     /// The content of the partitions that no leader has loaded.
     pub(super) logs: BTreeMap<u32, Store>,
     pub(super) topics: Arc<TopicMetadata>,
-    pub(super) out: Outbox<Timer>,
+    pub(super) out: Outbox<BrokerTimer>,
     /// The state after each timer, request and command, if intermediate states are being recorded.
     pub(super) recorded_states: Option<Vec<Cluster>>,
 }
@@ -170,7 +170,7 @@ impl Cluster {
         if delay == 0 {
             self.deliver(&broker, request);
         } else {
-            let timer = Timer {
+            let timer = BrokerTimer {
                 broker,
                 partition: 0,
                 kind: TimerKind::Arrival(Box::new(request)),

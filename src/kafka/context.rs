@@ -8,20 +8,22 @@ use uuid::Uuid;
 
 use super::config::Config;
 use super::consumer::MemberTimer;
-use super::group::{Group, State};
+use super::group::Group;
 use super::replication::Deferred;
 use super::store::Store;
 use super::topics::TopicMetadata;
 use crate::base::messages::Arg;
 use crate::base::time::TimerId;
+use crate::protocol::Timer;
 use crate::protocol::api::Response;
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 use crate::protocol::rules::RuleRef;
 
 /// A timer of a coordinator.
 #[derive(Clone, Debug)]
-pub(crate) struct Timer {
+pub(crate) struct BrokerTimer {
     pub(crate) broker: Arc<str>,
     pub(crate) partition: u32,
     pub(crate) kind: TimerKind,
@@ -65,33 +67,33 @@ pub(crate) enum TimerKind {
 }
 
 impl TimerKind {
-    /// Returns the timer's name in traces, its group and its member.
-    pub(crate) fn describe(&self) -> (&'static str, Option<Arc<str>>, Option<Arc<str>>) {
+    /// Returns the kind of timer, its group and its member.
+    pub(crate) fn describe(&self) -> (Timer, Option<Arc<str>>, Option<Arc<str>>) {
         match self {
             Self::Session { group, member } => {
-                ("session", Some(group.clone()), Some(member.clone()))
+                (Timer::Session, Some(group.clone()), Some(member.clone()))
             }
-            Self::InitialDelay { group, .. } => ("initial-delay", Some(group.clone()), None),
-            Self::JoinPhase { group } => ("join-phase", Some(group.clone()), None),
-            Self::SyncDeadline { group } => ("sync-deadline", Some(group.clone()), None),
+            Self::InitialDelay { group, .. } => (Timer::InitialDelay, Some(group.clone()), None),
+            Self::JoinPhase { group } => (Timer::JoinPhase, Some(group.clone()), None),
+            Self::SyncDeadline { group } => (Timer::SyncDeadline, Some(group.clone()), None),
             Self::Consumer { timer, .. } => (
-                timer.name(),
+                timer.kind(),
                 Some(timer.group.clone()),
                 Some(timer.member.clone()),
             ),
-            Self::Expiry => ("expiry", None, None),
-            Self::Loaded => ("loaded", None, None),
-            Self::Arrival(_) => ("arrival", None, None),
-            Self::BrokerSession => ("broker-session", None, None),
-            Self::PreferredLeader => ("preferred-leader", None, None),
-            Self::Deferred(_) | Self::WriteTimeout { .. } => ("write-timeout", None, None),
+            Self::Expiry => (Timer::Expiry, None, None),
+            Self::Loaded => (Timer::Loaded, None, None),
+            Self::Arrival(_) => (Timer::Arrival, None, None),
+            Self::BrokerSession => (Timer::BrokerSession, None, None),
+            Self::PreferredLeader => (Timer::PreferredLeader, None, None),
+            Self::Deferred(_) | Self::WriteTimeout { .. } => (Timer::WriteTimeout, None, None),
         }
     }
 }
 
 /// The context of one request or timer on a Kafka broker.
 pub(crate) type HandlerContext<'t> =
-    crate::protocol::handler::HandlerContext<'t, ShardEnv<'t>, Timer>;
+    crate::protocol::handler::HandlerContext<'t, ShardEnv<'t>, BrokerTimer>;
 
 /// The offsets partition being handled, and the broker's settings and topic metadata.
 pub(crate) struct ShardEnv<'t> {
@@ -110,7 +112,7 @@ pub(crate) struct GroupContext<'w, 't> {
 impl HandlerContext<'_> {
     /// Schedules a timer to fire in `after` ms.
     pub(crate) fn schedule(&mut self, after: u32, kind: TimerKind) -> TimerId {
-        let timer = Timer {
+        let timer = BrokerTimer {
             broker: self.broker.clone(),
             partition: self.env.partition,
             kind,
@@ -160,7 +162,7 @@ impl GroupContext<'_, '_> {
     }
 
     /// Changes the group state and emits the event.
-    pub(crate) fn transition(&mut self, next: State, rule: &'static RuleRef) {
+    pub(crate) fn transition(&mut self, next: GroupState, rule: &'static RuleRef) {
         let from = self.group.state();
         debug_assert!(
             from.may_become(next),

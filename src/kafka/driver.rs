@@ -6,9 +6,10 @@ use std::sync::Arc;
 use super::cluster::Cluster;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
-use crate::protocol;
 use crate::protocol::event::Event;
-use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
+use crate::protocol::group::ResidentGroup;
+use crate::protocol::handler::{Deadline, RequestEnvelope, ResponseEnvelope};
+use crate::protocol::{self, Timer};
 
 impl protocol::Cluster for Cluster {
     fn now(&self) -> Millis {
@@ -33,6 +34,27 @@ impl protocol::Cluster for Cluster {
 
     fn coordinator_of(&self, group: &str) -> Option<Arc<str>> {
         self.leader(group).cloned()
+    }
+
+    fn coordinator(&self, group: &str) -> Option<&str> {
+        self.leader(group).map(|id| &**id)
+    }
+
+    fn resident_group_on(&self, group: &str, broker: &str) -> Option<Box<dyn ResidentGroup + '_>> {
+        Some(Box::new(self.group(group, Some(broker))?))
+    }
+
+    fn timers(&self) -> Box<dyn Iterator<Item = Deadline<Timer>> + '_> {
+        Box::new(self.out.timers.iter().map(|(at, timer)| {
+            let (what, group, member) = timer.kind.describe();
+            Deadline {
+                at,
+                broker: timer.broker.clone(),
+                what,
+                group,
+                member,
+            }
+        }))
     }
 
     fn marker_partition(&self, group: &str) -> Option<(i32, Option<Arc<str>>)> {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::cluster::{Broker, Cluster};
-use super::context::{Timer, TimerKind};
+use super::context::{BrokerTimer, TimerKind};
 use super::leaders::Handover;
 use super::rules;
 use crate::base::cast::usize_of;
@@ -168,7 +168,7 @@ impl Cluster {
     }
 
     fn schedule(&mut self, due: Millis, broker: &Arc<str>, kind: TimerKind) -> TimerId {
-        let timer = Timer {
+        let timer = BrokerTimer {
             broker: broker.clone(),
             partition: 0,
             kind,

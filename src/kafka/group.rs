@@ -8,26 +8,8 @@ use std::sync::Arc;
 use crate::base::time::TimerId;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::Subscription;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::CorrelationId;
-
-/// State of a group, with Kafka's names.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
-    /// No members.
-    Empty,
-    /// The coordinator is waiting for members to join.
-    PreparingRebalance,
-    /// Members have joined and wait for the leader's assignments.
-    CompletingRebalance,
-    /// The target assignment of a consumer group is out of date.
-    Assigning,
-    /// The members of a consumer group are moving to the target assignment.
-    Reconciling,
-    /// The latest assignment is available to all members.
-    Stable,
-    /// The group has been removed. This state is final.
-    Dead,
-}
 
 /// A group in memory.
 #[derive(Clone, Debug)]
@@ -54,8 +36,8 @@ pub(crate) struct Group {
     pub(crate) subscribed: Option<Arc<BTreeSet<Arc<str>>>>,
     pub(crate) join_timer: Option<TimerId>,
     pub(crate) sync_timer: Option<TimerId>,
-    state: State,
-    previous: State,
+    state: GroupState,
+    previous: GroupState,
     /// The Unix time in ms of the last state change.
     since: Option<i64>,
 }
@@ -92,24 +74,9 @@ pub(crate) struct Members {
     protocols: BTreeMap<Arc<str>, u64>,
 }
 
-impl State {
-    /// Returns Kafka's name for the state.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Empty => "Empty",
-            Self::PreparingRebalance => "PreparingRebalance",
-            Self::CompletingRebalance => "CompletingRebalance",
-            Self::Assigning => "Assigning",
-            Self::Reconciling => "Reconciling",
-            Self::Stable => "Stable",
-            Self::Dead => "Dead",
-        }
-    }
-
+impl GroupState {
     /// Returns whether a classic group can change to `next`.
-    #[must_use]
-    pub const fn may_become(self, next: Self) -> bool {
+    pub(super) const fn may_become(self, next: Self) -> bool {
         match next {
             Self::PreparingRebalance => {
                 matches!(self, Self::Empty | Self::CompletingRebalance | Self::Stable)
@@ -140,13 +107,13 @@ impl Group {
             subscribed: None,
             join_timer: None,
             sync_timer: None,
-            state: State::Empty,
-            previous: State::Empty,
+            state: GroupState::Empty,
+            previous: GroupState::Empty,
             since,
         }
     }
 
-    pub(crate) const fn state(&self) -> State {
+    pub(crate) const fn state(&self) -> GroupState {
         self.state
     }
 
@@ -157,7 +124,7 @@ impl Group {
 
     /// Returns whether the previous state was Empty, so that the initial delay applies.
     pub(crate) const fn is_initial(&self) -> bool {
-        matches!(self.previous, State::Empty)
+        matches!(self.previous, GroupState::Empty)
     }
 
     /// Changes the state at Unix time `at` in ms. An invalid transition changes nothing and returns
@@ -165,7 +132,7 @@ impl Group {
     ///
     /// Only [`Group::restore`] sets the state without going through here.
     #[must_use]
-    pub(crate) fn transition(&mut self, next: State, at: i64) -> bool {
+    pub(crate) fn transition(&mut self, next: GroupState, at: i64) -> bool {
         let legal = self.state.may_become(next);
         if legal {
             self.previous = std::mem::replace(&mut self.state, next);
@@ -177,7 +144,7 @@ impl Group {
     /// Sets the state of a group loaded from the log: Stable if it has members.
     pub(crate) fn restore(&mut self) {
         if !self.members.is_empty() {
-            self.state = State::Stable;
+            self.state = GroupState::Stable;
         }
     }
 
@@ -200,7 +167,7 @@ impl Group {
 
     /// Returns whether a member with these protocols is compatible with the group.
     pub(crate) fn supports(&self, protocol_type: &str, protocols: &[Protocol]) -> bool {
-        if self.state == State::Empty {
+        if self.state == GroupState::Empty {
             return !protocol_type.is_empty() && !protocols.is_empty();
         }
         self.protocol_type.as_deref() == Some(protocol_type)
@@ -353,7 +320,7 @@ impl Members {
     }
 
     /// Iterates over the members, oldest first.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Member> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = &Member> {
         self.by_age.values()
     }
 

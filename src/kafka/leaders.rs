@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::cluster::{Broker, Cluster, PartitionSelector};
 use super::config::SettingValue;
-use super::context::{Timer, TimerKind};
+use super::context::{BrokerTimer, TimerKind};
 use super::shard::Shard;
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::error::ModelError;
@@ -106,8 +106,9 @@ impl Cluster {
                 self.logs.insert(partition, shard.store);
             }
         }
-        let is_external =
-            |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::BrokerSession);
+        let is_external = |timer: &BrokerTimer| {
+            matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::BrokerSession)
+        };
         self.out
             .timers
             .retain(|timer| timer.broker != *id || is_external(timer));

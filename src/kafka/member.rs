@@ -5,10 +5,10 @@
 use std::sync::Arc;
 
 use super::context::GroupContext;
-use super::group::State;
 use super::rules;
 use crate::protocol::api::{ErrorCode, Identity, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, Rejection};
 use crate::protocol::rules::RuleRef;
 
@@ -105,13 +105,13 @@ impl GroupContext<'_, '_> {
             }
             if matches!(
                 self.group.state(),
-                State::Stable | State::CompletingRebalance
+                GroupState::Stable | GroupState::CompletingRebalance
             ) {
                 return self.prepare_rebalance(rules::SESSION);
             }
         }
         // Unlike LeaveGroup, an expiry can also end the initial delay.
-        if self.group.state() == State::PreparingRebalance && self.group.all_joined() {
+        if self.group.state() == GroupState::PreparingRebalance && self.group.all_joined() {
             self.complete_join_phase();
         }
     }

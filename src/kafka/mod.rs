@@ -17,7 +17,7 @@ mod context;
 mod coordinator;
 mod driver;
 mod elections;
-pub mod group;
+mod group;
 mod leaders;
 mod member;
 mod offsets;

@@ -5,11 +5,11 @@
 use std::sync::Arc;
 
 use super::context::HandlerContext;
-use super::group::State;
 use super::rules;
 use super::shard::Shard;
 use super::store::{Offset, TopicPartition};
 use crate::protocol::event::{EventKind, PartitionOffset};
+use crate::protocol::group::GroupState;
 
 impl Shard {
     /// Removes a group's expired offsets.
@@ -18,9 +18,9 @@ impl Shard {
         // Nothing expires in a classic group that rebalances or whose subscription is unknown.
         let since_empty = match self.group(id).filter(|group| group.protocol_type.is_some()) {
             None => None,
-            Some(group) if group.state() == State::Empty => group.since(),
+            Some(group) if group.state() == GroupState::Empty => group.since(),
             Some(group)
-                if group.state() == State::Stable
+                if group.state() == GroupState::Stable
                     && group.is_consumer()
                     && group.subscribed.is_some() =>
             {

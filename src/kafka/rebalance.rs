@@ -6,16 +6,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::context::{GroupContext, TimerKind};
-use super::group::{Member, State};
+use super::group::Member;
 use super::rules;
 use crate::protocol::api::{ErrorCode, SyncGroupResponse};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::rules::RuleRef;
 
 impl GroupContext<'_, '_> {
     /// Starts a rebalance, or tries to complete the join phase of the current one.
     pub(crate) fn rebalance_or_complete(&mut self, rule: &'static RuleRef) {
-        if self.group.state().may_become(State::PreparingRebalance) {
+        if self
+            .group
+            .state()
+            .may_become(GroupState::PreparingRebalance)
+        {
             self.prepare_rebalance(rule);
         } else {
             self.complete_if_all_joined();
@@ -23,18 +28,18 @@ impl GroupContext<'_, '_> {
     }
 
     pub(crate) fn prepare_rebalance(&mut self, rule: &'static RuleRef) {
-        if self.group.state() == State::CompletingRebalance {
+        if self.group.state() == GroupState::CompletingRebalance {
             self.cancel_syncs(ErrorCode::RebalanceInProgress, rules::REBALANCE);
         }
         self.group.unsynced = BTreeSet::new();
         self.context.out.timers.cancel(self.group.sync_timer.take());
-        let is_initial = self.group.state() == State::Empty;
+        let is_initial = self.group.state() == GroupState::Empty;
         if is_initial {
             let delay = self.context.env.config.group_initial_rebalance_delay_ms;
             let rest = self.group.rebalance_timeout_ms().saturating_sub(delay);
             self.delay_join_phase(delay, rest);
         }
-        self.transition(State::PreparingRebalance, rule);
+        self.transition(GroupState::PreparingRebalance, rule);
         if is_initial {
             return;
         }
@@ -102,7 +107,7 @@ impl GroupContext<'_, '_> {
     /// Completes the join phase once all members have joined, except during the initial delay.
     pub(crate) fn complete_if_all_joined(&mut self) {
         let is_ordinary =
-            self.group.state() == State::PreparingRebalance && !self.group.is_initial();
+            self.group.state() == GroupState::PreparingRebalance && !self.group.is_initial();
         if is_ordinary && self.group.all_joined() {
             self.complete_join_phase();
         }
@@ -131,10 +136,10 @@ impl GroupContext<'_, '_> {
         self.group.subscribed = self.group.subscription();
         self.group.unsynced = BTreeSet::new();
         if self.group.members.is_empty() {
-            self.transition(State::Empty, rules::JOIN_PHASE);
+            self.transition(GroupState::Empty, rules::JOIN_PHASE);
             return self.store.put_group(self.group, BTreeMap::new());
         }
-        self.transition(State::CompletingRebalance, rules::JOIN_PHASE);
+        self.transition(GroupState::CompletingRebalance, rules::JOIN_PHASE);
         for id in self.group.members.ids() {
             self.complete_pending_join(&id, self.join_response(&id), rules::JOIN_PHASE);
             self.restart_session(&id, None);
@@ -187,7 +192,7 @@ impl GroupContext<'_, '_> {
         self.group.sync_timer = None;
         let is_waiting = matches!(
             self.group.state(),
-            State::CompletingRebalance | State::Stable
+            GroupState::CompletingRebalance | GroupState::Stable
         );
         if !is_waiting || self.group.unsynced.is_empty() {
             return;

@@ -12,7 +12,7 @@ use super::api::{HeldResponse, StaticReplacement};
 use super::cluster::{Broker, Cluster};
 use super::committed::CommittedState;
 use super::consumer::MemberTimer;
-use super::context::{HandlerContext, Timer, TimerKind};
+use super::context::{BrokerTimer, HandlerContext, TimerKind};
 use super::coordinator::Coordinator;
 use crate::base::cast::usize_of;
 use crate::protocol::api::{Bytes, ErrorCode};
@@ -109,7 +109,7 @@ impl Coordinator {
         result: WriteResult,
     ) {
         let (broker, partition) = (context.broker, context.env.partition);
-        let waiting = |timer: &Timer| match &timer.kind {
+        let waiting = |timer: &BrokerTimer| match &timer.kind {
             TimerKind::Deferred(operation)
                 if timer.partition == partition && timer.broker == *broker =>
             {

@@ -7,13 +7,14 @@ use std::sync::Arc;
 
 use super::consumer::ResidentGroups;
 use super::context::{GroupContext, HandlerContext, TimerKind};
-use super::group::{Group, State};
+use super::group::Group;
 use super::offsets::partition_offset;
 use super::rules;
 use super::store::Store;
 use crate::base::time::{Millis, TimerId};
 use crate::protocol::api::{ErrorCode, JoinGroupResponse, SyncGroupResponse};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 
 /// The groups and records of one offsets partition.
 #[derive(Clone, Debug, Default)]
@@ -45,7 +46,7 @@ impl Shard {
     }
 
     /// Returns the state of a group of either type.
-    pub(crate) fn state_of(&self, id: &str) -> Option<State> {
+    pub(crate) fn state_of(&self, id: &str) -> Option<GroupState> {
         let classic = self.group(id).map(|group| group.state());
         classic.or_else(|| Some(self.consumer_group(id)?.state()))
     }
@@ -116,7 +117,7 @@ impl Shard {
             self.expire_offsets(context, &id);
             let has_offsets =
                 !self.store.offsets(&id).is_empty() || !self.store.pending(&id).is_empty();
-            if !has_offsets && self.state_of(&id) == Some(State::Empty) {
+            if !has_offsets && self.state_of(&id) == Some(GroupState::Empty) {
                 self.remove(context, &id, rules::EXPIRY);
             }
         }
@@ -176,7 +177,7 @@ impl Shard {
                 let error = ErrorCode::NotCoordinator;
                 for member in members {
                     match state {
-                        State::PreparingRebalance => {
+                        GroupState::PreparingRebalance => {
                             handler.complete_pending_join(
                                 &member,
                                 JoinGroupResponse::error(error, member.clone()),

@@ -1,16 +1,16 @@
 //! Routes each timer that fires to its handler.
 
 use super::cluster::Cluster;
-use super::context::{Timer, TimerKind};
+use super::context::{BrokerTimer, TimerKind};
 use super::replication::Deferred;
 use super::rules;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::Cause;
 
 impl Cluster {
-    pub(super) fn fire(&mut self, timer: Timer) {
+    pub(super) fn fire(&mut self, timer: BrokerTimer) {
         let because = Cause::Timer {
-            timer: timer.kind.describe().0,
+            timer: timer.kind.describe().0.as_str(),
         };
         match timer.kind {
             TimerKind::Arrival(request) => return self.deliver(&timer.broker, *request),
@@ -22,7 +22,7 @@ impl Cluster {
         self.update_high_watermarks(&because);
     }
 
-    fn fire_on_shard(&mut self, timer: Timer, because: Cause) {
+    fn fire_on_shard(&mut self, timer: BrokerTimer, because: Cause) {
         let partition = timer.partition;
         self.with_broker(&timer.broker, because, |coordinator, context, _| {
             context.env.partition = partition;

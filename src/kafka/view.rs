@@ -1,13 +1,13 @@
 //! Read-only queries on a Kafka cluster.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::cluster::{Broker, Cluster};
 use super::config::Config;
 use super::consumer::ConsumerGroup;
 use super::coordinator::offsets_partition;
-use super::group::{Group, State};
+use super::group::Group;
 use super::offsets::partition_offset;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
@@ -17,8 +17,9 @@ use crate::protocol::Elections;
 use crate::protocol::api::consumer_group::{
     DescribedConsumerGroup, GroupType, PROTOCOL_TYPE, TopicId,
 };
+use crate::protocol::api::{ApiKey, Bytes, JoinedMember};
 use crate::protocol::event::PartitionOffset;
-use crate::protocol::handler::Deadline;
+use crate::protocol::group::{GroupState, Member, ResidentGroup};
 
 /// A read-only view of a group in one broker's memory.
 #[derive(Clone, Copy, Debug)]
@@ -36,20 +37,6 @@ enum AnyGroup<'g> {
 }
 
 impl Cluster {
-    /// Returns the pending timers in firing order.
-    pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
-        self.out.timers.iter().map(|(at, timer)| {
-            let (what, group, member) = timer.kind.describe();
-            Deadline {
-                at,
-                broker: timer.broker.clone(),
-                what,
-                group,
-                member,
-            }
-        })
-    }
-
     /// Returns the ids of all brokers, sorted.
     pub fn broker_ids(&self) -> impl Iterator<Item = &Arc<str>> {
         self.brokers.keys()
@@ -192,100 +179,134 @@ impl<'g> GroupView<'g> {
         }
     }
 
-    /// Returns the group type.
-    #[must_use]
-    pub const fn group_type(&self) -> GroupType {
-        match self.group {
-            AnyGroup::Classic(_) => GroupType::Classic,
-            AnyGroup::Consumer(_) => GroupType::Consumer,
-        }
-    }
-
-    pub(crate) const fn classic(&self) -> Option<&'g Group> {
+    const fn classic(&self) -> Option<&'g Group> {
         match self.group {
             AnyGroup::Classic(group) => Some(group),
             AnyGroup::Consumer(_) => None,
         }
     }
 
-    /// Returns the epochs, member states and assignments of a consumer group.
+    /// Returns the member ids that were issued but not yet used to join, sorted.
     #[must_use]
-    pub fn consumer(&self) -> Option<DescribedConsumerGroup> {
+    pub fn pending_members(&self) -> Vec<Arc<str>> {
+        let pending = self.classic().into_iter();
+        pending
+            .flat_map(|group| group.pending.keys().cloned())
+            .collect()
+    }
+}
+
+/// What the request form reads.
+impl GroupView<'_> {
+    pub(crate) fn state(&self) -> GroupState {
+        ResidentGroup::state(self)
+    }
+
+    pub(crate) fn generation(&self) -> i32 {
+        ResidentGroup::generation(self)
+    }
+
+    pub(crate) fn members(&self) -> Vec<Arc<str>> {
+        let members = ResidentGroup::members(self).into_iter();
+        members.map(|member| member.id.clone()).collect()
+    }
+
+    pub(crate) fn offsets(&self) -> Vec<PartitionOffset> {
+        ResidentGroup::offsets(self)
+    }
+
+    pub(crate) fn consumer(&self) -> Option<DescribedConsumerGroup> {
+        self.consumer_group()
+    }
+}
+
+impl ResidentGroup for GroupView<'_> {
+    fn group_type(&self) -> GroupType {
         match self.group {
-            AnyGroup::Classic(_) => None,
-            AnyGroup::Consumer(group) => Some(group.describe(self.config, self.topics)),
+            AnyGroup::Classic(_) => GroupType::Classic,
+            AnyGroup::Consumer(_) => GroupType::Consumer,
         }
     }
 
-    /// Returns the group state.
-    #[must_use]
-    pub fn state(&self) -> State {
+    fn state(&self) -> GroupState {
         match self.group {
             AnyGroup::Classic(group) => group.state(),
             AnyGroup::Consumer(group) => group.state(),
         }
     }
 
-    /// Returns the generation id, or a consumer group's epoch.
-    #[must_use]
-    pub const fn generation(&self) -> i32 {
+    fn generation(&self) -> i32 {
         match self.group {
             AnyGroup::Classic(group) => group.generation,
             AnyGroup::Consumer(group) => group.epoch,
         }
     }
 
-    /// Returns the protocol type, or `None` if the group never had members.
-    #[must_use]
-    pub fn protocol_type(&self) -> Option<&'g str> {
+    fn protocol_type(&self) -> Option<&str> {
         match self.group {
             AnyGroup::Classic(group) => group.protocol_type.as_deref(),
             AnyGroup::Consumer(_) => Some(PROTOCOL_TYPE),
         }
     }
 
-    /// Returns the selected protocol, or a consumer group's assignor.
-    #[must_use]
-    pub fn protocol_name(&self) -> Option<&'g str> {
+    fn protocol_name(&self) -> Option<&str> {
         match self.group {
             AnyGroup::Classic(group) => group.protocol.as_deref(),
             AnyGroup::Consumer(group) => Some(group.assignor(self.config).as_str()),
         }
     }
 
-    /// Returns the leader's member id.
-    #[must_use]
-    pub fn leader(&self) -> Option<&'g str> {
+    fn leader(&self) -> Option<&str> {
         self.classic()?.leader.as_deref()
     }
 
-    /// Returns the member ids, oldest first.
-    #[must_use]
-    pub fn members(&self) -> Vec<Arc<str>> {
+    fn member_count(&self) -> usize {
         match self.group {
-            AnyGroup::Classic(group) => group.members.ids(),
-            AnyGroup::Consumer(group) => group.member_ids(),
+            AnyGroup::Classic(group) => group.members.iter().len(),
+            AnyGroup::Consumer(group) => group.member_count(),
         }
     }
 
-    /// Returns the member ids that were issued but not yet used to join, sorted.
-    #[must_use]
-    pub fn pending_members(&self) -> Vec<Arc<str>> {
+    fn members(&self) -> Vec<Member<'_>> {
+        let group = match self.group {
+            AnyGroup::Classic(group) => group,
+            AnyGroup::Consumer(group) => return group.member_views(),
+        };
+        let members = group.members.iter().map(|member| Member {
+            id: &member.id,
+            client_id: &member.client_id,
+            instance: member.instance.as_deref(),
+            pending_request: match (&member.join, &member.sync) {
+                (Some(_), _) => Some(ApiKey::JoinGroup),
+                (None, sync) => sync.as_ref().map(|_| ApiKey::SyncGroup),
+            },
+            protocols: &member.protocols,
+        });
+        members.collect()
+    }
+
+    fn joined_members(&self) -> Vec<JoinedMember> {
+        self.classic()
+            .map(Group::leader_member_list)
+            .unwrap_or_default()
+    }
+
+    fn assignments(&self) -> BTreeMap<Arc<str>, Bytes> {
+        self.classic().map(Group::assignments).unwrap_or_default()
+    }
+
+    fn consumer_group(&self) -> Option<DescribedConsumerGroup> {
         match self.group {
-            AnyGroup::Classic(group) => group.pending.keys().cloned().collect(),
-            AnyGroup::Consumer(_) => Vec::new(),
+            AnyGroup::Classic(_) => None,
+            AnyGroup::Consumer(group) => Some(group.describe(self.config, self.topics)),
         }
     }
 
-    /// Returns the committed offsets.
-    #[must_use]
-    pub fn offsets(&self) -> Vec<PartitionOffset> {
+    fn offsets(&self) -> Vec<PartitionOffset> {
         all(&self.store.offsets(self.id()))
     }
 
-    /// Returns the pending transactional offsets, by producer id.
-    #[must_use]
-    pub fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
+    fn pending_offsets(&self) -> Vec<(i64, Vec<PartitionOffset>)> {
         let producers = self.store.pending(self.id()).into_iter();
         producers
             .map(|(producer, offsets)| (producer, all(offsets)))

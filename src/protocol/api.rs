@@ -19,7 +19,19 @@ use self::consumer_group::{
 pub type Bytes = Arc<[u8]>;
 
 /// A request to a group or transaction coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq, strum::EnumDiscriminants)]
+#[strum_discriminants(
+    name(ApiKey),
+    doc = "The API of a [`Request`]. It prints as Kafka's name, such as `JoinGroup`.",
+    derive(
+        PartialOrd,
+        Ord,
+        Serialize,
+        strum::Display,
+        strum::EnumString,
+        strum::IntoStaticStr
+    )
+)]
 pub enum Request {
     /// API key 11.
     JoinGroup(JoinGroup),
@@ -265,7 +277,7 @@ pub struct Producer {
 }
 
 /// The response to the [`Request`] variant of the same name.
-#[derive(Clone, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Response {
     /// The new generation, or an error.
     JoinGroup(JoinGroupResponse),
@@ -306,9 +318,8 @@ pub enum Response {
     /// The error code.
     EndTxn(ErrorCode),
     /// The broker does not serve this version of the named API. Only the error code is sent.
-    UnsupportedVersion(&'static str),
+    UnsupportedVersion(ApiKey),
     /// The connection closed without a response because the broker stopped or was down.
-    #[strum(serialize = "")]
     Disconnected,
 }
 
@@ -599,11 +610,31 @@ impl Serialize for ErrorCode {
     }
 }
 
+impl ApiKey {
+    /// Returns Kafka's name for the API.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns whether the API keeps a member's session alive, under either group protocol.
+    #[must_use]
+    pub const fn is_heartbeat(self) -> bool {
+        matches!(self, Self::Heartbeat | Self::ConsumerGroupHeartbeat)
+    }
+}
+
 impl Request {
+    /// Returns the API.
+    #[must_use]
+    pub fn api(&self) -> ApiKey {
+        self.into()
+    }
+
     /// Returns the API name, such as `JoinGroup`.
     #[must_use]
     pub fn name(&self) -> &'static str {
-        self.into()
+        self.api().as_str()
     }
 
     /// Returns the group id, for APIs that address exactly one group.
@@ -625,13 +656,38 @@ impl Request {
 }
 
 impl Response {
+    /// Returns the API, or `None` for a closed connection.
+    #[must_use]
+    pub const fn api(&self) -> Option<ApiKey> {
+        Some(match self {
+            Self::JoinGroup(..) => ApiKey::JoinGroup,
+            Self::SyncGroup(..) => ApiKey::SyncGroup,
+            Self::Heartbeat(..) => ApiKey::Heartbeat,
+            Self::LeaveGroup(..) => ApiKey::LeaveGroup,
+            Self::ConsumerGroupHeartbeat(..) => ApiKey::ConsumerGroupHeartbeat,
+            Self::ConsumerGroupDescribe(..) => ApiKey::ConsumerGroupDescribe,
+            Self::OffsetCommit(..) => ApiKey::OffsetCommit,
+            Self::OffsetFetch(..) => ApiKey::OffsetFetch,
+            Self::OffsetDelete(..) => ApiKey::OffsetDelete,
+            Self::DescribeGroups(..) => ApiKey::DescribeGroups,
+            Self::ListGroups(..) => ApiKey::ListGroups,
+            Self::DeleteGroups(..) => ApiKey::DeleteGroups,
+            Self::FindCoordinator(..) => ApiKey::FindCoordinator,
+            Self::TxnOffsetCommit(..) => ApiKey::TxnOffsetCommit,
+            Self::WriteTxnMarkers(..) => ApiKey::WriteTxnMarkers,
+            Self::InitProducerId(..) => ApiKey::InitProducerId,
+            Self::AddPartitionsToTxn(..) => ApiKey::AddPartitionsToTxn,
+            Self::AddOffsetsToTxn(..) => ApiKey::AddOffsetsToTxn,
+            Self::EndTxn(..) => ApiKey::EndTxn,
+            Self::UnsupportedVersion(api) => *api,
+            Self::Disconnected => return None,
+        })
+    }
+
     /// Returns the API name, or an empty string for a closed connection.
     #[must_use]
     pub fn name(&self) -> &'static str {
-        match self {
-            Self::UnsupportedVersion(api) => api,
-            _ => self.into(),
-        }
+        self.api().map_or("", ApiKey::as_str)
     }
 
     /// Returns the top-level error, or else the first error of a group, member or partition.

@@ -1,4 +1,4 @@
-//! The interface through which the simulation engine drives either system.
+//! The interface through which the simulation engine drives, and everything else reads, either system.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -7,8 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
+use crate::protocol::Timer;
 use crate::protocol::event::Event;
-use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
+use crate::protocol::group::{GroupState, ResidentGroup};
+use crate::protocol::handler::{Deadline, RequestEnvelope, ResponseEnvelope};
 
 /// How Kafka's offsets partition leaders and kaas' controller are replaced after a failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +45,36 @@ pub trait Cluster {
 
     /// The broker that the cluster's metadata names as the group's coordinator.
     fn coordinator_of(&self, group: &str) -> Option<Arc<str>>;
+
+    /// The broker to which the group's clients are routed. It may be down. In kaas, this differs
+    /// from [`Self::coordinator_of`] until a broker has loaded the latest `assignment.json`.
+    fn coordinator(&self, group: &str) -> Option<&str>;
+
+    /// The group in the memory of one broker, which need not be its coordinator.
+    fn resident_group_on(&self, group: &str, broker: &str) -> Option<Box<dyn ResidentGroup + '_>>;
+
+    /// The group in the memory of its [`Self::coordinator`].
+    fn resident_group(&self, group: &str) -> Option<Box<dyn ResidentGroup + '_>> {
+        self.resident_group_on(group, self.coordinator(group)?)
+    }
+
+    /// The state of [`Self::resident_group`].
+    fn group_state(&self, group: &str) -> Option<GroupState> {
+        Some(self.resident_group(group)?.state())
+    }
+
+    /// The pending timers of all brokers in firing order, without periodic tasks.
+    fn timers(&self) -> Box<dyn Iterator<Item = Deadline<Timer>> + '_>;
+
+    /// The timers of [`Self::resident_group`] and its members in firing order. This visits the
+    /// timers of all groups.
+    fn group_timers(&self, group: &str) -> Vec<Deadline<Timer>> {
+        let broker = self.coordinator(group);
+        let is_own = |timer: &Deadline<Timer>| {
+            timer.group.as_deref() == Some(group) && Some(&*timer.broker) == broker
+        };
+        self.timers().filter(is_own).collect()
+    }
 
     /// The offsets partition that receives the group's transaction markers, and its leader.
     /// `None` if the system has no offsets topic.

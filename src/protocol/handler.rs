@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::base::cast::u64_of;
 use crate::base::messages::Arg;
 use crate::base::time::{Millis, TimerQueue};
+use crate::protocol::Timer;
 use crate::protocol::api::{ErrorCode, Request, Response};
 use crate::protocol::event::{Cause, Event, EventKind, Inputs};
 use crate::protocol::rules::{RuleId, RuleRef};
@@ -61,24 +62,33 @@ pub struct ResponseEnvelope {
     pub inputs: Inputs,
 }
 
-/// A pending timer.
+/// A pending timer of a broker. `Kind` is a [`Timer`] or, by default, its name.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Deadline {
+pub struct Deadline<Kind = &'static str> {
     /// The virtual time in ms at which the timer fires.
     pub at: Millis,
     /// The broker that owns the timer.
     pub broker: Arc<str>,
-    /// The timer's name. Kafka has `session`, `initial-delay`, `join-phase`, `sync-deadline`,
-    /// `rebalance-timeout`, `join-timeout`, `sync-timeout`,
-    /// `expiry`, `loaded`, `write-timeout`, `broker-session` and `preferred-leader`; kaas has
-    /// `session`, `round`, `lease` and `controller-grace`. In both, `arrival` delivers a delayed
-    /// request.
-    pub what: &'static str,
+    /// The kind of timer.
+    pub what: Kind,
     /// The affected group, if any.
     pub group: Option<Arc<str>>,
     /// The affected member, if any.
     pub member: Option<Arc<str>>,
+}
+
+impl Deadline<Timer> {
+    /// Replaces the kind of timer with its name.
+    pub(crate) fn named(self) -> Deadline {
+        Deadline {
+            at: self.at,
+            broker: self.broker,
+            what: self.what.as_str(),
+            group: self.group,
+            member: self.member,
+        }
+    }
 }
 
 /// A failed request validation: the error code to return, and why.
@@ -108,10 +118,10 @@ impl Rejection {
 
 /// The events, responses and timers that handlers produce, in order, and the requests in flight.
 #[derive(Clone, Debug)]
-pub(crate) struct Outbox<Timer> {
+pub(crate) struct Outbox<BrokerTimer> {
     pub(crate) events: Vec<Event>,
     pub(crate) answers: Vec<ResponseEnvelope>,
-    pub(crate) timers: TimerQueue<Timer>,
+    pub(crate) timers: TimerQueue<BrokerTimer>,
     seed: u64,
     /// The number of member ids generated.
     member_ids: u64,
@@ -122,7 +132,7 @@ pub(crate) struct Outbox<Timer> {
 }
 
 /// What a handler can read and write while it handles one request or timer.
-pub(crate) struct HandlerContext<'t, Env, Timer> {
+pub(crate) struct HandlerContext<'t, Env, BrokerTimer> {
     pub(crate) now: Millis,
     /// `now` as Unix time in ms.
     pub(crate) unix_ms: i64,
@@ -130,10 +140,10 @@ pub(crate) struct HandlerContext<'t, Env, Timer> {
     pub(crate) because: Cause,
     /// The resources specific to kaas or Kafka.
     pub(crate) env: Env,
-    pub(crate) out: &'t mut Outbox<Timer>,
+    pub(crate) out: &'t mut Outbox<BrokerTimer>,
 }
 
-impl<Env, Timer> HandlerContext<'_, Env, Timer> {
+impl<Env, BrokerTimer> HandlerContext<'_, Env, BrokerTimer> {
     pub(crate) fn emit(
         &mut self,
         group: Option<&Arc<str>>,
@@ -178,7 +188,7 @@ impl<Env, Timer> HandlerContext<'_, Env, Timer> {
     }
 }
 
-impl<Timer> Outbox<Timer> {
+impl<BrokerTimer> Outbox<BrokerTimer> {
     /// Creates empty queues. The seed affects only the random part of member ids.
     pub(crate) fn new(seed: u64) -> Self {
         Self {

@@ -1,10 +1,13 @@
-//! What both systems share: requests, responses, error codes and events.
+//! What both systems share: requests, responses, error codes, groups, timers and events.
 
 pub mod api;
 mod cluster;
 pub mod consumer_protocol;
 pub mod event;
+pub mod group;
 pub mod handler;
 pub mod rules;
+mod timer;
 
 pub use cluster::{Cluster, Elections};
+pub use timer::Timer;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::scene::known_groups;
-use super::status::{self, ConsumerStatus, coordinator};
+use super::status::{self, ConsumerStatus};
 use super::{ActionKind, Run, Runs, Session};
 use crate::base::time::Millis;
 use crate::protocol::api::ErrorCode;
@@ -107,12 +107,13 @@ fn milestones<'r>(
     to: u32,
 ) -> BTreeMap<Milestone, &'r Event> {
     let end = run.playback.state_at(to);
-    let (before, after) = (run.before().system(), end.system());
-    let has_moves = known_groups(after, run.events_between(0, to))
+    let (before, after) = (run.before().cluster(), end.cluster());
+    let has_moves = known_groups(end.system(), run.events_between(0, to))
         .iter()
         .any(|group| {
-            coordinator(after, group)
-                .is_some_and(|broker| Some(broker) != coordinator(before, group))
+            after
+                .coordinator(group)
+                .is_some_and(|broker| Some(broker) != before.coordinator(group))
         });
     let has_recovered = !status::consumers(&end)
         .values()

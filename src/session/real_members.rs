@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::{ConsumerCounts, ConsumerStatus, status};
+use super::{ConsumerCounts, ConsumerStatus};
 use crate::client::State;
-use crate::sim::{Simulation, System};
-use crate::view::inspect::Membership;
+use crate::protocol::group::GroupState;
+use crate::sim::Simulation;
 
 /// A group of either protocol.
 struct Group {
@@ -23,8 +23,7 @@ pub(super) fn of_group(
     group: &str,
     simulated: &[ConsumerStatus],
 ) -> Option<(Vec<ConsumerStatus>, ConsumerCounts)> {
-    let current =
-        Group::of(now.system(), group).or_else(|| Group::last_known(before, now, group))?;
+    let current = Group::of(now, group).or_else(|| Group::last_known(before, now, group))?;
     let simulated: BTreeSet<_> = simulated
         .iter()
         .filter_map(|status| now.clients().get(&status.id))
@@ -34,9 +33,8 @@ pub(super) fn of_group(
     let real = members.filter(|(client_id, _)| !simulated.contains(client_id));
     let statuses: Vec<_> = real.map(|(_, status)| status).collect();
     let mut counts = ConsumerCounts::default();
-    if let Some(earlier) = Group::of(before.system(), group) {
-        let has_moved =
-            status::coordinator(before.system(), group) != status::coordinator(now.system(), group);
+    if let Some(earlier) = Group::of(before, group) {
+        let has_moved = before.cluster().coordinator(group) != now.cluster().coordinator(group);
         let reading = statuses.iter().filter(|status| status.reading).count();
         counts.rejoining = statuses.len() - reading;
         // kaas keeps no members when a group moves, and its generations start again.
@@ -52,7 +50,7 @@ pub(super) fn of_group(
 impl Group {
     /// The members from `before`, while the group has no running coordinator.
     fn last_known(before: &Simulation, now: &Simulation, id: &str) -> Option<Self> {
-        let mut group = Self::of(before.system(), id)?;
+        let mut group = Self::of(before, id)?;
         for (_, status) in &mut group.members {
             (status.state, status.reading) = (State::Rediscovering, false);
         }
@@ -63,29 +61,25 @@ impl Group {
         (!is_served).then_some(group)
     }
 
-    fn of(system: &System, id: &str) -> Option<Self> {
-        if let System::Kafka(cluster) = system
-            && let Some(group) = cluster.group(id, None)?.consumer()
-        {
-            let members = group.members.iter().map(|consumer| {
-                let is_reconciled = consumer.member_epoch == group.assignment_epoch
-                    && consumer.assignment == consumer.target_assignment;
-                member(&consumer.client_id, &consumer.member_id, is_reconciled)
+    fn of(simulation: &Simulation, id: &str) -> Option<Self> {
+        let group = simulation.cluster().resident_group(id)?;
+        let members = if let Some(group) = group.consumer_group() {
+            let members = group.members.iter().map(|own| {
+                let is_reconciled = own.member_epoch == group.assignment_epoch
+                    && own.assignment == own.target_assignment;
+                member(&own.client_id, &own.member_id, is_reconciled)
             });
-            return Some(Self {
-                generation: group.group_epoch,
-                members: members.collect(),
-            });
-        }
-        let group = Membership::of(system, id)?;
-        let is_stable = status::group_state(system, id) == Some("Stable");
-        let members = group
-            .members
-            .iter()
-            .map(|classic| member(classic.client_id, classic.id, is_stable));
+            members.collect()
+        } else {
+            let is_stable = group.state() == GroupState::Stable;
+            let members = group.members().into_iter();
+            members
+                .map(|own| member(own.client_id, own.id, is_stable))
+                .collect()
+        };
         Some(Self {
-            generation: group.generation,
-            members: members.collect(),
+            generation: group.generation(),
+            members,
         })
     }
 }

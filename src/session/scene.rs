@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::status::coordinator;
 use crate::kaas::assignment::Health;
 use crate::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use crate::kaas::ownership::{Tier, View};
@@ -212,7 +211,10 @@ impl Scene {
     fn mark_moves(&mut self, before: &System) {
         let known = before.cluster().all_brokers();
         for group in &mut self.groups {
-            let (from, to) = (coordinator(before, &group.id), group.coordinator.as_deref());
+            let (from, to) = (
+                before.cluster().coordinator(&group.id),
+                group.coordinator.as_deref(),
+            );
             group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to);
             if let Some(from) = from.filter(|_| group.moved) {
                 group.moved_from = known.iter().find(|id| ***id == *from).cloned();

@@ -8,6 +8,7 @@ use super::{ActionKind, ConsumerStatus, status};
 use crate::base::time::Millis;
 use crate::client::{GroupProtocol, State};
 use crate::kaas::command::Clock;
+use crate::protocol::Timer;
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::Deadline;
 use crate::scenario::Playback;
@@ -85,17 +86,15 @@ impl Settling {
     }
 
     fn awaits_election(&self, system: &System) -> bool {
-        let is_awaited = |timer: Deadline| match timer.what {
-            "lease" | "controller-grace" | "broker-session" | "loaded" => true,
-            "preferred-leader" => matches!(self.action, ActionKind::Start(_)),
+        let is_awaited = |timer: Deadline<Timer>| match timer.what {
+            Timer::Lease | Timer::ControllerGrace | Timer::BrokerSession | Timer::Loaded => true,
+            Timer::PreferredLeader => matches!(self.action, ActionKind::Start(_)),
             _ => false,
         };
-        match system {
-            System::Kaas(cluster) => {
-                cluster.clock() == Clock::Auto && cluster.deadlines().any(is_awaited)
-            }
-            System::Kafka(cluster) => cluster.deadlines().any(is_awaited),
-        }
+        let is_manual = system
+            .kaas()
+            .is_ok_and(|cluster| cluster.clock() != Clock::Auto);
+        !is_manual && system.cluster().timers().any(is_awaited)
     }
 }
 
@@ -105,7 +104,8 @@ fn timeout(playback: &Playback, group: &str, consumers: &[ConsumerStatus]) -> Mi
     let active = consumers
         .iter()
         .filter(|status| status.reading || status.is_rejoining());
-    let has_silent_member = status::members(simulation.system(), group).len() > active.count();
+    let group = simulation.cluster().resident_group(group);
+    let has_silent_member = group.is_some_and(|group| group.member_count() > active.count());
     let broker = &playback.scenario().head.kafka.config;
     let timeouts = consumers.iter().filter_map(|status| {
         let consumer = simulation.clients().get(&status.id)?;

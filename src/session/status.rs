@@ -53,39 +53,20 @@ pub(super) fn of_group<'c>(
     group: &str,
     consumers: impl IntoIterator<Item = &'c Consumer>,
 ) -> Vec<ConsumerStatus> {
-    let (broker, members) = (coordinator(system, group), members(system, group));
+    let cluster = system.cluster();
+    let (broker, group) = (cluster.coordinator(group), cluster.resident_group(group));
+    let members = group.iter().flat_map(|group| group.members());
+    let members: BTreeSet<_> = members.map(|member| &**member.id).collect();
     let status = |consumer: &Consumer| ConsumerStatus {
         id: consumer.id().clone(),
         state: consumer.state(),
         reading: consumer.state() == State::Stable
             && consumer.coordinator().map(|id| &**id) == broker
-            && members.contains(consumer.member_id()),
+            && members.contains(&**consumer.member_id()),
     };
     consumers.into_iter().map(status).collect()
 }
 
-/// The broker to which the group's clients are routed. It may be down.
-pub(super) fn coordinator<'s>(system: &'s System, group: &str) -> Option<&'s str> {
-    match system {
-        System::Kaas(cluster) => cluster.coordinator(group),
-        System::Kafka(cluster) => cluster.leader(group).map(|id| &**id),
-    }
-}
-
 pub(super) fn group_state(system: &System, group: &str) -> Option<&'static str> {
-    let broker = Some(coordinator(system, group)?);
-    Some(match system {
-        System::Kaas(cluster) => cluster.group(group, broker)?.state().as_str(),
-        System::Kafka(cluster) => cluster.group(group, broker)?.state().as_str(),
-    })
-}
-
-/// The member ids at the group's coordinator.
-pub(super) fn members(system: &System, group: &str) -> BTreeSet<Arc<str>> {
-    let broker = coordinator(system, group);
-    let members = match system {
-        System::Kaas(cluster) => cluster.group(group, broker).map(|group| group.members()),
-        System::Kafka(cluster) => cluster.group(group, broker).map(|group| group.members()),
-    };
-    members.into_iter().flatten().collect()
+    Some(system.cluster().group_state(group)?.as_str())
 }

@@ -1,6 +1,5 @@
 //! The state of a simulation in one shape for both systems.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::System;
@@ -9,8 +8,7 @@ use crate::base::cast::u32_of;
 use crate::base::time::Millis;
 use crate::client::{Clients, Consumer, State};
 use crate::kaas::assignment::Health;
-use crate::kaas::cluster::Cluster;
-use crate::kafka::cluster as kafka;
+use crate::protocol::Cluster;
 use crate::protocol::api::consumer_group::GroupType;
 use crate::protocol::handler::Deadline;
 
@@ -80,103 +78,70 @@ pub struct ClientSnapshot {
 
 impl Snapshot {
     pub(crate) fn of(system: &System, clients: &Clients) -> Self {
-        let (brokers, mut groups, next) = match system {
-            System::Kaas(cluster) => of_kaas(cluster),
-            System::Kafka(cluster) => of_kafka(cluster),
-        };
+        let cluster = system.cluster();
+        let live = cluster.live_brokers();
+        let mut groups = cluster.all_groups();
         // A client's group is listed even while no broker has it.
-        let wanted: BTreeSet<&Arc<str>> = clients
-            .iter()
-            .map(|(_, client)| &client.settings().group)
-            .collect();
-        for group in wanted {
-            if let Err(at) = groups.binary_search_by(|known| known.id.cmp(group)) {
-                groups.insert(
-                    at,
-                    GroupSnapshot::unknown(group, system.cluster().coordinator_of(group)),
-                );
-            }
-        }
+        groups.extend(
+            clients
+                .iter()
+                .map(|(_, client)| client.settings().group.clone()),
+        );
+        let groups = groups.into_iter();
         Self {
-            at: system.cluster().now(),
-            brokers,
-            groups,
+            at: cluster.now(),
+            brokers: brokers(system, &live),
+            groups: groups
+                .map(|id| GroupSnapshot::of(cluster, id, &live))
+                .collect(),
             clients: clients.iter().map(ClientSnapshot::of).collect(),
-            next,
+            next: cluster.timers().map(Deadline::named).collect(),
         }
     }
 }
 
-type Parts = (Vec<BrokerSnapshot>, Vec<GroupSnapshot>, Vec<Deadline>);
-
-fn of_kaas(cluster: &Cluster) -> Parts {
-    let (brokers, groups) = cluster.views();
-    let brokers = brokers.into_iter().map(|broker| BrokerSnapshot {
-        health: match (broker.up, broker.draining) {
+fn brokers(system: &System, live: &[Arc<str>]) -> Vec<BrokerSnapshot> {
+    let broker = |id: Arc<str>, is_draining| BrokerSnapshot {
+        health: match (live.contains(&id), is_draining) {
             (false, _) => Health::Dead,
             (true, true) => Health::Draining,
             (true, false) => Health::Alive,
         },
-        controller: broker.controller,
-        version: broker.applied_version,
-        id: broker.id,
-    });
-    let groups = groups.into_iter().map(|group| {
-        let life = group.life.as_ref();
-        GroupSnapshot {
-            state: life.map(|life| life.state),
-            group_type: GroupType::Classic,
-            generation_id: life.map_or(0, |life| life.generation_id),
-            members: life.map_or(0, |life| u32_of(life.members.len())),
-            id: group.id,
-            coordinator: group.coordinator,
-            resident_on: group.resident_on,
-        }
-    });
-    let next = cluster.deadlines().collect();
-    (brokers.collect(), groups.collect(), next)
-}
-
-fn of_kafka(cluster: &kafka::Cluster) -> Parts {
-    let live: Vec<_> = cluster.live().collect();
-    let brokers = cluster.broker_ids().map(|id| BrokerSnapshot {
-        id: id.clone(),
-        health: match live.contains(&id) {
-            true => Health::Alive,
-            false => Health::Dead,
-        },
         controller: false,
         version: None,
+        id,
+    };
+    let Ok(cluster) = system.kaas() else {
+        let ids = system.cluster().all_brokers().into_iter();
+        return ids.map(|id| broker(id, false)).collect();
+    };
+    let (views, _) = cluster.views_by(cluster.reference(), [].iter());
+    let brokers = views.into_iter().map(|view| BrokerSnapshot {
+        controller: view.controller,
+        version: view.applied_version,
+        ..broker(view.id, view.draining)
     });
-    let groups = cluster.group_ids().into_iter().map(|id| {
-        let coordinator = cluster.leader(&id);
-        let holds = |broker: &&&Arc<str>| cluster.group(&id, Some(broker)).is_some();
-        let group = cluster.group(&id, None);
-        GroupSnapshot {
-            coordinator: coordinator.cloned(),
-            resident_on: live.iter().filter(holds).map(|id| (*id).clone()).collect(),
-            state: group.map(|group| group.state().as_str()),
-            group_type: group.map(|group| group.group_type()).unwrap_or_default(),
-            generation_id: group.map_or(0, |group| group.generation()),
-            members: group.map_or(0, |group| u32_of(group.members().len())),
-            id,
-        }
-    });
-    let next = cluster.deadlines().collect();
-    (brokers.collect(), groups.collect(), next)
+    brokers.collect()
 }
 
 impl GroupSnapshot {
-    /// A group that no broker has in memory.
-    fn unknown(id: &Arc<str>, coordinator: Option<Arc<str>>) -> Self {
+    fn of(cluster: &dyn Cluster, id: Arc<str>, live: &[Arc<str>]) -> Self {
+        let coordinator = cluster.coordinator_of(&id);
+        let on = |broker: &Arc<str>| cluster.resident_group_on(&id, broker);
+        let group = coordinator.as_ref().and_then(on);
+        let group = group.as_deref();
         Self {
-            id: id.clone(),
+            resident_on: live
+                .iter()
+                .filter(|broker| on(broker).is_some())
+                .cloned()
+                .collect(),
+            state: group.map(|group| group.state().as_str()),
+            group_type: group.map(|group| group.group_type()).unwrap_or_default(),
+            generation_id: group.map_or(0, |group| group.generation()),
+            members: group.map_or(0, |group| u32_of(group.member_count())),
             coordinator,
-            resident_on: Vec::new(),
-            state: None,
-            group_type: GroupType::Classic,
-            generation_id: 0,
-            members: 0,
+            id,
         }
     }
 }

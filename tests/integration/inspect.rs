@@ -6,10 +6,14 @@ use orrery::Simulation;
 use orrery::assignment::Health::{self, Alive, Dead, Draining};
 use orrery::assignor::Why;
 use orrery::base::messages::Message;
+use orrery::protocol::Timer;
+use orrery::protocol::api::ApiKey;
+use orrery::protocol::api::consumer_group::GroupType;
+use orrery::protocol::group::GroupState;
 use orrery::scenario::{self, Playback};
 use orrery::view::inspect::{
-    self, Activity, CostError, CostMetric, FileStatus, Hypothesis, Membership, NewGroupIds,
-    OwnerReason, Pending, ResidentState,
+    self, Activity, CostError, CostMetric, FileStatus, Hypothesis, NewGroupIds, OwnerReason,
+    Pending, ResidentState,
 };
 use serde_json::{Value, json};
 
@@ -322,12 +326,73 @@ fn a_stable_group_names_the_member_that_will_time_out() {
     }
 }
 
+#[test]
+fn a_rebalancing_group_shows_its_deferred_requests_and_timers() {
+    for (flavor, join_timer) in [("kaas", Timer::Round), ("kafka", Timer::JoinPhase)] {
+        let start = json!({"at": 10_000, "client": "start", "id": "c", "group": "search"});
+        let simulation = last(&two_consumers(flavor, &[start], 10_000));
+        let group = simulation.cluster().resident_group("search").unwrap();
+        assert_eq!(
+            (group.state(), group.generation(), group.member_count()),
+            (GroupState::PreparingRebalance, 1, 3)
+        );
+        let members = group.members().into_iter();
+        let deferred: Vec<_> = members
+            .filter_map(|member| Some((&**member.client_id, member.pending_request?)))
+            .collect();
+        assert_eq!(deferred, [("c", ApiKey::JoinGroup)]);
+        assert!(group.assigned_partitions().is_empty());
+        let mut timers = simulation.cluster().group_timers("search");
+        timers.retain(|timer| timer.what != Timer::Session);
+        let timers: Vec<_> = timers.iter().map(|timer| (timer.what, timer.at)).collect();
+        assert_eq!(timers, [(join_timer, 310_000)]);
+    }
+}
+
+#[test]
+fn a_consumer_protocol_group_lists_its_members_like_a_classic_one() {
+    let start = json!({"client": "start", "id": "a", "group": "g", "groupProtocol": "consumer"});
+    let simulation = last(&play(json!({"flavor": "kafka", "steps": [start]}), 10_000));
+    let group = simulation.cluster().resident_group("g").unwrap();
+    assert_eq!(
+        (group.group_type(), group.state(), group.leader()),
+        (GroupType::Consumer, GroupState::Stable, None)
+    );
+    let [member] = group.members()[..] else {
+        panic!("expected one member")
+    };
+    let described = group.consumer_group().unwrap();
+    assert_eq!(
+        (member.id, &**member.client_id),
+        (&described.members[0].member_id, "a")
+    );
+    assert!(inspect::session_ends(simulation.system(), "g").contains_key(member.id));
+}
+
+#[test]
+fn a_kaas_group_stays_with_its_coordinator_until_a_broker_loads_the_move() {
+    let simulation = last(&five_brokers(&[
+        json!({"cluster": "addGroups", "groups": ["risk.limits"]}),
+        json!({"cluster": "drain", "broker": "kaas-1"}),
+        json!({"cluster": "recompute", "apply": []}),
+    ]));
+    let cluster = simulation.cluster();
+    assert_ne!(
+        cluster.coordinator_of("risk.limits").unwrap(),
+        "kaas-1".into()
+    );
+    assert_eq!(cluster.coordinator("risk.limits"), Some("kaas-1"));
+    assert_eq!(cluster.group_state("risk.limits"), Some(GroupState::Empty));
+    assert!(cluster.resident_group_on("risk.limits", "kaas-0").is_none());
+}
+
 fn owner_reasons(playback: &Playback) -> Vec<OwnerReason> {
     let simulation = last(playback);
-    let group = Membership::of(simulation.system(), "search").unwrap();
-    assert_eq!(group.protocol_support(), [("range", 2)]);
-    assert_eq!(group.members[0].subscribed_topics("range").unwrap(), ["t"]);
-    let owners = inspect::partition_owners(simulation.cluster().partition_counts(), &group);
+    let group = simulation.cluster().resident_group("search").unwrap();
+    let members = group.members();
+    assert_eq!(inspect::protocol_support(&members), [("range", 2)]);
+    assert_eq!(members[0].subscribed_topics("range").unwrap(), ["t"]);
+    let owners = inspect::partition_owners(simulation.cluster().partition_counts(), &*group);
     owners.into_values().map(|owner| owner.reason).collect()
 }
 

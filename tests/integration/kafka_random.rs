@@ -7,12 +7,15 @@ use std::sync::Arc;
 
 use orrery::kafka::cluster::{Cluster, Command, PartitionSelector, Setup};
 use orrery::kafka::config::Config;
+use orrery::protocol::Cluster as _;
+use orrery::protocol::Timer;
 use orrery::protocol::api::{
     CommittedOffset, ErrorCode, FetchedGroup, Heartbeat, Identity, JoinGroup, LeaveGroup,
     ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch, Protocol, Request, Response,
     SyncGroup, Topic, TxnOffsetCommit,
 };
 use orrery::protocol::event::EventKind;
+use orrery::protocol::group::ResidentGroup;
 use orrery::protocol::handler::RequestEnvelope;
 use random::{Random, every_seed};
 
@@ -307,8 +310,8 @@ impl Run {
         }
         let on_their_way = self
             .cluster
-            .deadlines()
-            .filter(|due| due.what == "arrival")
+            .timers()
+            .filter(|due| due.what == Timer::Arrival)
             .count() as u64;
         let unanswered = self.sent - self.answered.len() as u64;
         assert_eq!(
@@ -322,18 +325,20 @@ impl Run {
     /// Checks that every timer refers to an existing group or member, and that none is duplicated.
     fn check_timers(&self) {
         let mut seen = BTreeSet::new();
-        for due in self.cluster.deadlines() {
+        for due in self.cluster.timers() {
             let Some(group) = &due.group else { continue };
             let view = self.cluster.group(group, Some(&due.broker));
             let view =
                 view.unwrap_or_else(|| panic!("a timer of a group that is not there: {due:?}"));
             if let Some(member) = &due.member {
-                let is_there =
-                    view.members().contains(member) || view.pending_members().contains(member);
+                let is_there = ResidentGroup::members(&view)
+                    .iter()
+                    .any(|own| own.id == member)
+                    || view.pending_members().contains(member);
                 assert!(is_there, "a timer of a member that is not there: {due:?}");
             }
-            let kind = if due.what == "initial-delay" {
-                "join-phase"
+            let kind = if due.what == Timer::InitialDelay {
+                Timer::JoinPhase
             } else {
                 due.what
             };

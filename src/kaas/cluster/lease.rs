@@ -10,7 +10,7 @@ use std::sync::Arc;
 use super::Cluster;
 use crate::base::time::Millis;
 use crate::kaas::command::Clock;
-use crate::kaas::context::{Timer, TimerKind};
+use crate::kaas::context::{BrokerTimer, TimerKind};
 use crate::protocol::Elections;
 use crate::protocol::event::Cause;
 
@@ -45,7 +45,7 @@ impl Cluster {
         if self.elections == Elections::Manual || self.live().is_empty() {
             self.out.timers.cancel(self.lease.election.take());
         } else if self.lease.election.is_none() {
-            let timer = Timer {
+            let timer = BrokerTimer {
                 broker: holder,
                 kind: TimerKind::Lease,
             };
@@ -64,7 +64,7 @@ impl Cluster {
         let kind = TimerKind::ControllerGrace;
         self.out
             .timers
-            .set(self.now + GRACE_MS, Timer { broker, kind });
+            .set(self.now + GRACE_MS, BrokerTimer { broker, kind });
     }
 
     /// Writes the new controller's first assignment, unless a command has moved the Lease since.

@@ -7,7 +7,7 @@ use crate::base::cast::u32_of;
 use crate::base::json::JsonError;
 use crate::base::time::Millis;
 use crate::kaas::coordinator::Broker;
-use crate::kaas::group::{Member, PendingRequest};
+use crate::kaas::group::Member;
 use crate::kaas::offsets::{Fence, OffsetsFile};
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::event::PartitionOffset;
@@ -59,8 +59,7 @@ impl<'g> GroupState<'g> {
     /// Returns the members, sorted by id.
     #[must_use]
     pub fn member_views(&self) -> Vec<MemberView<'g>> {
-        let waits =
-            |list: &[PendingRequest], id: &str| list.iter().any(|waiting| *waiting.member == *id);
+        let pending = self.group.pending_requests();
         let members = self.group.members.iter();
         let view = |(id, member): (&'g Arc<str>, &'g Arc<Member>)| MemberView {
             id,
@@ -70,11 +69,7 @@ impl<'g> GroupState<'g> {
             rebalance_timeout_ms: member.rebalance_timeout_ms,
             session_ends: member.session.deadline(),
             protocols: &member.protocols,
-            waits: if waits(&self.group.joins, id) {
-                Some("JoinGroup")
-            } else {
-                waits(&self.group.syncs, id).then_some("SyncGroup")
-            },
+            waits: pending.get(&**id).map(|api| api.as_str()),
         };
         members.map(view).collect()
     }

@@ -18,6 +18,7 @@ mod members;
 mod periodic;
 mod queries;
 mod requests;
+mod resident;
 mod start;
 mod topics;
 mod touch;
@@ -38,7 +39,7 @@ use crate::base::error::ModelError;
 use crate::base::limits::{TIME_MAX, within};
 use crate::base::time::{Millis, WallTime};
 use crate::kaas::command::{Clock, Command, Config};
-use crate::kaas::context::Timer;
+use crate::kaas::context::BrokerTimer;
 use crate::kaas::controller::Decision;
 use crate::kaas::coordinator::{Broker, ReportFilter};
 use crate::kaas::files::Files;
@@ -72,7 +73,7 @@ pub struct Cluster {
     clock: Clock,
     elections: Elections,
     topics: Arc<BTreeMap<Arc<str>, u32>>,
-    out: Outbox<Timer>,
+    out: Outbox<BrokerTimer>,
     /// The state after each event, if intermediate states are being recorded.
     recorded_states: Option<Vec<Cluster>>,
     /// A cache of all group ids, cleared on every change.

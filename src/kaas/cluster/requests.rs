@@ -6,10 +6,11 @@ use super::Cluster;
 use crate::base::error::ModelError;
 use crate::kaas::api::handle_find_coordinator;
 use crate::kaas::command::Config;
-use crate::kaas::context::{BrokerEnv, HandlerContext, Timer, TimerKind};
+use crate::kaas::context::{BrokerEnv, BrokerTimer, HandlerContext, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Group, State};
 use crate::kaas::{rules, versions};
+use crate::protocol::Cluster as _;
 use crate::protocol::api::{Request, Response};
 use crate::protocol::event::{Cause, PartitionOffset};
 use crate::protocol::handler::{Deadline, InboundRequest, RequestEnvelope, ResponseEnvelope};
@@ -42,7 +43,7 @@ impl Cluster {
             self.deliver(&broker, &request);
         } else {
             let kind = TimerKind::Arrival(Box::new(request));
-            let timer = Timer { broker, kind };
+            let timer = BrokerTimer { broker, kind };
             self.out.timers.set(self.now.saturating_add(delay), timer);
         }
         Ok(id)
@@ -57,10 +58,9 @@ impl Cluster {
             return self.close_connections(broker, &because);
         }
         let immediate = match &request.body {
-            body if !versions::supported(body).contains(&request.version) => Some((
-                Response::UnsupportedVersion(body.name()),
-                rules::API_VERSION,
-            )),
+            body if !versions::supported(body).contains(&request.version) => {
+                Some((Response::UnsupportedVersion(body.api()), rules::API_VERSION))
+            }
             Request::FindCoordinator(find) => {
                 Some(handle_find_coordinator(&self.brokers, find, broker))
             }
@@ -75,9 +75,9 @@ impl Cluster {
     }
 
     /// Handles an expired timer.
-    pub(super) fn fire(&mut self, timer: &Timer) {
+    pub(super) fn fire(&mut self, timer: &BrokerTimer) {
         let because = Cause::Timer {
-            timer: timer.kind.describe().0,
+            timer: timer.kind.describe().0.as_str(),
         };
         match &timer.kind {
             TimerKind::Arrival(request) => self.deliver(&timer.broker, request),
@@ -133,7 +133,7 @@ impl Cluster {
     /// Cancels a stopped broker's timers and closes the connections of its pending requests.
     pub(super) fn close_connections(&mut self, broker: &Arc<str>, because: &Cause) {
         let is_external =
-            |timer: &Timer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::Lease);
+            |timer: &BrokerTimer| matches!(timer.kind, TimerKind::Arrival(_) | TimerKind::Lease);
         self.out
             .timers
             .retain(|timer| timer.broker != *broker || is_external(timer));
@@ -158,16 +158,7 @@ impl Cluster {
 
     /// Returns the pending timers in firing order, excluding periodic tasks.
     pub fn deadlines(&self) -> impl Iterator<Item = Deadline> {
-        self.out.timers.iter().map(|(at, timer)| {
-            let (what, group, member) = timer.kind.describe();
-            Deadline {
-                at,
-                broker: timer.broker.clone(),
-                what,
-                group,
-                member,
-            }
-        })
+        self.timers().map(Deadline::named)
     }
 
     /// Returns a group in the memory of `broker`, which defaults to its coordinator in

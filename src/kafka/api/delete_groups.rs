@@ -10,12 +10,12 @@ use std::sync::Arc;
 
 use crate::kafka::context::HandlerContext;
 use crate::kafka::coordinator::Coordinator;
-use crate::kafka::group::State;
 use crate::kafka::offsets::partition_offset;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 
 impl Coordinator {
     /// Returns the indexes of the groups whose deletion waits until earlier records are committed.
@@ -61,7 +61,7 @@ impl Shard {
         let Some(state) = self.state_of(id) else {
             return ErrorCode::GroupIdNotFound;
         };
-        if state != State::Empty {
+        if state != GroupState::Empty {
             return ErrorCode::NonEmptyGroup;
         }
         self.purge(context, id);

@@ -10,9 +10,10 @@
 use std::sync::Arc;
 
 use crate::kafka::coordinator::Coordinator;
-use crate::kafka::group::{Member, State};
+use crate::kafka::group::Member;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{DescribedGroup, DescribedMember, ErrorCode, Response};
+use crate::protocol::group::GroupState;
 
 /// The first version that reports an unknown group as an error.
 const NOT_FOUND_SINCE: i16 = 6;
@@ -38,14 +39,14 @@ impl Shard {
                 ErrorCode::GroupIdNotFound
             };
             return DescribedGroup {
-                group_state: State::Dead.as_str(),
+                group_state: GroupState::Dead.as_str(),
                 ..empty_description(id, error)
             };
         };
         let protocol = group
             .protocol
             .clone()
-            .filter(|_| group.state() == State::Stable);
+            .filter(|_| group.state() == GroupState::Stable);
         let member = |member: &Member| DescribedMember {
             member_id: member.id.clone(),
             group_instance_id: member.instance.clone(),

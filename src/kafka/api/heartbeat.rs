@@ -6,10 +6,10 @@
 
 use super::respond_unknown_group;
 use crate::kafka::context::{GroupContext, HandlerContext};
-use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{ErrorCode, Heartbeat, Identity, Response};
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::CorrelationId;
 
 impl Shard {
@@ -39,11 +39,12 @@ impl GroupContext<'_, '_> {
             return self.respond(to, response, rejection.rule, rejection.inputs);
         }
         let error = match self.group.state() {
-            State::PreparingRebalance => ErrorCode::RebalanceInProgress,
-            State::CompletingRebalance | State::Stable => ErrorCode::None,
-            State::Empty | State::Dead | State::Assigning | State::Reconciling => {
-                ErrorCode::UnknownMemberId
-            }
+            GroupState::PreparingRebalance => ErrorCode::RebalanceInProgress,
+            GroupState::CompletingRebalance | GroupState::Stable => ErrorCode::None,
+            GroupState::Empty
+            | GroupState::Dead
+            | GroupState::Assigning
+            | GroupState::Reconciling => ErrorCode::UnknownMemberId,
         };
         self.restart_session(&who.member_id, None);
         let response = Response::Heartbeat(error);

@@ -15,12 +15,13 @@ use std::sync::Arc;
 use super::respond_unknown_group;
 use crate::kafka::config::NEW_MEMBER_JOIN_TIMEOUT_MS;
 use crate::kafka::context::{GroupContext, HandlerContext, TimerKind};
-use crate::kafka::group::{Group, Member, State};
+use crate::kafka::group::{Group, Member};
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{ErrorCode, JoinGroup, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, Rejection};
 use crate::protocol::rules::RuleRef;
 
@@ -110,11 +111,16 @@ impl GroupContext<'_, '_> {
         );
         let known = members.get(member);
         match self.group.state() {
-            State::PreparingRebalance => {
+            GroupState::PreparingRebalance => {
                 known.is_some_and(|known| known.join.is_some()) || members.joining() < max
             }
-            State::CompletingRebalance | State::Stable => known.is_some() || members.len() < max,
-            State::Empty | State::Dead | State::Assigning | State::Reconciling => true,
+            GroupState::CompletingRebalance | GroupState::Stable => {
+                known.is_some() || members.len() < max
+            }
+            GroupState::Empty
+            | GroupState::Dead
+            | GroupState::Assigning
+            | GroupState::Reconciling => true,
         }
     }
 
@@ -168,15 +174,22 @@ impl GroupContext<'_, '_> {
             .get(id)
             .is_some_and(|member| member.protocols == request.body.protocols);
         match self.group.state() {
-            State::CompletingRebalance if is_same => {
+            GroupState::CompletingRebalance if is_same => {
                 self.respond_with_generation(request, is_leader)
             }
-            State::Stable if is_same && !is_leader => self.respond_with_generation(request, false),
-            State::PreparingRebalance | State::CompletingRebalance | State::Stable => {
+            GroupState::Stable if is_same && !is_leader => {
+                self.respond_with_generation(request, false)
+            }
+            GroupState::PreparingRebalance
+            | GroupState::CompletingRebalance
+            | GroupState::Stable => {
                 self.update_member(id, request);
                 self.rebalance_or_complete(rules::REJOIN);
             }
-            State::Empty | State::Dead | State::Assigning | State::Reconciling => {
+            GroupState::Empty
+            | GroupState::Dead
+            | GroupState::Assigning
+            | GroupState::Reconciling => {
                 let rejection = Rejection::new(ErrorCode::UnknownMemberId, rules::REJOIN);
                 self.reject_join(request, id, rejection);
             }
@@ -217,7 +230,7 @@ impl GroupContext<'_, '_> {
     }
 
     fn add_member(&mut self, request: &JoinRequest<'_>, id: Arc<str>) {
-        if self.group.state() == State::PreparingRebalance && self.group.is_initial() {
+        if self.group.state() == GroupState::PreparingRebalance && self.group.is_initial() {
             self.group.new_member_added = true;
         }
         let pending = self.group.pending.get(&id).copied();
@@ -275,7 +288,7 @@ impl GroupContext<'_, '_> {
         self.rename_member(&old.id, id, rules::STATIC_REPLACEMENT);
         self.update_member(id, request);
         match self.group.state() {
-            State::Stable if self.group.vote() == self.group.protocol => {
+            GroupState::Stable if self.group.vote() == self.group.protocol => {
                 self.store.put_group(self.group, self.group.assignments());
                 let replacement = StaticReplacement {
                     request: request.correlation_id.clone(),
@@ -293,7 +306,7 @@ impl GroupContext<'_, '_> {
                     self.on_replacement_written(&replacement, Ok(()));
                 }
             }
-            State::Stable | State::CompletingRebalance => {
+            GroupState::Stable | GroupState::CompletingRebalance => {
                 self.prepare_rebalance(rules::STATIC_REPLACEMENT);
             }
             _ => self.complete_if_all_joined(),

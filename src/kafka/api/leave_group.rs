@@ -10,10 +10,10 @@ use std::sync::Arc;
 
 use super::respond_unknown_group;
 use crate::kafka::context::{GroupContext, HandlerContext};
-use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{ErrorCode, LeaveGroup, LeaveGroupResponse, LeftMember, Response};
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::CorrelationId;
 
 impl Shard {
@@ -62,9 +62,14 @@ impl GroupContext<'_, '_> {
             .any(|left| left.error_code == ErrorCode::None);
         if any_left {
             match self.group.state() {
-                State::Stable | State::CompletingRebalance => self.prepare_rebalance(rules::LEAVE),
-                State::PreparingRebalance => self.complete_if_all_joined(),
-                State::Empty | State::Dead | State::Assigning | State::Reconciling => {}
+                GroupState::Stable | GroupState::CompletingRebalance => {
+                    self.prepare_rebalance(rules::LEAVE)
+                }
+                GroupState::PreparingRebalance => self.complete_if_all_joined(),
+                GroupState::Empty
+                | GroupState::Dead
+                | GroupState::Assigning
+                | GroupState::Reconciling => {}
             }
         }
         let left = LeaveGroupResponse {

@@ -13,7 +13,6 @@ use super::respond_unknown_group;
 use crate::base::cast::usize_of;
 use crate::base::messages::Arg;
 use crate::kafka::context::{GroupContext, HandlerContext};
-use crate::kafka::group::State;
 use crate::kafka::offsets::offsets_stored;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
@@ -21,6 +20,7 @@ use crate::kafka::store::{Offset, TopicPartition};
 use crate::protocol::api::{
     CommittedOffset, ErrorCode, Identity, PartitionError, Request, Response, Topic,
 };
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, Rejection};
 
 /// The fields that OffsetCommit and TxnOffsetCommit share.
@@ -190,7 +190,7 @@ impl GroupContext<'_, '_> {
         self.validate_commit(who, in_transaction)?;
         let keeps_session = matches!(
             self.group.state(),
-            State::Stable | State::PreparingRebalance
+            GroupState::Stable | GroupState::PreparingRebalance
         );
         if keeps_session && !in_transaction {
             self.restart_session(&who.member_id, None);
@@ -202,7 +202,7 @@ impl GroupContext<'_, '_> {
     /// state except CompletingRebalance. Transactional commits skip the state checks.
     fn validate_commit(&self, who: &Identity, in_transaction: bool) -> Result<(), Rejection> {
         let state = self.group.state();
-        if who.generation_id < 0 && state == State::Empty {
+        if who.generation_id < 0 && state == GroupState::Empty {
             return Ok(());
         }
         let refuse =
@@ -211,10 +211,10 @@ impl GroupContext<'_, '_> {
             who.generation_id < 0 && who.member_id.is_empty() && who.group_instance_id.is_none();
         if !is_anonymous {
             self.validate_generation(who)?;
-        } else if !in_transaction && state != State::Empty {
+        } else if !in_transaction && state != GroupState::Empty {
             return refuse(ErrorCode::UnknownMemberId);
         }
-        if !in_transaction && state == State::CompletingRebalance {
+        if !in_transaction && state == GroupState::CompletingRebalance {
             return refuse(ErrorCode::RebalanceInProgress);
         }
         Ok(())

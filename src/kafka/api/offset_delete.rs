@@ -9,12 +9,12 @@ use std::sync::Arc;
 
 use crate::base::messages::Arg;
 use crate::kafka::context::HandlerContext;
-use crate::kafka::group::State;
 use crate::kafka::offsets::partition_offset;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{ErrorCode, OffsetDelete, PartitionError, Response, Topic};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::CorrelationId;
 
 impl Shard {
@@ -28,8 +28,8 @@ impl Shard {
         let group = &request.group_id;
         let has_consumers = self.group(group).is_none_or(|group| group.is_consumer());
         let refused = match self.state_of(group) {
-            None => Some((ErrorCode::GroupIdNotFound, "Dead")),
-            Some(state) if !has_consumers && state != State::Empty => {
+            None => Some((ErrorCode::GroupIdNotFound, GroupState::Dead.as_str())),
+            Some(state) if !has_consumers && state != GroupState::Empty => {
                 Some((ErrorCode::NonEmptyGroup, state.as_str()))
             }
             Some(_) => None,

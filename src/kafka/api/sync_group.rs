@@ -11,12 +11,12 @@ use std::sync::Arc;
 
 use super::respond_unknown_group;
 use crate::kafka::context::{GroupContext, HandlerContext};
-use crate::kafka::group::State;
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::{Bytes, ErrorCode, Request, Response, SyncGroup, SyncGroupResponse};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
 
 impl Shard {
@@ -45,7 +45,7 @@ impl GroupContext<'_, '_> {
             return self.respond(to, response, rejection.rule, rejection.inputs);
         }
         let member = &request.who.member_id;
-        if self.group.state() == State::Stable {
+        if self.group.state() == GroupState::Stable {
             self.mark_synced(member);
             let response = Response::SyncGroup(self.assignment_of(member));
             return self.respond(to, response, rules::SYNC, Vec::new());
@@ -65,7 +65,7 @@ impl GroupContext<'_, '_> {
     }
 
     fn validate_sync(&self, request: &SyncGroup) -> Result<(), Rejection> {
-        if self.group.state() == State::Empty {
+        if self.group.state() == GroupState::Empty {
             return Err(Rejection::new(ErrorCode::UnknownMemberId, rules::SYNC));
         }
         self.validate_generation(&request.who)?;
@@ -81,7 +81,7 @@ impl GroupContext<'_, '_> {
             return Err(rejection.with("protocolName", own));
         }
         match self.group.state() {
-            State::CompletingRebalance | State::Stable => Ok(()),
+            GroupState::CompletingRebalance | GroupState::Stable => Ok(()),
             _ => Err(Rejection::new(ErrorCode::RebalanceInProgress, rules::SYNC)),
         }
     }
@@ -128,7 +128,9 @@ impl GroupContext<'_, '_> {
         assignments: &BTreeMap<Arc<str>, Bytes>,
         result: WriteResult,
     ) {
-        if self.group.state() != State::CompletingRebalance || self.group.generation != generation {
+        if self.group.state() != GroupState::CompletingRebalance
+            || self.group.generation != generation
+        {
             return;
         }
         if let Err(error) = result {
@@ -143,7 +145,7 @@ impl GroupContext<'_, '_> {
                 self.restart_session(&id, None);
             }
         }
-        self.transition(State::Stable, rules::SYNC);
+        self.transition(GroupState::Stable, rules::SYNC);
     }
 }
 

@@ -10,11 +10,12 @@ use super::update::Update;
 use crate::base::cast::usize_of;
 use crate::kafka::config::Config;
 use crate::kafka::context::HandlerContext;
-use crate::kafka::group::{self as classic, Group, State};
+use crate::kafka::group::{self as classic, Group};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::consumer_group::{GroupType, PROTOCOL_TYPE};
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 
 impl ConsumerGroup {
     /// Returns whether the group becomes classic when these members leave and `joining` classic
@@ -80,10 +81,10 @@ impl Shard {
         let (from, group) = (old.state(), old.to_classic(members, context));
         let to = GroupType::Classic.as_str();
         context.emit(Some(id), EventKind::GroupConverted { to }, rules::DOWNGRADE);
-        if from != State::Stable {
+        if from != GroupState::Stable {
             let what = EventKind::StateChanged {
                 from: from.as_str(),
-                to: State::Stable.as_str(),
+                to: GroupState::Stable.as_str(),
                 generation: group.generation,
             };
             context.emit(Some(id), what, rules::DOWNGRADE);

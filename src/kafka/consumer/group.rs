@@ -11,9 +11,9 @@ use super::member::{CurrentAssignment, Member, MemberMetadata, TopicNames};
 use super::members::Members;
 use crate::base::time::Millis;
 use crate::kafka::config::{Config, ServerAssignor};
-use crate::kafka::group::State;
 use crate::kafka::topics::TopicMetadata;
 use crate::protocol::api::consumer_group::TopicId;
+use crate::protocol::group::{self, GroupState};
 
 /// A group of type `consumer`.
 #[derive(Clone, Debug)]
@@ -52,21 +52,40 @@ impl ConsumerGroup {
         }
     }
 
-    pub(crate) fn state(&self) -> State {
+    pub(crate) fn state(&self) -> GroupState {
         if self.members.is_empty() {
-            State::Empty
+            GroupState::Empty
         } else if self.epoch > self.assignment_epoch {
-            State::Assigning
+            GroupState::Assigning
         } else if self.members.stable_epochs.of(&self.assignment_epoch) < self.members.len() {
-            State::Reconciling
+            GroupState::Reconciling
         } else {
-            State::Stable
+            GroupState::Stable
         }
     }
 
     pub(crate) fn member_ids(&self) -> Vec<Arc<str>> {
         let members = self.members.iter();
         members.map(|member| member.id.clone()).collect()
+    }
+
+    pub(crate) fn member_count(&self) -> usize {
+        self.members.len()
+    }
+
+    /// Returns the members, oldest first. No request of theirs waits for another member.
+    pub(crate) fn member_views(&self) -> Vec<group::Member<'_>> {
+        let members = self.members.iter().map(|member| {
+            let classic = member.metadata.classic.as_ref();
+            group::Member {
+                id: &member.id,
+                client_id: &member.metadata.client_id,
+                instance: member.metadata.instance.as_deref(),
+                pending_request: None,
+                protocols: classic.map_or(&[], |classic| &classic.protocols),
+            }
+        });
+        members.collect()
     }
 
     /// Returns the assignor that most members ask for, or the broker's first if none asks.

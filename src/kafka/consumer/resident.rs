@@ -6,12 +6,12 @@ use std::sync::Arc;
 use super::group::ConsumerGroup;
 use super::timers::{MemberTimers, Timeout};
 use crate::kafka::context::HandlerContext;
-use crate::kafka::group::State;
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::kafka::topics::TopicMetadata;
 use crate::protocol::api::consumer_group::ReconciliationState;
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::rules::RuleRef;
 
 /// What a shard knows about its consumer groups beyond their records.
@@ -69,11 +69,11 @@ impl ConsumerContext<'_, '_> {
     }
 
     /// Emits the transition if the group is no longer in state `from`.
-    pub(super) fn emit_transition(&mut self, from: State) {
+    pub(super) fn emit_transition(&mut self, from: GroupState) {
         let to = self.group.state();
         let rule = match to {
             _ if to == from => return,
-            State::Empty | State::Assigning => rules::GROUP_EPOCH,
+            GroupState::Empty | GroupState::Assigning => rules::GROUP_EPOCH,
             _ => rules::RECONCILIATION,
         };
         let what = EventKind::StateChanged {

@@ -11,6 +11,7 @@ use crate::base::time::TimerId;
 use crate::kafka::context::{HandlerContext, TimerKind};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
+use crate::protocol::Timer;
 
 /// How long Kafka waits before it repeats a timeout whose write failed.
 const RETRY_BACKOFF_MS: u32 = 500;
@@ -45,13 +46,12 @@ pub(crate) struct MemberTimer {
 pub(super) type MemberTimers = IndexMap<MemberTimer, TimerId, FnvBuildHasher>;
 
 impl MemberTimer {
-    /// Returns the timer's name in traces.
-    pub(crate) const fn name(&self) -> &'static str {
+    pub(crate) const fn kind(&self) -> Timer {
         match self.timeout {
-            Timeout::Session => "session",
-            Timeout::Rebalance => "rebalance-timeout",
-            Timeout::Join => "join-timeout",
-            Timeout::Sync => "sync-timeout",
+            Timeout::Session => Timer::Session,
+            Timeout::Rebalance => Timer::RebalanceTimeout,
+            Timeout::Join => Timer::JoinTimeout,
+            Timeout::Sync => Timer::SyncTimeout,
         }
     }
 

@@ -10,7 +10,7 @@ use super::timers::Timeout;
 use crate::assignor::java;
 use crate::base::hash::java_hash_code;
 use crate::kafka::context::{GroupContext, HandlerContext};
-use crate::kafka::group::{self as classic, Group, State};
+use crate::kafka::group::{self as classic, Group};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::kafka::topics::TopicMetadata;
@@ -18,6 +18,7 @@ use crate::protocol::api::consumer_group::GroupType;
 use crate::protocol::api::{ErrorCode, JoinGroupResponse, SyncGroupResponse};
 use crate::protocol::consumer_protocol::Subscription;
 use crate::protocol::event::EventKind;
+use crate::protocol::group::GroupState;
 use crate::protocol::handler::Rejection;
 
 impl Shard {
@@ -45,7 +46,7 @@ impl Shard {
         let result =
             run(&mut handler).inspect_err(|_| handler.context.out.events.truncate(events))?;
         handler.adopt(&inherited);
-        handler.emit_transition(state.unwrap_or(State::Empty));
+        handler.emit_transition(state.unwrap_or(GroupState::Empty));
         self.drop_classic_group(context, id);
         self.store.put_consumer_group(group);
         self.consumers.insert(id);
@@ -87,7 +88,7 @@ impl GroupContext<'_, '_> {
     /// fail even if the members then cannot be converted.
     fn upgrade(&mut self) -> Result<Option<ConsumerGroup>, Rejection> {
         let config = self.context.env.config;
-        if self.group.state() == State::Empty {
+        if self.group.state() == GroupState::Empty {
             return Ok(None);
         } else if !config.group_consumer_migration_policy.allows_upgrade() {
             return Err(refusal("migration-policy"));

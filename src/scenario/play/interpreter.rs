@@ -1,19 +1,20 @@
 //! Applies scenario steps to a simulation one at a time. This is the package's `Cluster`.
 
-use super::query::group_json;
+use super::query::group_fields;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::messages::{Arg, Message, joined, keys};
 use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kafka::cluster as kafka;
+use crate::protocol::Cluster as _;
 use crate::protocol::event::Event;
 use crate::protocol::handler::ResponseEnvelope;
 use crate::protocol::rules::Verdict;
 use crate::scenario::error::{Path, ScenarioError};
 use crate::scenario::step::Action;
 use crate::scenario::value::{
-    array, brief, for_javascript, member, members, number, object, string, string_or_null, truth,
+    array, brief, for_javascript, member, number, object, string, string_or_null, truth,
 };
 use crate::scenario::{StepParser, command_from_json, parse_head, read_json, wire};
 use crate::sim::{Simulation, System};
@@ -174,28 +175,20 @@ fn kafka_state(cluster: &kafka::Cluster) -> Json {
         object([("id", string(&**id)), ("up", is_up)])
     });
     let groups = cluster.group_ids().into_iter().map(|id| {
-        let coordinator = cluster.leader(&id);
-        let state = cluster.group(&id, None).map(|group| group_json(&group));
         let location = [
-            ("id".to_owned(), string(&*id)),
-            (
-                "coordinator".to_owned(),
-                string_or_null(coordinator.map(|id| &**id)),
-            ),
-            ("partition".to_owned(), number(cluster.partition(&id))),
+            ("id", string(&*id)),
+            ("coordinator", string_or_null(cluster.coordinator(&id))),
+            ("partition", number(cluster.partition(&id))),
         ];
-        let state = state.as_ref().map(members).unwrap_or_default().iter();
-        object(
-            location
-                .into_iter()
-                .chain(state.map(|field| (field.key.clone(), field.value.clone()))),
-        )
+        let group = cluster.resident_group(&id);
+        let fields = group.map(|group| group_fields(&*group)).unwrap_or_default();
+        object(location.into_iter().chain(fields))
     });
-    let next = cluster.deadlines().map(|due| {
+    let next = cluster.timers().map(|due| {
         object([
             ("at", number(due.at)),
             ("broker", string(&*due.broker)),
-            ("what", string(due.what)),
+            ("what", string(due.what.as_str())),
             ("group", string_or_null(due.group.as_deref())),
             ("member", string_or_null(due.member.as_deref())),
         ])

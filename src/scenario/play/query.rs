@@ -12,13 +12,13 @@ use crate::base::time::Millis;
 use crate::client::positions::name;
 use crate::client::{Clients, Consumer, Positions};
 use crate::kaas::assignment::Assignment;
-use crate::kaas::cluster::{Cluster, CoordinatorLookup, GroupState};
+use crate::kaas::cluster::{Cluster, CoordinatorLookup};
 use crate::kaas::coordinator::MoveDirection;
 use crate::kaas::ownership::Tier;
 use crate::kafka::cluster as kafka;
-use crate::kafka::view::GroupView;
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind, PartitionOffset};
+use crate::protocol::group::ResidentGroup;
 use crate::scenario::step::{CountQuery, StateQuery, TimelineQuery};
 use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
 use crate::sim::System;
@@ -43,6 +43,13 @@ impl Observed {
 impl StateQuery {
     /// Evaluates the query on the brokers.
     pub(super) fn on_system(&self, system: &System) -> Observed {
+        if let Self::Group { group: id, broker } = self {
+            let cluster = system.cluster();
+            let broker = broker.as_deref().map(Arc::from);
+            let broker = broker.or_else(|| cluster.coordinator_of(id));
+            let group = broker.and_then(|broker| cluster.resident_group_on(id, &broker));
+            return Observed::One(group.map_or(NULL, |group| object(group_fields(&*group))));
+        }
         match system {
             System::Kaas(cluster) => self.on_kaas(cluster),
             System::Kafka(cluster) => self.on_kafka(cluster),
@@ -52,10 +59,6 @@ impl StateQuery {
     fn on_kaas(&self, cluster: &Cluster) -> Observed {
         Observed::One(match self {
             Self::Owner { id, via, txn } => return owner(cluster, id, via.as_deref(), *txn),
-            Self::Group { group, broker } => {
-                let group = cluster.group(group, broker.as_deref());
-                group.map_or(NULL, |group| kaas_group_json(&group))
-            }
             Self::Entry { group } => cluster
                 .file_view()
                 .and_then(|view| view.entry_of(group))
@@ -72,8 +75,9 @@ impl StateQuery {
                 .applied(broker)
                 .map_or(NULL, |view| Assignment::to_json(view.assignment())),
             Self::File { path, .. } => cluster.file_text(path).map_or(NULL, |text| file(&text)),
-            // These are evaluated on the clients or the event log.
-            Self::Client { .. }
+            // These are evaluated alike in both systems.
+            Self::Group { .. }
+            | Self::Client { .. }
             | Self::Readers { .. }
             | Self::Timeline { .. }
             | Self::Count { .. } => NULL,
@@ -95,10 +99,6 @@ impl StateQuery {
     fn on_kafka(&self, cluster: &kafka::Cluster) -> Observed {
         Observed::One(match self {
             Self::Owner { id, via, .. } => return kafka_owner(cluster, id, via.as_deref()),
-            Self::Group { group, broker } => {
-                let group = cluster.group(group, broker.as_deref());
-                group.map_or(NULL, |group| group_json(&group))
-            }
             Self::Resident { broker } | Self::List { broker } => {
                 array(cluster.resident(broker).iter().map(|id| string(&**id)))
             }
@@ -210,46 +210,30 @@ fn kafka_owner(cluster: &kafka::Cluster, id: &str, via: Option<&str>) -> Observe
     Observed::Split(object([("views", array(views)), claimants]))
 }
 
-/// The `expectGroup` value in kaas.
-pub(crate) fn kaas_group_json(group: &GroupState<'_>) -> Json {
+/// The fields of the `expectGroup` value.
+pub(super) fn group_fields(group: &dyn ResidentGroup) -> Vec<(&'static str, Json)> {
+    let members = group.members().into_iter();
     let pending = group.pending_offsets().into_iter();
-    object([
-        ("state", string(group.state().as_str())),
-        ("generationId", number(group.generation())),
-        ("protocolType", string(group.protocol_type())),
-        ("protocolName", string(group.protocol_name())),
-        ("leader", string(group.leader())),
-        ("members", ids(&group.members())),
-        ("offsets", offsets(group.offsets())),
-        (
-            "pendingOffsets",
-            object(pending.map(|(producer, all)| (producer.to_string(), offsets(all)))),
-        ),
-    ])
-}
-
-/// The `expectGroup` value in Kafka.
-pub(crate) fn group_json(group: &GroupView<'_>) -> Json {
-    let pending = group.pending_offsets().into_iter();
-    let common = [
+    let mut fields = vec![
         ("state", string(group.state().as_str())),
         ("generationId", number(group.generation())),
         ("protocolType", string_or_null(group.protocol_type())),
         ("protocolName", string_or_null(group.protocol_name())),
         ("leader", string_or_null(group.leader())),
-        ("members", ids(&group.members())),
+        ("members", array(members.map(|member| string(&**member.id)))),
         ("offsets", offsets(group.offsets())),
         (
             "pendingOffsets",
             object(pending.map(|(producer, all)| (producer.to_string(), offsets(all)))),
         ),
     ];
-    let consumer = group.consumer();
-    object(
-        common
-            .into_iter()
-            .chain(consumer.iter().flat_map(consumer_group::fields)),
-    )
+    fields.extend(
+        group
+            .consumer_group()
+            .iter()
+            .flat_map(consumer_group::fields),
+    );
+    fields
 }
 
 /// The `expectClient` value.

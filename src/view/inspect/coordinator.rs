@@ -15,10 +15,7 @@ const NAMES_MAX: usize = 4;
 
 /// The broker to which the group's clients are routed now.
 pub(super) fn coordinator_of(system: &System, group: &str) -> Option<Arc<str>> {
-    match system {
-        System::Kaas(cluster) => cluster.coordinator(group).map(Arc::from),
-        System::Kafka(cluster) => cluster.leader(group).cloned(),
-    }
+    system.cluster().coordinator(group).map(Arc::from)
 }
 
 /// The group's coordinator, if its process is running.

@@ -32,10 +32,12 @@ pub use group_state::{
     ResidentState, StaleCopy, StateTransition, lost_generation, stale_copies, state_transitions,
 };
 pub use history::{Term, is_isolated, position_with_broker, position_with_group, terms};
-pub use members::{GroupMember, Membership, client_ids};
+pub use members::{client_ids, protocol_support};
 pub use offsets::{OffsetsDetail, offsets};
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
-pub use pending::{Pending, pending_for_broker, pending_for_group, session_ends};
+pub use pending::{
+    Pending, pending_for_broker, pending_for_cluster, pending_for_group, session_ends,
+};
 pub use pin_origin::pin_origin;
 pub use placement::{Placement, placement};
 pub use reconciliation::{MemberProgress, consumer_group, group_type};

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::coordinator::live_coordinator;
-use crate::analysis::offset_rows::{OffsetRow, offset_rows};
+use crate::analysis::offset_rows::{OffsetRow, memory_rows, offset_rows};
 use crate::base::messages::{Message, keys};
 use crate::kaas::cluster::GroupOffsets;
 use crate::kaas::offsets::Fence;
 use crate::kafka::cluster as kafka;
+use crate::protocol::Cluster as _;
 use crate::sim::System;
 
 /// A group's offsets and the state of their storage.
@@ -75,24 +76,17 @@ fn fence_note(fence: &Fence) -> Message {
 }
 
 fn kafka_offsets(cluster: &kafka::Cluster, id: &str) -> OffsetsDetail {
-    let group = cluster.group(id, None);
-    let rows = offset_rows(&GroupOffsets {
-        memory: group.map(|group| group.offsets()),
-        pending: group
-            .map(|group| group.pending_offsets())
-            .unwrap_or_default(),
-        file: None,
-        stamp: Fence::default(),
-    });
-    let note = match group {
+    let group = cluster.resident_group(id);
+    let rows = group.map(|group| memory_rows(&group.offsets(), &group.pending_offsets()));
+    let note = match &rows {
         None => Message::new(keys::INSPECT_OFFSETS_UNKNOWN),
-        Some(_) if rows.is_empty() => Message::new(keys::INSPECT_OFFSETS_NONE),
+        Some(rows) if rows.is_empty() => Message::new(keys::INSPECT_OFFSETS_NONE),
         Some(_) => {
             Message::new(keys::INSPECT_OFFSETS_PARTITION).with("partition", cluster.partition(id))
         }
     };
     OffsetsDetail {
-        rows,
+        rows: rows.unwrap_or_default(),
         note: Some(note),
         warnings: Vec::new(),
     }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{Membership, ResidentState};
 use crate::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
 use crate::client::Topics;
-use crate::protocol::consumer_protocol::{Assignment, Subscription};
+use crate::protocol::consumer_protocol::Subscription;
+use crate::protocol::group::ResidentGroup;
 
 /// The owner of a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,21 +32,21 @@ pub enum OwnerReason {
 #[must_use]
 pub fn partition_owners(
     topics: &Topics,
-    group: &Membership<'_>,
+    group: &dyn ResidentGroup,
 ) -> BTreeMap<(Arc<str>, i32), PartitionOwner> {
-    if group.state != ResidentState::Stable {
+    let assigned = group.assigned_partitions();
+    if assigned.is_empty() {
         return BTreeMap::new();
     }
     let computed = computed(topics, group);
     let mut all: BTreeMap<(Arc<str>, i32), PartitionOwner> = BTreeMap::new();
-    for (member, bytes) in &group.assignments {
-        let given = Assignment::decode(bytes).map(|given| given.partitions);
-        for (topic, partitions) in given.unwrap_or_default() {
+    for (member, given) in assigned {
+        for (topic, partitions) in given {
             let topic: Arc<str> = Arc::from(topic);
             for partition in partitions {
                 let key = (topic.clone(), partition);
                 let reason = match computed.get(&key) {
-                    Some(row) if row.to == *member => OwnerReason::Assignor(row.why),
+                    Some(row) if row.to == member => OwnerReason::Assignor(row.why),
                     Some(row) => OwnerReason::Overridden(row.to.clone()),
                     None => OwnerReason::Unknown,
                 };
@@ -74,17 +74,17 @@ pub fn partition_owners(
 }
 
 /// Runs the selected protocol's assignor on the members in the leader's JoinGroup response.
-fn computed(topics: &Topics, group: &Membership<'_>) -> BTreeMap<(Arc<str>, i32), Row> {
-    let assignor = Assignor::from_name(group.protocol);
+fn computed(topics: &Topics, group: &dyn ResidentGroup) -> BTreeMap<(Arc<str>, i32), Row> {
+    let assignor = group.protocol_name().and_then(Assignor::from_name);
     // A classic group cannot select the server-side assignors of KIP-848.
     let is_classic =
         |assignor: &Assignor| !matches!(assignor, Assignor::Uniform | Assignor::ServerRange);
     let Some(assignor) = assignor.filter(is_classic) else {
         return BTreeMap::new();
     };
-    let members = group.joined.iter().filter_map(|member| {
+    let members = group.joined_members().into_iter().filter_map(|member| {
         let subscription = Subscription::decode(&member.metadata).ok()?;
-        let (id, instance) = (member.member_id.clone(), member.group_instance_id.clone());
+        let (id, instance) = (member.member_id, member.group_instance_id);
         Some(Member::read(assignor, id, instance, &subscription))
     });
     let known = Group {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::coordinator::coordinator_of;
 use super::stale_copies;
 use crate::kaas::cluster::PendingLoad;
+use crate::protocol::Timer;
 use crate::protocol::handler::Deadline;
 use crate::sim::System;
 
@@ -13,7 +13,7 @@ use crate::sim::System;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pending {
     /// A timer expires.
-    Timer(Deadline),
+    Timer(Deadline<Timer>),
     /// A broker reloads `assignment.json`, or runs the sweep that follows a reload.
     Reload(PendingLoad),
 }
@@ -32,7 +32,7 @@ impl Pending {
 /// The timers of `group` and the removal of its stale copies, earliest first.
 #[must_use]
 pub fn pending_for_group(system: &System, group: &str) -> Vec<Pending> {
-    let timers = deadlines(system).into_iter();
+    let timers = system.cluster().timers();
     let copies = system
         .kaas()
         .into_iter()
@@ -46,41 +46,47 @@ pub fn pending_for_group(system: &System, group: &str) -> Vec<Pending> {
 /// The timers, reloads and sweeps of `broker`, earliest first.
 #[must_use]
 pub fn pending_for_broker(system: &System, broker: &str) -> Vec<Pending> {
-    let timers = deadlines(system).into_iter();
-    let reloads = system
-        .kaas()
-        .into_iter()
-        .flat_map(|cluster| cluster.upcoming());
+    let timers = system.cluster().timers();
     by_time(
         timers.filter(|timer| *timer.broker == *broker),
-        reloads.filter(|reload| *reload.broker == *broker),
+        reloads(system).filter(|reload| *reload.broker == *broker),
     )
 }
 
-/// When the session of each member of a KIP-848 group expires, by member id.
+/// The timers, reloads and sweeps of all brokers, without the timers of other groups than `group`.
+/// Items without a time come first.
+#[must_use]
+pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending> {
+    let timers = system.cluster().timers().filter(|timer| {
+        let groups = timer.group.as_deref().zip(group);
+        groups.is_none_or(|(own, selected)| own == selected)
+    });
+    let reloads = reloads(system).map(Pending::Reload);
+    let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();
+    pending.sort_by_key(Pending::at);
+    pending
+}
+
+/// When the session of each member expires without another heartbeat, by member id.
 #[must_use]
 pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
-    let coordinator = coordinator_of(system, group);
-    let sessions = deadlines(system).into_iter().filter(|timer| {
-        timer.what == "session"
-            && timer.group.as_deref() == Some(group)
-            && coordinator.as_ref() == Some(&timer.broker)
-    });
-    sessions
+    let timers = system.cluster().group_timers(group).into_iter();
+    timers
+        .filter(|timer| timer.what == Timer::Session)
         .filter_map(|timer| Some((timer.member?, timer.at)))
         .collect()
 }
 
-pub(super) fn deadlines(system: &System) -> Vec<Deadline> {
-    match system {
-        System::Kaas(cluster) => cluster.deadlines().collect(),
-        System::Kafka(cluster) => cluster.deadlines().collect(),
-    }
+fn reloads(system: &System) -> impl Iterator<Item = PendingLoad> {
+    system
+        .kaas()
+        .into_iter()
+        .flat_map(|cluster| cluster.upcoming())
 }
 
 /// Items without a time come last.
 fn by_time(
-    timers: impl Iterator<Item = Deadline>,
+    timers: impl Iterator<Item = Deadline<Timer>>,
     reloads: impl Iterator<Item = PendingLoad>,
 ) -> Vec<Pending> {
     let mut pending: Vec<Pending> = timers

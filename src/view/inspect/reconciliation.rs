@@ -43,36 +43,27 @@ impl MemberProgress {
 /// The group at its coordinator, if it uses the consumer protocol.
 #[must_use]
 pub fn consumer_group(system: &System, group: &str) -> Option<DescribedConsumerGroup> {
-    match system {
-        System::Kaas(_) => None,
-        System::Kafka(cluster) => cluster.group(group, None)?.consumer(),
-    }
+    system.cluster().resident_group(group)?.consumer_group()
 }
 
 /// The group's type. During a failover no broker holds the group, and its past `events` tell.
 #[must_use]
 pub fn group_type(system: &System, events: &[Event], group: &str) -> GroupType {
-    let System::Kafka(cluster) = system else {
-        return GroupType::Classic;
-    };
+    if let Some(group) = system.cluster().resident_group(group) {
+        return group.group_type();
+    }
     let mut own = events
         .iter()
         .rev()
         .filter(|event| event.group.as_deref() == Some(group));
-    let last = || {
-        own.find_map(|event| match event.what {
-            EventKind::GroupEpochBumped { .. } => Some(GroupType::Consumer),
-            EventKind::GroupCreated | EventKind::GroupConverted { to: "classic" } => {
-                Some(GroupType::Classic)
-            }
-            _ => None,
-        })
-    };
-    cluster
-        .group(group, None)
-        .map(|view| view.group_type())
-        .or_else(last)
-        .unwrap_or_default()
+    let last = own.find_map(|event| match event.what {
+        EventKind::GroupEpochBumped { .. } => Some(GroupType::Consumer),
+        EventKind::GroupCreated | EventKind::GroupConverted { to: "classic" } => {
+            Some(GroupType::Classic)
+        }
+        _ => None,
+    });
+    last.unwrap_or_default()
 }
 
 /// Names the members that hold up the others.

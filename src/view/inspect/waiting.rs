@@ -1,12 +1,16 @@
 //! What a group waits for in its current state.
 
-use super::coordinator::{coordinator_of, live_coordinator, name_list};
-use super::pending::deadlines;
-use super::{Membership, ResidentState, consumer_group, consumers, reconciliation, session_ends};
+use std::cell::LazyCell;
+
+use super::coordinator::{live_coordinator, name_list};
+use super::{consumers, reconciliation, session_ends};
 use crate::base::cast::u64_of;
 use crate::base::messages::{Key, Message, keys};
 use crate::base::time::Millis;
 use crate::client::{Pause, State};
+use crate::protocol::Timer;
+use crate::protocol::api::ApiKey;
+use crate::protocol::group::{GroupState, Member};
 use crate::sim::Simulation;
 
 /// One sentence on what `group` waits for. Countdowns start at `now`, which may be later than the
@@ -21,38 +25,26 @@ pub fn waiting_for(simulation: &Simulation, group: &str, now: Millis) -> Message
     let Some(broker) = live_coordinator(simulation.system(), group) else {
         return query.failover();
     };
-    if let Some(described) = consumer_group(simulation.system(), group) {
-        let sessions = session_ends(simulation.system(), group);
-        let unresponsive = query.unresponsive_member(|id| sessions.get(id).copied());
-        return unresponsive.unwrap_or_else(|| reconciliation::waiting_for(&described));
-    }
-    let Some(membership) = Membership::of(simulation.system(), group) else {
+    let Some(group) = simulation.cluster().resident_group(group) else {
         return Message::new(keys::INSPECT_WAIT_FIRST_JOIN).with("broker", &*broker);
     };
-    let session_end = |id: &str| {
-        membership
-            .members
-            .iter()
-            .find(|member| member.id == id)?
-            .session_ends
-    };
-    match membership.state {
-        ResidentState::Absent | ResidentState::Empty => Message::new(keys::INSPECT_WAIT_EMPTY),
-        ResidentState::Preparing => query.join_phase(&membership, &broker),
-        ResidentState::Completing => {
-            let leader = membership
-                .members
-                .iter()
-                .find(|member| member.id == membership.leader);
-            Message::new(keys::INSPECT_WAIT_SYNC).with(
-                "leader",
-                leader.map_or(membership.leader, |member| member.client_id),
-            )
+    if let Some(described) = group.consumer_group() {
+        let unresponsive = query.unresponsive_member();
+        return unresponsive.unwrap_or_else(|| reconciliation::waiting_for(&described));
+    }
+    match group.state() {
+        GroupState::Empty => Message::new(keys::INSPECT_WAIT_EMPTY),
+        GroupState::PreparingRebalance => query.join_phase(&group.members()),
+        GroupState::CompletingRebalance => {
+            let (id, members) = (group.leader().unwrap_or_default(), group.members());
+            let leader = members.iter().find(|member| **member.id == *id);
+            Message::new(keys::INSPECT_WAIT_SYNC)
+                .with("leader", leader.map_or(id, |member| member.client_id))
         }
-        _ => query.unresponsive_member(session_end).unwrap_or_else(|| {
+        _ => query.unresponsive_member().unwrap_or_else(|| {
             Message::new(keys::INSPECT_WAIT_STABLE)
-                .with("generation", membership.generation.to_string())
-                .with("members", u64_of(membership.members.len()))
+                .with("generation", group.generation().to_string())
+                .with("members", u64_of(group.member_count()))
         }),
     }
 }
@@ -65,14 +57,14 @@ struct Query<'s> {
 
 impl Query<'_> {
     fn failover(&self) -> Message {
-        let system = self.simulation.system();
-        let coordinator = coordinator_of(system, self.group);
-        let election = deadlines(system).into_iter().find_map(|timer| {
+        let cluster = self.simulation.cluster();
+        let coordinator = cluster.coordinator(self.group);
+        let election = cluster.timers().find_map(|timer| {
             let key = match timer.what {
-                "broker-session" if coordinator.as_ref() == Some(&timer.broker) => {
+                Timer::BrokerSession if coordinator == Some(&*timer.broker) => {
                     keys::INSPECT_WAIT_BROKER_SESSION
                 }
-                "lease" => keys::INSPECT_WAIT_LEASE,
+                Timer::Lease => keys::INSPECT_WAIT_LEASE,
                 _ => return None,
             };
             Some(self.countdown(key, timer.at))
@@ -80,22 +72,15 @@ impl Query<'_> {
         election.unwrap_or_else(|| Message::new(keys::INSPECT_WAIT_COORDINATOR))
     }
 
-    fn join_phase(&self, membership: &Membership<'_>, broker: &str) -> Message {
-        let mut missing: Vec<_> = membership
-            .members
+    fn join_phase(&self, members: &[Member<'_>]) -> Message {
+        let mut missing: Vec<_> = members
             .iter()
-            .filter(|member| member.pending_request != Some("JoinGroup"))
-            .map(|member| member.client_id)
+            .filter(|member| member.pending_request != Some(ApiKey::JoinGroup))
+            .map(|member| &**member.client_id)
             .collect();
         missing.sort_unstable();
-        let timer = deadlines(self.simulation.system())
-            .into_iter()
-            .find(|timer| {
-                *timer.broker == *broker
-                    && timer.group.as_deref() == Some(self.group)
-                    && matches!(timer.what, "round" | "initial-delay" | "join-phase")
-            });
-        match timer {
+        let timers = self.simulation.cluster().group_timers(self.group);
+        match timers.iter().find(|timer| timer.what.ends_join_phase()) {
             None => Message::new(keys::INSPECT_WAIT_NO_DEADLINE),
             Some(timer) if missing.is_empty() => self.countdown(keys::INSPECT_WAIT_JOIN, timer.at),
             Some(timer) => self
@@ -105,11 +90,13 @@ impl Query<'_> {
     }
 
     /// The first member whose consumer has stopped or paused to be removed.
-    fn unresponsive_member(&self, session_end: impl Fn(&str) -> Option<Millis>) -> Option<Message> {
+    fn unresponsive_member(&self) -> Option<Message> {
+        // Most groups have no such consumer, and their timers need not be searched.
+        let sessions = LazyCell::new(|| session_ends(self.simulation.system(), self.group));
         let removals = consumers::of_group(self.simulation, self.group)
             .filter(|consumer| matches!(consumer.state(), State::Paused | State::Dead))
             .filter_map(|consumer| {
-                let session_end = session_end(consumer.member_id())?;
+                let session_end = *sessions.get(consumer.member_id())?;
                 let poll_deadline = match (consumer.state(), consumer.paused()) {
                     (State::Paused, Some((Pause::Poll, last_poll))) => {
                         Some(last_poll + Millis::from(consumer.settings().max_poll_interval_ms))

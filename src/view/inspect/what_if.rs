@@ -6,7 +6,9 @@ use super::coordinator::{FileStatus, coordinator_of, file_status};
 use crate::analysis::explain::{self, Change, Trial, TrialChange};
 use crate::kaas::assignment::Health;
 use crate::kafka::cluster as kafka;
+use crate::protocol::Cluster as _;
 use crate::protocol::Elections;
+use crate::protocol::Timer;
 use crate::sim::System;
 
 /// A change to the cluster, or several of one kind that have the same outcome.
@@ -66,8 +68,8 @@ fn kafka_trials(cluster: &kafka::Cluster, group: &str, newcomer: &str) -> Vec<Tr
         for command in commands {
             cluster.apply(command).ok()?;
             let sessions = cluster
-                .deadlines()
-                .filter(|timer| timer.what == "broker-session");
+                .timers()
+                .filter(|timer| timer.what == Timer::BrokerSession);
             if let Some(last) = sessions.last() {
                 cluster.advance_to(last.at).ok()?;
             }

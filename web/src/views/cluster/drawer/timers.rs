@@ -1,12 +1,7 @@
 //! The brokers' pending timers, reloads and sweeps.
 
-use std::sync::Arc;
-
-use orrery::Simulation;
-use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
-use orrery::sim::System;
-use orrery::view::inspect::Pending;
+use orrery::view::inspect::{self, Pending};
 use yew::prelude::*;
 
 use super::list::List;
@@ -24,7 +19,7 @@ pub fn Timers(tab: &TabProps) -> Html {
             SameArc(tab.run().simulation().clone()),
             tab.group().cloned(),
         ),
-        |(simulation, group)| pending(&simulation.0, group.as_ref()),
+        |(simulation, group)| inspect::pending_for_cluster(simulation.0.system(), group.as_deref()),
     );
     let count = pending.len();
     let row = {
@@ -42,27 +37,6 @@ pub fn Timers(tab: &TabProps) -> Html {
     }
 }
 
-fn pending(simulation: &Simulation, group: Option<&Arc<str>>) -> Vec<Pending> {
-    let (mut timers, loads): (Vec<Deadline>, _) = match simulation.system() {
-        System::Kaas(cluster) => (cluster.deadlines().collect(), cluster.upcoming()),
-        System::Kafka(cluster) => (cluster.deadlines().collect(), Vec::new()),
-    };
-    timers.retain(|timer| {
-        timer
-            .group
-            .as_ref()
-            .zip(group)
-            .is_none_or(|(own, selected)| own == selected)
-    });
-    let mut pending: Vec<_> = loads
-        .into_iter()
-        .map(Pending::Reload)
-        .chain(timers.into_iter().map(Pending::Timer))
-        .collect();
-    pending.sort_by_key(Pending::at);
-    pending
-}
-
 fn row(tab: &TabProps, pending: &Pending) -> Html {
     let (broker, text, action) = match pending {
         Pending::Timer(timer) => {
@@ -73,7 +47,7 @@ fn row(tab: &TabProps, pending: &Pending) -> Html {
                 .map(|id| html! { <>{ " · " }{ ui::name(id) }</> });
             (
                 &timer.broker,
-                html! { <>{ timer_name(timer.what) }{ for names }</> },
+                html! { <>{ timer_name(timer.what.as_str()) }{ for names }</> },
                 advance_to(&tab.document, timer.at),
             )
         }

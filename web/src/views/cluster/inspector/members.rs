@@ -2,7 +2,8 @@
 
 use orrery::assignor::Why;
 use orrery::client::Topics;
-use orrery::view::inspect::{self, GroupMember, Membership, OwnerReason};
+use orrery::protocol::group::{Member, ResidentGroup};
+use orrery::view::inspect::{self, OwnerReason};
 use yew::prelude::*;
 
 use super::{Subject, duration, reconciliation, remainder};
@@ -16,54 +17,70 @@ const PARTITIONS_MAX: usize = 200;
 #[component]
 pub fn Members(subject: &Subject) -> Html {
     let simulation = subject.up_to_date();
-    let described = inspect::consumer_group(simulation.system(), &subject.id);
-    if let Some(group) = described.filter(|group| !group.members.is_empty()) {
-        return reconciliation::members(&group, &simulation);
-    }
-    let Some(group) =
-        Membership::of(simulation.system(), &subject.id).filter(|group| !group.members.is_empty())
-    else {
+    let group = simulation.cluster().resident_group(&subject.id);
+    let Some(group) = group.filter(|group| group.member_count() > 0) else {
         return html! { <p class="hint">{ t(keys::INSPECTOR_NO_MEMBERS) }</p> };
+    };
+    if let Some(described) = group.consumer_group() {
+        return reconciliation::members(&described, &simulation);
+    }
+    let (members, assigned) = (group.members(), group.assigned_partitions());
+    let sessions = inspect::session_ends(simulation.system(), &subject.id);
+    let row = |member: &Member<'_>| {
+        let left = sessions
+            .get(member.id)
+            .map(|end| end.saturating_sub(simulation.now()));
+        member_row(
+            member,
+            &*group,
+            assigned.get(member.id).map(|topics| owned(topics)),
+            left,
+        )
     };
     html! {
         <>
             <table class="table" aria-label={t(keys::INSPECTOR_MEMBERS)}>
                 <thead><tr>
-                    <th scope="col">{ say(keys::INSPECTOR_GENERATION).name("generation", &group.generation.to_string()).text() }</th>
+                    <th scope="col">{ say(keys::INSPECTOR_GENERATION).name("generation", &group.generation().to_string()).text() }</th>
                     <th scope="col" class="number">{ t(keys::INSPECTOR_SESSION_LEFT) }</th>
                 </tr></thead>
-                <tbody>for member in group.members.iter().take(MEMBERS_MAX) { { member_row(member, &group, simulation.now()) } }</tbody>
+                <tbody>{ for members.iter().take(MEMBERS_MAX).map(row) }</tbody>
             </table>
-            { remainder(group.members.len(), MEMBERS_MAX) }
+            { remainder(members.len(), MEMBERS_MAX) }
             <h4 id="inspector-protocols">{ t(keys::INSPECTOR_PROTOCOLS) }</h4>
             <ul aria-labelledby="inspector-protocols">
-                for (protocol, count) in group.protocol_support() {
+                for (protocol, count) in inspect::protocol_support(&members) {
                     <li>
-                        { say(keys::INSPECTOR_SUPPORT).name("protocol", protocol).count("count", count).count("total", group.members.len()).text() }
-                        if protocol == group.protocol { { " " }<span class="pill accent">{ t(keys::INSPECTOR_SELECTED) }</span> }
+                        { say(keys::INSPECTOR_SUPPORT).name("protocol", protocol).count("count", count).count("total", members.len()).text() }
+                        if Some(protocol) == group.protocol_name() { { " " }<span class="pill accent">{ t(keys::INSPECTOR_SELECTED) }</span> }
                     </li>
                 }
             </ul>
-            { assignment(simulation.cluster().partition_counts(), &group) }
+            { assignment(simulation.cluster().partition_counts(), &*group, &members) }
         </>
     }
 }
 
-fn member_row(member: &GroupMember<'_>, group: &Membership<'_>, now: u64) -> Html {
+fn member_row(
+    member: &Member<'_>,
+    group: &dyn ResidentGroup,
+    owned: Option<String>,
+    session_left: Option<u64>,
+) -> Html {
     html! {
         <tr>
             <td>
                 { ui::name(member.client_id) }
-                if member.id == group.leader { { " " }<span class="pill">{ t(keys::INSPECTOR_LEADER) }</span> }
-                if let Some(topics) = group.partitions_of(member.id) { <p>{ owned(&topics) }</p> }
+                if Some(&**member.id) == group.leader() { { " " }<span class="pill">{ t(keys::INSPECTOR_LEADER) }</span> }
+                if let Some(owned) = owned { <p>{ owned }</p> }
                 if member.id != member.client_id { <p class="hint mono">{ ui::name(member.id) }</p> }
                 if let Some(instance) = member.instance { <p class="hint">{ "group.instance.id=" }{ ui::name(instance) }</p> }
-                if let Some(topics) = member.subscribed_topics(group.protocol) {
+                if let Some(topics) = member.subscribed_topics(group.protocol_name().unwrap_or_default()) {
                     <p class="hint">{ say(keys::INSPECTOR_SUBSCRIBED).name("topics", &topics.join(", ")).text() }</p>
                 }
-                if let Some(api) = member.pending_request { <p class="hint">{ say(keys::INSPECTOR_AWAITS).name("api", api).text() }</p> }
+                if let Some(api) = member.pending_request { <p class="hint">{ say(keys::INSPECTOR_AWAITS).name("api", api.as_str()).text() }</p> }
             </td>
-            <td class="number">{ member.session_ends.map_or_else(|| "–".to_owned(), |end| duration(end.saturating_sub(now))) }</td>
+            <td class="number">{ session_left.map_or_else(|| "–".to_owned(), duration) }</td>
         </tr>
     }
 }
@@ -81,11 +98,11 @@ fn owned(topics: &[(String, Vec<i32>)]) -> String {
     topics.collect::<Vec<_>>().join("; ")
 }
 
-fn assignment(topics: &Topics, group: &Membership<'_>) -> Html {
+fn assignment(topics: &Topics, group: &dyn ResidentGroup, members: &[Member<'_>]) -> Html {
     let owners = inspect::partition_owners(topics, group);
     let client = |id: &str| {
-        let (own, others): (Vec<_>, Vec<_>) =
-            group.members.iter().partition(|member| member.id == id);
+        let (own, others): (Vec<&Member<'_>>, Vec<_>) =
+            members.iter().partition(|member| **member.id == *id);
         let unique = own
             .first()
             .filter(|own| others.iter().all(|other| other.client_id != own.client_id));

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::protocol::Timer;
 use orrery::protocol::handler::Deadline;
 use orrery::session::Edit;
 use orrery::sim::System;
@@ -79,7 +80,7 @@ fn describe(system: &System, item: &Pending) -> Html {
     match item {
         Pending::Timer(timer) => html! {
             <>
-                { timer_name(timer.what) }
+                { timer_name(timer.what.as_str()) }
                 if let Some(owner) = owner(system, timer) { <p class="hint">{ ui::name(&owner) }</p> }
             </>
         },
@@ -94,7 +95,7 @@ fn describe(system: &System, item: &Pending) -> Html {
 }
 
 /// The client id of the timer's member, or else its group. kaas' member ids do not name the client.
-fn owner(system: &System, timer: &Deadline) -> Option<Arc<str>> {
+fn owner(system: &System, timer: &Deadline<Timer>) -> Option<Arc<str>> {
     let group = timer.group.as_ref()?;
     let client = timer
         .member

@@ -3,12 +3,13 @@
 use orrery::base::messages::{Arg, grouped, joined};
 use orrery::kaas::rules;
 use orrery::ownership::Tier;
+use orrery::protocol::api::consumer_group::GroupType;
 use orrery::protocol::event::{EventKind, Inputs};
 use orrery::protocol::rules::{RuleId, RuleRef, Verdict};
 use orrery::scenario::{self, Action, Playback, Request};
 use orrery::sim::System;
 use orrery::view::activity::{Exchange, ResponseSummary};
-use orrery::view::compose::{Prediction, ResidentGroup};
+use orrery::view::compose::Prediction;
 use yew::prelude::*;
 
 use super::super::sentences::duration;
@@ -150,16 +151,19 @@ fn broker_state(system: &System, broker: &str, group: &str) -> Html {
                 .name("coordinator", &owner.broker?),
         )
     });
-    let state = ResidentGroup::of(system, group, broker).map(|group| {
-        let key = match group.consumer {
-            Some(_) => keys::PROTOCOL_GROUP_STATE,
-            None => keys::REQUESTS_GROUP_STATE,
-        };
-        say(key)
-            .arg("state", group.state)
-            .arg("generation", group.generation)
-            .count("count", group.members.len())
-    });
+    let state = system
+        .cluster()
+        .resident_group_on(group, broker)
+        .map(|group| {
+            let key = match group.group_type() {
+                GroupType::Consumer => keys::PROTOCOL_GROUP_STATE,
+                GroupType::Classic => keys::REQUESTS_GROUP_STATE,
+            };
+            say(key)
+                .arg("state", group.state())
+                .arg("generation", group.generation())
+                .count("count", group.member_count())
+        });
     routing
         .iter()
         .chain(&state)
