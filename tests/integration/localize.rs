@@ -12,9 +12,9 @@ use orrery::plan::{
 };
 use orrery::protocol::rules::{Divisor, Rules};
 use orrery::verify::explore::{Bounds, Explorer};
-use orrery::volume::Volume;
 use orrery::volume::diff::diff;
 use orrery::volume::report::{analyze, view_of};
+use orrery::volume::{File, Volume};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -30,7 +30,14 @@ fn results_for_a_volume() {
         "search",
         &rules,
     ));
-    let diff = diff(&healthy, &Volume::default());
+    let lone_assignment = Volume::read(vec![File {
+        path: "assignment.json".to_owned(),
+        text: volume("mid-rollout")
+            .accepted()
+            .map(|assignment| assignment.to_text()),
+        ..File::default()
+    }]);
+    let diff = diff(&healthy, &lone_assignment);
     check(diff.moved);
     check(diff.gaps);
 
@@ -41,7 +48,7 @@ fn results_for_a_volume() {
         batch: NonZeroU32::MIN,
     };
     let options = PlanOptions {
-        limits: vec!["moves>1".parse().unwrap()],
+        limits: vec!["moved>1".parse().unwrap()],
         ..PlanOptions::default()
     };
     check(rollout(&start, &[restart], &options).unwrap());
