@@ -58,6 +58,7 @@ test("an empty offsets folder passes no limit, and is not healthy if groups are 
     assert.match(stderr, /has no offsets files/);
   }
   assert.match(run("analyze", "no-offsets").stdout, /^No errors or warnings, but.*Not checked: offsets/s);
+  assert.equal(run("analyze", "no-offsets", "--fail-on=error").status, 2);
 });
 
 test("--require-healthy tells a failure from missing data", () => {

@@ -26,12 +26,13 @@ await copy("broker-killed/snapshots/0-no-entries", "unpinned");
 for (const [line, status, stderr = /^$/] of [
   ["frozen", 0],
   ["frozen --fail-on error", 0],
-  ["frozen --fail-on warning", 2, /--fail-on warning cannot pass.*\n.*modification times/],
+  ["frozen --fail-on warning", 0],
+  ["frozen --fail-on warning --require-healthy", 2, /^--require-healthy.*\n.*modification times/],
   ["frozen/assignment.json", 0],
   ["frozen/assignment.json --fail-on none", 0],
   ["frozen/assignment.json --fail-on error --format json", 2, /Only assignment.json/],
   ["frozen/assignment.json --fail-on warning", 2, /Only assignment.json/],
-  ["open --fail-on error", 2, /transaction timeouts/],
+  ["open --fail-on error", 0],
   ["open --fail-on error --now 2026-12-25T00:23:00Z", 0],
   ["open --fail-on warning", 1],
 ]) {
@@ -41,6 +42,14 @@ for (const [line, status, stderr = /^$/] of [
     assert.match(result.stderr, stderr);
   });
 }
+
+test("a whole copy without modification times passes a gate, which says what was not checked", () => {
+  const healthy = join(tests, "snapshots/healthy.tar");
+  const { status, stdout } = cli(["analyze", healthy, "--fail-on", "error"]);
+  assert.equal(status, 0);
+  assert.match(stdout, /Not checked: frozen brokers and recent transaction timeouts.*add --require-healthy/s);
+  assert.equal(cli(["plan", healthy, "--restart=all", "--fail-on=moved>100", "--fail-on=unserved>0"]).status, 0);
+});
 
 test("diff reports the groups that a partial copy lacks as unknown", async () => {
   const lone = "unpinned/assignment.json";

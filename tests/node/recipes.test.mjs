@@ -1,7 +1,7 @@
 // What the READMEs and the examples of docs/CLI.md tell people to copy: every recipe runs and says what it says there. ORRERY_BLESS=1 rewrites the golden file.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -26,10 +26,6 @@ test("recipes in JavaScript", () => {
 test("commands", () => {
   const [, group] = /^ +(\{"topics".*)$/m.exec(cli(["assign", "--help"]).stdout);
   writeFileSync(join(volume, "group.json"), group);
-  // As on a live volume. Without this time, --fail-on cannot check the open transaction.
-  const assignment = join(volume, "__cluster/assignment.json");
-  const written = new Date(JSON.parse(readFileSync(assignment, "utf8")).generatedAt);
-  utimesSync(assignment, written, written);
   const lines = [...blocks("console"), ...blocks("")].flatMap((block) => block.split("\n"));
   const commands = lines.map((line) => /^(?:\$|npx) kaas-orrery (.*?)(?: > .*)?$/.exec(line)?.[1]).filter(Boolean);
   assert.equal(commands.length, 17);

@@ -81,7 +81,7 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (!process.stdout.isTTY) warnAboutCopy(opened, label, redact);
   progress("progress-analyzing");
   const { report, kinds } = openReport(opened.volume, analysis);
-  const failures = failedChecks(report, threshold, options);
+  const failures = failedChecks(report, threshold, options, opened.volume.lacksOnlyFileTimes());
   const hints = redact ? [sentence("analyze-redacted")] : [];
   const isGated = options.failOn !== undefined && threshold !== "none";
   if (isGated && failures.length === 0 && report.verdict.status !== "healthy")
@@ -111,13 +111,19 @@ function reportFailures(failures: Failure[]): void {
   if (failures.length > 0) process.exitCode = Math.min(...failures.map(({ exitCode }) => exitCode));
 }
 
-function failedChecks({ verdict, totals }: LazyReport | KafkaReport, threshold: string, options: Options): Failure[] {
+function failedChecks(
+  { verdict, totals }: LazyReport | KafkaReport,
+  threshold: string,
+  options: Options,
+  lacksOnlyFileTimes = false,
+): Failure[] {
   const failures: Failure[] = [];
   const failing = SEVERITIES.slice(0, SEVERITIES.indexOf(threshold) + 1);
   const withUnchecked = (text: string) => [text, ...verdict.unchecked].join("\n  ");
+  const lacksData = !lacksOnlyFileTimes && failing.some((severity) => severity === verdict.uncheckedSeverity);
   if ([totals.errors, totals.warnings, totals.infos].slice(0, failing.length).some((count) => count > 0)) {
     failures.push({ exitCode: ExitCode.checkFailed });
-  } else if (options.failOn !== undefined && failing.some((severity) => severity === verdict.uncheckedSeverity)) {
+  } else if (options.failOn !== undefined && lacksData) {
     failures.push({
       exitCode: ExitCode.badInput,
       reason: withUnchecked(sentence("analyze-gate-unknown", { severity: threshold })),

@@ -4,6 +4,7 @@ use super::{BrokerFile, Content, Volume};
 use crate::base::cast::u64_of;
 use crate::base::messages::{Locale, Message, keys};
 use crate::input::policy::Problem;
+use crate::kaas::assignment::GroupEntry;
 use crate::kaas::files::ASSIGNMENT;
 
 /// A part of the volume that is missing from the copy.
@@ -93,6 +94,13 @@ impl Volume {
             .chain(self.lacks_offsets_folder.then_some(Gap::NoOffsets))
             .chain(self.lone_file_gap())
             .collect()
+    }
+
+    /// Whether groups are pinned, but no group has an offsets file.
+    pub(crate) fn lacks_offsets_files(&self) -> bool {
+        let entries = self.accepted().map_or(&[][..], |all| &all.consumer_groups);
+        let has_file = |entry: &GroupEntry| self.file_of(&entry.group_id).is_some();
+        self.groups.is_empty() && !entries.is_empty() && !entries.iter().any(has_file)
     }
 
     fn lone_file_gap(&self) -> Option<Gap> {

@@ -52,6 +52,15 @@ pub enum Status {
 }
 
 impl Verdict {
+    /// Whether a copy is whole but has lost its modification times, as with `kubectl cp`. Its
+    /// verdict is never healthy, but a gate on findings passes despite `unchecked_severity`.
+    #[must_use]
+    pub fn lacks_only_file_times(volume: &Volume) -> bool {
+        volume.gaps().is_empty()
+            && !volume.lacks_offsets_files()
+            && !Clock::of(volume, None).has_file_times()
+    }
+
     pub(super) fn new(
         volume: &Volume,
         view: Option<&View>,
@@ -68,7 +77,7 @@ impl Verdict {
             unchecked.extend(missing_times(clock, findings));
             unchecked.extend(missing_writes(clock, totals));
         }
-        if gaps.is_empty() && totals.explicit > 0 && totals.files == 0 {
+        if gaps.is_empty() && volume.lacks_offsets_files() {
             unchecked.push((Severity::Error, Message::new(keys::VERDICT_NO_OFFSETS)));
         }
         let (missing, removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
