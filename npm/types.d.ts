@@ -1539,6 +1539,7 @@ export interface Replay {
 
 /** The same incident after one change. */
 export interface FixedReplay {
+  /** In a diagnosis, it has a value only if the input determines one. `scenario` has the simulated value. */
   change: string;
   /** Accepted by {@link runScenario}. */
   scenario: object;

@@ -256,6 +256,45 @@ fn advice_does_not_go_beyond_the_facts() {
 }
 
 #[test]
+fn a_value_is_given_only_if_the_facts_determine_it() {
+    const DAY_MS: u64 = 86_400_000;
+    let facts = |change: fn(&mut Facts)| {
+        let mut facts = Facts::default();
+        change(&mut facts);
+        facts
+    };
+    let value = regex::Regex::new(r"`([\w.]+=\d+)`").unwrap();
+    #[rustfmt::skip]
+    let cases = [
+        (Cause::OffsetsExpired, facts(|f| f.duration_ms = Some(180_000)), None),
+        (Cause::OffsetsExpired, facts(|f| f.duration_ms = Some(10 * DAY_MS)), None),
+        (Cause::OffsetsExpired, facts(|f| f.offsets_retention_minutes = Some(1_440)), None),
+        (Cause::OffsetsExpired, facts(|f| (f.offsets_retention_minutes, f.duration_ms) = (Some(1_440), Some(180_000))), None),
+        (Cause::OffsetsExpired, facts(|f| (f.offsets_retention_minutes, f.duration_ms) = (Some(1_440), Some(2 * DAY_MS))), Some("offsets.retention.minutes=5760")),
+        (Cause::PollTimeout, facts(|f| f.duration_ms = Some(20_000)), None),
+        (Cause::PollTimeout, facts(|f| f.max_poll_interval_ms = Some(12_000)), None),
+        (Cause::SessionTimeout, facts(|f| f.session_timeout_ms = Some(10_000)), None),
+        (Cause::InvalidSessionTimeout, facts(|f| f.session_timeout_ms = Some(10_000)), None),
+        (Cause::InvalidSessionTimeout, facts(|f| f.min_session_timeout_ms = Some(8_000)), None),
+        (Cause::InvalidSessionTimeout, facts(|f| (f.session_timeout_ms, f.max_session_timeout_ms) = (Some(40_000), Some(60_000))), None),
+        (Cause::InvalidSessionTimeout, facts(|f| (f.session_timeout_ms, f.min_session_timeout_ms) = (Some(4_000), Some(8_000))), Some("session.timeout.ms=8000")),
+        (Cause::ConflictingSettings, facts(|f| f.heartbeat_interval_ms = Some(50_000)), None),
+        (Cause::ConflictingSettings, facts(|f| f.session_timeout_ms = Some(9_000)), Some("heartbeat.interval.ms=3000")),
+        (Cause::GroupFull, facts(|f| f.members = Some(4)), None),
+    ];
+    for (cause, facts, expected) in cases {
+        for messages in [
+            advice(cause, &facts),
+            replay(cause, &facts).unwrap().summary(),
+        ] {
+            let text = text(&messages);
+            let found = value.captures(&text).map(|found| found[1].to_owned());
+            assert_eq!(found.as_deref(), expected, "{text}");
+        }
+    }
+}
+
+#[test]
 fn unusual_names_are_replayed_but_stay_out_of_commands() {
     for name in ["$(reboot)", "--all-groups", "a `b`\n", "订单", ""] {
         let name = Some(name.to_owned());

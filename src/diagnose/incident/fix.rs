@@ -127,27 +127,61 @@ impl Incident {
         })
     }
 
+    /// Whether the fix's new value follows from the facts alone. One that is derived from an
+    /// assumption suits the simulation, but can harm a real cluster.
+    fn is_value_founded(&self, fix: Fix) -> bool {
+        let exceeds = |setting, unit: u64| {
+            let known = self.known(setting).zip(self.facts.duration_ms);
+            known.is_some_and(|(limit, duration)| duration >= limit * unit)
+        };
+        let session = self.known(Setting::Session);
+        let bound = |setting| session.zip(self.known(setting));
+        match fix {
+            Fix::RaisePollInterval => exceeds(Setting::MaxPoll, 1),
+            Fix::RaiseSessionTimeout => {
+                exceeds(Setting::Session, 1) && self.known(Setting::MaxSession).is_some()
+            }
+            Fix::ValidSessionTimeout => {
+                bound(Setting::MinSession).is_some_and(|(session, least)| session < least)
+                    || bound(Setting::MaxSession).is_some_and(|(session, most)| session > most)
+            }
+            Fix::LowerHeartbeatInterval => session.is_some(),
+            Fix::RaiseGroupSize => self.known(Setting::MaxSize).is_some(),
+            Fix::RaiseRetention => exceeds(Setting::Retention, MINUTE),
+            _ => false,
+        }
+    }
+
     /// A value for the proposed fix, if the facts it depends on are known.
     pub(super) fn suggestion(&self) -> Option<Message> {
         let fix = self.proposed_fix()?;
         let (setting, value) = self.new_value(fix)?;
-        let is_founded = match fix {
-            Fix::ValidSessionTimeout => [Setting::MinSession, Setting::MaxSession]
-                .iter()
-                .any(|bound| self.known(*bound) == Some(value)),
-            Fix::LowerHeartbeatInterval => self.known(Setting::Session).is_some(),
+        let is_advisable = match fix {
             // A much longer gap is a hang or a restart, which no interval should allow for.
-            Fix::RaisePollInterval => self.facts.duration_ms.is_some_and(|ms| ms <= 15 * MINUTE),
-            Fix::RaiseRetention => self.facts.duration_ms.is_some(),
+            Fix::RaisePollInterval => self.facts.duration_ms <= Some(15 * MINUTE),
             // The member may have crashed, or the group may be too large.
-            _ => false,
+            Fix::RaiseSessionTimeout | Fix::RaiseGroupSize => false,
+            _ => true,
         };
-        is_founded.then(|| {
+        (is_advisable && self.is_value_founded(fix)).then(|| {
             Message::new(keys::ADVICE_SUGGESTION).with("setting", self.property(setting, value))
         })
     }
 
-    /// The fix as an instruction.
+    /// The fix as an instruction for a real cluster, with a value only if the facts determine it.
+    pub(super) fn recommend(&self, fix: Fix) -> Message {
+        let Some((setting, _)) = self.new_value(fix).filter(|_| !self.is_value_founded(fix)) else {
+            return self.describe(fix);
+        };
+        let key = match fix {
+            Fix::ValidSessionTimeout => keys::FIX_WITHIN_RANGE,
+            Fix::LowerHeartbeatInterval => keys::FIX_LOWER,
+            _ => keys::FIX_RAISE,
+        };
+        Message::new(key).with("setting", self.name(setting))
+    }
+
+    /// The fix as an instruction for the simulated cluster.
     pub(crate) fn describe(&self, fix: Fix) -> Message {
         let key = match fix {
             Fix::SmallerBatches => keys::FIX_SMALLER_BATCHES,

@@ -222,10 +222,15 @@ impl Incident {
         }
     }
 
-    /// `name=value`, with the name that this client library and protocol use.
+    /// `name=value`.
     pub(super) fn property(&self, setting: Setting, value: u64) -> String {
+        format!("{}={value}", self.name(setting))
+    }
+
+    /// The name that this client library and protocol use.
+    pub(super) fn name(&self, setting: Setting) -> &'static str {
         let is_kafkajs = self.facts.client == Some(ClientLibrary::Kafkajs);
-        let name = match (setting, self.protocol()) {
+        match (setting, self.protocol()) {
             (Setting::Session, Protocol::Consumer) => "group.consumer.session.timeout.ms",
             (Setting::Session, _) if is_kafkajs => "sessionTimeout",
             (Setting::Session, _) => "session.timeout.ms",
@@ -239,8 +244,7 @@ impl Incident {
             (Setting::MaxSize, Protocol::Consumer) => "group.consumer.max.size",
             (Setting::MaxSize, _) => "group.max.size",
             (Setting::Retention, _) => "offsets.retention.minutes",
-        };
-        format!("{name}={value}")
+        }
     }
 
     /// The settings that affect this incident.

@@ -16,6 +16,11 @@ pub fn replay(cause: Cause, facts: &Facts) -> Result<Replay, Message> {
     let run = incident.run()?;
     let mismatch = mismatch(&run, facts);
     let fix = incident.proposed_fix().filter(|_| run.shows_symptom());
+    let fixed = fix.map(|fix| {
+        let change = incident.recommend(fix);
+        let fixed = incident.try_fix(fix, &run.measures);
+        fixed.map(|fixed| FixedReplay { change, ..fixed })
+    });
     let fault = match (incident.duration(), facts.duration_ms) {
         (Some(_), None) => keys::ASSUME_DURATION,
         _ => keys::ASSUME_FAULT,
@@ -25,9 +30,7 @@ pub fn replay(cause: Cause, facts: &Facts) -> Result<Replay, Message> {
         verdict: mismatch
             .unwrap_or_else(|| Message::new(keys::REPLAY_REPRODUCED))
             .with("symptom", vec![run.symptom.message()]),
-        fixed: fix
-            .map(|fix| incident.try_fix(fix, &run.measures))
-            .transpose()?,
+        fixed: fixed.transpose()?,
         assumptions: [
             vec![Message::new(fault).with("fault", vec![run.description])],
             incident.assumptions(),

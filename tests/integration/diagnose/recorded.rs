@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
+use orrery::base::messages::Locale;
 use orrery::diagnose::{Options, Report, Status};
 use serde_json::Value;
 
@@ -189,6 +190,16 @@ fn causes_consequences_and_harmless_lines_are_separated() {
         .map(|remark| (remark.example.line, remark.count))
         .collect();
     assert_eq!(harmless, [(13, 2)]);
+}
+
+#[test]
+fn no_retention_is_suggested_for_a_group_that_an_admin_deleted() {
+    let report = diagnose(&[case("logs/deleted-by-admin.log")]).to_json(Locale::English);
+    for field in ["advice", "replaySummary"] {
+        let text = report["diagnoses"][0][field].as_str().unwrap();
+        assert!(text.contains("Raise `offsets.retention.minutes`"), "{text}");
+        assert!(!text.contains("offsets.retention.minutes="), "{text}");
+    }
 }
 
 #[test]

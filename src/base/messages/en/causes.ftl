@@ -197,6 +197,9 @@ measure-errors = Failed requests
 ## Changes that a replay or a drill can try
 
 fix-setting = Set `{ $setting }`.
+fix-raise = Raise `{ $setting }`.
+fix-lower = Lower `{ $setting }`.
+fix-within-range = Set `{ $setting }` within the broker's range.
 fix-smaller-batches = Process smaller batches, each within a tenth of the poll interval.
 fix-keep-running = Keep each consumer running instead of recreating it.
 fix-controlled-shutdown = Stop the broker with a controlled shutdown.

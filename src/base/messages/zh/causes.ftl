@@ -197,6 +197,9 @@ measure-errors = 失败的请求数
 ## Changes that a replay or a drill can try
 
 fix-setting = 设置 `{ $setting }`。
+fix-raise = 调高 `{ $setting }`。
+fix-lower = 调低 `{ $setting }`。
+fix-within-range = 将 `{ $setting }` 设在 broker 允许的范围内。
 fix-smaller-batches = 缩小每批的处理量，使其在 poll 间隔的十分之一内完成。
 fix-keep-running = 让每个消费者持续运行，不再反复创建。
 fix-controlled-shutdown = 以受控关闭的方式停止 broker。
