@@ -8,8 +8,8 @@ use super::archive::{self, Entry, ReaderAt};
 use super::compression::{Gzip, Zstd};
 use super::detect::{Format, is_archive_name};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
+use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
 use super::tables::{is_group_list, is_table};
-use super::text::{WideEncoding, is_reencoded_binary, notices_length};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair, Steps, Text};
 use crate::base::cast::u64_of;
@@ -63,24 +63,22 @@ async fn read_file(
 ) -> Result<Opened, InputError> {
     let opener = Opener::new(name, limits)?;
     let from = |start| RangeReader::new(source, start..length);
-    let head = Head::read(&mut from(0));
-    let container = head.container(name);
-    if container == Container::Tar {
-        let tar = &mut buffered(from(u64_of(head.notices)));
-        return archive::read_tar(tar, limits)
-            .await
-            .map(|entries| head.noted(Opened::Volume(entries)));
-    }
-    // A zip archive is located from its end, so any data may precede it.
-    if matches!(container, Container::Zip | Container::None)
-        && let Some(entries) = archive::read_zip(source, length, limits).await
-    {
-        return entries.map(|entries| head.noted(Opened::Volume(entries)));
-    }
-    match container {
-        Container::Zip => Err(InputError::cut_at(length)),
-        Container::None => opener.text(&head, &mut from(0), length),
-        _ => opener.stream(&mut from(0), 0).await,
+    let head = Head::read(&mut from(0), name);
+    match head.signature {
+        Signature::Tar => {
+            let tar = &mut buffered(from(u64_of(head.notices)));
+            let entries = archive::read_tar(tar, limits).await;
+            entries.map(|entries| head.noted(Opened::Volume(entries)))
+        }
+        Signature::Gzip | Signature::Zstd | Signature::Unsupported(_) => {
+            opener.stream(&mut from(0), 0).await
+        }
+        // A zip archive is located from its end, so any data may precede it.
+        other => match (archive::read_zip(source, length, limits).await, other) {
+            (Some(entries), _) => entries.map(|entries| head.noted(Opened::Volume(entries))),
+            (None, Signature::Zip) => Err(InputError::cut_at(length)),
+            (None, _) => opener.text(&head, &mut from(0), length),
+        },
     }
 }
 
@@ -181,24 +179,21 @@ impl<'a> Opener<'a> {
 
     /// Reads a stream that is the result of removing `layers` layers of compression.
     async fn stream(&self, source: &mut dyn Read, layers: u32) -> Result<Opened, InputError> {
-        let head = Head::read(source);
+        let head = Head::read(source, self.name);
         let mut rest = Rest {
             source,
             has_failed: head.has_failed,
         };
         let mut data = head.data().chain(&mut rest);
-        let opened = match head.container(self.name) {
-            Container::None if head.has_failed => Err(InputError::cut_at(u64_of(head.bytes.len()))),
-            Container::None if head.bytes.is_empty() => Err(InputError::Nothing),
-            Container::None => return self.text(&head, &mut head.bytes.as_slice().chain(rest), 0),
-            Container::Gzip | Container::Zstd if layers == LAYERS_MAX => Err(InputError::NoArchive),
-            Container::Gzip => {
+        let opened = match head.signature {
+            Signature::Gzip | Signature::Zstd if layers == LAYERS_MAX => Err(InputError::NoArchive),
+            Signature::Gzip => {
                 Box::pin(self.stream(&mut Gzip::new(buffered(data)), layers + 1)).await
             }
-            Container::Zstd => {
+            Signature::Zstd => {
                 Box::pin(self.stream(&mut Zstd::new(buffered(data)), layers + 1)).await
             }
-            Container::Tar => {
+            Signature::Tar => {
                 let limit = if layers == 0 {
                     u64::MAX
                 } else {
@@ -209,8 +204,11 @@ impl<'a> Opener<'a> {
                     .await
                     .map(Opened::Volume)
             }
-            Container::Zip => self.buffered_zip(&mut data).await,
-            Container::Unsupported(format) => Err(InputError::Unsupported { format }),
+            Signature::Zip => self.buffered_zip(&mut data).await,
+            Signature::Unsupported(format) => Err(InputError::Unsupported { format }),
+            _ if head.has_failed => Err(InputError::cut_at(u64_of(head.bytes.len()))),
+            _ if head.bytes.is_empty() => Err(InputError::Nothing),
+            _ => return self.text(&head, &mut head.bytes.as_slice().chain(rest), 0),
         };
         opened.map(|opened| head.noted(opened))
     }
@@ -256,32 +254,29 @@ fn read_within(
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Container {
-    Tar,
-    Zip,
-    Gzip,
-    Zstd,
-    Unsupported(&'static str),
-    None,
-}
-
 /// The first bytes of a source.
 struct Head {
     bytes: Vec<u8>,
+    signature: Signature,
     /// Length of the notices above the data.
     notices: usize,
     has_failed: bool,
 }
 
 impl Head {
-    fn read(source: &mut dyn Read) -> Self {
+    fn read(source: &mut dyn Read, name: &str) -> Self {
         let mut bytes = Vec::new();
-        let has_failed = source.take(HEAD_BYTES).read_to_end(&mut bytes).is_err();
+        let read = source.take(u64_of(HEAD_BYTES)).read_to_end(&mut bytes);
+        let (signature, notices) = Signature::of(&bytes);
         Self {
-            notices: notices_length(&bytes),
             bytes,
-            has_failed,
+            signature: match signature {
+                // After a crash an assignment.json may be all zeros.
+                Signature::Zeros if !name.ends_with(".json") => Signature::Tar,
+                other => other,
+            },
+            notices,
+            has_failed: read.is_err(),
         }
     }
 
@@ -289,34 +284,15 @@ impl Head {
         self.bytes.get(self.notices..).unwrap_or_default()
     }
 
-    fn container(&self, name: &str) -> Container {
-        match self.data() {
-            // After a crash an assignment.json may be all zeros, and so is an empty tar archive.
-            [0, ..] if name.ends_with(".json") => Container::None,
-            data if archive::is_tar(data) => Container::Tar,
-            [0x1f, 0x8b, ..] => Container::Gzip,
-            [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => Container::Zstd,
-            [b'P', b'K', 3 | 5 | 7, ..] => Container::Zip,
-            [0xfd, b'7', b'z', b'X', b'Z', ..] => Container::Unsupported("xz"),
-            [b'B', b'Z', b'h', _, b'1', b'A', b'Y', ..] => Container::Unsupported("bzip2"),
-            [0x04, 0x22, 0x4d, 0x18, ..] => Container::Unsupported("lz4"),
-            [b'7', b'z', 0xbc, 0xaf, ..] => Container::Unsupported("7z"),
-            [b'R', b'a', b'r', b'!', 0x1a, ..] => Container::Unsupported("rar"),
-            _ => Container::None,
-        }
-    }
-
     fn require_text(&self) -> Result<(), InputError> {
-        let data = self.data();
-        if is_reencoded_binary(data) {
-            return Err(InputError::Reencoded);
+        // A document is parsed whole, so it may have zeros only at its end, as a crash leaves them.
+        let mut after_zero = self.data().iter().skip_while(|byte| **byte != 0);
+        match self.signature {
+            Signature::Reencoded => Err(InputError::Reencoded),
+            Signature::Wide(_) => Ok(()),
+            _ if after_zero.any(|byte| *byte != 0) => Err(InputError::NoArchive),
+            _ => Ok(()),
         }
-        // Zeros at the end are what a crash leaves of a text file.
-        let mut after_zero = data.iter().skip_while(|byte| **byte != 0);
-        if WideEncoding::of(data).is_none() && after_zero.any(|byte| *byte != 0) {
-            return Err(InputError::NoArchive);
-        }
-        Ok(())
     }
 
     /// Records that notices above a container were skipped.
@@ -349,7 +325,3 @@ impl Read for Rest<'_> {
 fn buffered<R: Read>(source: R) -> BufReader<R> {
     BufReader::with_capacity(1 << 16, source)
 }
-
-const HEAD_BYTES: u64 = 8192;
-/// A download can compress an archive a second time.
-const LAYERS_MAX: u32 = 2;

@@ -161,19 +161,6 @@ fn is_klog(line: &[u8]) -> bool {
     )
 }
 
-/// Whether the bytes are binary data that a shell has converted as if they were text.
-pub(super) fn is_reencoded_binary(head: &[u8]) -> bool {
-    // Tar headers are padded with NUL; the others are in the magic numbers of zip and gzip.
-    let is_binary = |character| matches!(character, '\0' | '\u{3}' | '\u{1f}');
-    match WideEncoding::of(head) {
-        Some(encoding) => encoding.chars(head).flatten().any(is_binary),
-        None => {
-            head.starts_with(BYTE_ORDER_MARK.as_bytes())
-                && head.iter().copied().map(char::from).any(is_binary)
-        }
-    }
-}
-
 /// UTF-16 or UTF-32.
 #[derive(Clone, Copy)]
 pub(crate) struct WideEncoding {
@@ -209,7 +196,7 @@ impl WideEncoding {
     }
 
     /// The characters, with `None` for an invalid code unit.
-    fn chars(self, bytes: &[u8]) -> Box<dyn Iterator<Item = Option<char>> + '_> {
+    pub(super) fn chars(self, bytes: &[u8]) -> Box<dyn Iterator<Item = Option<char>> + '_> {
         if self.width == 2 {
             let unit = if self.is_big_endian {
                 u16::from_be_bytes
@@ -241,7 +228,7 @@ fn invalid_after(valid: &[u8]) -> InputError {
     InputError::Encoding { line }
 }
 
-const BYTE_ORDER_MARK: &str = "\u{feff}";
+pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// How the lines start that `2>&1`, a pasted prompt or a Markdown fence adds to a command's output.
 const NOTICES: &[&str] = &[
