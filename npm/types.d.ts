@@ -274,7 +274,7 @@ export interface DiagnosisReport {
     kind: "log" | "settings" | "table" | "volume" | "unknown";
     lines: number;
     recognized: number;
-    /** Why the file was not read completely. */
+    /** Why the file was not read completely. It rules out the status `healthy`. */
     problem: string | null;
   }[];
   /** At most 500 events of all files in order of time. `count` includes an event's immediate repeats. */

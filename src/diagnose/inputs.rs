@@ -8,9 +8,9 @@ use crate::base::cast::{u32_of, u64_of};
 use crate::base::messages::{Locale, Message};
 use crate::input::archive::Bundle;
 use crate::input::detect::Format;
-use crate::input::log::{ARCHIVE_BYTES_MAX, Decoder, Ending, LINE_BYTES_MAX, Scanner, Store};
-use crate::input::policy::{Limits, ROOT_DIR, is_secret, may_open};
-use crate::input::volume::Volume;
+use crate::input::log::{Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit};
+use crate::input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
+use crate::input::volume::{FileView, Volume};
 use crate::input::{self, InputError, Opened, Text, tables};
 
 /// A table or an `assignment.json` is parsed whole, up to this size.
@@ -65,11 +65,7 @@ impl Inputs {
     pub fn begin(&mut self, name: &str) {
         self.end();
         if is_secret(name) {
-            return self.list(
-                name,
-                FileKind::Unknown,
-                Some(Message::new(keys::FILE_SECRET)),
-            );
+            return self.list_unread(name, Message::new(keys::FILE_SECRET));
         }
         self.current.0 = Some(Box::new(OpenFile {
             name: name.to_owned(),
@@ -140,6 +136,10 @@ impl Inputs {
         });
     }
 
+    fn list_unread(&mut self, name: &str, problem: Message) {
+        self.list(name, FileKind::Unknown, Some(problem));
+    }
+
     /// Ends a file that is inside `depth` archives.
     fn end_within(&mut self, depth: u32) {
         let Some(file) = self.current.0.take() else {
@@ -151,17 +151,14 @@ impl Inputs {
             mut content,
         } = *file;
         match decoder.finish(&mut |text| content.push(text, &mut self.store)) {
-            Ending::Text => self.end_text(name, content, None),
-            Ending::Damaged => self.end_text(name, content, Some(Message::new(keys::FILE_DAMAGED))),
-            Ending::Binary => self.list(&name, FileKind::Unknown, None),
+            Ending::Text(problem) => self.end_text(name, content, problem),
+            Ending::Binary if is_never_a_log(&name) => self.list(&name, FileKind::Unknown, None),
+            Ending::Binary => self.list_unread(&name, Message::new(keys::FILE_BINARY)),
             Ending::Archive(bundle, bytes) if depth < 2 => {
                 self.add_archive(&name, bundle, &bytes, depth)
             }
-            Ending::Archive(..) | Ending::OversizedArchive => {
-                let problem = Message::new(keys::FILE_ARCHIVE_LIMIT)
-                    .with("limit", u64_of(ARCHIVE_BYTES_MAX >> 20));
-                self.list(&name, FileKind::Unknown, Some(problem));
-            }
+            Ending::Archive(..) => self.list_unread(&name, archive_limit()),
+            Ending::Unread(problem) => self.list_unread(&name, problem),
         }
     }
 
@@ -203,11 +200,7 @@ impl Inputs {
     fn add_opened(&mut self, name: &str, opened: Result<Opened, InputError>) {
         match opened.and_then(|opened| opened.into_files(name, Locale::English)) {
             Ok(files) => self.add_volume(name, &Volume::read(files)),
-            Err(_) => self.list(
-                name,
-                FileKind::Unknown,
-                Some(Message::new(keys::FILE_BAD_VOLUME)),
-            ),
+            Err(_) => self.list_unread(name, Message::new(keys::FILE_BAD_VOLUME)),
         }
     }
 
@@ -228,14 +221,15 @@ impl Inputs {
                 .pop_if(|file| file.kind == FileKind::Unknown && file.problem.is_none());
             copied
         });
+        let damage = visited.is_none().then(|| Message::new(keys::FILE_DAMAGED));
         if has_volume {
             self.add_opened(name, input::open(bytes, name));
-        } else if visited.is_none() {
-            self.list(
-                name,
-                FileKind::Unknown,
-                Some(Message::new(keys::FILE_DAMAGED)),
-            );
+            // The volume can be whole although a log beside it is not.
+            if let Some(volume) = self.files.last_mut() {
+                volume.problem = volume.problem.take().or(damage);
+            }
+        } else if let Some(damage) = damage {
+            self.list_unread(name, damage);
         }
     }
 
@@ -250,4 +244,13 @@ impl Inputs {
         }
         Some(())
     }
+}
+
+/// Whether a binary file is one that a copied directory has anyway. Any other may be a packed log.
+fn is_never_a_log(path: &str) -> bool {
+    let file = FileView {
+        path,
+        ..FileView::default()
+    };
+    is_partition_file(path) || file.is_desktop_metadata()
 }

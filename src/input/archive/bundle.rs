@@ -20,15 +20,6 @@ pub(crate) enum Bundle {
 }
 
 impl Bundle {
-    pub fn of(head: &[u8]) -> Option<Self> {
-        match head {
-            [b'P', b'K', 3 | 5 | 7, ..] => Some(Self::Zip),
-            [0x28, 0xb5, 0x2f, 0xfd, ..] => Some(Self::Zstd),
-            [1..=u8::MAX, ..] if super::is_tar(head) => Some(Self::Tar),
-            _ => None,
-        }
-    }
-
     /// Returns `None` if the archive was not read to its end.
     pub fn visit(self, bytes: &[u8], visitor: Visitor<'_>) -> Option<()> {
         match self {
@@ -40,14 +31,18 @@ impl Bundle {
 }
 
 fn visit_tar(bytes: &[u8], visitor: Visitor<'_>) -> Option<()> {
-    for entry in tar::Archive::new(bytes).entries().ok()? {
+    let mut archive = tar::Archive::new(bytes);
+    for entry in archive.entries().ok()? {
         let mut entry = entry.ok()?;
-        if entry.header().entry_type().is_file() {
+        let kind = entry.header().entry_type();
+        if kind.is_file() || kind.is_gnu_sparse() {
             let path = String::from_utf8_lossy(&entry.path_bytes()).into_owned();
             visitor(&path, &mut entry)?;
         }
     }
-    Some(())
+    // An archive that is cut off between two entries lacks the final block of zeros.
+    let read = bytes.get(..bytes.len() - archive.into_inner().len())?;
+    read.ends_with(&[0; 512]).then_some(())
 }
 
 fn visit_zip(bytes: &[u8], visitor: Visitor<'_>) -> Option<()> {

@@ -5,26 +5,25 @@ use std::mem;
 
 use flate2::write::MultiGzDecoder;
 
+use crate::base::cast::u64_of;
+use crate::base::messages::{Message, keys};
 use crate::input::archive::Bundle;
+use crate::input::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
 use crate::input::text::WideEncoding;
 
 /// Tar, zip and zstd files are held in memory, up to this size.
-pub(crate) const ARCHIVE_BYTES_MAX: usize = 128 << 20;
-/// Enough to identify every format.
-const HEAD_BYTES: usize = 512;
-/// A download can compress a file a second time.
-const LAYERS_MAX: u32 = 2;
+const ARCHIVE_BYTES_MAX: usize = 128 << 20;
 
 type Sink<'a> = &'a mut dyn FnMut(&[u8]);
 
 /// What a file turned out to be.
 pub(crate) enum Ending {
-    Text,
-    /// Compressed data that is cut off or corrupt. The text before the damage was delivered.
-    Damaged,
+    /// Text, and why a part of it is lost, if one is.
+    Text(Option<Message>),
     Binary,
     Archive(Bundle, Vec<u8>),
-    OversizedArchive,
+    /// A known format, and why it was not read.
+    Unread(Message),
 }
 
 pub(crate) enum Decoder {
@@ -33,6 +32,8 @@ pub(crate) enum Decoder {
     Utf8,
     /// With the bytes of an incomplete character.
     Wide(WideEncoding, Vec<u8>),
+    /// Reads whatever text has survived the conversion of an archive.
+    Reencoded(Box<Self>),
     Gzip(Box<MultiGzDecoder<Vec<u8>>>, Box<Self>),
     Archive(Bundle, Vec<u8>),
     Ended(Ending),
@@ -58,6 +59,7 @@ impl Decoder {
                 pending.extend_from_slice(bytes);
                 sink(encoding.take_text(pending).as_bytes());
             }
+            Self::Reencoded(text) => text.push(bytes, sink),
             Self::Gzip(gzip, inner) => {
                 if !inflate(gzip, bytes, inner, sink) {
                     let ending = mem::take(self).finish(sink);
@@ -65,7 +67,7 @@ impl Decoder {
                 }
             }
             Self::Archive(_, held) if held.len() + bytes.len() > ARCHIVE_BYTES_MAX => {
-                *self = Self::Ended(Ending::OversizedArchive);
+                *self = Self::Ended(Ending::Unread(archive_limit()));
             }
             Self::Archive(_, held) => held.extend_from_slice(bytes),
             Self::Ended(_) => {}
@@ -83,7 +85,8 @@ impl Decoder {
     pub fn finish(mut self, sink: Sink<'_>) -> Ending {
         self.identify(sink);
         match self {
-            Self::Head(..) | Self::Utf8 | Self::Wide(..) => Ending::Text,
+            Self::Head(..) | Self::Utf8 | Self::Wide(..) => Ending::Text(None),
+            Self::Reencoded(_) => Ending::Text(Some(Message::new(keys::INPUT_REENCODED))),
             Self::Gzip(mut gzip, mut inner) => {
                 let is_complete = gzip.try_finish().is_ok();
                 inner.push(gzip.get_ref(), sink);
@@ -104,32 +107,47 @@ impl Decoder {
             return;
         };
         let (bytes, layers) = (mem::take(bytes), *layers);
-        let head = bytes.get(..HEAD_BYTES).unwrap_or(&bytes);
-        *self = if head.starts_with(&[0x1f, 0x8b]) && layers < LAYERS_MAX {
-            let inner = Self::Head(Vec::new(), layers + 1);
-            Self::Gzip(Box::new(MultiGzDecoder::new(Vec::new())), Box::new(inner))
-        } else if let Some(bundle) = Bundle::of(head) {
-            Self::Archive(bundle, Vec::new())
-        } else if let Some(encoding) = WideEncoding::of(head) {
-            Self::Wide(encoding, Vec::new())
-        } else if is_binary(head) {
-            Self::Ended(Ending::Binary)
-        } else {
-            Self::Utf8
+        let (signature, notices) = Signature::of(&bytes);
+        let data = bytes.get(notices..).unwrap_or_default();
+        let wide = |encoding| Self::Wide(encoding, Vec::new());
+        *self = match signature {
+            Signature::Gzip if layers < LAYERS_MAX => {
+                let inner = Self::Head(Vec::new(), layers + 1);
+                Self::Gzip(Box::new(MultiGzDecoder::new(Vec::new())), Box::new(inner))
+            }
+            Signature::Gzip => Self::Ended(Ending::Unread(archive_limit())),
+            Signature::Tar => Self::Archive(Bundle::Tar, Vec::new()),
+            Signature::Zip => Self::Archive(Bundle::Zip, Vec::new()),
+            Signature::Zstd => Self::Archive(Bundle::Zstd, Vec::new()),
+            Signature::Unsupported(format) => Self::Ended(Ending::Unread(
+                Message::new(keys::INPUT_UNSUPPORTED).with("format", format),
+            )),
+            Signature::Reencoded => {
+                Self::Reencoded(Box::new(WideEncoding::of(data).map_or(Self::Utf8, wide)))
+            }
+            Signature::Wide(encoding) => wide(encoding),
+            Signature::Binary => Self::Ended(Ending::Binary),
+            Signature::Zeros | Signature::Text => Self::Utf8,
         };
-        self.push(&bytes, sink);
+        // In plain text, notices are lines like any other.
+        let is_plain = matches!(self, Self::Utf8);
+        self.push(if is_plain { &bytes } else { data }, sink);
     }
 }
 
 impl Ending {
     /// The readers of archives find damage themselves, and ignore padding after the end.
     fn damaged(self) -> Self {
-        if matches!(self, Self::Text) {
-            Self::Damaged
-        } else {
-            self
+        match self {
+            Self::Text(_) => Self::Text(Some(Message::new(keys::FILE_DAMAGED))),
+            other => other,
         }
     }
+}
+
+/// Says that an archive is too large or nested too deeply.
+pub(crate) fn archive_limit() -> Message {
+    Message::new(keys::FILE_ARCHIVE_LIMIT).with("limit", u64_of(ARCHIVE_BYTES_MAX >> 20))
 }
 
 /// Returns `false` for corrupt data. One write inflates at most one buffer of the decoder.
@@ -148,12 +166,4 @@ fn inflate(
         bytes = bytes.get(count..).unwrap_or_default();
     }
     true
-}
-
-/// Log rotation by truncation leaves zeros at the start of a text file, and a crash at its end.
-fn is_binary(head: &[u8]) -> bool {
-    head.split(|byte| *byte < 7)
-        .filter(|run| !run.is_empty())
-        .count()
-        > 2
 }

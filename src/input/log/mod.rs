@@ -16,7 +16,7 @@ mod store;
 mod template;
 mod timestamp;
 
-pub(crate) use self::decode::{ARCHIVE_BYTES_MAX, Decoder, Ending};
+pub(crate) use self::decode::{Decoder, Ending, archive_limit};
 pub(crate) use self::event::{Event, Field, client_of};
 pub use self::pattern::{Pattern, Program, patterns};
 pub use self::scan::LINE_BYTES_MAX;

@@ -10,7 +10,7 @@ use serde_json::json;
 use super::{assert_none, diagnose, outline, sample};
 use crate::support::{read, tests};
 
-fn gzip(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), flate2::Compression::fast());
     encoder.write_all(bytes).unwrap();
     encoder.finish().unwrap()
@@ -27,6 +27,11 @@ fn encodings(text: &str) -> Vec<Vec<u8>> {
         [&[0; 600], text.as_bytes(), b" caf\xe9"].concat(),
         [gzip(start), gzip(end)].concat(),
         gzip(&gzip(text.as_bytes())),
+        [
+            b"Defaulted container \"app\"\n".to_vec(),
+            gzip(text.as_bytes()),
+        ]
+        .concat(),
     ]
 }
 

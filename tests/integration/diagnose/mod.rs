@@ -5,6 +5,7 @@ mod limits;
 mod recorded;
 mod rules;
 mod settings;
+mod unread;
 
 use orrery::diagnose::{Inputs, Options, Report};
 

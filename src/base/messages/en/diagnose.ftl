@@ -119,6 +119,7 @@ unexplained-kaas-offsets = A committed offset is gone, although kaas does not ex
 ## Inputs
 
 file-secret = Not read: it has the name of a credentials file.
+file-binary = Not read: it is neither text nor a gzip, zstd, tar or zip file. Convert it to text, or leave it out.
 file-damaged = The compressed data is cut off, damaged or encrypted. Only the part before that was read.
 file-archive-limit = Not read: the archive is larger than { $limit } MiB or nested too deeply. Unpack it first.
 file-long-line = Line { $line } is longer than { $limit } bytes. Only the start of such a line is read.

@@ -122,6 +122,7 @@ unexplained-kaas-offsets = 已提交的 Offset 消失了，但 kaas 不会使 Of
 ## Inputs
 
 file-secret = 未读取：文件名表明它是凭据文件。
+file-binary = 未读取：它既不是文本，也不是 gzip、zstd、tar 或 zip 文件。请将其转换为文本，或不要提供该文件。
 file-damaged = 压缩数据被截断、已损坏或已加密，只读取了此前的部分。
 file-archive-limit = 未读取：归档大于 { $limit } MiB 或嵌套过深。请先解压。
 file-long-line = 第 { $line } 行超过 { $limit } 字节，这样的行只读取开头部分。

@@ -3,7 +3,9 @@
 use orrery::diagnose::Inputs;
 use orrery::input::detect::Format;
 use orrery::input::log::is_diagnosable;
-use orrery::input::policy::{DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_secret};
+use orrery::input::policy::{
+    DIAGNOSED_FILES_MAX, ROOT_DIR, is_at_top, is_partition_file, is_secret,
+};
 use wasm_bindgen::JsCast;
 use web_sys::File;
 
@@ -71,7 +73,7 @@ impl Selection {
                 selection.volume.push(item);
             } else if item.is_folder() {
                 pending.extend(item.children().await.map_err(browser::describe)?);
-            } else if !path.contains('/') || !(path.contains("/.") || is_segment(&path)) {
+            } else if !path.contains('/') || !(path.contains("/.") || is_partition_file(&path)) {
                 selection.files.push(item);
             }
         }
@@ -157,12 +159,6 @@ fn has_log_extension(path: &str) -> bool {
     name.split('.')
         .skip(1)
         .any(|part| ["log", "jsonl", "properties"].contains(&part))
-}
-
-/// Whether a file holds the records or an index of a partition, and so is named after an offset.
-fn is_segment(path: &str) -> bool {
-    let (stem, _) = path.rsplit_once('.').unwrap_or_default();
-    stem.bytes().rev().take_while(u8::is_ascii_digit).count() >= 20
 }
 
 const PARTS_PER_MIB: usize = 2;
