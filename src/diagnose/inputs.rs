@@ -15,6 +15,8 @@ use crate::input::{self, InputError, Opened, Text, tables};
 
 /// A table or an `assignment.json` is parsed whole, up to this size.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
+/// Enough to tell a larger one from a log.
+const DOCUMENT_START_BYTES: usize = 1 << 20;
 
 /// The files of one incident.
 #[derive(Clone, Default)]
@@ -45,17 +47,24 @@ struct OpenFile {
 
 struct Content {
     scanner: Scanner,
-    /// The whole text, until it exceeds [`DOCUMENT_BYTES_MAX`].
-    document: Option<Vec<u8>>,
+    /// The whole text, or only its start if it is too large.
+    document: Vec<u8>,
+    is_too_large: bool,
 }
 
 impl Content {
     fn push(&mut self, text: &[u8], store: &mut Store) {
         self.scanner.push(text, store);
+        if self.is_too_large {
+            return;
+        }
+        let room = DOCUMENT_BYTES_MAX - self.document.len();
         self.document
-            .take_if(|held| held.len() + text.len() > DOCUMENT_BYTES_MAX);
-        if let Some(held) = &mut self.document {
-            held.extend_from_slice(text);
+            .extend_from_slice(text.get(..room).unwrap_or(text));
+        if text.len() > room {
+            self.is_too_large = true;
+            self.document.truncate(DOCUMENT_START_BYTES);
+            self.document.shrink_to_fit();
         }
     }
 }
@@ -72,7 +81,8 @@ impl Inputs {
             decoder: Decoder::default(),
             content: Content {
                 scanner: Scanner::new(self.next_index()),
-                document: Some(Vec::new()),
+                document: Vec::new(),
+                is_too_large: false,
             },
         }));
     }
@@ -162,23 +172,24 @@ impl Inputs {
         }
     }
 
-    fn end_text(&mut self, name: String, content: Content, problem: Option<Message>) {
+    fn end_text(&mut self, name: String, content: Content, mut problem: Option<Message>) {
         let counts = content.scanner.finish(&mut self.store);
         let recognized = counts.events + counts.settings;
-        let text = Text::repaired(
-            String::from_utf8_lossy(&content.document.unwrap_or_default()).into_owned(),
-        );
+        let text = Text::repaired(String::from_utf8_lossy(&content.document).into_owned());
         let is_table = tables::is_table(&text.text);
-        let has_unknown_errors = recognized == 0 && !is_table && text.text.contains("ERROR");
-        let problem =
-            problem.or_else(|| has_unknown_errors.then(|| Message::new(keys::FILE_UNKNOWN_ERRORS)));
-        if is_table {
+        let is_assignment = !is_table && recognized == 0 && text.format() == Format::Assignment;
+        if content.is_too_large && (is_table || is_assignment) {
+            let limit = u64_of(DOCUMENT_BYTES_MAX >> 20);
+            problem.get_or_insert(Message::new(keys::FILE_DOCUMENT_LIMIT).with("limit", limit));
+        } else if is_table {
             self.tables.push((self.next_index(), text.text));
-        } else if recognized == 0 && text.format() == Format::Assignment {
+        } else if is_assignment {
             return self.add_opened(&name, Ok(Opened::Text(text)));
+        } else if recognized == 0 && counts.has_errors {
+            problem.get_or_insert(Message::new(keys::FILE_UNKNOWN_ERRORS));
         }
         let kind = match (counts.events, counts.settings) {
-            _ if is_table => FileKind::Table,
+            _ if is_table && !content.is_too_large => FileKind::Table,
             (1.., _) => FileKind::Log,
             (0, 1..) => FileKind::Settings,
             (0, 0) => FileKind::Unknown,

@@ -16,6 +16,8 @@ pub(crate) struct Counts {
     pub events: u64,
     pub settings: u64,
     pub first_long_line: Option<u64>,
+    /// Whether a line has the level `ERROR`, whatever its message.
+    pub has_errors: bool,
 }
 
 /// Reads one file.
@@ -91,6 +93,8 @@ impl Scanner {
         // `from_utf8` is much faster than the lossy conversion on valid text.
         let text = str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Into::into);
         let text = layout::plain(text.trim_start_matches('\u{feff}'));
+        // The level is an anchor of the prefilter, so no such line is missed.
+        self.counts.has_errors = self.counts.has_errors || text.contains("ERROR");
         if self.candidates.has_settings() && !is_continued {
             self.read_settings(&text, store);
         }

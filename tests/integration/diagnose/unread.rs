@@ -78,3 +78,12 @@ fn zstd_that_starts_with_a_skippable_frame_is_read() {
     let report = diagnose(&[case("logs/unread/pzstd.log.zst")]);
     assert_eq!(report.diagnoses[0].cause.id(), "poll-timeout");
 }
+
+#[test]
+fn size_hides_neither_a_table_nor_errors() {
+    let filler = format!("{}\n", "-".repeat(4095)).repeat(4097);
+    let table = "Topic: __consumer_offsets\tPartitionCount: 1\tReplicationFactor: 1\n";
+    assert_problem(format!("{table}{filler}").as_bytes(), "file-document-limit");
+    let error = "09:00:00 ERROR group session ended\n";
+    assert_problem(format!("{filler}{error}").as_bytes(), "file-unknown-errors");
+}

@@ -122,6 +122,7 @@ file-secret = Not read: it has the name of a credentials file.
 file-binary = Not read: it is neither text nor a gzip, zstd, tar or zip file. Convert it to text, or leave it out.
 file-damaged = The compressed data is cut off, damaged or encrypted. Only the part before that was read.
 file-archive-limit = Not read: the archive is larger than { $limit } MiB or nested too deeply. Unpack it first.
+file-document-limit = Read only as a log: tables and assignment.json can have at most { $limit } MiB. Run kaas-orrery analyze on it.
 file-long-line = Line { $line } is longer than { $limit } bytes. Only the start of such a line is read.
 file-unknown-errors = It has errors, but no known message of a consumer group.
 file-bad-volume = The volume cannot be read. kaas-orrery analyze gives the reason.

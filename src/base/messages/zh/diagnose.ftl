@@ -125,6 +125,7 @@ file-secret = 未读取：文件名表明它是凭据文件。
 file-binary = 未读取：它既不是文本，也不是 gzip、zstd、tar 或 zip 文件。请将其转换为文本，或不要提供该文件。
 file-damaged = 压缩数据被截断、已损坏或已加密，只读取了此前的部分。
 file-archive-limit = 未读取：归档大于 { $limit } MiB 或嵌套过深。请先解压。
+file-document-limit = 仅作为日志读取：表格和 assignment.json 最大为 { $limit } MiB。请对其运行 kaas-orrery analyze。
 file-long-line = 第 { $line } 行超过 { $limit } 字节，这样的行只读取开头部分。
 file-unknown-errors = 其中有错误，但没有已知的消费者组日志。
 file-bad-volume = 无法读取该卷。kaas-orrery analyze 会给出原因。
