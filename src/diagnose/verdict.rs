@@ -49,6 +49,13 @@ pub(super) fn conclude(
         Some(headline) => (Status::Diagnosed, headline),
         None => (status, Message::new(key)),
     };
+    // Beside a diagnosis, a stack trace is most likely one of its symptoms.
+    if let (Status::Healthy, Some((file, line))) = (report.status, store.first_trace) {
+        report.status = Status::Inconclusive;
+        report.headline = Message::new(keys::HEADLINE_UNEXPLAINED);
+        let note = Message::new(keys::NOTE_STACK_TRACE).with("file", names.file(file));
+        report.notes.push(note.with("line", line));
+    }
     report.notes.extend(gaps);
     report.notes.extend(shared_expiry(entries));
     if [keys::HEADLINE_UNRECOGNIZED, keys::HEADLINE_TOO_LITTLE].contains(&report.headline.key) {

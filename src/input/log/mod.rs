@@ -15,6 +15,7 @@ mod signal;
 mod store;
 mod template;
 mod timestamp;
+mod trace;
 
 pub(crate) use self::decode::{Decoder, Ending, archive_limit};
 pub(crate) use self::event::{Event, Field, client_of};

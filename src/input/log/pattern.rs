@@ -6,7 +6,7 @@ use aho_corasick::{AhoCorasick, AhoCorasickKind};
 use strum::EnumString;
 
 use super::template::Template;
-use super::{Field, Signal, settings};
+use super::{Field, Signal, settings, trace};
 
 /// The program that writes a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
@@ -92,9 +92,10 @@ impl Pattern {
 /// Keeps the automaton small.
 const ANCHOR_BYTES_MAX: usize = 28;
 
-/// Finds the anchors of all patterns, and then those of settings, in one pass.
+/// Finds the anchors of all patterns, then those of stack traces and of settings, in one pass.
 static PREFILTER: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
-    let anchors = patterns().iter().map(|pattern| pattern.anchor().to_owned());
+    let anchors = patterns().iter().map(Pattern::anchor);
+    let anchors = anchors.chain(trace::anchors()).map(str::to_owned);
     let mut builder = AhoCorasick::builder();
     builder.kind(Some(AhoCorasickKind::DFA)).prefilter(false);
     builder.build(anchors.chain(settings::anchors())).ok()
@@ -125,8 +126,19 @@ impl Candidates {
     }
 
     pub fn has_settings(&self) -> bool {
+        self.beyond_patterns()
+            .any(|index| index >= trace::anchors().count())
+    }
+
+    pub fn has_trace(&self) -> bool {
+        self.beyond_patterns()
+            .any(|index| index < trace::anchors().count())
+    }
+
+    fn beyond_patterns(&self) -> impl Iterator<Item = usize> {
+        let count = patterns().len();
         self.0
-            .last()
-            .is_some_and(|index| *index >= patterns().len())
+            .iter()
+            .filter_map(move |index| index.checked_sub(count))
     }
 }

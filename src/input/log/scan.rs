@@ -5,6 +5,7 @@ use std::mem;
 use super::indented::IndentedRecord;
 use super::pattern::Candidates;
 use super::settings::DUMP_HEADER;
+use super::trace::Traces;
 use super::{Event, Settings, Signal, Store, Timestamp, layout};
 
 /// The rest of a longer line is skipped.
@@ -34,6 +35,7 @@ pub(crate) struct Scanner {
     indented: IndentedRecord,
     candidates: Candidates,
     settings: Settings,
+    traces: Traces,
 }
 
 impl Scanner {
@@ -112,6 +114,14 @@ impl Scanner {
             .candidates
             .patterns()
             .find_map(|pattern| Some((pattern, pattern.template.captures(text)?)));
+        if store.first_trace.is_none() && self.candidates.has_trace() {
+            // The pattern of a warning matches any message.
+            let is_known = matched
+                .as_ref()
+                .is_some_and(|(pattern, _)| pattern.signal != Signal::Warning);
+            let line = self.traces.follow(text, self.counts.lines, is_known);
+            store.first_trace = line.map(|line| (self.file, line));
+        }
         let Some((pattern, mut captures)) =
             matched.filter(|(pattern, _)| pattern.signal != Signal::Unrelated)
         else {

@@ -23,6 +23,8 @@ pub(crate) struct Store {
     kept: usize,
     /// Lines that were skipped because a limit was reached.
     pub skipped: u64,
+    /// The file and line of the first stack trace of Kafka's code.
+    pub first_trace: Option<(u32, u64)>,
 }
 
 #[derive(Clone, Default)]
@@ -41,6 +43,7 @@ impl Default for Store {
             bytes: 0,
             kept: 1 << 14,
             skipped: 0,
+            first_trace: None,
         }
     }
 }

@@ -87,3 +87,58 @@ fn size_hides_neither_a_table_nor_errors() {
     let error = "09:00:00 ERROR group session ended\n";
     assert_problem(format!("{filler}{error}").as_bytes(), "file-unknown-errors");
 }
+
+const JOINED: &str =
+    "09:00:00 INFO [Consumer clientId=c, groupId=g] Successfully joined group with generation 1";
+const POLL: &str =
+    "\tat org.apache.kafka.clients.consumer.KafkaConsumer.poll(KafkaConsumer.java:874)";
+
+/// The text as it is, with kubectl's prefix, and as one JSON record.
+fn after_join(text: &str) -> [Report; 3] {
+    let prefixed: Vec<_> = text
+        .lines()
+        .map(|line| format!("[pod/a/b] {line}"))
+        .collect();
+    let record = serde_json::json!({"stack_trace": text}).to_string();
+    [text.to_owned(), prefixed.join("\n"), record]
+        .map(|text| diagnose(&[format!("{JOINED}\n{text}")]))
+}
+
+#[test]
+fn a_kafka_stack_trace_after_a_join_is_not_healthy() {
+    for trace in [
+        format!("org.apache.kafka.common.KafkaException: Unexpected error in join group response\n{POLL}"),
+        format!("java.lang.IllegalStateException: This consumer has already been closed.\n{POLL}"),
+        format!("Exception in thread \"main\" org.apache.kafka.common.errors.WakeupException\n{POLL}"),
+        "Exception in thread \"main\" org.apache.kafka.common.errors.MemberIdRequiredException: \
+         The group member needs to have a valid member id".to_owned(),
+        "org.apache.kafka.common.errors.RecordTooLargeException: There are some messages".to_owned(),
+        "09:00:01 WARN [Consumer clientId=c, groupId=g] Failed: org.apache.kafka.common.KafkaException".to_owned(),
+        "org.apache.kafka.streams.errors.StreamsException: Exception caught in process".to_owned(),
+        "kafka.errors.KafkaTimeoutError: Failed to update metadata".to_owned(),
+        "KafkaJSNonRetriableError: Consumer group was not initialized".to_owned(),
+        POLL.to_owned(),
+    ] {
+        for report in after_join(&trace) {
+            assert_eq!(report.status, Status::Inconclusive, "{trace}");
+            assert!(report.notes[0].text().starts_with("input-0:2 has an exception"), "{trace}");
+        }
+    }
+}
+
+#[test]
+fn routine_and_unrelated_exceptions_stay_healthy() {
+    let wakeup = "\tat org.apache.kafka.clients.consumer.internals.ConsumerNetworkClient.maybeThrowException(C.java:1)";
+    for text in [
+        "09:00:01 INFO Error sending fetch request:\norg.apache.kafka.common.errors.DisconnectException".to_owned(),
+        format!("java.io.EOFException\n{POLL}"),
+        format!("org.apache.kafka.common.errors.WakeupException\n{wakeup}\n{POLL}"),
+        "java.lang.NullPointerException\n\tat com.example.Web.get(Web.java:1)".to_owned(),
+        "handler = class org.apache.kafka.streams.errors.LogAndFailExceptionHandler".to_owned(),
+        "WARN [Producer clientId=p] due to org.apache.kafka.common.errors.NotLeaderOrFollowerException".to_owned(),
+    ] {
+        for report in after_join(&text) {
+            assert_eq!(report.status, Status::Healthy, "{text}");
+        }
+    }
+}

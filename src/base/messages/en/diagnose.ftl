@@ -130,6 +130,7 @@ note-fetch = Fetch the log of a Java, kafkajs (both at INFO) or librdkafka (debu
 note-kaas-only = kaas does not log joins, leaves or session timeouts. Add the consumers' logs to check those.
 note-brokers-only = Kafka brokers do not log most rejected joins, nor why some clients leave. Add the consumers' logs to check those.
 note-mention = { $file }:{ $line } names { $error } without a time or a consumer. Fetch the log that has this error.
+note-stack-trace = { $file }:{ $line } has an exception from Kafka's code that is not a known cause. Read its stack trace, and check that the consumer still runs.
 note-shared-expiry = Sessions in { $count } groups expired together at { $time }. Look for a process, host, network or broker that they share.
 note-skipped = Lines skipped at the limit of { $limit } groups or of memory: { $count }. Filter the log by group.
 note-thinned = Of the most frequent messages only the first and last were checked, and { $count } were only counted. Filter the log by group or time to check all.

@@ -133,6 +133,7 @@ note-fetch = 请获取 Java、kafkajs（均为 INFO 级别）或 librdkafka（de
 note-kaas-only = kaas 不记录加入、离开和会话超时。如需检查这些，请添加消费者日志。
 note-brokers-only = Kafka broker 不记录大多数被拒绝的加入，也不记录某些客户端离开的原因。如需检查这些，请添加消费者日志。
 note-mention = { $file }:{ $line } 提到了 { $error }，但没有时间和消费者。请获取包含该错误的日志。
+note-stack-trace = { $file }:{ $line } 有来自 Kafka 代码的异常，它不属于已知原因。请查看其堆栈，并确认消费者仍在运行。
 note-shared-expiry = { $count } 个消费者组的会话在 { $time } 同时过期。请检查它们共用的进程、主机、网络或 broker。
 note-skipped = 因达到 { $limit } 个消费者组或内存上限而跳过的行数：{ $count }。请按消费者组过滤日志。
 note-thinned = 最频繁的消息只检查了开头和结尾，另有 { $count } 条仅作计数。如需全部检查，请按消费者组或时间过滤日志。
