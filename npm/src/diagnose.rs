@@ -1,5 +1,6 @@
 //! Diagnoses logs that JavaScript passes in chunks.
 
+use orrery::base::messages::Localize;
 use orrery::diagnose::{Inputs, Options};
 use orrery::input::detect::Format;
 use orrery::input::log;
@@ -42,7 +43,13 @@ impl DiagnosisInputs {
     /// The report as JSON text.
     pub fn report(&mut self, redact: bool) -> Result<String, JsValue> {
         self.0.end();
-        to_json(&self.0.report(Options { redact }).to_json(locale()))
+        to_json(
+            &self
+                .0
+                .report(Options { redact })
+                .advised()
+                .localized(locale()),
+        )
     }
 }
 

@@ -12,13 +12,13 @@
 //! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
 //! causes in each group, and `assemble` writes the [`Report`].
 
+mod advised;
 mod assemble;
 mod facts;
 mod finding;
 mod group;
 pub mod incident;
 mod inputs;
-mod json;
 mod names;
 mod report;
 mod rules;
@@ -26,6 +26,7 @@ mod snapshots;
 mod timeline;
 mod verdict;
 
+pub use self::advised::AdvisedDiagnosis;
 pub use self::inputs::Inputs;
 pub use self::report::{
     Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,

@@ -1,10 +1,10 @@
 //! The result of a diagnosis.
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use strum::IntoStaticStr;
 
 use super::keys;
-use crate::base::messages::Message;
+use crate::base::messages::{Message, localize_fields};
 use crate::diagnose::incident::{Cause, Facts};
 
 /// How to write a [`Report`].
@@ -14,20 +14,22 @@ pub struct Options {
     pub redact: bool,
 }
 
-/// What the inputs show.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Report {
+/// What the inputs show. It can be serialized once it is [advised](Self::advised).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Report<D = Diagnosis> {
     /// The result as a keyword.
     pub status: Status,
     /// The result in one line.
+    #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// The causes, most important first.
-    pub diagnoses: Vec<Diagnosis>,
+    pub diagnoses: Vec<D>,
     /// Symptoms without a cause, each with the log to fetch.
     pub unexplained: Vec<Remark>,
     /// Lines that look alarming but are normal.
     pub harmless: Vec<Remark>,
     /// Limits that were reached, and the state of volumes and tables.
+    #[serde(serialize_with = "Message::as_texts")]
     pub notes: Vec<Message>,
     /// The groups that logs and settings name, and others that have a diagnosis.
     pub groups: Vec<String>,
@@ -113,16 +115,24 @@ pub struct Line {
 }
 
 /// A statement about similar lines.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Remark {
     /// `None` if the lines name no group.
     pub group_id: Option<String>,
     /// The statement.
+    #[serde(flatten, serialize_with = "as_code_and_text")]
     pub text: Message,
     /// The number of lines.
     pub count: u64,
     /// The first of them.
     pub example: Line,
+}
+
+localize_fields!(Remark: text);
+
+fn as_code_and_text<S: Serializer>(message: &Message, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([("code", message.key.id), ("text", &message.text())])
 }
 
 /// An event with its immediate repeats.
@@ -166,7 +176,7 @@ impl Role {
 }
 
 /// What was read of one input.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FileSummary {
     /// The input's name.
     pub name: String,
@@ -177,7 +187,17 @@ pub struct FileSummary {
     /// The number of known messages and settings.
     pub recognized: u64,
     /// Why it was not checked completely.
+    #[serde(serialize_with = "as_optional_text")]
     pub problem: Option<Message>,
+}
+
+localize_fields!(FileSummary: problem);
+
+pub(super) fn as_optional_text<S: Serializer>(
+    message: &Option<Message>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    message.as_ref().map(Message::text).serialize(serializer)
 }
 
 /// What an input contains.

@@ -3,9 +3,8 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use orrery::base::messages::Locale;
 use orrery::diagnose::{Options, Report, Status};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{assert_none, case, diagnose, inputs, outline, sample};
 use crate::support::{golden, read, stem, tests};
@@ -194,7 +193,7 @@ fn causes_consequences_and_harmless_lines_are_separated() {
 
 #[test]
 fn no_retention_is_suggested_for_a_group_that_an_admin_deleted() {
-    let report = diagnose(&[case("logs/deleted-by-admin.log")]).to_json(Locale::English);
+    let report = json!(diagnose(&[case("logs/deleted-by-admin.log")]).advised());
     for field in ["advice", "replaySummary"] {
         let text = report["diagnoses"][0][field].as_str().unwrap();
         assert!(text.contains("Raise `offsets.retention.minutes`"), "{text}");

@@ -1,6 +1,6 @@
 //! Settings reach the advice, and secrets reach nothing.
 
-use orrery::base::messages::Locale;
+use orrery::base::messages::{Locale, Localize};
 use serde_json::json;
 
 use super::{diagnose, outline, sample};
@@ -43,7 +43,8 @@ fn secrets_reach_no_output() {
         "g invalid-session-timeout - Medium; i poll-timeout c High; unexplained-error"
     );
     for locale in [Locale::English, Locale::Chinese] {
-        let output = format!("{report:?} {}", report.to_json(locale));
+        let json = json!(report.clone().advised().localized(locale));
+        let output = format!("{report:?} {json}");
         assert!(
             !output.contains("hunter2") && !output.contains("{$"),
             "{output}"

@@ -3,6 +3,7 @@
 mod card;
 mod lines;
 
+use orrery::base::messages::Localize;
 use orrery::diagnose::{self, Remark, Status};
 use yew::prelude::*;
 
@@ -74,11 +75,13 @@ pub fn LogReport(props: &LogReportProps) -> Html {
 fn export_menu(logs: &Same<Logs>) -> Html {
     let logs = logs.clone();
     let download = Callback::from(move |redact: bool| {
-        let report = logs
-            .inputs
-            .report(diagnose::Options { redact })
-            .to_json(locale());
-        browser::download("diagnosis.json", "application/json", &format!("{report:#}"));
+        let report = logs.inputs.report(diagnose::Options { redact }).advised();
+        let json = serde_json::to_string_pretty(&report.localized(locale()));
+        browser::download(
+            "diagnosis.json",
+            "application/json",
+            &json.unwrap_or_default(),
+        );
     });
     html! {
         <Menu label={t(keys::LOGS_EXPORT)}>

@@ -1,0 +1,96 @@
+//! Adds advice and replays to a report, which gives the result of the package's `diagnose()`.
+
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+use super::{Confidence, Diagnosis, Line, Report, keys};
+use crate::base::cast::u64_of;
+use crate::base::messages::{Message, localize_fields};
+use crate::diagnose::incident::{Cause, Replay, advice, replay};
+
+/// Each replay runs two simulations.
+const REPLAYS_MAX: usize = 20;
+
+/// A [`Diagnosis`] with its advice and its replay.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct AdvisedDiagnosis {
+    group_id: Option<String>,
+    cause: Cause,
+    member: Option<String>,
+    confidence: Confidence,
+    #[serde(serialize_with = "Message::as_text")]
+    title: Message,
+    #[serde(serialize_with = "Message::as_text")]
+    summary: Message,
+    coordinator: Option<String>,
+    occurrences: u64,
+    evidence: Vec<Line>,
+    consequences: Vec<Line>,
+    #[serde(serialize_with = "super::report::as_optional_text")]
+    fetch: Option<Message>,
+    #[serde(serialize_with = "as_paragraph")]
+    advice: Vec<Message>,
+    scenario: Option<Value>,
+    /// Stays in English. The two fields below have its sentences for display.
+    replay: Option<Replay>,
+    #[serde(serialize_with = "as_paragraph")]
+    replay_summary: Vec<Message>,
+    #[serde(serialize_with = "Message::as_texts")]
+    assumptions: Vec<Message>,
+}
+
+localize_fields!(AdvisedDiagnosis: title, summary, fetch, advice, replay_summary, assumptions);
+localize_fields!(Report<AdvisedDiagnosis>: headline, diagnoses, unexplained, harmless, notes, files);
+
+impl Report {
+    /// Adds the advice for each diagnosis, and replays the most important ones.
+    #[must_use]
+    pub fn advised(self) -> Report<AdvisedDiagnosis> {
+        Report {
+            status: self.status,
+            headline: self.headline,
+            diagnoses: (0..).zip(self.diagnoses).map(advised).collect(),
+            unexplained: self.unexplained,
+            harmless: self.harmless,
+            notes: self.notes,
+            groups: self.groups,
+            files: self.files,
+            timeline: self.timeline,
+        }
+    }
+}
+
+fn advised((rank, found): (usize, Diagnosis)) -> AdvisedDiagnosis {
+    let mut replay = match rank {
+        ..REPLAYS_MAX => replay(found.cause, &found.facts),
+        _ => Err(Message::new(keys::REPLAY_LIMIT).with("limit", u64_of(REPLAYS_MAX))),
+    };
+    let (replay_summary, assumptions) = match &replay {
+        Ok(replay) => (replay.summary(), replay.assumptions.clone()),
+        Err(reason) => (vec![reason.clone()], Vec::new()),
+    };
+    AdvisedDiagnosis {
+        group_id: found.group_id,
+        cause: found.cause,
+        member: found.member,
+        confidence: found.confidence,
+        title: found.cause.title(),
+        summary: found.summary,
+        coordinator: found.coordinator,
+        occurrences: found.occurrences,
+        evidence: found.evidence,
+        consequences: found.consequences,
+        fetch: found.fetch,
+        advice: advice(found.cause, &found.facts),
+        scenario: replay.as_mut().ok().map(|replay| replay.scenario.take()),
+        replay: replay.ok(),
+        replay_summary,
+        assumptions,
+    }
+}
+
+fn as_paragraph<S: Serializer>(messages: &[Message], serializer: S) -> Result<S::Ok, S::Error> {
+    let sentences: Vec<_> = messages.iter().map(Message::text).collect();
+    serializer.serialize_str(&sentences.join(" "))
+}
