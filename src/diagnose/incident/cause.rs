@@ -131,12 +131,6 @@ impl Cause {
         })
     }
 
-    /// Looks up a cause by its id.
-    #[must_use]
-    pub fn from_id(id: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|cause| cause.id() == id)
-    }
-
     /// Whether the cause can occur in this system.
     #[must_use]
     pub fn applies_to(self, flavor: Flavor) -> bool {
