@@ -1,6 +1,7 @@
 //! The scenario format and every scenario of `tests/`.
 
 mod format;
+mod written;
 
 use orrery::client;
 use orrery::command::{Apply, ApplyWord, Command};
