@@ -4,8 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use serde_json::json;
-
 use super::journal::Journal;
 use super::limits;
 use super::records::Records;
@@ -19,7 +17,10 @@ use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::protocol::event::{Event, EventKind};
-use crate::scenario::value::{brief, brief_text, text_of};
+use crate::scenario::value::{brief, brief_text};
+use crate::scenario::written::ClusterCommand::{
+    self, Add, Cut, Delay, Drain, Isolate, Kill, Lose, Remove, Restart, Shutdown,
+};
 use crate::scenario::{
     Flavor, RECORDED_PREFIX, RunError, ScenarioBuilder, is_successful_heartbeat, wire,
 };
@@ -28,9 +29,7 @@ use crate::sim::Simulation;
 use crate::view::inspect;
 
 /// The steps after which clients depend on the cluster's own failover.
-const BROKER_CHANGES: [&str; 7] = [
-    "kill", "shutdown", "restart", "drain", "isolate", "add", "remove",
-];
+const BROKER_CHANGES: [ClusterCommand; 7] = [Kill, Shutdown, Restart, Drain, Isolate, Add, Remove];
 /// How often the simulation's request log is emptied.
 const CLEANUP_MS: Millis = 1_000;
 
@@ -38,8 +37,8 @@ pub(super) struct Backend {
     pub(super) flavor: Flavor,
     simulation: Simulation,
     parser: ScenarioBuilder,
-    /// The modes that the initial scenario left manual and that the user has not set since.
-    manual_modes: BTreeSet<&'static str>,
+    /// Switches on the modes that the initial scenario left manual and the user has not set since.
+    mode_switches: Vec<Json>,
     /// The API version of each client request that awaits its response.
     versions: BTreeMap<u64, u64>,
     usage: GroupUsage,
@@ -71,7 +70,7 @@ impl Backend {
             flavor: head.flavor,
             simulation,
             parser: ScenarioBuilder::new(head),
-            manual_modes: prelude.manual_modes(),
+            mode_switches: prelude.mode_switches(),
             versions: BTreeMap::new(),
             usage: GroupUsage::default(),
             topology: Topology::default(),
@@ -135,28 +134,24 @@ impl Backend {
                 .with("name", name)
                 .into());
         }
-        let has = |name: &str| {
-            steps
-                .iter()
-                .any(|step| text_of(step, "cluster") == Some(name))
-        };
-        if ["cut", "lose", "delay"].into_iter().any(has) {
+        let commands: Vec<_> = steps.iter().filter_map(ClusterCommand::of).collect();
+        let has = |command| commands.contains(&command);
+        if [Cut, Lose, Delay].into_iter().any(has) {
             let message = Message::new(keys::LAB_NETWORK_FAULT);
             if self.simulation.clients().is_empty() {
                 return Err(message.into());
             }
             self.hint(message);
         }
-        let mut manual = self.manual_modes.clone();
-        manual.retain(|mode| !has(mode));
+        let mut switches = self.mode_switches.clone();
+        switches.retain(|switch| !ClusterCommand::of(switch).is_some_and(has));
         let mut all = Vec::new();
         if BROKER_CHANGES.into_iter().any(has) {
-            let switch = |mode| Json::from(json!({"cluster": mode, "mode": "auto"}));
-            all.extend(std::mem::take(&mut manual).into_iter().map(switch));
+            all.append(&mut switches);
         }
         all.extend_from_slice(steps);
         self.apply(&all)?;
-        self.manual_modes = manual;
+        self.mode_switches = switches;
         Ok(())
     }
 

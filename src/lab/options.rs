@@ -12,6 +12,7 @@ use crate::base::json::Json;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
 use crate::scenario::value::{brief_text, string, with};
+use crate::scenario::written::{ClusterStep, WrittenStep};
 use crate::scenario::{Flavor, Scenario, head_from_json, setting_names};
 use crate::session::{Files, Prelude, Session};
 
@@ -90,9 +91,17 @@ impl Options {
         let prelude = job.and_then(|job| Prelude::of(job.preview(), self.flavor));
         let mut prelude = prelude.map_err(|error| error.0)?;
         for (topic, partitions) in self.topics.iter().flatten() {
-            head_from_json(json!({"topics": {topic: partitions}}).into())?;
-            let step = json!({"cluster": "createTopic", "topic": topic, "partitions": partitions});
-            prelude.actions.push((prelude.end, vec![step.into()]));
+            let head = head_from_json(json!({"topics": {topic: partitions}}).into())?;
+            let counts = head
+                .setup
+                .topics
+                .into_iter()
+                .flat_map(BTreeMap::into_values);
+            let steps =
+                counts.map(|count| WrittenStep::from(ClusterStep::create_topic(topic, count)));
+            prelude
+                .actions
+                .push((prelude.end, steps.map(WrittenStep::into_json).collect()));
         }
         Ok(prelude)
     }

@@ -26,8 +26,8 @@ mod write;
 
 pub(crate) use builder::ScenarioBuilder;
 pub use error::{Problem, ScenarioError};
-pub(crate) use fields::error_code;
 pub use fields::{Api, Field, Type, check_resolved, requests};
+pub(crate) use fields::{api, error_code};
 pub(crate) use limits::FileLimits;
 pub use pattern::{Difference, escaped, literal};
 pub use play::*;
@@ -40,11 +40,11 @@ pub use step::{
     Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
 };
 pub use step_parser::{StepParser, command, command_from_json};
-pub(crate) use syntax::setting_names;
+pub(crate) use syntax::{setting_names, written};
 pub use touch::{TOUCH, Touch};
 pub(crate) use touch::{is_touch_step, touched_group};
 pub use value::for_javascript;
-pub(crate) use write::{head_json, lines_to_text, rules_json, to_text, with_at, without_nulls};
+pub(crate) use write::{head_json, lines_to_text, rules_json, to_text, with_at};
 
 use crate::base::json::Json;
 use crate::kaas::command::Setup;

@@ -3,7 +3,8 @@
 use super::check::{self, Context};
 use super::error::{Path, Problem, ScenarioError};
 use super::syntax::{self, StepSyntax};
-use super::value::{array, members, number, object, string, text_of, without_duplicates};
+use super::value::{array, members, number, string, text_of, without_duplicates};
+use super::written::{ClusterStep, Filter, WrittenStep};
 use super::{FileLimits, Flavor, Head, Scenario, Step};
 use crate::base::json::{self, Json, Kind, Member, Pos};
 use crate::base::messages::{Message, keys};
@@ -144,12 +145,13 @@ pub(crate) fn with_defaults(mut head: Json) -> Json {
     let at = head.at;
     if let Kind::Object(fields) = &mut head.kind {
         fields.retain(|field| field.key != "steps");
+        let heal = WrittenStep::Cluster(ClusterStep::Heal(Filter::default()));
         for (key, value) in [
             ("scenario", number(1)),
             ("name", string("cluster")),
             ("title", string("cluster")),
             ("flavor", string("kaas")),
-            ("steps", array([object([("cluster", string("heal"))])])),
+            ("steps", array([heal.into_json()])),
         ] {
             if fields.iter().all(|field| field.key != key) {
                 let key = key.to_owned();

@@ -1,6 +1,6 @@
 //! Steps of a scenario.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::assignor::Assignor;
 use crate::base::json::Json;
@@ -77,7 +77,7 @@ pub struct Request {
 }
 
 /// The direction of a network fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Lost {
     /// The request.

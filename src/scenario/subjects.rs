@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::json;
-
+use super::written::{ClusterStep, Groups, WrittenStep};
 use super::{Action, Flavor, Scenario, StateQuery, Step};
 use crate::kaas::command::Command;
 
@@ -31,8 +30,11 @@ impl Scenario {
             .map(ToString::to_string)
             .collect();
         if self.head.flavor == Flavor::Kaas && !groups.is_empty() {
-            let source =
-                json!({"at": 0, "cluster": "addGroups", "groups": groups, "inactive": true}).into();
+            let step = ClusterStep::AddGroups {
+                groups: Groups(groups.clone()),
+                inactive: Some(true),
+            };
+            let source = WrittenStep::from(step).at(0);
             let action = Action::Cluster(Command::AddGroups {
                 groups,
                 inactive: true,

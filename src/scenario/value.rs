@@ -3,6 +3,7 @@
 use std::fmt::{self, Display};
 
 use indexmap::IndexMap;
+use serde_json::Value;
 
 use crate::base::json::{Json, Kind, Member, Pos, quoted};
 
@@ -167,6 +168,19 @@ pub(crate) fn without(json: &Json, keys: &[&str]) -> Json {
     Json::new(Kind::Object(kept.cloned().collect()))
 }
 
+/// The object with the members of these names first, in this order.
+pub(crate) fn reordered(mut json: Json, keys: &[&str]) -> Json {
+    if let Kind::Object(fields) = &mut json.kind {
+        for key in keys.iter().rev() {
+            if let Some(index) = fields.iter().position(|field| field.key == *key) {
+                let field = fields.remove(index);
+                fields.insert(0, field);
+            }
+        }
+    }
+    json
+}
+
 /// A string or `null`.
 pub(crate) fn string_or_null(text: Option<&str>) -> Json {
     text.map_or_else(|| NULL, string)
@@ -193,6 +207,23 @@ pub fn for_javascript(value: &Json) -> Json {
         }
         other => other.clone(),
     })
+}
+
+/// Converts to serde_json's type, which has no positions.
+pub(crate) fn to_serde(json: Json) -> Value {
+    match json.kind {
+        Kind::Null | Kind::Raw(_) => Value::Null,
+        Kind::Bool(truth) => truth.into(),
+        Kind::Number(text) => text.parse().map_or(Value::Null, Value::Number),
+        Kind::String(text) => text.into(),
+        Kind::Array(items) => items.into_iter().map(to_serde).collect(),
+        Kind::Object(fields) => {
+            let fields = fields.into_iter();
+            fields
+                .map(|field| (field.key, to_serde(field.value)))
+                .collect()
+        }
+    }
 }
 
 /// The value on one line, with a space after each comma and colon.

@@ -6,7 +6,7 @@ use std::fmt::{Display, Write as _};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::step::Step;
+use super::step::{StateQuery, Step};
 use super::value::{self, OneLine, number, object, string, without_duplicates};
 use super::{Flavor, Head, ScenarioError, StepParser};
 use crate::base::json::{self, Json, Kind};
@@ -97,7 +97,7 @@ fn unless_default<T: Default + PartialEq>(value: &T) -> Option<&T> {
     (*value != T::default()).then_some(value)
 }
 
-pub(crate) fn without_nulls(mut value: Value) -> Json {
+fn without_nulls(mut value: Value) -> Json {
     if let Value::Object(fields) = &mut value {
         fields.retain(|_, field| !field.is_null());
     }
@@ -159,6 +159,39 @@ impl Step {
             action: self.action.clone(),
             source: with_at(at, &self.source),
         }
+    }
+}
+
+impl StateQuery {
+    /// The key of the step that makes this query, and its value.
+    pub(super) fn step_key(&self) -> (&'static str, &str) {
+        match self {
+            Self::Owner { id, .. } => ("expectOwner", id),
+            Self::Group { group, .. } => ("expectGroup", group),
+            Self::Client { id } => ("expectClient", id),
+            Self::Readers { group } => ("expectReaders", group),
+            Self::Entry { group } => ("expectEntry", group),
+            Self::Resident { broker } => ("expectResident", broker),
+            Self::List { broker } => ("expectList", broker),
+            Self::Log { broker } => ("expectLog", broker),
+            Self::Applied { broker } => ("expectApplied", broker),
+            Self::File { path, .. } => ("expectFile", path),
+            // These are never generated.
+            Self::Timeline { .. } => ("expectTimeline", ""),
+            Self::Count { .. } => ("expectCount", ""),
+        }
+    }
+
+    /// The step that expects `pattern` now. Of the query's options, it has only `via`.
+    pub(super) fn expectation(&self, pattern: Json) -> Json {
+        let (kind, subject) = self.step_key();
+        let mut fields = vec![(kind, string(subject))];
+        if let Self::Owner { via: Some(via), .. } = self {
+            fields.push(("via", string(via)));
+        }
+        let is_log = matches!(self, Self::Log { .. });
+        fields.push((if is_log { "contains" } else { "is" }, pattern));
+        object(fields)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Actions: the scenario steps of one edit, and what they amount to.
 
 use std::collections::BTreeSet;
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use crate::base::cast::usize_of;
@@ -8,6 +9,9 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::scenario::value::{text_of, without};
+use crate::scenario::written::{
+    ClientCommand, ClientStep, ClusterCommand, ClusterStep, Paused, Start, WrittenStep,
+};
 use crate::scenario::{is_touch_step, recorded_number, touched_group};
 
 /// Scenario steps that happen together.
@@ -123,87 +127,113 @@ impl Action {
 }
 
 impl ActionKind {
-    fn of(steps: &[Json]) -> Self {
-        let main = steps.iter().find(|step| !is_mode_switch(step));
-        let (Some(first), Some(last)) = (main.or(steps.first()), steps.last()) else {
+    fn of(sources: &[Json]) -> Self {
+        let steps: Vec<_> = sources.iter().map(WrittenStep::read).collect();
+        let all = || sources.iter().zip(&steps);
+        let main = all().find(|(source, _)| !is_mode_switch(source));
+        let Some((source, first)) = main.or(all().next()) else {
             return Self::Wait;
         };
-        if text_of(last, "cluster") == Some("removeGroups") {
-            Self::RemoveGroups(groups(last).count())
-        } else if is_touch_step(first) {
-            Self::AddGroups(steps.iter().filter_map(touched_group).count())
-        } else if let Some(api) = text_of(first, "request") {
-            Self::Request { api: api.into() }
-        } else if first.get("client").is_some() {
-            Self::of_clients(first, steps)
-        } else {
-            Self::of_cluster(first, steps)
+        if let Some(Some(WrittenStep::Cluster(ClusterStep::RemoveGroups { groups }))) = steps.last()
+        {
+            return Self::RemoveGroups(groups.0.len());
         }
+        let known = match first {
+            _ if is_touch_step(source) => Some(Self::AddGroups(
+                sources.iter().filter_map(touched_group).count(),
+            )),
+            Some(WrittenStep::Request(step)) => Some(Self::Request {
+                api: step.request.0.name.as_str().into(),
+            }),
+            Some(WrittenStep::Client(first)) => Some(Self::of_clients(first, &steps)),
+            Some(WrittenStep::Cluster(first)) => Self::of_cluster(first, &steps),
+            Some(WrittenStep::Expect(..)) | None => None,
+        };
+        let field = |key| text_of(source, key).map(Arc::from);
+        known.unwrap_or_else(|| Self::Other {
+            command: field("cluster").unwrap_or_default(),
+            subject: field("path").or_else(|| field("broker")),
+        })
     }
 
-    fn of_cluster(first: &Json, steps: &[Json]) -> Self {
-        let optional = |key| text_of(first, key).map(Arc::from);
-        let field = |key| optional(key).unwrap_or_default();
-        let brokers = |command| -> Vec<Arc<str>> {
-            let steps = steps.iter();
-            let same = steps.filter(|step| text_of(step, "cluster") == Some(command));
-            same.filter_map(|step| text_of(step, "broker").map(Arc::from))
-                .collect()
+    fn of_cluster(first: &ClusterStep, steps: &[Option<WrittenStep>]) -> Option<Self> {
+        use ClusterStep::*;
+        let name = |name: &String| Arc::<str>::from(name.as_str());
+        let commands = || {
+            steps.iter().filter_map(|step| match step {
+                Some(WrittenStep::Cluster(step)) => Some(step),
+                _ => None,
+            })
         };
-        match text_of(first, "cluster").unwrap_or_default() {
-            "kill" => Self::Kill(field("broker")),
-            "shutdown" if brokers("restart").is_empty() => Self::Stop(field("broker")),
-            "shutdown" | "restart" if brokers("drain").is_empty() => Self::Start(field("broker")),
-            "restart" | "drain" | "demote" => Self::Drain(field("broker")),
-            "add" => Self::AddBrokers(brokers("add")),
-            "remove" => Self::RemoveBrokers(brokers("remove")),
-            "moveController" => Self::MoveController(field("to")),
-            "addGroups" => Self::AddGroups(groups(first).count()),
-            "createTopic" | "addPartitions" => Self::Topic(field("topic")),
-            "deleteTopic" => Self::DeleteTopic(field("topic")),
-            "lose" | "delay" | "cut" => Self::NetworkFault,
-            "heal" => Self::Heal,
-            "pin" => Self::Pin {
-                groups: groups(first).map(Arc::from).collect(),
-                broker: optional("broker"),
+        let has = |command| commands().any(|step| ClusterCommand::from(step) == command);
+        let brokers = || {
+            let same = commands().filter(|step| discriminant(*step) == discriminant(first));
+            let ids = same.filter_map(|step| match step {
+                Add(on) | Remove(on) => Some(name(&on.broker.0)),
+                _ => None,
+            });
+            ids.collect()
+        };
+        Some(match first {
+            Kill(on) => Self::Kill(name(&on.broker.0)),
+            Shutdown(on) if !has(ClusterCommand::Restart) => Self::Stop(name(&on.broker.0)),
+            Shutdown(on) if !has(ClusterCommand::Drain) => Self::Start(name(&on.broker.0)),
+            Restart { broker, .. } if !has(ClusterCommand::Drain) => Self::Start(name(&broker.0)),
+            Restart { broker, .. } => Self::Drain(name(&broker.0)),
+            Drain(on) | Demote(on) => Self::Drain(name(&on.broker.0)),
+            Add(_) => Self::AddBrokers(brokers()),
+            Remove(_) => Self::RemoveBrokers(brokers()),
+            MoveController { to, .. } => Self::MoveController(name(&to.0)),
+            AddGroups { groups, .. } => Self::AddGroups(groups.0.len()),
+            CreateTopic { topic, .. } | AddPartitions { topic, .. } => Self::Topic(name(&topic.0)),
+            DeleteTopic { topic } => Self::DeleteTopic(name(&topic.0)),
+            Lose(_) | Delay(_) | Cut(_) => Self::NetworkFault,
+            Heal(_) => Self::Heal,
+            Pin { groups, broker } => Self::Pin {
+                groups: groups.0.iter().map(name).collect(),
+                broker: broker.as_ref().map(|id| name(&id.0)),
             },
-            "setAssignment" => Self::WriteAssignment,
-            "putFile" if text_of(first, "path") == Some(ASSIGNMENT) => Self::WriteAssignment,
-            "clock" => Self::SetManual(text_of(first, "mode") == Some("manual")),
-            "recompute" => Self::Recompute,
-            "read" | "apply" => Self::Read(optional("broker").filter(|_| steps.len() == 1)),
-            "sweep" => Self::Sweep,
-            command => Self::Other {
-                command: command.into(),
-                subject: optional("path").or_else(|| optional("broker")),
-            },
-        }
+            SetAssignment { .. } => Self::WriteAssignment,
+            PutFile { path, .. } if path.0 == ASSIGNMENT => Self::WriteAssignment,
+            Clock { .. } => Self::SetManual(!first.is_automatic()),
+            Recompute { .. } => Self::Recompute,
+            Apply { broker: Some(id) } if steps.len() == 1 => Self::Read(Some(name(&id.0))),
+            Read | Apply { .. } => Self::Read(None),
+            Sweep => Self::Sweep,
+            _ => return None,
+        })
     }
 
-    fn of_clients(first: &Json, steps: &[Json]) -> Self {
-        let change = match text_of(first, "client").unwrap_or_default() {
-            "start" => return Self::of_starts(steps),
-            "stop" if steps.iter().any(is_start) => ConsumerChange::Restart,
-            "stop" => ConsumerChange::Close,
-            "crash" => ConsumerChange::Crash,
-            "pause" if text_of(first, "what") == Some("poll") => ConsumerChange::Stall,
-            "pause" => ConsumerChange::Freeze,
-            "resume" => ConsumerChange::Resume,
-            "commit" => ConsumerChange::Commit,
-            _ => ConsumerChange::Subscribe,
+    fn of_clients(first: &ClientStep, steps: &[Option<WrittenStep>]) -> Self {
+        let starts = steps.iter().filter_map(|step| match step {
+            Some(WrittenStep::Client(ClientStep::Start(start))) => Some(&**start),
+            _ => None,
+        });
+        let starts: Vec<_> = starts.collect();
+        let (id, change) = match first {
+            ClientStep::Start(_) => return Self::of_starts(&starts),
+            ClientStep::Stop { id, .. } if starts.is_empty() => (id, ConsumerChange::Close),
+            ClientStep::Stop { id, .. } => (id, ConsumerChange::Restart),
+            ClientStep::Crash { id } => (id, ConsumerChange::Crash),
+            ClientStep::Pause { id, what } => match what {
+                Some(Paused::Poll) => (id, ConsumerChange::Stall),
+                Some(Paused::Process) | None => (id, ConsumerChange::Freeze),
+            },
+            ClientStep::Resume { id } => (id, ConsumerChange::Resume),
+            ClientStep::Commit { id, .. } => (id, ConsumerChange::Commit),
+            ClientStep::Subscribe { id, .. } => (id, ConsumerChange::Subscribe),
         };
-        let id = text_of(first, "id").unwrap_or_default().into();
+        let id = id.0.as_str().into();
         Self::Consumer { id, change }
     }
 
-    fn of_starts(steps: &[Json]) -> Self {
-        let starts = || steps.iter().filter(|step| is_start(step));
-        let groups: BTreeSet<_> = starts().filter_map(|step| text_of(step, "group")).collect();
-        let count = |step: &Json| step.get("count").and_then(Json::as_integer).unwrap_or(1);
+    fn of_starts(starts: &[&Start]) -> Self {
+        let groups: BTreeSet<_> = starts.iter().map(|start| start.group.0.as_str()).collect();
+        let count = |start: &&Start| start.count.as_ref().map_or(1, |count| count.0);
         match groups.first() {
             Some(&group) if groups.len() == 1 => Self::AddConsumers {
                 group: group.into(),
-                count: usize_of(starts().map(count).fold(0, u32::saturating_add)),
+                count: usize_of(starts.iter().map(count).fold(0, u32::saturating_add)),
             },
             _ => Self::AddGroups(groups.len()),
         }
@@ -255,14 +285,21 @@ pub(crate) fn is_command(step: &Json) -> bool {
 }
 
 pub(super) fn is_start(step: &Json) -> bool {
-    text_of(step, "client") == Some("start")
+    ClientCommand::of(step) == Some(ClientCommand::Start)
 }
 
 pub(super) fn is_mode_switch(step: &Json) -> bool {
-    matches!(text_of(step, "cluster"), Some("clock" | "elections"))
+    matches!(
+        ClusterCommand::of(step),
+        Some(ClusterCommand::Clock | ClusterCommand::Elections)
+    )
 }
 
-fn groups(step: &Json) -> impl Iterator<Item = &str> {
-    let groups = step.get("groups").and_then(Json::as_array);
-    groups.unwrap_or_default().iter().filter_map(Json::as_str)
+/// Whether the last of the steps with this command, `clock` or `elections`, sets the mode `auto`.
+pub(super) fn is_automatic<'s>(
+    mode: ClusterCommand,
+    mut steps: impl DoubleEndedIterator<Item = &'s Json>,
+) -> Option<bool> {
+    let last = steps.rfind(|step| ClusterCommand::of(step) == Some(mode))?;
+    Some(ClusterStep::read(last)?.is_automatic())
 }

@@ -2,15 +2,13 @@
 
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
 use super::{Scene, Session, SessionError};
 use crate::base::json::JsonError;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::cluster::ASSIGNMENT;
-use crate::kaas::command::Command;
 use crate::kaas::ownership::View;
 use crate::protocol::event::RejectionReason;
+use crate::scenario::written::ClusterStep;
 
 /// The largest edit distance at which an id counts as misspelt.
 const TYPO_MAX: usize = 3;
@@ -70,7 +68,7 @@ impl Session {
         &self,
         text: &str,
         raise_version: bool,
-    ) -> Result<Vec<Value>, SessionError> {
+    ) -> Result<Vec<ClusterStep>, SessionError> {
         let cluster = self.kaas()?;
         let file = Assignment::parse(text);
         let (text, is_accepted) = match raise_version {
@@ -80,10 +78,13 @@ impl Session {
                 file.is_ok_and(|file| cluster.rejection_of(&file).is_none()),
             ),
         };
-        let path = ASSIGNMENT.to_owned();
-        let mut steps = vec![json!(Command::PutFile { path, text })];
+        let mut steps = vec![ClusterStep::PutFile {
+            path: ASSIGNMENT.into(),
+            json: None,
+            text: Some(text),
+        }];
         // Otherwise the controller would reuse the version, and brokers would miss its next failover.
-        steps.extend(is_accepted.then(|| json!(Command::ReloadController)));
+        steps.extend(is_accepted.then_some(ClusterStep::ReloadController));
         Ok(steps)
     }
 }

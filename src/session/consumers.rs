@@ -1,21 +1,14 @@
-//! Writes edits of consumers and of the network as scenario steps. Null fields are dropped later.
+//! Expands edits of consumers to scenario steps.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
-use super::expand::merged;
 use super::{Edit, Session, SessionError};
 use crate::base::cast::{u64_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::limits::{CLIENTS_MAX, within};
-use crate::client::positions::name;
-use crate::client::{
-    Command, Direction, Fault, GroupProtocol, NetworkFault, Pause, Settings, State, TrafficFilter,
-    numbered,
-};
-use crate::scenario::value::text_of;
+use crate::client::{Command, GroupProtocol, Settings, State, numbered};
+use crate::scenario::written::{ClientStep, Start, WrittenStep};
 
 /// How much of a group id goes into the ids of its consumers, which have at most 100 characters.
 const PREFIX_MAX: usize = 80;
@@ -33,7 +26,7 @@ impl Session {
         groups: &BTreeSet<&Arc<str>>,
         count: u32,
         settings: Option<&Settings>,
-    ) -> Result<Vec<Value>, SessionError> {
+    ) -> Result<Vec<WrittenStep>, SessionError> {
         // Later actions keep their ids.
         let clients = self.primary().playback.last_state().clients().iter();
         let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).collect();
@@ -53,7 +46,7 @@ impl Session {
                     true => template.clone(),
                     false => template.numbered(number),
                 };
-                steps.push(start_step(&numbered(&prefix, number), &settings));
+                steps.push(Start::new(&numbered(&prefix, number), &settings).into());
             }
         }
         Ok(steps)
@@ -96,17 +89,17 @@ impl Session {
         &self,
         id: &str,
         settings: Option<&Settings>,
-    ) -> Result<Vec<Value>, ModelError> {
+    ) -> Result<Vec<WrittenStep>, ModelError> {
         let consumer = self.primary().simulation().clients().get(id);
         let consumer = consumer.ok_or_else(|| ModelError::UnknownClient {
             client: id.to_owned(),
         })?;
         let close = (!self.stopped_consumers().contains(id)).then(|| close_step(id));
-        let start = start_step(id, settings.unwrap_or(consumer.settings()));
+        let start = Start::new(id, settings.unwrap_or(consumer.settings())).into();
         Ok(close.into_iter().chain([start]).collect())
     }
 
-    pub(super) fn close_consumers(&self, groups: &BTreeSet<&Arc<str>>) -> Vec<Value> {
+    pub(super) fn close_consumers(&self, groups: &BTreeSet<&Arc<str>>) -> Vec<WrittenStep> {
         let stopped = self.stopped_consumers();
         let consumers = groups
             .iter()
@@ -117,12 +110,14 @@ impl Session {
 
     /// The consumers that a step has ended. A scenario must also stop one that was fenced before it
     /// can start it again.
-    fn stopped_consumers(&self) -> BTreeSet<&str> {
+    fn stopped_consumers(&self) -> BTreeSet<String> {
         let mut stopped = BTreeSet::new();
         for step in self.started().flat_map(|action| &action.steps) {
-            match (text_of(step, "client"), text_of(step, "id")) {
-                (Some("stop" | "crash"), Some(id)) => stopped.insert(id),
-                (Some("start"), Some(id)) => stopped.remove(id),
+            match ClientStep::read(step) {
+                Some(ClientStep::Stop { id, .. } | ClientStep::Crash { id }) => {
+                    stopped.insert(id.0)
+                }
+                Some(ClientStep::Start(start)) => stopped.remove(&start.id.0),
                 _ => continue,
             };
         }
@@ -140,95 +135,6 @@ pub(super) fn id_prefix(group: &str) -> String {
     }
 }
 
-pub(super) fn command_step(id: &str, command: &Command) -> Value {
-    match command {
-        Command::Start(settings) => start_step(id, settings),
-        Command::StartAll(settings, count) => {
-            merged(start_step(id, settings), json!({"count": count}))
-        }
-        Command::Stop { leaves } => merged(close_step(id), json!({"leaveGroup": leaves})),
-        Command::Crash => json!({"client": "crash", "id": id}),
-        Command::Pause(Pause::Poll) => json!({"client": "pause", "id": id, "what": "poll"}),
-        Command::Pause(Pause::Process) => json!({"client": "pause", "id": id}),
-        Command::Resume => json!({"client": "resume", "id": id}),
-        Command::Commit(offsets) => {
-            let offsets: Option<Value> = offsets.as_ref().map(|offsets| {
-                offsets
-                    .iter()
-                    .map(|(partition, offset)| (name(partition), *offset))
-                    .collect()
-            });
-            json!({"client": "commit", "id": id, "offsets": offsets})
-        }
-        Command::SubscribeRegex(regex) => json!({"client": "subscribe", "id": id, "regex": regex}),
-        Command::Subscribe(topics) => json!({"client": "subscribe", "id": id, "topics": topics}),
-    }
-}
-
-fn close_step(id: &str) -> Value {
-    json!({"client": "stop", "id": id})
-}
-
-/// Omits the settings that have their default.
-pub(super) fn start_step(id: &str, settings: &Settings) -> Value {
-    let defaults = settings_json(&default_settings(&settings.group));
-    let mut changed = settings_json(settings);
-    if let Value::Object(fields) = &mut changed {
-        fields.retain(|key, value| !value.is_null() && defaults.get(key) != Some(value));
-    }
-    merged(
-        json!({"client": "start", "id": id, "group": settings.group}),
-        changed,
-    )
-}
-
-fn settings_json(settings: &Settings) -> Value {
-    let assignors = settings.assignors.iter().map(|assignor| assignor.as_str());
-    // The format rejects the settings of the other protocol, as the Java consumer does.
-    let is_classic = settings.group_protocol == GroupProtocol::Classic;
-    let regex = settings.regex.as_ref().filter(|_| !is_classic);
-    json!({
-        "groupProtocol": settings.group_protocol.as_str(),
-        "topics": settings.topics.as_ref().filter(|_| regex.is_none()),
-        "regex": regex,
-        "assignor": is_classic.then(|| assignors.collect::<Vec<_>>()),
-        "remoteAssignor": settings.remote_assignor.as_ref().filter(|_| !is_classic),
-        "groupInstanceId": settings.instance,
-        "sessionTimeoutMs": is_classic.then_some(settings.session_timeout_ms),
-        "heartbeatIntervalMs": is_classic.then_some(settings.heartbeat_interval_ms),
-        "maxPollIntervalMs": settings.max_poll_interval_ms,
-        "clientId": settings.client_id,
-        "bootstrap": settings.bootstrap,
-        "pollMs": settings.poll_ms,
-        "recordsPerSecond": settings.records_per_second,
-        "autoCommitIntervalMs": settings.auto_commit_interval_ms,
-        "metadataMaxAgeMs": settings.metadata_max_age_ms,
-        "transactionalId": settings.transactional_id,
-        "transactionMs": settings.transaction_ms,
-        "transactionTimeoutMs": settings.transaction_timeout_ms,
-    })
-}
-
-pub(super) fn fault_step(fault: &Fault) -> Value {
-    let what = |direction| match direction {
-        Direction::Request => "request",
-        Direction::Response => "answer",
-    };
-    let (command, fields) = match fault.kind {
-        NetworkFault::Cut => ("cut", json!({})),
-        // Without `times`, the step would lose one message only.
-        NetworkFault::Lost(direction) => (
-            "lose",
-            json!({"what": what(direction), "times": fault.times.unwrap_or(u32::MAX)}),
-        ),
-        NetworkFault::Late(direction, ms) => (
-            "delay",
-            json!({"what": what(direction), "byMs": ms, "times": fault.times}),
-        ),
-    };
-    merged(filter_step(command, &fault.between), fields)
-}
-
-pub(super) fn filter_step(command: &str, filter: &TrafficFilter) -> Value {
-    json!({"cluster": command, "id": filter.client, "broker": filter.broker, "rpc": filter.rpc})
+fn close_step(id: &str) -> WrittenStep {
+    ClientStep::new(id, &Command::Stop { leaves: None }).into()
 }

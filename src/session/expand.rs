@@ -3,9 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
-use super::consumers::{command_step, fault_step, filter_step};
+use super::action::is_automatic;
 use super::{Edit, NewGroups, Session, SessionError};
 use crate::base::cast::usize_of;
 use crate::base::error::ModelError;
@@ -17,8 +15,12 @@ use crate::kaas::cluster::Cluster;
 use crate::kaas::command::{Clock, Command};
 use crate::protocol::Elections;
 use crate::protocol::api::node_id;
-use crate::scenario::value::text_of;
-use crate::scenario::{Flavor, without_nulls};
+use crate::scenario::Flavor;
+use crate::scenario::written::{ApplyTo, ClientStep, ClusterCommand, ClusterStep, WrittenStep};
+
+const MANUAL_CLOCK: ClusterStep = ClusterStep::Clock {
+    mode: Clock::Manual,
+};
 
 impl Session {
     /// The steps of an edit at the position. Edits that change the list of actions have none.
@@ -27,77 +29,90 @@ impl Session {
         if steps.is_empty() {
             return Err(Message::new(keys::SESSION_NO_CHANGE).into());
         }
-        let modes = self.mode_steps(edit);
-        Ok(modes.into_iter().chain(steps).map(without_nulls).collect())
+        let modes = self.mode_steps(edit).into_iter().map(WrittenStep::from);
+        Ok(modes.chain(steps).map(WrittenStep::into_json).collect())
     }
 
-    fn steps_for(&self, edit: &Edit) -> Result<Vec<Value>, SessionError> {
-        Ok(match edit {
-            Edit::Kill(id) => vec![on_broker("kill", id)],
-            Edit::Stop(id) => vec![on_broker("shutdown", id)],
+    fn steps_for(&self, edit: &Edit) -> Result<Vec<WrittenStep>, SessionError> {
+        let steps = match edit {
+            Edit::Kill(id) => vec![ClusterStep::Kill(id.as_ref().into())],
+            Edit::Stop(id) => vec![ClusterStep::Shutdown(id.as_ref().into())],
             Edit::Start(id) if self.is_running(id) => {
-                vec![on_broker("shutdown", id), on_broker("restart", id)]
+                vec![
+                    ClusterStep::Shutdown(id.as_ref().into()),
+                    ClusterStep::restart(id),
+                ]
             }
-            Edit::Start(id) => vec![on_broker("restart", id)],
+            Edit::Start(id) => vec![ClusterStep::restart(id)],
             Edit::Drain(id) => self.drain(id),
-            Edit::AddBroker(Some(id)) => vec![on_broker("add", id)],
+            Edit::AddBroker(Some(id)) => vec![ClusterStep::Add(id.as_ref().into())],
             Edit::AddBroker(None) => self.add_brokers(1),
             Edit::RemoveBroker(id) => self.remove_brokers(std::slice::from_ref(id))?,
             Edit::Scale(count) => self.scale(*count)?,
-            Edit::MoveController(id) => {
-                vec![self.writing(json!({"cluster": "moveController", "to": id}))]
-            }
-            Edit::AddGroups { groups, kind } => self.add_groups(groups, *kind)?,
+            Edit::MoveController(id) => vec![self.move_controller(id)],
+            Edit::AddGroups { groups, kind } => return self.add_groups(groups, *kind),
             Edit::RemoveGroups(groups) => {
                 let mut steps = self.close_consumers(&distinct(groups));
-                steps.push(json!({"cluster": "removeGroups", "groups": distinct(groups)}));
-                steps
+                let groups = distinct(groups).into_iter().collect();
+                steps.push(ClusterStep::RemoveGroups { groups }.into());
+                return Ok(steps);
             }
             Edit::CreateTopic { topic, partitions } => {
-                vec![json!({"cluster": "createTopic", "topic": topic, "partitions": partitions})]
+                vec![ClusterStep::create_topic(topic, *partitions)]
             }
             Edit::AddPartitions { topic, partitions } => {
-                vec![json!({"cluster": "addPartitions", "topic": topic, "partitions": partitions})]
+                vec![ClusterStep::add_partitions(topic, *partitions)]
             }
-            Edit::DeleteTopic(topic) => vec![json!({"cluster": "deleteTopic", "topic": topic})],
+            Edit::DeleteTopic(topic) => vec![ClusterStep::DeleteTopic {
+                topic: topic.as_ref().into(),
+            }],
             Edit::AddConsumers {
                 group,
                 count,
                 settings,
-            } => self.start_consumers(&BTreeSet::from([group]), *count, settings.as_deref())?,
-            Edit::Consumer { id, command } => vec![command_step(id, command)],
+            } => {
+                return self.start_consumers(&BTreeSet::from([group]), *count, settings.as_deref());
+            }
+            Edit::Consumer { id, command } => return Ok(vec![ClientStep::new(id, command).into()]),
             Edit::RestartConsumer { id, settings } => {
-                self.restart_consumer(id, settings.as_deref())?
+                return Ok(self.restart_consumer(id, settings.as_deref())?);
             }
-            Edit::NetworkFault(fault) => vec![fault_step(fault)],
-            Edit::Heal(filter) => vec![filter_step("heal", filter)],
-            Edit::Pin { groups, broker } => {
-                vec![json!({"cluster": "pin", "groups": distinct(groups), "broker": broker})]
-            }
+            Edit::NetworkFault(fault) => vec![fault.into()],
+            Edit::Heal(filter) => vec![ClusterStep::Heal(filter.into())],
+            Edit::Pin { groups, broker } => vec![ClusterStep::Pin {
+                groups: distinct(groups).into_iter().collect(),
+                broker: broker.as_deref().map(Into::into),
+            }],
             Edit::WriteAssignment {
                 text,
                 raise_version,
             } => self.write_assignment(text, *raise_version)?,
-            Edit::SetManual(true) => vec![mode("clock", "manual")],
-            Edit::SetManual(false) => vec![mode("clock", "auto"), mode("elections", "auto")],
-            Edit::Recompute => {
-                let command = self.kaas()?.refresh_command();
-                vec![self.writing(json!(command.ok_or(ModelError::NoController)?))]
-            }
-            Edit::Read(None) if self.is_manual() => vec![json!(Command::Read)],
-            Edit::Read(broker) => vec![json!({"cluster": "apply", "broker": broker})],
-            Edit::Sweep => vec![json!(Command::Sweep)],
+            Edit::SetManual(true) => vec![MANUAL_CLOCK],
+            Edit::SetManual(false) => vec![ClusterStep::AUTO_CLOCK, ClusterStep::AUTO_ELECTIONS],
+            Edit::Recompute => match self.kaas()?.refresh_command() {
+                Some(Command::MoveController { to, .. }) => vec![self.move_controller(&to)],
+                Some(_) => vec![ClusterStep::Recompute {
+                    apply: self.readers(),
+                }],
+                None => return Err(ModelError::NoController.into()),
+            },
+            Edit::Read(None) if self.is_manual() => vec![ClusterStep::Read],
+            Edit::Read(broker) => vec![ClusterStep::Apply {
+                broker: broker.as_deref().map(Into::into),
+            }],
+            Edit::Sweep => vec![ClusterStep::Sweep],
             Edit::SetRule { .. }
             | Edit::Steps(_)
             | Edit::Wait(_)
             | Edit::RemoveAction(_)
             | Edit::MoveAction { .. }
             | Edit::ReplaceAction { .. } => Vec::new(),
-        })
+        };
+        Ok(steps.into_iter().map(WrittenStep::from).collect())
     }
 
     /// Switches on what the cluster needs to react to an edit. A scenario file may have it off.
-    fn mode_steps(&self, edit: &Edit) -> Vec<Value> {
+    fn mode_steps(&self, edit: &Edit) -> Vec<ClusterStep> {
         let needs_reaction = matches!(
             edit,
             Edit::Kill(_)
@@ -112,18 +127,18 @@ impl Session {
                 | Edit::WriteAssignment { .. }
         );
         let head = &self.history.origin.head;
-        let is_auto = |setting: &str, initially: bool| {
-            let mut steps = self.started().flat_map(|action| &action.steps);
-            let last = steps.rfind(|step| text_of(step, "cluster") == Some(setting));
-            last.map_or(initially, |step| text_of(step, "mode") == Some("auto"))
+        let is_auto = |mode, initially: bool| {
+            let steps = self.started().flat_map(|action| &action.steps);
+            is_automatic(mode, steps).unwrap_or(initially)
         };
         let mut steps = Vec::new();
         let has_clock = head.flavor == Flavor::Kafka || head.setup.clock == Clock::Auto;
-        if needs_reaction && !self.is_manual() && !is_auto("clock", has_clock) {
-            steps.push(mode("clock", "auto"));
+        if needs_reaction && !self.is_manual() && !is_auto(ClusterCommand::Clock, has_clock) {
+            steps.push(ClusterStep::AUTO_CLOCK);
         }
-        if needs_reaction && !is_auto("elections", head.setup.elections == Elections::Auto) {
-            steps.push(mode("elections", "auto"));
+        let has_elections = head.setup.elections == Elections::Auto;
+        if needs_reaction && !is_auto(ClusterCommand::Elections, has_elections) {
+            steps.push(ClusterStep::AUTO_ELECTIONS);
         }
         steps
     }
@@ -148,22 +163,27 @@ impl Session {
     }
 
     /// In manual mode, keeps brokers from reading the assignment that a step writes.
-    fn writing(&self, step: Value) -> Value {
-        merged(step, json!({"apply": self.is_manual().then_some("none")}))
+    fn readers(&self) -> Option<ApplyTo> {
+        self.is_manual().then_some(ApplyTo::NONE)
     }
 
-    fn drain(&self, id: &Arc<str>) -> Vec<Value> {
-        let drain = on_broker("drain", id);
+    fn move_controller(&self, to: &str) -> ClusterStep {
+        let (to, apply) = (to.into(), self.readers());
+        ClusterStep::MoveController { to, apply }
+    }
+
+    fn drain(&self, id: &Arc<str>) -> Vec<ClusterStep> {
+        let drain = ClusterStep::Drain(id.as_ref().into());
         if !self.is_running(id) {
-            vec![on_broker("restart", id), drain]
+            vec![ClusterStep::restart(id), drain]
         } else if self.automatic_controller().as_ref() == Some(id) {
             // The controller always counts itself as alive, so its own drain triggers no recompute.
             // Under the manual clock, it sees the drain without waiting for a status report.
             vec![
-                mode("clock", "manual"),
+                MANUAL_CLOCK,
                 drain,
-                json!({"cluster": "recompute"}),
-                mode("clock", "auto"),
+                ClusterStep::Recompute { apply: None },
+                ClusterStep::AUTO_CLOCK,
             ]
         } else {
             vec![drain]
@@ -189,16 +209,17 @@ impl Session {
         (first..).map(move |number| format!("{prefix}{number}"))
     }
 
-    fn add_brokers(&self, count: usize) -> Vec<Value> {
+    fn add_brokers(&self, count: usize) -> Vec<ClusterStep> {
         let ids = self.next_broker_ids().take(count);
-        ids.map(|id| on_broker("add", &id)).collect()
+        ids.map(|id| ClusterStep::Add(id.as_str().into())).collect()
     }
 
-    fn remove_brokers(&self, ids: &[Arc<str>]) -> Result<Vec<Value>, Message> {
+    fn remove_brokers(&self, ids: &[Arc<str>]) -> Result<Vec<ClusterStep>, Message> {
         if self.brokers().iter().all(|id| ids.contains(id)) {
             return Err(Message::new(keys::SESSION_LAST_BROKER));
         }
-        let mut steps: Vec<_> = ids.iter().rev().map(|id| on_broker("remove", id)).collect();
+        let remove = |id: &Arc<str>| ClusterStep::Remove(id.as_ref().into());
+        let mut steps: Vec<_> = ids.iter().rev().map(remove).collect();
         // Only a change of the alive brokers triggers a recompute.
         let was_alive = |id: &Arc<str>| {
             self.kaas()
@@ -208,12 +229,12 @@ impl Session {
             .automatic_controller()
             .is_some_and(|id| !ids.contains(&id));
         if has_controller && !ids.iter().any(was_alive) {
-            steps.push(json!({"cluster": "recompute"}));
+            steps.push(ClusterStep::Recompute { apply: None });
         }
         Ok(steps)
     }
 
-    fn scale(&self, count: u32) -> Result<Vec<Value>, SessionError> {
+    fn scale(&self, count: u32) -> Result<Vec<ClusterStep>, SessionError> {
         within("brokers", count.into(), BROKERS_MAX.into())?;
         let (brokers, count) = (self.brokers(), usize_of(count));
         Ok(
@@ -224,7 +245,11 @@ impl Session {
         )
     }
 
-    fn add_groups(&self, groups: &[Arc<str>], kind: NewGroups) -> Result<Vec<Value>, SessionError> {
+    fn add_groups(
+        &self,
+        groups: &[Arc<str>],
+        kind: NewGroups,
+    ) -> Result<Vec<WrittenStep>, SessionError> {
         let run = self.primary();
         let mut groups = distinct(groups);
         groups.retain(|id| match kind {
@@ -251,26 +276,9 @@ impl Session {
             return self.start_consumers(&groups, count, Some(&settings));
         }
         let inactive = (kind == NewGroups::Inactive).then_some(true);
-        Ok(vec![
-            json!({"cluster": "addGroups", "groups": groups, "inactive": inactive}),
-        ])
+        let groups = groups.into_iter().collect();
+        Ok(vec![ClusterStep::AddGroups { groups, inactive }.into()])
     }
-}
-
-/// Adds the fields of `more` to an object.
-pub(super) fn merged(mut step: Value, more: Value) -> Value {
-    if let (Value::Object(fields), Value::Object(more)) = (&mut step, more) {
-        fields.extend(more);
-    }
-    step
-}
-
-fn on_broker(command: &str, broker: &str) -> Value {
-    json!({"cluster": command, "broker": broker})
-}
-
-fn mode(setting: &str, mode: &str) -> Value {
-    json!({"cluster": setting, "mode": mode})
 }
 
 fn distinct(groups: &[Arc<str>]) -> BTreeSet<&Arc<str>> {

@@ -15,6 +15,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::protocol::Elections;
 use crate::scenario::value::{members, string, text_of, with, without};
+use crate::scenario::written::ClientCommand;
 use crate::scenario::{self, FileLimits, Scenario, Step, head_json, to_text};
 
 /// The note on the first step of an edit.
@@ -43,7 +44,7 @@ impl Session {
             .pop_if(|step| note(step) == END && !is_command(step))
             .is_some();
         let keeps_running = scenario.head.setup.elections == Elections::Auto
-            || steps.iter().any(|step| step.get("client").is_some());
+            || steps.iter().any(|step| ClientCommand::of(step).is_some());
         let (steps, edits) = split_edits(&steps);
         let origin = origin_of(scenario, scenario.head.setup.volume.clone())?.with_steps(steps);
         let mut history = UndoStack::new(origin, end);

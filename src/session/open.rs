@@ -6,9 +6,9 @@ use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::script::UndoStack;
 use super::{Job, Session, SessionError};
-use crate::base::json::Json;
 use crate::base::time::Millis;
-use crate::client::numbered;
+use crate::client::{Settings, numbered};
+use crate::scenario::written::{ClusterStep, Start, WrittenStep};
 use crate::view::inspect::groups_pinned_to_running_brokers;
 
 const EXAMPLE_GROUPS: [&str; 10] = [
@@ -33,9 +33,10 @@ impl Session {
     /// None in practice, because the input is constant.
     pub fn example() -> Result<Self, SessionError> {
         let starts = EXAMPLE_GROUPS.iter().flat_map(|group| {
-            [1, 2].map(|number| json!({"at": 0, "client": "start", "id": numbered(group, number), "group": group}))
+            let settings = Settings::new((*group).into());
+            [1, 2].map(|number| WrittenStep::from(Start::new(&numbered(group, number), &settings)))
         });
-        let origin = three_brokers()?.with_steps(starts.map(Json::from).collect());
+        let origin = three_brokers()?.with_steps(starts.map(|step| step.at(0)).collect());
         Job::opening(UndoStack::new(origin, EXAMPLE_END_MS))?.finish()
     }
 
@@ -56,8 +57,8 @@ impl Session {
     pub fn of_volume(files: Files) -> Result<Job, SessionError> {
         let origin = Origin::new(json!({"flavor": "kaas", "elections": "auto"}).into(), files)?;
         let groups = groups_pinned_to_running_brokers(origin.start.system().kaas()?);
-        let step = (!groups.is_empty())
-            .then(|| json!({"at": 0, "cluster": "addGroups", "groups": groups}).into());
+        let step =
+            (!groups.is_empty()).then(|| WrittenStep::from(ClusterStep::add_groups(groups)).at(0));
         Job::opening(UndoStack::new(origin.with_steps(Vec::from_iter(step)), 0))
     }
 }

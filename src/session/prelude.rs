@@ -1,9 +1,8 @@
 //! The state and the steps from which a lab starts.
 
-use std::collections::BTreeSet;
-
 use serde_json::json;
 
+use super::action::is_automatic;
 use super::origin::{Files, Origin};
 use super::projection::project;
 use super::{Session, SessionError};
@@ -11,6 +10,7 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::input::policy::is_secret;
 use crate::scenario::value::{members, object, string, text_of, with, without};
+use crate::scenario::written::{ClusterCommand, ClusterStep, WrittenStep};
 use crate::scenario::{Flavor, Head, head_json};
 use crate::sim::Simulation;
 
@@ -111,20 +111,18 @@ impl Prelude {
         })
     }
 
-    /// Which of the modes `clock` and `elections` are manual at the end.
-    pub(crate) fn manual_modes(&self) -> BTreeSet<&'static str> {
-        let is_manual = |mode: &&str| {
-            let mut steps = self.actions.iter().flat_map(|(_, steps)| steps);
-            let last = steps.rfind(|step| text_of(step, "cluster") == Some(mode));
-            last.map_or(text_of(&self.initial.head, mode), |step| {
-                text_of(step, "mode")
-            }) != Some("auto")
+    /// The steps that switch on the clock and the elections, if these are manual at the end.
+    pub(crate) fn mode_switches(&self) -> Vec<Json> {
+        let is_manual = |switch: &ClusterStep| {
+            let mode = ClusterCommand::from(switch);
+            // The head's field has the name of the command.
+            let initially = text_of(&self.initial.head, mode.into()) == Some("auto");
+            let steps = self.actions.iter().flat_map(|(_, steps)| steps);
+            !is_automatic(mode, steps).unwrap_or(initially)
         };
-        let clock = (self.flavor == Flavor::Kaas).then_some("clock");
-        clock
-            .into_iter()
-            .chain(["elections"])
-            .filter(is_manual)
-            .collect()
+        let clock = (self.flavor == Flavor::Kaas).then_some(ClusterStep::AUTO_CLOCK);
+        let switches = clock.into_iter().chain([ClusterStep::AUTO_ELECTIONS]);
+        let needed = switches.filter(is_manual).map(WrittenStep::from);
+        needed.map(WrittenStep::into_json).collect()
     }
 }

@@ -2,13 +2,12 @@
 
 use std::ops::Range;
 
-use serde_json::json;
-
 use super::SessionError;
 use super::action::is_mode_switch;
 use super::origin::Origin;
 use super::script::Script;
 use crate::base::messages::Message;
+use crate::scenario::written::{ClusterStep, WrittenStep};
 use crate::scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
 
 /// Relates actions to the steps of their scenario.
@@ -33,8 +32,8 @@ pub(super) fn project(
     let is_other = flavor != origin.head.flavor;
     let mut builder = ScenarioBuilder::new(origin.head_for(flavor, script.rules));
     if is_other && !origin.head.setup.volume.is_empty() {
-        let groups = origin.start.cluster().all_groups();
-        builder.push(0, &json!({"cluster": "addGroups", "groups": groups}).into())?;
+        let step = ClusterStep::add_groups(origin.start.cluster().all_groups());
+        builder.push(0, &WrittenStep::from(step).into_json())?;
     }
     let mut projection = Projection::default();
     for (index, action) in script.actions.iter().enumerate() {

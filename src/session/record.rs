@@ -14,7 +14,9 @@ use super::timeline::Position;
 use super::{Action, Change, Job, Session, SessionError, Systems};
 use crate::base::json::{self, Json};
 use crate::base::time::Millis;
-use crate::scenario::value::{text_of, without_duplicates};
+use crate::scenario::value::without_duplicates;
+use crate::scenario::written::ClusterCommand::{self, Kill, Leader};
+use crate::scenario::written::{ClusterStep, WrittenStep};
 use crate::scenario::{Flavor, SETTLE_MS, Scenario, Step, StepParser};
 
 /// A session with its undo and redo steps, its position and its branches, but without files.
@@ -106,16 +108,16 @@ impl Session {
     /// # Errors
     /// The cluster cannot start.
     pub fn restore_format_1(mut scenario: Scenario, time: Millis) -> Result<Job, SessionError> {
-        let is = |step: &Step, command: &str| text_of(&step.source, "cluster") == Some(command);
-        let last_leader = scenario.steps.iter().rposition(|step| is(step, "leader"));
+        let is = |step: &Step, command| ClusterCommand::of(&step.source) == Some(command);
+        let last_leader = scenario.steps.iter().rposition(|step| is(step, Leader));
         let mut later = scenario
             .steps
             .iter()
             .enumerate()
             .skip(last_leader.unwrap_or_default());
-        let kill = later.find_map(|(index, step)| is(step, "kill").then_some((index, step.at)));
+        let kill = later.find_map(|(index, step)| is(step, Kill).then_some((index, step.at)));
         if let Some((index, at)) = kill.filter(|_| scenario.head.flavor == Flavor::Kafka) {
-            let source = Json::from(serde_json::json!({"cluster": "elections", "mode": "auto"}));
+            let source = WrittenStep::from(ClusterStep::AUTO_ELECTIONS).into_json();
             let action = StepParser::new(&scenario.head).parse(&source)?;
             scenario.steps.insert(index, Step { at, action, source });
         }

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::consumers::{default_settings, id_prefix, start_step};
-use super::expand::merged;
+use super::consumers::{default_settings, id_prefix};
 use super::origin::{Files, Origin};
 use super::script::UndoStack;
 use super::{Job, Session, SessionError};
@@ -15,6 +14,8 @@ use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::client::{GroupProtocol, Settings, numbered};
 use crate::input::tables::{Group, Tables};
+use crate::scenario::value::reordered;
+use crate::scenario::written::{ClusterStep, Start, WrittenStep};
 
 /// The most consumers that are started. A group that does not fit is shown without members.
 pub const TABLE_CONSUMERS_MAX: u32 = 500;
@@ -36,13 +37,12 @@ impl Session {
         for (id, group) in &tables.groups {
             consumers.add(id, group);
         }
-        let groups: Vec<_> = tables.groups.keys().collect();
-        let add = (!groups.is_empty())
-            .then(|| json!({"at": 0, "cluster": "addGroups", "groups": groups}));
+        let add = (!tables.groups.is_empty())
+            .then(|| WrittenStep::from(ClusterStep::add_groups(tables.groups.keys())).at(0));
         let stopped = &tables.brokers() - &tables.running_brokers();
-        let stops = stopped
-            .iter()
-            .map(|id| json!({"at": STABLE_MS, "cluster": "shutdown", "broker": name(id)}));
+        let stops = stopped.iter().map(|id| {
+            WrittenStep::from(ClusterStep::Shutdown(name(id).as_str().into())).at(STABLE_MS)
+        });
         let steps = add.into_iter().chain(consumers.steps).chain(stops);
         let origin = Origin::new(head(tables, consumers.topics).into(), Files::new())?;
         let end = if stopped.is_empty() {
@@ -50,10 +50,7 @@ impl Session {
         } else {
             STABLE_MS + 5_000
         };
-        Job::opening(UndoStack::new(
-            origin.with_steps(steps.map(Json::from).collect()),
-            end,
-        ))
+        Job::opening(UndoStack::new(origin.with_steps(steps.collect()), end))
     }
 }
 
@@ -106,7 +103,7 @@ fn head(tables: &Tables, mut topics: BTreeMap<String, u32>) -> Value {
 /// The steps that start consumers, and the topics that they subscribe to.
 #[derive(Default)]
 struct Consumers {
-    steps: Vec<Value>,
+    steps: Vec<Json>,
     topics: BTreeMap<String, u32>,
     /// The last number of each id prefix, which several groups can share.
     numbers: BTreeMap<String, u64>,
@@ -126,24 +123,18 @@ impl Consumers {
         if count == 0 || !fits {
             return;
         }
-        let start = json!({"at": 0, "topics": topics.keys().collect::<Vec<_>>()});
-        let (prefix, settings) = (id_prefix(id), settings(id, group));
+        let (prefix, mut settings) = (id_prefix(id), settings(id, group));
+        settings.topics = Some(topics.keys().map(|name| name.as_str().into()).collect());
         let number = self.numbers.entry(prefix.clone()).or_default();
         let mut members = group.members().into_iter();
         for _ in 0..count {
             *number += 1;
-            let instance = members
+            settings.instance = members
                 .next()
                 .and_then(|member| member.instance_id)
                 .map(Into::into);
-            let settings = Settings {
-                instance,
-                ..settings.clone()
-            };
-            self.steps.push(merged(
-                start.clone(),
-                start_step(&numbered(&prefix, *number), &settings),
-            ));
+            let start = WrittenStep::from(Start::new(&numbered(&prefix, *number), &settings));
+            self.steps.push(reordered(start.at(0), &["at", "topics"]));
         }
         for (topic, partitions) in topics {
             let known = self.topics.entry(topic).or_default();

@@ -1,15 +1,17 @@
 //! The steps that produce each cause, and the symptom that they should lead to.
 
-use serde_json::json;
-
 use super::parameters::{CLIENT_ASSIGNORS, MINUTE, Setting};
 use super::run::Symptom;
-use super::script::{FAULT_AT, Script, assignor_field};
+use super::script::{FAULT_AT, Script};
 use super::{Cause, Detail, Fix, Protocol};
 use crate::assignor::Assignor;
 use crate::base::messages::{Key, Message, keys};
 use crate::base::time::Millis;
-use crate::scenario::Flavor;
+use crate::client::{Command, Pause};
+use crate::scenario::written::{
+    Assignors, BrokerOrNull, ClientStep, ClusterStep, Filter, Lose, Positive, ShortMs, saturate,
+};
+use crate::scenario::{Flavor, Lost};
 
 /// A fault that has been added to a script.
 pub(super) struct Fault {
@@ -75,11 +77,8 @@ impl Script<'_> {
 
     fn slow_poll(&mut self, duration: Millis) -> Fault {
         self.start_group(0);
-        self.step(
-            FAULT_AT,
-            json!({"client": "pause", "id": self.member, "what": "poll"}),
-        );
-        self.member_step(FAULT_AT + self.batch_time(duration), "resume");
+        self.member_step(FAULT_AT, &Command::Pause(Pause::Poll));
+        self.member_step(FAULT_AT + self.batch_time(duration), &Command::Resume);
         fault(keys::FAULT_POLL, Symptom::PollTimeout, duration)
     }
 
@@ -92,8 +91,8 @@ impl Script<'_> {
 
     fn freeze(&mut self, duration: Millis) -> Fault {
         self.start_group(0);
-        self.member_step(FAULT_AT, "pause");
-        self.member_step(FAULT_AT + duration, "resume");
+        self.member_step(FAULT_AT, &FREEZE);
+        self.member_step(FAULT_AT + duration, &Command::Resume);
         fault(
             keys::FAULT_FREEZE,
             Symptom::RemovedBy(&["session"]),
@@ -107,10 +106,7 @@ impl Script<'_> {
         self.start_member(FAULT_AT);
         if !self.incident.has(Fix::KeepRunning) {
             for at in (1..=ROUNDS).map(|round| FAULT_AT + round * period) {
-                self.step(
-                    at - period / 2,
-                    json!({"client": "stop", "id": self.member, "leaveGroup": true}),
-                );
+                self.member_step(at - period / 2, &LEAVE);
                 self.start_member(at);
             }
         }
@@ -122,42 +118,40 @@ impl Script<'_> {
             self.incident.is(Detail::BrokerShutdown) || self.incident.has(Fix::ControlledShutdown);
         let broker = self.coordinator.clone();
         self.start_group(0);
-        let (description, action) = match (is_orderly, self.incident.flavor()) {
-            (false, _) => (keys::FAULT_CRASH, "kill"),
-            (true, Flavor::Kaas) => (keys::FAULT_SHUTDOWN, "shutdown"),
+        let on = || broker.as_str().into();
+        let (description, step) = match (is_orderly, self.incident.flavor()) {
+            (false, _) => (keys::FAULT_CRASH, ClusterStep::Kill(on())),
+            (true, Flavor::Kaas) => (keys::FAULT_SHUTDOWN, ClusterStep::Shutdown(on())),
             // A Kafka broker keeps responding for a while after it has handed over its partitions.
             (true, Flavor::Kafka) => {
-                self.step(
-                    FAULT_AT + 6_000,
-                    json!({"cluster": "shutdown", "broker": broker}),
-                );
-                (keys::FAULT_SHUTDOWN, "demote")
+                self.step(FAULT_AT + 6_000, ClusterStep::Shutdown(on()));
+                (keys::FAULT_SHUTDOWN, ClusterStep::Demote(on()))
             }
         };
-        self.step(FAULT_AT, json!({"cluster": action, "broker": broker}));
+        self.step(FAULT_AT, step);
         fault(description, Symptom::CoordinatorOtherThan(broker), 0)
     }
 
     fn outage(&mut self) -> Fault {
         let incident = self.incident;
         let coordinator = vec![self.coordinator.clone()];
-        let (description, action, brokers) =
+        let (description, action, brokers): (_, fn(&str) -> ClusterStep, _) =
             if incident.flavor() == Flavor::Kaas || incident.is(Detail::Unreachable) {
-                self.configure_consumers(json!({"bootstrap": self.followers.first()}));
-                (keys::FAULT_UNREACHABLE, "cut", coordinator)
+                self.consumer.bootstrap = self.followers.first().map(|id| id.as_str().into());
+                (keys::FAULT_UNREACHABLE, cut, coordinator)
             } else if incident.is(Detail::BelowMinIsr) {
                 self.configure("minInsyncReplicas", 2);
-                (keys::FAULT_MIN_ISR, "kill", self.followers.clone())
+                (keys::FAULT_MIN_ISR, kill, self.followers.clone())
             } else {
                 self.configure("offsetsTopicReplicationFactor", 1);
-                (keys::FAULT_OFFLINE, "kill", coordinator)
+                (keys::FAULT_OFFLINE, kill, coordinator)
             };
         self.start_group(0);
         for broker in brokers {
-            self.step(FAULT_AT, json!({"cluster": action, "broker": broker}));
+            self.step(FAULT_AT, action(&broker));
             if incident.has(Fix::RestartBrokers) {
-                self.step(REPAIR_AT, json!({"cluster": "heal"}));
-                self.step(REPAIR_AT, json!({"cluster": "restart", "broker": broker}));
+                self.heal(REPAIR_AT);
+                self.step(REPAIR_AT, ClusterStep::restart(&broker));
             }
         }
         let newcomer = self.newcomer();
@@ -174,14 +168,11 @@ impl Script<'_> {
         };
         // As the only member, it has partitions to revoke under either protocol.
         self.start_member(0);
-        self.lose("answer", rpc);
+        self.lose(Lost::Answer, rpc);
         for id in self.peers((self.incident.members() - 1).max(1)) {
             self.start(FAULT_AT, &id);
         }
-        self.step(
-            FAULT_AT + self.batch_time(duration),
-            json!({"cluster": "heal"}),
-        );
+        self.heal(FAULT_AT + self.batch_time(duration));
         fault(
             keys::FAULT_REBALANCE,
             Symptom::RemovedBy(&["join", "round", "rebalance"]),
@@ -189,8 +180,19 @@ impl Script<'_> {
         )
     }
 
-    fn lose(&mut self, what: &str, rpc: &str) {
-        self.step(FAULT_AT, json!({"cluster": "lose", "what": what, "id": self.member, "rpc": rpc, "times": 100_000}));
+    fn lose(&mut self, what: Lost, rpc: &str) {
+        let step = Lose {
+            what,
+            id: Some(self.member.as_str().into()),
+            broker: None,
+            rpc: Some(rpc.into()),
+            times: Some(Positive(100_000)),
+        };
+        self.step(FAULT_AT, ClusterStep::Lose(step));
+    }
+
+    fn heal(&mut self, at: Millis) {
+        self.step(at, ClusterStep::Heal(Filter::default()));
     }
 
     fn slow_load(&mut self, duration: Millis) -> Fault {
@@ -199,13 +201,15 @@ impl Script<'_> {
         } else {
             duration
         };
-        let (from, to) = (&self.coordinator, self.followers.first());
-        self.step(
-            FAULT_AT,
-            json!({"cluster": "leader", "from": from, "broker": to, "loadMs": load}),
-        );
+        let step = ClusterStep::Leader {
+            partition: None,
+            from: Some(self.coordinator.as_str().into()),
+            broker: BrokerOrNull(self.followers.first().cloned()),
+            load_ms: Some(ShortMs(saturate(load))),
+        };
+        self.step(FAULT_AT, step);
         self.start_group(0);
-        self.member_step(FAULT_AT, "commit");
+        self.member_step(FAULT_AT, &Command::Commit(None));
         fault(
             keys::FAULT_LOADING,
             Symptom::Error("COORDINATOR_LOAD_IN_PROGRESS"),
@@ -215,20 +219,22 @@ impl Script<'_> {
 
     fn metadata_change(&mut self) -> Fault {
         let (topic, partitions) = (self.incident.topic(), self.incident.partitions());
-        self.configure_consumers(json!({"metadataMaxAgeMs": 30_000}));
+        self.consumer.metadata_max_age_ms = Some(Positive(30_000));
         self.start_group(0);
         if self.incident.is(Detail::SubscriptionChanged) {
             let second = format!("{topic}-2");
-            self.step(0, json!({"cluster": "createTopic", "topic": second}));
-            self.step(
-                FAULT_AT,
-                json!({"client": "subscribe", "id": self.member, "topics": [topic, second]}),
-            );
+            let create = ClusterStep::CreateTopic {
+                topic: second.as_str().into(),
+                partitions: None,
+            };
+            self.step(0, create);
+            let topics = vec![topic.into(), second.into()];
+            self.member_step(FAULT_AT, &Command::Subscribe(topics));
             return fault(keys::FAULT_SUBSCRIPTION, Symptom::Rebalance, 0);
         }
         self.step(
             FAULT_AT,
-            json!({"cluster": "addPartitions", "topic": topic, "partitions": 2 * partitions}),
+            ClusterStep::add_partitions(topic, saturate(2 * partitions)),
         );
         fault(keys::FAULT_PARTITIONS, Symptom::Rebalance, 0)
     }
@@ -244,10 +250,7 @@ impl Script<'_> {
         );
         self.start_group(0);
         for id in self.group() {
-            self.step(
-                FAULT_AT,
-                json!({"client": "stop", "id": id, "leaveGroup": true}),
-            );
+            self.step(FAULT_AT, ClientStep::new(&id, &LEAVE));
         }
         self.start_group(FAULT_AT + duration);
         fault(keys::FAULT_IDLE, Symptom::OffsetsRemoved, duration)
@@ -257,8 +260,7 @@ impl Script<'_> {
         let incident = self.incident;
         let (member, newcomer) = (self.member.clone(), self.newcomer());
         let instance = incident.facts.instance_id.as_ref().unwrap_or(&member);
-        let shared = json!({"groupInstanceId": instance});
-        self.start_with(0, &member, shared.clone());
+        self.start_as(0, &member, Some(instance));
         for id in self.peers(incident.members() - 1) {
             self.start(0, &id);
         }
@@ -273,21 +275,25 @@ impl Script<'_> {
             } else {
                 0
             };
-            self.member_step(FAULT_AT, "crash");
-            self.start_with(FAULT_AT + delay + 1_000, &member, shared);
+            self.member_step(FAULT_AT, &Command::Crash);
+            self.start_as(FAULT_AT + delay + 1_000, &member, Some(instance));
             return fault(keys::FAULT_INSTANCE_CRASH, symptom, session);
         }
-        let fields = match incident.has(Fix::UniqueInstanceIds) {
-            true => json!({"groupInstanceId": format!("{instance}-2")}),
-            false => shared,
+        let second = match incident.has(Fix::UniqueInstanceIds) {
+            true => format!("{instance}-2"),
+            false => instance.clone(),
         };
-        self.start_with(FAULT_AT, &newcomer, fields);
+        self.start_as(FAULT_AT, &newcomer, Some(&second));
         fault(keys::FAULT_INSTANCE, symptom, 0)
     }
 
     fn foreign_assignor(&mut self) -> Fault {
-        let (fields, error) = match self.incident.protocol() {
-            Protocol::Consumer => (json!({"remoteAssignor": "custom"}), "UNSUPPORTED_ASSIGNOR"),
+        let mut foreign = self.consumer.clone();
+        let error = match self.incident.protocol() {
+            Protocol::Consumer => {
+                foreign.remote_assignor = Some("custom".into());
+                "UNSUPPORTED_ASSIGNOR"
+            }
             Protocol::Classic => {
                 let mut own = self.incident.known_assignors();
                 if own.is_empty() {
@@ -296,13 +302,14 @@ impl Script<'_> {
                 let other = CLIENT_ASSIGNORS
                     .into_iter()
                     .find(|each| !own.contains(each));
-                self.configure_consumers(assignor_field(&[other.unwrap_or(Assignor::Range)]));
-                (assignor_field(&own), "INCONSISTENT_GROUP_PROTOCOL")
+                self.consumer.assignor = Some(Assignors::list(&[other.unwrap_or(Assignor::Range)]));
+                foreign.assignor = Some(Assignors::list(&own));
+                "INCONSISTENT_GROUP_PROTOCOL"
             }
         };
         self.start_peers();
         if !self.incident.has(Fix::CommonAssignor) {
-            self.configure_consumers(fields);
+            self.consumer = foreign;
         }
         self.start_member(FAULT_AT);
         fault(keys::FAULT_ASSIGNOR, Symptom::Error(error), 0)
@@ -317,19 +324,19 @@ impl Script<'_> {
         let timeout = self.incident.original(Setting::MaxPoll);
         let length = timeout + 2 * self.incident.original(Setting::Heartbeat);
         self.start_group(0);
-        self.lose("request", "SyncGroup");
+        self.lose(Lost::Request, "SyncGroup");
         self.start(FAULT_AT, &self.newcomer());
         let mut healed_at = FAULT_AT + length;
         if self.incident.has(Fix::RestartConsumer) {
             healed_at = REPAIR_AT.min(FAULT_AT + timeout / 2);
             self.restart_member(healed_at);
         }
-        self.step(healed_at, json!({"cluster": "heal"}));
+        self.heal(healed_at);
         fault(keys::FAULT_SYNC, Symptom::RemovedBy(&["sync"]), length)
     }
 
     fn restart_member(&mut self, at: Millis) {
-        self.member_step(at, "stop");
+        self.member_step(at, &Command::Stop { leaves: None });
         self.start_member(at + 1_000);
     }
 
@@ -347,20 +354,28 @@ impl Script<'_> {
     fn reused_member_id(&mut self) -> Fault {
         self.configure("firstMemberId", 0);
         self.start_group(0);
-        self.step(
-            FAULT_AT,
-            json!({"cluster": "kill", "broker": self.coordinator}),
-        );
+        self.step(FAULT_AT, kill(&self.coordinator));
         for id in self.group() {
             let pause = if id == self.member { 5_500 } else { 5_000 };
-            self.step(FAULT_AT, json!({"client": "pause", "id": id}));
-            self.step(FAULT_AT + pause, json!({"client": "resume", "id": id}));
+            self.step(FAULT_AT, ClientStep::new(&id, &FREEZE));
+            self.step(FAULT_AT + pause, ClientStep::new(&id, &Command::Resume));
         }
         if self.incident.has(Fix::RestartConsumer) {
             self.restart_member(REPAIR_AT);
         }
         fault(keys::FAULT_MEMBER_ID, Symptom::SharedMemberId, MINUTE)
     }
+}
+
+fn kill(broker: &str) -> ClusterStep {
+    ClusterStep::Kill(broker.into())
+}
+
+fn cut(broker: &str) -> ClusterStep {
+    ClusterStep::Cut(Filter {
+        broker: Some(broker.into()),
+        ..Filter::default()
+    })
 }
 
 const fn fault(description: Key, symptom: Symptom, length: Millis) -> Fault {
@@ -373,3 +388,5 @@ const fn fault(description: Key, symptom: Symptom, length: Millis) -> Fault {
 
 /// When an operator intervenes.
 const REPAIR_AT: Millis = FAULT_AT + 20_000;
+const FREEZE: Command = Command::Pause(Pause::Process);
+const LEAVE: Command = Command::Stop { leaves: Some(true) };

@@ -7,8 +7,14 @@ use super::{Cause, Fix, Incident, Protocol};
 use crate::assignor::Assignor;
 use crate::base::names::split_number;
 use crate::base::time::Millis;
+use crate::client::Command;
 use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 use crate::scenario::Flavor;
+use crate::scenario::value::{reordered, to_serde};
+use crate::scenario::written::{
+    self, Assignors, ClientStep, ClusterStep, InstanceId, Positive, PositiveOrNull, ShortMs, Start,
+    TopicNames, Unsigned, WrittenStep, saturate,
+};
 use crate::sim::{Setup, Simulation};
 
 /// When the fault begins: after the group has settled, and between two periodic requests.
@@ -25,9 +31,9 @@ pub(super) struct Script<'a> {
     pub(super) followers: Vec<String>,
     /// Broker settings.
     config: Map<String, Value>,
-    /// The fields that all `start` steps have.
-    consumer: Value,
-    steps: Vec<(Millis, Value)>,
+    /// The settings of the consumers that are started from now on.
+    pub(super) consumer: Start,
+    steps: Vec<(Millis, WrittenStep)>,
 }
 
 impl<'a> Script<'a> {
@@ -45,13 +51,14 @@ impl<'a> Script<'a> {
             followers: brokers(incident).filter(|id| *id != coordinator).collect(),
             coordinator,
             config: Map::new(),
-            consumer: json!({
-                "group": incident.group(),
-                "topics": [incident.topic()],
-                "maxPollIntervalMs": incident.value(Setting::MaxPoll),
-                "recordsPerSecond": 10,
-                "autoCommitIntervalMs": AUTO_COMMIT_MS,
-            }),
+            consumer: Start {
+                group: incident.group().into(),
+                topics: Some(TopicNames(vec![incident.topic().into()])),
+                max_poll_interval_ms: Some(Positive(saturate(incident.value(Setting::MaxPoll)))),
+                records_per_second: Some(Unsigned(10)),
+                auto_commit_interval_ms: Some(PositiveOrNull(Some(saturate(AUTO_COMMIT_MS)))),
+                ..Start::default()
+            },
             steps: Vec::new(),
         };
         match incident.protocol() {
@@ -83,16 +90,15 @@ impl<'a> Script<'a> {
 
     fn use_classic_protocol(&mut self) {
         let incident = self.incident;
-        self.configure_consumers(json!({
-            "sessionTimeoutMs": incident.value(Setting::Session),
-            "heartbeatIntervalMs": incident.value(Setting::Heartbeat),
-        }));
+        let value = |setting| saturate(incident.value(setting));
+        self.consumer.session_timeout_ms = Some(ShortMs(value(Setting::Session)));
+        self.consumer.heartbeat_interval_ms = Some(Positive(value(Setting::Heartbeat)));
         let assignors = match incident.has(Fix::CooperativeAssignor) {
             true => vec![Assignor::CooperativeSticky],
             false => incident.known_assignors(),
         };
         if !assignors.is_empty() {
-            self.configure_consumers(assignor_field(&assignors));
+            self.consumer.assignor = Some(Assignors::list(&assignors));
         }
         if incident.flavor() == Flavor::Kafka {
             self.configure(
@@ -108,7 +114,7 @@ impl<'a> Script<'a> {
 
     fn use_consumer_protocol(&mut self) {
         let incident = self.incident;
-        self.configure_consumers(json!({"groupProtocol": "consumer"}));
+        self.consumer.group_protocol = Some(written::Protocol::Consumer);
         if incident.flavor() == Flavor::Kafka {
             self.configure(
                 "groupConsumerSessionTimeoutMs",
@@ -123,11 +129,6 @@ impl<'a> Script<'a> {
 
     pub(super) fn configure(&mut self, setting: &str, value: u64) {
         self.config.insert(setting.to_owned(), value.into());
-    }
-
-    /// Changes the settings of the consumers that are started from now on.
-    pub(super) fn configure_consumers(&mut self, fields: Value) {
-        self.consumer = merged([self.consumer.take(), fields]);
     }
 
     /// Names for other consumers, numbered like the affected one if its name is short.
@@ -171,27 +172,18 @@ impl<'a> Script<'a> {
     }
 
     pub(super) fn start(&mut self, at: Millis, id: &str) {
-        self.start_with(at, id, Value::Null);
+        let instance = self.incident.facts.instance_id.as_deref();
+        self.start_as(at, id, instance.filter(|_| id == self.member));
     }
 
-    pub(super) fn start_with(&mut self, at: Millis, id: &str, fields: Value) {
-        let instance = self
-            .incident
-            .facts
-            .instance_id
-            .as_ref()
-            .filter(|_| id == self.member);
-        let instance = instance.map(|instance| json!({"groupInstanceId": instance}));
-        let start = json!({"client": "start", "id": id});
-        self.step(
-            at,
-            merged([
-                start,
-                self.consumer.clone(),
-                instance.unwrap_or_default(),
-                fields,
-            ]),
-        );
+    /// Starts a consumer with this `group.instance.id`.
+    pub(super) fn start_as(&mut self, at: Millis, id: &str, instance: Option<&str>) {
+        let start = Start {
+            id: id.into(),
+            group_instance_id: Some(InstanceId(instance.map(Into::into))),
+            ..self.consumer.clone()
+        };
+        self.step(at, start);
     }
 
     pub(super) fn start_member(&mut self, at: Millis) {
@@ -199,12 +191,12 @@ impl<'a> Script<'a> {
     }
 
     /// Adds a `client` step for the affected consumer.
-    pub(super) fn member_step(&mut self, at: Millis, action: &str) {
-        self.step(at, json!({"client": action, "id": self.member}));
+    pub(super) fn member_step(&mut self, at: Millis, command: &Command) {
+        self.step(at, ClientStep::new(&self.member, command));
     }
 
-    pub(super) fn step(&mut self, at: Millis, step: Value) {
-        self.steps.push((at, step));
+    pub(super) fn step(&mut self, at: Millis, step: impl Into<WrittenStep>) {
+        self.steps.push((at, step.into()));
     }
 
     /// The scenario file, with the steps up to `end`.
@@ -212,15 +204,11 @@ impl<'a> Script<'a> {
         let incident = self.incident;
         self.steps.retain(|(at, _)| *at <= end);
         self.steps.sort_by_key(|(at, _)| *at);
-        self.step(
-            end,
-            json!({"expectCount": {"event": "rebalance"}, "is": {"$any": true}, "note": "end"}),
-        );
         let (name, title) = match incident.fix {
             Some(_) => ("replay-fixed", "Replay with the fix"),
             None => ("replay", "Replay"),
         };
-        let head = json!({
+        let mut file = json!({
             "scenario": 1,
             "name": name,
             "title": title,
@@ -230,34 +218,56 @@ impl<'a> Script<'a> {
             "elections": "auto",
             "config": self.config,
         });
-        let system = match incident.flavor() {
+        let mut set = |key: &str, value| {
+            if let Value::Object(fields) = &mut file {
+                fields.insert(key.to_owned(), value);
+            }
+        };
+        match incident.flavor() {
             Flavor::Kafka => {
                 let partition = partition_for(incident.group(), OFFSETS_PARTITIONS);
-                json!({"offsetsLeaders": {partition.to_string(): self.coordinator}})
+                set(
+                    "offsetsLeaders",
+                    json!({partition.to_string(): self.coordinator}),
+                );
             }
-            Flavor::Kaas => json!({"clock": "auto", "controller": self.followers.first()}),
-        };
-        let steps = self
-            .steps
-            .into_iter()
-            .map(|(at, step)| merged([json!({"at": at}), step]));
-        merged([head, system, json!({"steps": steps.collect::<Value>()})])
+            Flavor::Kaas => {
+                set("clock", json!("auto"));
+                set("controller", json!(self.followers.first()));
+            }
+        }
+        let last = json!({"at": end, "expectCount": {"event": "rebalance"}, "is": {"$any": true}, "note": "end"});
+        let steps = self.steps.into_iter().map(|(at, step)| written(at, step));
+        set("steps", steps.chain([last]).collect());
+        file
     }
 }
 
-pub(super) fn assignor_field(assignors: &[Assignor]) -> Value {
-    json!({"assignor": assignors.iter().map(|each| each.as_str()).collect::<Value>()})
+/// A step with the order of fields that replay files have.
+fn written(at: Millis, step: WrittenStep) -> Value {
+    let order: &[&str] = match step {
+        WrittenStep::Client(ClientStep::Start(_)) => &[
+            "at",
+            "client",
+            "id",
+            "group",
+            "topics",
+            "maxPollIntervalMs",
+            "recordsPerSecond",
+            "autoCommitIntervalMs",
+            "sessionTimeoutMs",
+            "heartbeatIntervalMs",
+            "assignor",
+            "groupProtocol",
+            "bootstrap",
+            "metadataMaxAgeMs",
+        ],
+        WrittenStep::Cluster(ClusterStep::Lose(_)) => &["at", "cluster", "what"],
+        _ => &[],
+    };
+    to_serde(reordered(step.at(at), order))
 }
 
 fn brokers(incident: &Incident) -> impl Iterator<Item = String> {
     (0..3).map(|node| format!("{}-{node}", incident.flavor().as_str()))
-}
-
-/// The fields of all objects. Later values replace earlier ones.
-fn merged(objects: impl IntoIterator<Item = Value>) -> Value {
-    let fields = objects.into_iter().flat_map(|object| match object {
-        Value::Object(fields) => fields,
-        _ => Map::new(),
-    });
-    Value::Object(fields.collect())
 }

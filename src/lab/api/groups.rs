@@ -15,6 +15,7 @@ use crate::lab::limits::{self, GROUP_REQUEST_BYTES, REPETITIONS};
 use crate::lab::topology::{HOST, Topology};
 use crate::lab::usage::Stored;
 use crate::scenario::value::{NULL, array, number, object, string, text_of, with};
+use crate::scenario::written::{ApiVersion, RequestStep, WrittenStep};
 use crate::scenario::{self, Flavor, wire};
 
 /// A request that the simulation has yet to answer.
@@ -102,14 +103,11 @@ fn send(backend: &mut Backend, frame: &Frame, mut body: Json) -> Result<u64, Mes
     if backend.flavor == Flavor::Kaas && fetches_all_topics(&body) {
         backend.hint(Message::new(keys::LAB_KAAS_ALL_OFFSETS));
     }
-    let step = object([
-        ("request", string(&*api.name)),
-        ("apiVersion", number(version)),
-        ("broker", string(&*frame.broker)),
-        ("clientId", string(&*frame.client_id)),
-        ("body", body),
-    ]);
-    backend.send(step, version)
+    let mut step = RequestStep::new(api, Some(body));
+    step.api_version = Some(ApiVersion(version));
+    step.broker = Some((*frame.broker).into());
+    step.client_id = Some((*frame.client_id).into());
+    backend.send(WrittenStep::from(step).into_json(), version)
 }
 
 fn stored(api: ApiKey, body: &Json) -> Option<Stored> {

@@ -11,7 +11,6 @@ use kafka_protocol::messages::{
     CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse,
     DeleteTopicsRequest, DeleteTopicsResponse,
 };
-use serde_json::{Value, json};
 
 use super::{Handled, respond};
 use crate::base::cast::u64_of;
@@ -22,13 +21,14 @@ use crate::lab::limits;
 use crate::lab::topology::OFFSETS_TOPIC;
 use crate::scenario::Flavor;
 use crate::scenario::value::brief_text;
+use crate::scenario::written::{ClusterStep, WrittenStep};
 
 const NAME_MAX: usize = 249;
 /// A partition count or replication factor that leaves the choice to the broker.
 const DEFAULT: i32 = -1;
 
 /// The step that makes a change, or why the change is not allowed.
-type Change = Result<Value, ResponseError>;
+type Change = Result<ClusterStep, ResponseError>;
 
 /// Applies Kafka's rules for topic names.
 pub(in crate::lab) fn check_topic_name(name: &str) -> Result<(), Message> {
@@ -93,7 +93,7 @@ pub(super) fn expand(backend: &mut Backend, frame: &Frame) -> Handled {
     let results = request.topics.iter().map(|topic| {
         let change = partition_count(backend, &topic.name)
             .and_then(|current| check_growth(backend, current, topic.count))
-            .map(|()| json!({"cluster": "addPartitions", "topic": topic.name.as_str(), "partitions": topic.count}));
+            .map(|()| ClusterStep::add_partitions(&topic.name, topic.count.unsigned_abs()));
         CreatePartitionsTopicResult::default()
             .with_name(topic.name.clone())
             .with_error_code(commit(backend, change, request.validate_only))
@@ -107,8 +107,9 @@ pub(super) fn expand(backend: &mut Backend, frame: &Frame) -> Handled {
 pub(super) fn delete(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: DeleteTopicsRequest = frame.decode()?;
     let results = request.topic_names.into_iter().map(|name| {
-        let change = partition_count(backend, &name)
-            .map(|_| json!({"cluster": "deleteTopic", "topic": name.as_str()}));
+        let change = partition_count(backend, &name).map(|_| ClusterStep::DeleteTopic {
+            topic: name.as_str().into(),
+        });
         DeletableTopicResult::default()
             .with_error_code(commit(backend, change, false))
             .with_name(Some(name))
@@ -132,7 +133,7 @@ fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
         return Err(ResponseError::PolicyViolation);
     }
     check_growth(backend, 0, partitions)?;
-    Ok(json!({"cluster": "createTopic", "topic": name, "partitions": partitions}))
+    Ok(ClusterStep::create_topic(name, partitions.unsigned_abs()))
 }
 
 /// kaas has no replicas, so any factor will do there.
@@ -170,7 +171,7 @@ fn partition_count(backend: &Backend, name: &str) -> Result<u32, ResponseError> 
 fn commit(backend: &mut Backend, change: Change, validate_only: bool) -> i16 {
     let (error, notice) = match change {
         Ok(_) if validate_only => return 0,
-        Ok(step) => match backend.apply(&[step.into()]) {
+        Ok(step) => match backend.apply(&[WrittenStep::from(step).into_json()]) {
             Ok(()) => return 0,
             Err(error) => (ResponseError::UnknownServerError, reason(error)),
         },

@@ -15,12 +15,17 @@ use crate::scenario::error::Path;
 use crate::scenario::fields::{need, out_of_range};
 use crate::scenario::syntax;
 use crate::scenario::value::{brief_text, integer, list, member, text, text_of};
+use crate::scenario::written::ClusterCommand::{
+    self, Add, AddPartitions, CreateTopic, DeleteTopic, Leader, Restart,
+};
 
 impl Context {
     pub(super) fn cluster(&mut self, step: &Json, path: &Path<'_>) -> Checked {
-        let name = text_of(step, "cluster").unwrap_or_default();
+        let command = ClusterCommand::of(step);
         let field = |key: &str| member(step, key);
-        if let ("add", Some(value), Some(id)) = (name, field("broker"), text_of(step, "broker")) {
+        if let (Some(Add), Some(value), Some(id)) =
+            (command, field("broker"), text_of(step, "broker"))
+        {
             let same = self
                 .brokers
                 .iter()
@@ -39,11 +44,11 @@ impl Context {
         for (at, value) in readers.iter().enumerate() {
             self.broker(text(value), &path.key("apply").index(at), value)?;
         }
-        if let ("leader", Some(value)) = (name, field("partition")) {
+        if let (Some(Leader), Some(value)) = (command, field("partition")) {
             self.offsets_partition(value, &path.key("partition"))?;
         }
-        self.topic(name, step, path)?;
-        if let ("restart", Some(config)) = (name, field("config")) {
+        self.topic(command, step, path)?;
+        if let (Some(Restart), Some(config)) = (command, field("config")) {
             let problems = syntax::config(config, self.flavor, &path.key("config")).err();
             if let Some(problem) = problems.into_iter().flatten().next() {
                 return Err(problem);
@@ -97,7 +102,7 @@ impl Context {
         Ok(())
     }
 
-    fn topic(&mut self, name: &str, step: &Json, path: &Path<'_>) -> Checked {
+    fn topic(&mut self, command: Option<ClusterCommand>, step: &Json, path: &Path<'_>) -> Checked {
         let (Some(value), Some(topic)) = (member(step, "topic"), text_of(step, "topic")) else {
             return Ok(());
         };
@@ -105,25 +110,25 @@ impl Context {
         let partitions =
             member(step, "partitions").and_then(|count| u32::try_from(integer(count)?).ok());
         let known = self.topics.get(topic).copied();
-        match (name, known) {
-            ("createTopic", Some(_)) => {
+        match (command, known) {
+            (Some(CreateTopic), Some(_)) => {
                 return Err(path.problem(
                     value,
                     Message::new(keys::SCENARIO_TOPIC_EXISTS).with("value", brief_text(topic)),
                 ));
             }
-            ("addPartitions" | "deleteTopic", None) => {
+            (Some(AddPartitions | DeleteTopic), None) => {
                 return Err(path.problem(
                     value,
                     Message::new(keys::SCENARIO_TOPIC_UNKNOWN).with("value", brief_text(topic)),
                 ));
             }
-            ("addPartitions", Some(had)) if partitions.is_none_or(|total| total <= had) => {
+            (Some(AddPartitions), Some(had)) if partitions.is_none_or(|total| total <= had) => {
                 let message =
                     Message::new(keys::SCENARIO_TOPIC_SHRINKS).with("value", brief_text(topic));
                 return Err(path.problem(value, message.with("limit", had)));
             }
-            ("deleteTopic", Some(_)) => {
+            (Some(DeleteTopic), Some(_)) => {
                 self.topics.remove(topic);
             }
             _ => {

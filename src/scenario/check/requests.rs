@@ -11,8 +11,8 @@ use crate::protocol::api::ErrorCode;
 use crate::scenario::error::{Path, Problem};
 use crate::scenario::fields::{Api, Body, api, is_foreign, need, versions};
 use crate::scenario::step::{Action, Answer, ExpectedResponse, Request};
-use crate::scenario::syntax::RequestStep;
 use crate::scenario::value::{brief, brief_text, integer, is_true, list, member, members, text_of};
+use crate::scenario::written::RequestStep;
 
 impl Context {
     /// Checks a request of a file and its inline expectation, and remembers its name.

@@ -2,20 +2,23 @@
 
 use std::borrow::Cow;
 
-use serde_json::json;
-
 use super::record::problem;
-use crate::base::cast::{u32_of, usize_of};
+use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::kaas::routing::OFFSETS_PARTITIONS;
 use crate::protocol::Elections;
 use crate::scenario::error::Path;
+use crate::scenario::fields::is_foreign;
 use crate::scenario::step::Action;
 use crate::scenario::syntax::{self, Content};
-use crate::scenario::value::{array, number, object, string, text_of, truth, with, without};
+use crate::scenario::value::{array, number, object, string, truth, without};
 use crate::scenario::write::with_at;
+use crate::scenario::written::{
+    BrokerOrNull, ClusterCommand, ClusterStep, OffsetsPartitions, OneOrMany, PartitionSelection,
+    WrittenStep,
+};
 use crate::scenario::{
     Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group,
 };
@@ -102,10 +105,12 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
 /// Whether the head or a step switches automatic elections on.
 fn has_elections(scenario: &Scenario) -> bool {
     let mut steps = scenario.steps.iter().map(|step| &step.source);
-    scenario.head.setup.elections == Elections::Auto
-        || steps.any(|step| {
-            text_of(step, "cluster") == Some("elections") && text_of(step, "mode") == Some("auto")
-        })
+    scenario.head.setup.elections == Elections::Auto || steps.any(sets_automatic_elections)
+}
+
+fn sets_automatic_elections(step: &Json) -> bool {
+    ClusterCommand::of(step) == Some(ClusterCommand::Elections)
+        && ClusterStep::read(step).is_some_and(|step| step.is_automatic())
 }
 
 /// A step in the terms of a system, or `None` if that system needs none. A step without an
@@ -116,81 +121,89 @@ pub(crate) fn equivalent_step(
     flavor: Flavor,
     is_other: bool,
 ) -> Option<Cow<'_, Json>> {
-    let renamed = |command| with(step.clone(), "cluster", string(command));
-    Some(Cow::Owned(
-        match (flavor, text_of(step, "cluster").unwrap_or_default()) {
-            (Flavor::Kafka, "drain") => renamed("demote"),
-            (Flavor::Kaas, "demote") => renamed("drain"),
-            _ if !is_other => return Some(Cow::Borrowed(step)),
-            (_, "elections") => return None,
-            (_, "restart" | "isolate") => without(step, &["config", "loadMs", "volume"]),
-            (Flavor::Kaas, "leader") if step.get("from").is_some() => {
-                json!({"cluster": "drain", "broker": text_of(step, "from")}).into()
-            }
-            (Flavor::Kafka, _) if is_touch_step(step) => {
-                json!({"cluster": "addGroups", "groups": [touched_group(step)?]}).into()
-            }
-            _ => return Some(Cow::Borrowed(step)),
-        },
-    ))
+    use ClusterCommand::{Demote, Drain, Elections, Isolate, Leader, Restart};
+    let written = |step| WrittenStep::Cluster(step).into_json();
+    Some(Cow::Owned(match (flavor, ClusterCommand::of(step)) {
+        (Flavor::Kafka, Some(Drain)) => Demote.replacing(step),
+        (Flavor::Kaas, Some(Demote)) => Drain.replacing(step),
+        _ if !is_other => return Some(Cow::Borrowed(step)),
+        (_, Some(Elections)) => return None,
+        (_, Some(Restart | Isolate)) => without(step, &["config", "loadMs", "volume"]),
+        (Flavor::Kaas, Some(Leader))
+            if let Some(ClusterStep::Leader {
+                from: Some(from), ..
+            }) = ClusterStep::read(step) =>
+        {
+            written(ClusterStep::Drain(from.0.as_str().into()))
+        }
+        (Flavor::Kafka, _) if is_touch_step(step) => {
+            written(ClusterStep::add_groups([touched_group(step)?]))
+        }
+        _ => return Some(Cow::Borrowed(step)),
+    }))
 }
 
 struct Translator<'s> {
     scenario: &'s Scenario,
     has_elections: bool,
     /// Killed or drained brokers that have not restarted.
-    down: Vec<&'s str>,
+    down: Vec<String>,
     /// The leader of each offsets partition in Kafka.
     leaders: Vec<&'s str>,
     steps: Vec<(Millis, Json)>,
 }
 
-impl<'s> Translator<'s> {
+impl Translator<'_> {
     /// Translates one step. Returns false if it has no equivalent.
     fn translate(&mut self, index: usize) -> bool {
         let Some(step) = self.scenario.steps.get(index) else {
             return true;
         };
         let (at, source) = (step.at, &step.source);
-        let broker = text_of(source, "broker").unwrap_or_default();
         match &step.action {
             Action::Expect(_) | Action::Answer(_) => return true,
             Action::Client { .. } | Action::NetworkFault(_) | Action::Heal(_) => {}
-            Action::Request(request) if !ONE_SYSTEM.contains(&&*request.rpc) => {}
+            Action::Request(request)
+                if !is_foreign(&request.rpc, self.scenario.head.flavor.other()) => {}
             Action::Cluster(_) | Action::Kafka(_) if self.has_elections => {
                 return self.add_equivalent(at, source);
             }
-            Action::Cluster(_) | Action::Kafka(_) => match text_of(source, "cluster") {
-                Some("kill") => {
-                    self.down.push(broker);
-                    self.add(at, "kill", broker);
-                    if !self.restarts_in_time(index, broker) {
-                        self.hand_over(at + ELECTED_AFTER_MS, broker);
+            Action::Cluster(_) | Action::Kafka(_) => match ClusterStep::read(source) {
+                Some(ClusterStep::Kill(on)) => {
+                    let broker = on.broker.0.clone();
+                    self.down.push(broker.clone());
+                    self.add(at, ClusterStep::Kill(on));
+                    if !self.restarts_in_time(index, &broker) {
+                        self.hand_over(at + ELECTED_AFTER_MS, &broker);
                     }
                     return true;
                 }
-                Some("restart") => {
-                    self.down.retain(|down| *down != broker);
-                    self.add(at, "restart", broker);
+                Some(ClusterStep::Restart { broker, .. }) => {
+                    self.down.retain(|down| *down != broker.0);
+                    self.add(at, ClusterStep::restart(&broker.0));
                     return true;
                 }
-                Some("drain") => {
-                    self.down.push(broker);
-                    self.hand_over(at, broker);
+                Some(ClusterStep::Drain(on)) => {
+                    self.down.push(on.broker.0.clone());
+                    self.hand_over(at, &on.broker.0);
                     return true;
                 }
-                Some("leader") => {
-                    // kaas fails over without an explicit step.
-                    if let Some(from) = text_of(source, "from") {
-                        self.add(at, "drain", from);
-                    } else if self.down.is_empty() {
-                        return false;
-                    }
+                Some(ClusterStep::Leader {
+                    from: Some(from), ..
+                }) => {
+                    self.add(at, ClusterStep::Drain(from.0.as_str().into()));
                     return true;
                 }
+                // kaas fails over without an explicit step.
+                Some(ClusterStep::Leader { .. }) => return !self.down.is_empty(),
                 Some(
-                    "isolate" | "rejoin" | "createTopic" | "addPartitions" | "deleteTopic"
-                    | "addGroups" | "removeGroups",
+                    ClusterStep::Isolate { .. }
+                    | ClusterStep::Rejoin(_)
+                    | ClusterStep::CreateTopic { .. }
+                    | ClusterStep::AddPartitions { .. }
+                    | ClusterStep::DeleteTopic { .. }
+                    | ClusterStep::AddGroups { .. }
+                    | ClusterStep::RemoveGroups { .. },
                 ) => {}
                 _ => return false,
             },
@@ -213,13 +226,8 @@ impl<'s> Translator<'s> {
         exists
     }
 
-    fn add(&mut self, at: Millis, what: &str, broker: &str) {
-        let fields = [
-            ("at", number(at)),
-            ("cluster", string(what)),
-            ("broker", string(broker)),
-        ];
-        self.steps.push((at, object(fields)));
+    fn add(&mut self, at: Millis, step: ClusterStep) {
+        self.steps.push((at, WrittenStep::from(step).at(at)));
     }
 
     /// Whether the broker restarts before its session expires.
@@ -230,8 +238,7 @@ impl<'s> Translator<'s> {
             .next()
             .map_or(0, |step| step.at + ELECTED_AFTER_MS);
         later.take_while(|step| step.at <= by).any(|step| {
-            text_of(&step.source, "cluster") == Some("restart")
-                && text_of(&step.source, "broker") == Some(broker)
+            matches!(ClusterStep::read(&step.source), Some(ClusterStep::Restart { broker: id, .. }) if id.0 == broker)
         })
     }
 
@@ -242,28 +249,29 @@ impl<'s> Translator<'s> {
         }
         let all = &self.scenario.head.setup.brokers;
         let own = all.iter().position(|id| *id == broker).unwrap_or_default();
-        let others = all.iter().cycle().skip(own + 1).take(all.len());
-        let Some(next) = others.map(|id| &**id).find(|id| !self.down.contains(id)) else {
+        let mut others = all.iter().cycle().skip(own + 1).take(all.len());
+        let Some(next) = others.find(|id| !self.down.contains(id)) else {
             return;
         };
         let mut partitions = Vec::new();
         for (partition, leader) in self.leaders.iter_mut().enumerate() {
             if *leader == broker {
                 *leader = next;
-                partitions.push(number(partition));
+                partitions.push(u64_of(partition));
             }
         }
         // An earlier step has moved them.
         if partitions.is_empty() {
             return;
         }
-        let fields = [
-            ("at", number(at)),
-            ("cluster", string("leader")),
-            ("partition", array(partitions)),
-            ("broker", string(next)),
-        ];
-        self.steps.push((at, object(fields)));
+        let partitions = PartitionSelection::These(OneOrMany::Many(partitions));
+        let step = ClusterStep::Leader {
+            partition: Some(OffsetsPartitions(partitions)),
+            from: None,
+            broker: BrokerOrNull(Some(next.clone())),
+            load_ms: None,
+        };
+        self.add(at, step);
     }
 }
 
@@ -277,11 +285,3 @@ fn topics<'t>(topics: impl Iterator<Item = (&'t String, &'t u32)>) -> Json {
 
 /// `broker.session.timeout.ms`, after which Kafka's controller elects new leaders.
 pub const ELECTED_AFTER_MS: Millis = 9_000;
-/// APIs that scenarios support in only one system.
-const ONE_SYSTEM: &[&str] = &[
-    "WriteTxnMarkers",
-    "InitProducerId",
-    "AddOffsetsToTxn",
-    "AddPartitionsToTxn",
-    "EndTxn",
-];

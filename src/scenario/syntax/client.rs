@@ -2,22 +2,29 @@
 
 use std::sync::Arc;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::constraint::report_combination;
 use super::types::{
-    Assignors, BrokerId, ClientCount, GroupId, InstanceId, Name, NonEmpty, Offsets, Positive,
-    PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
+    Assignors, BrokerId, ClientCount, GroupId, InstanceId, Name, NonEmpty, Offset, Offsets,
+    Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
 };
 use crate::assignor::{Assignor, Partition};
-use crate::base::json::de::{Envelope, Mismatch, Node};
+use crate::base::json::de::{Entries, Envelope, Mismatch, Node};
+use crate::client::positions::name;
 use crate::client::{Command, GroupProtocol, Pause, Settings};
 use crate::kaas::offsets::parse_key;
 use crate::scenario::step::Action;
 
-#[derive(Deserialize)]
+/// A `client` step.
+#[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-enum ClientStep {
+#[strum_discriminants(
+    name(ClientCommand),
+    derive(strum::EnumString),
+    strum(serialize_all = "camelCase")
+)]
+pub(crate) enum ClientStep {
     Start(Box<Start>),
     Stop {
         id: Name,
@@ -44,44 +51,44 @@ enum ClientStep {
     },
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-enum Protocol {
+pub(crate) enum Protocol {
     Classic,
     Consumer,
 }
 
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-enum Paused {
+pub(crate) enum Paused {
     Process,
     Poll,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Start {
-    id: Name,
-    group: GroupId,
-    count: Option<ClientCount>,
-    topics: Option<TopicNames>,
-    assignor: Option<Assignors>,
-    group_instance_id: Option<InstanceId>,
-    session_timeout_ms: Option<ShortMs>,
-    heartbeat_interval_ms: Option<Positive>,
-    max_poll_interval_ms: Option<Positive>,
-    client_id: Option<Arc<str>>,
-    bootstrap: Option<BrokerId>,
-    poll_ms: Option<ShortMs>,
-    records_per_second: Option<Unsigned>,
-    auto_commit_interval_ms: Option<PositiveOrNull>,
-    metadata_max_age_ms: Option<Positive>,
-    transactional_id: Option<TransactionalId>,
-    transaction_ms: Option<Positive>,
-    transaction_timeout_ms: Option<Positive>,
-    group_protocol: Option<Protocol>,
-    remote_assignor: Option<NonEmpty>,
-    regex: Option<NonEmpty>,
+pub(crate) struct Start {
+    pub(crate) id: Name,
+    pub(crate) group: GroupId,
+    pub(crate) count: Option<ClientCount>,
+    pub(crate) topics: Option<TopicNames>,
+    pub(crate) assignor: Option<Assignors>,
+    pub(crate) group_instance_id: Option<InstanceId>,
+    pub(crate) session_timeout_ms: Option<ShortMs>,
+    pub(crate) heartbeat_interval_ms: Option<Positive>,
+    pub(crate) max_poll_interval_ms: Option<Positive>,
+    pub(crate) client_id: Option<Arc<str>>,
+    pub(crate) bootstrap: Option<BrokerId>,
+    pub(crate) poll_ms: Option<ShortMs>,
+    pub(crate) records_per_second: Option<Unsigned>,
+    pub(crate) auto_commit_interval_ms: Option<PositiveOrNull>,
+    pub(crate) metadata_max_age_ms: Option<Positive>,
+    pub(crate) transactional_id: Option<TransactionalId>,
+    pub(crate) transaction_ms: Option<Positive>,
+    pub(crate) transaction_timeout_ms: Option<Positive>,
+    pub(crate) group_protocol: Option<Protocol>,
+    pub(crate) remote_assignor: Option<NonEmpty>,
+    pub(crate) regex: Option<NonEmpty>,
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
@@ -115,7 +122,88 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
     Some(Action::Client { id, command })
 }
 
+impl ClientStep {
+    /// The step that gives a consumer this command.
+    pub(crate) fn new(consumer: &str, command: &Command) -> Self {
+        let id = consumer.into();
+        let start = |settings, count| {
+            let start = Start::new(consumer, settings);
+            Self::Start(Box::new(Start { count, ..start }))
+        };
+        match command {
+            Command::Start(settings) => start(settings, None),
+            Command::StartAll(settings, count) => start(settings, Some(ClientCount(*count))),
+            Command::Stop { leaves } => Self::Stop {
+                id,
+                leave_group: *leaves,
+            },
+            Command::Crash => Self::Crash { id },
+            Command::Pause(pause) => Self::Pause {
+                id,
+                what: (*pause == Pause::Poll).then_some(Paused::Poll),
+            },
+            Command::Resume => Self::Resume { id },
+            Command::Commit(offsets) => Self::Commit {
+                id,
+                offsets: offsets.as_deref().map(by_name),
+            },
+            Command::Subscribe(topics) => Self::Subscribe {
+                id,
+                topics: Some(TopicNames(topics.clone())),
+                regex: None,
+            },
+            Command::SubscribeRegex(regex) => Self::Subscribe {
+                id,
+                topics: None,
+                regex: Some(NonEmpty(regex.clone())),
+            },
+        }
+    }
+}
+
 impl Start {
+    /// Omits the settings that have their default.
+    pub(crate) fn new(id: &str, settings: &Settings) -> Self {
+        let defaults = Settings::new(settings.group.clone());
+        let changed = |setting: fn(&Settings) -> u32| {
+            Some(setting(settings)).filter(|value| *value != setting(&defaults))
+        };
+        let common = Self {
+            id: id.into(),
+            group: GroupId(settings.group.to_string()),
+            topics: settings.topics.clone().map(TopicNames),
+            group_instance_id: Some(InstanceId(settings.instance.clone())),
+            max_poll_interval_ms: changed(|of| of.max_poll_interval_ms).map(Positive),
+            client_id: settings.client_id.clone(),
+            bootstrap: settings.bootstrap.as_deref().map(BrokerId::from),
+            poll_ms: changed(|of| of.poll_ms).map(ShortMs),
+            records_per_second: changed(|of| of.records_per_second).map(Unsigned),
+            auto_commit_interval_ms: Some(PositiveOrNull(settings.auto_commit_interval_ms)),
+            metadata_max_age_ms: changed(|of| of.metadata_max_age_ms).map(Positive),
+            transactional_id: settings.transactional_id.clone().map(TransactionalId),
+            transaction_ms: changed(|of| of.transaction_ms).map(Positive),
+            transaction_timeout_ms: changed(|of| of.transaction_timeout_ms).map(Positive),
+            ..Self::default()
+        };
+        // The format rejects the settings of the other protocol, as the Java consumer does.
+        match settings.group_protocol {
+            GroupProtocol::Classic => Self {
+                assignor: (settings.assignors != defaults.assignors)
+                    .then(|| Assignors::list(&settings.assignors)),
+                session_timeout_ms: changed(|of| of.session_timeout_ms).map(ShortMs),
+                heartbeat_interval_ms: changed(|of| of.heartbeat_interval_ms).map(Positive),
+                ..common
+            },
+            GroupProtocol::Consumer => Self {
+                group_protocol: Some(Protocol::Consumer),
+                remote_assignor: settings.remote_assignor.clone().map(NonEmpty),
+                regex: settings.regex.clone().map(NonEmpty),
+                topics: common.topics.filter(|_| settings.regex.is_none()),
+                ..common
+            },
+        }
+    }
+
     /// Fills in the defaults of the Java consumer.
     fn into_command(self) -> (Name, Command) {
         let assignors = match self.assignor {
@@ -176,7 +264,12 @@ fn by_partition(offsets: Offsets) -> Vec<(Partition, i64)> {
     let offsets = offsets.0.into_iter().filter_map(|(key, offset)| {
         let (topic, partition) = parse_key(&key)?;
         let topic = Arc::from(topic);
-        Some((Partition { topic, partition }, offset.try_into().ok()?))
+        Some((Partition { topic, partition }, offset.0.try_into().ok()?))
     });
     offsets.collect()
+}
+
+fn by_name(offsets: &[(Partition, i64)]) -> Offsets {
+    let entry = |(partition, offset): &(_, i64)| (name(partition), Offset((*offset).into()));
+    Offsets(Entries(offsets.iter().map(entry).collect()))
 }

@@ -1,7 +1,7 @@
 //! `cluster` steps: commands for either system, and network faults.
 
-use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
 
 use super::Content;
 use super::types::{
@@ -20,14 +20,20 @@ use crate::scenario::error::{Path, Problem};
 use crate::scenario::step::{Action, Lost};
 use crate::scenario::value::text_of;
 
-#[derive(Deserialize)]
+/// A `cluster` step. Settings and JSON file contents can be read but not written.
+#[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-#[expect(dead_code, reason = "file contents are taken from the source")]
-enum ClusterStep {
+#[strum_discriminants(
+    name(ClusterCommand),
+    derive(strum::EnumString, strum::IntoStaticStr),
+    strum(serialize_all = "camelCase")
+)]
+pub(crate) enum ClusterStep {
     Kill(OnBroker),
     Restart {
         broker: BrokerId,
         load_ms: Option<ShortMs>,
+        #[serde(skip_serializing)]
         config: Option<Settings>,
     },
     Isolate {
@@ -81,11 +87,13 @@ enum ClusterStep {
         apply: Option<ApplyTo>,
     },
     SetAssignment {
+        #[serde(skip_serializing)]
         assignment: Object,
         apply: Option<ApplyTo>,
     },
     PutFile {
         path: FilePath,
+        #[serde(skip_serializing)]
         json: Option<IgnoredAny>,
         text: Option<String>,
     },
@@ -131,30 +139,30 @@ enum ClusterStep {
     Sweep,
 }
 
-#[derive(Deserialize)]
-struct OnBroker {
-    broker: BrokerId,
+#[derive(Serialize, Deserialize)]
+pub(crate) struct OnBroker {
+    pub(crate) broker: BrokerId,
 }
 
-#[derive(Deserialize)]
-struct Filter {
-    id: Option<Name>,
-    broker: Option<BrokerId>,
-    rpc: Option<ApiName>,
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Filter {
+    pub(crate) id: Option<Name>,
+    pub(crate) broker: Option<BrokerId>,
+    pub(crate) rpc: Option<ApiName>,
 }
 
-#[derive(Deserialize)]
-struct Lose {
-    what: Lost,
-    id: Option<Name>,
-    broker: Option<BrokerId>,
-    rpc: Option<ApiName>,
-    times: Option<Positive>,
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Lose {
+    pub(crate) what: Lost,
+    pub(crate) id: Option<Name>,
+    pub(crate) broker: Option<BrokerId>,
+    pub(crate) rpc: Option<ApiName>,
+    pub(crate) times: Option<Positive>,
 }
 
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Delay {
+pub(crate) struct Delay {
     what: Lost,
     by_ms: Ms,
     id: Option<Name>,
@@ -210,7 +218,100 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>, flavor: Flavor) -> 
     Some(action.map_or(Content::OtherFlavor, Content::Action))
 }
 
+impl From<&str> for OnBroker {
+    fn from(broker: &str) -> Self {
+        let broker = broker.into();
+        Self { broker }
+    }
+}
+
+impl From<&TrafficFilter> for Filter {
+    fn from(filter: &TrafficFilter) -> Self {
+        Self {
+            id: filter.client.clone().map(Name),
+            broker: filter.broker.clone().map(BrokerId),
+            rpc: filter.rpc.clone().map(ApiName),
+        }
+    }
+}
+
+impl From<&Fault> for ClusterStep {
+    fn from(fault: &Fault) -> Self {
+        let Filter { id, broker, rpc } = Filter::from(&fault.between);
+        let what = |direction| match direction {
+            Direction::Request => Lost::Request,
+            Direction::Response => Lost::Answer,
+        };
+        match fault.kind {
+            NetworkFault::Cut => Self::Cut(Filter { id, broker, rpc }),
+            NetworkFault::Lost(direction) => Self::Lose(Lose {
+                what: what(direction),
+                id,
+                broker,
+                rpc,
+                // Without `times`, the step would lose one message only.
+                times: Some(Positive(fault.times.unwrap_or(u32::MAX))),
+            }),
+            NetworkFault::Late(direction, ms) => Self::Delay(Delay {
+                what: what(direction),
+                by_ms: Ms(ms),
+                id,
+                broker,
+                rpc,
+                times: fault.times.map(Positive),
+            }),
+        }
+    }
+}
+
 impl ClusterStep {
+    pub(crate) const AUTO_CLOCK: Self = Self::Clock { mode: Clock::Auto };
+    pub(crate) const AUTO_ELECTIONS: Self = Self::Elections {
+        mode: Elections::Auto,
+    };
+
+    /// Whether it makes the clock or the elections automatic.
+    pub(crate) const fn is_automatic(&self) -> bool {
+        matches!(
+            self,
+            Self::Clock { mode: Clock::Auto }
+                | Self::Elections {
+                    mode: Elections::Auto
+                }
+        )
+    }
+
+    /// A restart with the broker's own settings.
+    pub(crate) fn restart(broker: &str) -> Self {
+        Self::Restart {
+            broker: broker.into(),
+            load_ms: None,
+            config: None,
+        }
+    }
+
+    /// Adds groups to their coordinators' memory.
+    pub(crate) fn add_groups(groups: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        Self::AddGroups {
+            groups: groups.into_iter().collect(),
+            inactive: None,
+        }
+    }
+
+    pub(crate) fn create_topic(topic: &str, partitions: u32) -> Self {
+        Self::CreateTopic {
+            topic: topic.into(),
+            partitions: Some(PartitionCount(partitions)),
+        }
+    }
+
+    pub(crate) fn add_partitions(topic: &str, partitions: u32) -> Self {
+        Self::AddPartitions {
+            topic: topic.into(),
+            partitions: PartitionCount(partitions),
+        }
+    }
+
     fn into_kafka(self) -> Option<kafka::Command> {
         use kafka::{Command, PartitionSelector};
         Some(match self {

@@ -13,15 +13,16 @@ mod head;
 mod pattern;
 mod request;
 mod types;
+pub(crate) mod written;
 
 pub(super) use cluster::session_command;
 
 pub(super) use pattern::MATCHERS;
-pub(super) use request::RequestStep;
 pub(crate) use types::setting_names;
 
 use self::constraint::{check, report_combination};
 use self::head::HeadSyntax;
+use self::request::RequestStep;
 use self::types::{DIALECT, Ms, Note};
 use super::error::{Path, Problem};
 use super::step::Action;

@@ -12,20 +12,22 @@ use crate::base::json::de::{Envelope, Node};
 use crate::scenario::expand;
 use crate::scenario::fields::{Api, api};
 use crate::scenario::step::{Action, Answer, ExpectedResponse, Lost, Request};
+use crate::scenario::value::{NULL, number, object, string};
 
+/// A `request` step. Its expectation and network faults can be read but not written.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-#[expect(dead_code, reason = "`body` and `response` are taken from the source")]
+#[expect(dead_code, reason = "`response` is taken from the source")]
 pub(crate) struct RequestStep {
     pub(crate) request: RequestApi,
     #[serde(rename = "as")]
-    name: Option<Name>,
-    api_version: Option<ApiVersion>,
-    client_id: Option<ClientId>,
-    broker: Option<BrokerId>,
+    pub(crate) name: Option<Name>,
+    pub(crate) api_version: Option<ApiVersion>,
+    pub(crate) client_id: Option<ClientId>,
+    pub(crate) broker: Option<BrokerId>,
     pub(crate) member: Option<Name>,
-    assignor: Option<AssignorName>,
-    body: Option<Object>,
+    pub(crate) assignor: Option<AssignorName>,
+    body: Option<Body>,
     response: Option<ResponsePattern>,
     pending: Option<True>,
     lose: Option<Lost>,
@@ -33,7 +35,52 @@ pub(crate) struct RequestStep {
     answer_delay_ms: Option<Ms>,
 }
 
+/// Reading only checks that it is an object, because the source has the positions of its values.
+#[derive(Deserialize)]
+#[serde(from = "Object")]
+struct Body(Json);
+
+impl From<Object> for Body {
+    fn from(_: Object) -> Self {
+        Self(NULL)
+    }
+}
+
 impl RequestStep {
+    pub(crate) fn new(api: &'static Api, body: Option<Json>) -> Self {
+        Self {
+            request: RequestApi(api),
+            name: None,
+            api_version: None,
+            client_id: None,
+            broker: None,
+            member: None,
+            assignor: None,
+            body: body.map(Body),
+            response: None,
+            pending: None,
+            lose: None,
+            request_delay_ms: None,
+            answer_delay_ms: None,
+        }
+    }
+
+    /// Does not use serde, so that the body is not copied and its numbers keep their text.
+    pub(super) fn into_json(self) -> Json {
+        let fields = [
+            ("as", self.name.map(|name| string(name.0))),
+            ("request", Some(string(&self.request.0.name))),
+            ("apiVersion", self.api_version.map(|api| number(api.0))),
+            ("broker", self.broker.map(|id| string(id.0))),
+            ("clientId", self.client_id.map(|id| string(id.0))),
+            ("member", self.member.map(|name| string(name.0))),
+            ("assignor", self.assignor.map(|name| string(name.0))),
+            ("body", self.body.map(|body| body.0)),
+        ];
+        let fields = fields.into_iter();
+        object(fields.filter_map(|(key, value)| Some((key, value?))))
+    }
+
     /// Fills in the defaults. `join` is the request that `member` names.
     pub(crate) fn resolve(
         self,

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use serde::Deserialize;
 use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize, Serializer};
 use strum::VariantNames as _;
 
 use super::constraint::{
@@ -17,7 +17,7 @@ use crate::base::json::quoted;
 use crate::base::limits::{BROKERS_MAX, CLIENTS_MAX, TIME_MAX};
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
-use crate::kaas::command::Apply;
+use crate::kaas::command::{Apply, ApplyWord};
 use crate::kafka::config::{ASSIGNOR_LISTS, MigrationPolicy, SettingValue};
 use crate::protocol::rules::RULES;
 use crate::scenario::fields::{self, STRING_MAX, wrong_type};
@@ -46,9 +46,11 @@ constrained! {
     Deadline(DeadlineValue) = |node| any_of(node, &[check::<Ms>, |node| word(node, &["end"])]);
 
     /// The name of a request or of a simulated client.
+    #[derive(Default)]
     Name(String) = |node| formatted(node, &NAME, 100);
     BrokerId(String) = |node| formatted(node, &BROKER_ID, 100);
     BrokerOrNull(Option<String>) = |node| any_of(node, &[check::<BrokerId>, null]);
+    #[derive(Default)]
     GroupId(String) = |node| string(node, 0..=STRING_MAX);
     TransactionalId(Arc<str>) = |node| string(node, 1..=STRING_MAX);
     NonEmpty(Arc<str>) = |node| string(node, 1..=STRING_MAX);
@@ -74,7 +76,7 @@ constrained! {
     Groups(Vec<String>) = |node| set(node, 0..=UNLIMITED, check::<GroupId>);
     TopicNames(Vec<Arc<str>>) = |node| set(node, 0..=UNLIMITED, check::<TopicName>);
     Topics(Entries<u32>) = topics;
-    Offsets(Entries<u64>) = |node| map(node, topic_partition, check::<Unsigned>);
+    Offsets(Entries<Offset>) = |node| map(node, topic_partition, check::<Unsigned>);
     OffsetsLeaders(Entries<Option<String>>) = |node| map(
         node,
         |key| formatted(key, &PARTITION_OR_STAR, UNLIMITED),
@@ -118,7 +120,74 @@ constrained! {
     TimelinePattern(IgnoredAny) = pattern::timeline;
 }
 
-#[derive(Deserialize)]
+/// Lets generated steps hold these types.
+macro_rules! writable {
+    (texts: $($text:ident),+; others: $($other:ident),+;) => {
+        $(impl From<&str> for $text {
+            fn from(text: &str) -> Self {
+                Self(text.into())
+            }
+        })+
+        writable!($($text,)+ $($other,)+);
+    };
+    ($($name:ident,)+) => {$(
+        impl Clone for $name {
+            fn clone(&self) -> Self {
+                Self(Clone::clone(&self.0))
+            }
+        }
+
+        impl Serialize for $name {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                self.0.serialize(serializer)
+            }
+        }
+    )+};
+}
+
+writable! {
+    texts: ApiName, AssignorName, BrokerId, ClientId, FilePath, GroupId, Name, NonEmpty, TopicName;
+    others: ApplyTo, Assignors, BrokerOrNull, ClientCount, Groups, InstanceId, Ms,
+        OffsetsPartitions, PartitionCount, Positive, PositiveOrNull, ShortMs, TopicNames,
+        TransactionalId, Unsigned;
+}
+
+impl<T: AsRef<str>> FromIterator<T> for Groups {
+    fn from_iter<I: IntoIterator<Item = T>>(ids: I) -> Self {
+        Self(ids.into_iter().map(|id| id.as_ref().to_owned()).collect())
+    }
+}
+
+impl ApplyTo {
+    /// No broker loads the assignment.
+    pub(crate) const NONE: Self = Self(Apply::Word(ApplyWord::None));
+}
+
+impl Assignors {
+    pub(crate) fn list(assignors: &[Assignor]) -> Self {
+        let names = assignors.iter().map(|each| each.as_str().to_owned());
+        Self(OneOrMany::Many(names.collect()))
+    }
+}
+
+/// Holds any offset of a file, and any of a client's command, which may be negative.
+#[derive(Serialize, Deserialize)]
+#[serde(from = "u64")]
+pub(crate) struct Offset(pub(super) i128);
+
+impl From<u64> for Offset {
+    fn from(offset: u64) -> Self {
+        Self(offset.into())
+    }
+}
+
+impl Serialize for Offsets {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.0.iter().map(|(key, offset)| (key, offset)))
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum OneOrMany<T> {
     One(T),
@@ -134,11 +203,11 @@ impl<T> OneOrMany<T> {
     }
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(crate) enum PartitionSelection {
     These(OneOrMany<u64>),
-    All(IgnoredAny),
+    All(String),
 }
 
 #[derive(Deserialize)]
@@ -157,7 +226,7 @@ impl From<Deadline> for Until {
     }
 }
 
-pub(super) fn saturate(value: u64) -> u32 {
+pub(crate) fn saturate(value: u64) -> u32 {
     u32::try_from(value).unwrap_or(u32::MAX)
 }
 

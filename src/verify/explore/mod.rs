@@ -17,10 +17,10 @@ pub use super::model::{Event, Model, State};
 use super::model::{RuleTable, Transition};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
-use crate::base::json::Json;
 use crate::base::lookup::Lookup;
 use crate::base::messages::{Message, localize_fields};
 use crate::protocol::rules::{RULES, Rules, faulty_variants};
+use crate::scenario::written::WrittenStep;
 use crate::scenario::{self, Outcome, ParseOptions};
 use crate::verify::invariant::{INVARIANTS, Invariant};
 
@@ -286,7 +286,7 @@ impl Verdict {
     fn of(
         Model { table, .. }: &Model,
         invariant: &Invariant,
-        found: Option<(Vec<(State, Event)>, Json)>,
+        found: Option<(Vec<(State, Event)>, WrittenStep)>,
     ) -> Self {
         let sentence = |(_, event): &(State, Event)| event.sentence(table);
         let steps = found.iter().flat_map(|(trace, _)| trace).map(sentence);

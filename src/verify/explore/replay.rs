@@ -2,8 +2,11 @@
 
 use crate::base::json::Json;
 use crate::kaas::assignment::Health;
-use crate::scenario::rules_json;
-use crate::scenario::value::{NULL, array, member, number, object, string};
+use crate::kaas::command::Apply;
+use crate::scenario::value::{NULL, array, number, object, string, with};
+use crate::scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
+use crate::scenario::{StateQuery, api, rules_json};
+use crate::verify::invariant::{expected_list, expected_resident};
 use crate::verify::model::Event;
 use crate::verify::model::RuleTable;
 use crate::verify::model::State;
@@ -13,30 +16,33 @@ pub(super) fn to_scenario(
     table: &RuleTable,
     (name, title): (&str, String),
     trace: &[(State, Event)],
-    expected: Vec<Json>,
+    expected: Vec<WrittenStep>,
 ) -> Json {
     let mut builder = ScenarioBuilder {
         table,
         controller: 0,
         steps: Vec::new(),
     };
-    for (second, (state, event)) in trace.iter().enumerate() {
-        let first = builder.steps.len();
+    let mut steps = Vec::new();
+    for (at, (state, event)) in (0..).step_by(1000).zip(trace) {
         builder.add_event(state, *event);
-        if let Some(step) = builder.steps.get_mut(first) {
-            let at = ("at", number(second * 1000));
-            let note = ("note", string(event.sentence(table).text()));
-            step.splice(0..0, [at]);
-            step.push(note);
-        }
+        let mut added = builder.steps.drain(..);
+        let note = string(event.sentence(table).text());
+        steps.extend(added.next().map(|first| with(first.at(at), "note", note)));
+        steps.extend(added.map(WrittenStep::into_json));
     }
     // An `expectOwner` without `via` needs every broker to have loaded the latest assignment.
-    let asks_all =
-        |step: &Json| member(step, "expectOwner").is_some() && member(step, "via").is_none();
+    let asks_all = |step: &_| {
+        matches!(
+            step,
+            WrittenStep::Expect(StateQuery::Owner { via: None, .. }, _)
+        )
+    };
     if expected.iter().any(asks_all) {
-        builder.step("apply", []);
+        builder.step(ClusterStep::Apply { broker: None });
     }
-    let steps = builder.steps.into_iter().map(object);
+    let last = builder.steps.into_iter().chain(expected);
+    steps.extend(last.map(WrittenStep::into_json));
     let brokers = table
         .each_broker()
         .map(|broker| string(table.broker(broker)));
@@ -47,35 +53,26 @@ pub(super) fn to_scenario(
         ("flavor", string("kaas")),
         ("brokers", array(brokers)),
         ("rules", rules_json(&table.rules)),
-        ("steps", array(steps.chain(expected))),
+        ("steps", array(steps)),
     ])
 }
 
 /// Assertions that the full simulation is in the given abstract state.
-pub(super) fn state_assertions(table: &RuleTable, state: State) -> Vec<Json> {
+pub(super) fn state_assertions(table: &RuleTable, state: State) -> Vec<WrittenStep> {
     let id = |broker: Option<u32>| string(broker.map_or("", |broker| table.broker(broker)));
     let mut steps = Vec::new();
-    let mut expect =
-        |assertion, of: &str, is| steps.push(object([(assertion, string(of)), ("is", is)]));
     for group in table.each_group() {
         let entry = table.ownership(state.file(), group).entry;
         let entry = entry.map_or(NULL, |broker| object([("broker", id(broker))]));
-        expect("expectEntry", table.group(group), entry);
+        let group = table.group(group).to_owned();
+        steps.push(WrittenStep::Expect(StateQuery::Entry { group }, entry));
     }
     for broker in table.each_broker().filter(|broker| state.runs(*broker)) {
         let memory = state.memory(broker);
         let behavior = table.behavior(memory.applied, broker);
-        for (assertion, groups) in [
-            ("expectResident", memory.resident),
-            ("expectList", memory.resident.intersection(behavior.lists)),
-        ] {
-            let ids = table.ids(groups);
-            expect(
-                assertion,
-                table.broker(broker),
-                array(ids.iter().map(|id| string(&**id))),
-            );
-        }
+        let listed = memory.resident.intersection(behavior.lists);
+        steps.push(expected_resident(table, broker, memory.resident));
+        steps.push(expected_list(table, broker, listed));
     }
     for broker in table.each_broker().filter(|broker| state.runs(*broker)) {
         for group in table.each_group() {
@@ -84,11 +81,9 @@ pub(super) fn state_assertions(table: &RuleTable, state: State) -> Vec<Json> {
                 None if ownership.entry.is_none() => NULL,
                 owner => id(owner),
             };
-            steps.push(object([
-                ("expectOwner", string(table.group(group))),
-                ("via", string(table.broker(broker))),
-                ("is", object([("broker", owner)])),
-            ]));
+            let query =
+                StateQuery::owner(table.group(group), Some(table.broker(broker).to_owned()));
+            steps.push(WrittenStep::Expect(query, object([("broker", owner)])));
         }
     }
     steps
@@ -98,7 +93,7 @@ struct ScenarioBuilder<'a> {
     table: &'a RuleTable,
     /// The broker that holds the controller lease.
     controller: u32,
-    steps: Vec<Vec<(&'static str, Json)>>,
+    steps: Vec<WrittenStep>,
 }
 
 impl ScenarioBuilder<'_> {
@@ -113,16 +108,21 @@ impl ScenarioBuilder<'_> {
                 };
                 let silent: Vec<_> = unreported.into_iter().flat_map(holders).collect();
                 for broker in &silent {
-                    let group = unreported.map(|group| string(self.table.group(group)));
-                    let broker = ("broker", string(self.table.broker(*broker)));
-                    self.step("quiet", [broker, ("groups", array(group))]);
+                    let group = unreported.map(|group| self.table.group(group));
+                    self.step(ClusterStep::Quiet {
+                        broker: self.table.broker(*broker).into(),
+                        groups: Some(group.into_iter().collect()),
+                    });
                 }
-                self.step("recompute", [("apply", string("none"))]);
+                let apply = Some(ApplyTo::NONE);
+                self.step(ClusterStep::Recompute { apply });
                 for broker in silent {
-                    self.broker_step("report", broker);
+                    self.broker_step(ClusterStep::Report, broker);
                 }
             }
-            Event::Read { broker } => self.broker_step("apply", broker),
+            Event::Read { broker } => self.step(ClusterStep::Apply {
+                broker: Some(self.table.broker(broker).into()),
+            }),
             // The `apply` step already sweeps.
             Event::Sweep { .. } => {}
             Event::Join { broker, group } => {
@@ -153,35 +153,33 @@ impl ScenarioBuilder<'_> {
 
     fn set_health(&mut self, state: &State, broker: u32, health: Health) {
         let ran = state.runs(broker);
-        let id = || string(self.table.broker(broker));
-        let mut readers = string("none");
+        let id = self.table.broker(broker);
+        let mut apply = Some(ApplyTo::NONE);
         if health == Health::Dead && broker == self.controller {
             let mut others = self.table.each_broker().filter(|other| *other != broker);
             self.controller = others.find(|other| state.runs(*other)).unwrap_or_default();
-            return self.step("crashController", [("apply", readers)]);
+            return self.step(ClusterStep::CrashController { to: None, apply });
         }
         match health {
-            Health::Dead => self.broker_step("kill", broker),
-            Health::Draining if ran => self.broker_step("drain", broker),
+            Health::Dead => self.broker_step(ClusterStep::Kill, broker),
+            Health::Draining if ran => self.broker_step(ClusterStep::Drain, broker),
             _ => {
-                self.broker_step("restart", broker);
-                readers = array([id()]);
+                self.step(ClusterStep::restart(id));
+                apply = Some(ApplyTo(Apply::Brokers(vec![id.to_owned()])));
                 if health == Health::Draining {
-                    self.broker_step("drain", broker);
+                    self.broker_step(ClusterStep::Drain, broker);
                 }
             }
         }
-        self.step("recompute", [("apply", readers)]);
+        self.step(ClusterStep::Recompute { apply });
     }
 
-    fn broker_step(&mut self, command: &'static str, broker: u32) {
-        self.step(command, [("broker", string(self.table.broker(broker)))]);
+    fn broker_step(&mut self, command: fn(OnBroker) -> ClusterStep, broker: u32) {
+        self.step(command(self.table.broker(broker).into()));
     }
 
-    fn step<const N: usize>(&mut self, command: &'static str, fields: [(&'static str, Json); N]) {
-        let command = ("cluster", string(command));
-        self.steps
-            .push([command].into_iter().chain(fields).collect());
+    fn step(&mut self, step: ClusterStep) {
+        self.steps.push(step.into());
     }
 
     fn group_request<const N: usize>(
@@ -196,11 +194,11 @@ impl ScenarioBuilder<'_> {
     }
 
     fn request(&mut self, rpc: &'static str, broker: u32, body: Json) {
-        self.steps.push(vec![
-            ("request", string(rpc)),
-            ("broker", string(self.table.broker(broker))),
-            ("body", body),
-        ]);
+        if let Some(api) = api(rpc) {
+            let mut step = RequestStep::new(api, Some(body));
+            step.broker = Some(self.table.broker(broker).into());
+            self.steps.push(step.into());
+        }
     }
 }
 

@@ -2,9 +2,9 @@
 
 use super::{Verdict, replay};
 use crate::base::cast::{u32_of, usize_of};
-use crate::base::json::Json;
 use crate::kaas::assignment::Health;
 use crate::protocol::rules::ListedBrokers;
+use crate::scenario::written::WrittenStep;
 use crate::scenario::{self, ParseOptions, Scenario, ScenarioError};
 use crate::verify::invariant::{INVARIANTS, Invariant};
 use crate::verify::model::Event;
@@ -105,7 +105,7 @@ impl<'m> Walk<'m> {
     }
 
     /// The number of events up to the first violation, and the assertion that fails there.
-    fn first_violation(&self, invariant: &Invariant) -> Option<(usize, Json)> {
+    fn first_violation(&self, invariant: &Invariant) -> Option<(usize, WrittenStep)> {
         let mut transitions = self.transitions(0).zip(1..);
         transitions.find_map(|(transition, events)| Some((events, (invariant.check)(&transition)?)))
     }

@@ -1,10 +1,11 @@
 //! Every group has an alive coordinator while any broker is alive.
 
-use super::{Invariant, expected};
-use crate::base::json::Json;
+use super::Invariant;
 use crate::base::messages::keys;
 use crate::kaas::assignment::Health;
+use crate::scenario::StateQuery;
 use crate::scenario::value::{NULL, object};
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -15,7 +16,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let table = transition.table;
     let is_alive = |broker| RuleTable::health(transition.after.file(), broker) == Health::Alive;
     let any_alive = table.each_broker().any(is_alive);
@@ -23,5 +24,6 @@ fn check(transition: &Transition<'_>) -> Option<Json> {
         .ownerships()
         .find(|(_, _, after)| any_alive && !after.coordinator.is_some_and(is_alive))?;
     let any_broker = object([("broker", object([("$not", NULL)]))]);
-    Some(expected("expectOwner", table.group(group), any_broker))
+    let query = StateQuery::owner(table.group(group), None);
+    Some(WrittenStep::Expect(query, any_broker))
 }

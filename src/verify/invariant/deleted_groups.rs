@@ -1,8 +1,8 @@
 //! Once all brokers have caught up, none lists a deleted group.
 
-use super::{Invariant, expected_groups};
-use crate::base::json::Json;
+use super::{Invariant, expected_list};
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{BrokerState, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,7 +13,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let is_settled = |memory: BrokerState| !memory.is_behind && !memory.sweep_pending;
     if !transition
         .running()
@@ -27,9 +27,8 @@ fn check(transition: &Transition<'_>) -> Option<Json> {
         let listed = memory.resident.intersection(lists);
         (!listed.difference(existing).is_empty()).then_some((broker, listed))
     })?;
-    Some(expected_groups(
-        "expectList",
-        transition,
+    Some(expected_list(
+        transition.table,
         broker,
         listed.intersection(existing),
     ))

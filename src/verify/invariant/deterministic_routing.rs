@@ -1,8 +1,8 @@
 //! Every broker computes the same coordinator from the same version.
 
 use super::{Invariant, at_most_one_accepts};
-use crate::base::json::Json;
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,6 +13,6 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     at_most_one_accepts(transition, |one, other| one.applied == other.applied)
 }

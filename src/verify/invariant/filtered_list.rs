@@ -1,8 +1,8 @@
 //! ListGroups never returns a stale copy of a group.
 
-use super::{Invariant, expected_groups};
-use crate::base::json::Json;
+use super::{Invariant, expected_list};
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,11 +13,11 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let (broker, visible) = transition.running().find_map(|(broker, memory, own)| {
         let lists = transition.table.behavior(memory.applied, broker).lists;
         let listed = memory.resident.intersection(lists);
         (!listed.difference(own).is_empty()).then_some((broker, listed.intersection(own)))
     })?;
-    Some(expected_groups("expectList", transition, broker, visible))
+    Some(expected_list(transition.table, broker, visible))
 }

@@ -1,8 +1,8 @@
 //! A group's first entry pins it to the broker that the hash selects.
 
 use super::{Invariant, expected_owner};
-use crate::base::json::Json;
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,7 +13,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let (group, _, after) = transition.ownerships().find(|(_, before, after)| {
         before.entry.is_none() && after.entry.is_some_and(|entry| entry != after.by_hash)
     })?;

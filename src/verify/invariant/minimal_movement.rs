@@ -1,9 +1,9 @@
 //! The divisor is the full broker set, so that the loss of a broker moves its own groups only.
 
 use super::{Invariant, expected_owner};
-use crate::base::json::Json;
 use crate::base::messages::keys;
 use crate::kaas::assignment::Health;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{Event, RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -14,7 +14,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let Event::Health { broker, .. } = transition.event else {
         return None;
     };

@@ -19,8 +19,10 @@ mod sweep_keeps_owned;
 
 use crate::base::json::Json;
 use crate::base::messages::{Key, Message};
+use crate::scenario::StateQuery;
 use crate::scenario::value::{NULL, array, number, object, string};
-use crate::verify::model::{BrokerState, GroupSet, Transition};
+use crate::scenario::written::WrittenStep;
+use crate::verify::model::{BrokerState, GroupSet, RuleTable, Transition};
 
 /// A property that should hold after every transition.
 pub struct Invariant {
@@ -32,7 +34,7 @@ pub struct Invariant {
     /// Whether it depends only on the resulting state, so that each state needs one check.
     pub(crate) is_state_property: bool,
     /// If the transition violates the invariant, returns a scenario assertion that exposes it.
-    pub(crate) check: fn(&Transition<'_>) -> Option<Json>,
+    pub(crate) check: fn(&Transition<'_>) -> Option<WrittenStep>,
 }
 
 impl Invariant {
@@ -59,39 +61,35 @@ pub const INVARIANTS: &[Invariant] = &[
     filtered_list::INVARIANT,
 ];
 
-/// An assertion step about a broker or a group.
-fn expected(assertion: &'static str, of: &str, is: Json) -> Json {
-    object([(assertion, string(of)), ("is", is)])
-}
-
 /// Asserts the coordinator of a group, or that it has none.
-fn expected_owner(transition: &Transition<'_>, group: u32, broker: Option<u32>) -> Json {
+fn expected_owner(transition: &Transition<'_>, group: u32, broker: Option<u32>) -> WrittenStep {
     let table = transition.table;
     let broker = broker.map_or(NULL, |broker| string(table.broker(broker)));
-    expected(
-        "expectOwner",
-        table.group(group),
-        object([("broker", broker)]),
-    )
+    let query = StateQuery::owner(table.group(group), None);
+    WrittenStep::Expect(query, object([("broker", broker)]))
 }
 
-/// Asserts the resident or listed groups of a broker.
-fn expected_groups(
-    assertion: &'static str,
-    transition: &Transition<'_>,
-    broker: u32,
-    groups: GroupSet,
-) -> Json {
-    let ids = transition.table.ids(groups);
-    let ids = array(ids.iter().map(|id| string(&**id)));
-    expected(assertion, transition.table.broker(broker), ids)
+/// Asserts the groups in a broker's memory.
+pub(super) fn expected_resident(table: &RuleTable, broker: u32, groups: GroupSet) -> WrittenStep {
+    let broker = table.broker(broker).to_owned();
+    WrittenStep::Expect(StateQuery::Resident { broker }, ids(table, groups))
+}
+
+/// Asserts the groups that a broker lists.
+pub(super) fn expected_list(table: &RuleTable, broker: u32, groups: GroupSet) -> WrittenStep {
+    let broker = table.broker(broker).to_owned();
+    WrittenStep::Expect(StateQuery::List { broker }, ids(table, groups))
+}
+
+fn ids(table: &RuleTable, groups: GroupSet) -> Json {
+    array(table.ids(groups).iter().map(|id| string(&**id)))
 }
 
 /// Checks that no two brokers for which `compare` holds accept the same group.
 fn at_most_one_accepts(
     transition: &Transition<'_>,
     compare: fn(BrokerState, BrokerState) -> bool,
-) -> Option<Json> {
+) -> Option<WrittenStep> {
     let (via, group) = transition.running().find_map(|(via, memory, own)| {
         let others = transition.running().filter(|(other, ..)| via < *other);
         let rivals = others.filter(|(_, other, _)| compare(memory, *other));
@@ -105,9 +103,10 @@ fn at_most_one_accepts(
         Some((via, group))
     })?;
     let at_most_one = object([("$size", object([("$atMost", number(1))]))]);
-    Some(object([
-        ("expectOwner", string(transition.table.group(group))),
-        ("via", string(transition.table.broker(via))),
-        ("is", object([("claimants", at_most_one)])),
-    ]))
+    let table = transition.table;
+    let query = StateQuery::owner(table.group(group), Some(table.broker(via).to_owned()));
+    Some(WrittenStep::Expect(
+        query,
+        object([("claimants", at_most_one)]),
+    ))
 }

@@ -2,8 +2,8 @@
 //! assignment.
 
 use super::{Invariant, at_most_one_accepts};
-use crate::base::json::Json;
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -14,6 +14,6 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     at_most_one_accepts(transition, |_, _| true)
 }

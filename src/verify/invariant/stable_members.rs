@@ -1,9 +1,9 @@
 //! An active group leaves an alive coordinator only if an entry pins it elsewhere.
 
 use super::{Invariant, expected_owner};
-use crate::base::json::Json;
 use crate::base::messages::keys;
 use crate::kaas::assignment::Health;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -14,7 +14,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let (group, broker) = transition.ownerships().find_map(|(group, before, after)| {
         let moved = before.coordinator != after.coordinator && after.entry.is_none();
         let broker = before.coordinator.filter(|_| moved)?;

@@ -1,8 +1,8 @@
 //! A recompute alone moves no group, even if the group is unreported or gets its first entry.
 
 use super::{Invariant, expected_owner};
-use crate::base::json::Json;
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,7 +13,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let is_recompute = matches!(transition.event, Event::Recompute { .. });
     let mut ownerships = transition.ownerships().filter(|_| is_recompute);
     let (group, before, _) =

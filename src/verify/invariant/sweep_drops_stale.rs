@@ -1,8 +1,8 @@
 //! After a sweep, a broker holds no stale copy of a group coordinated elsewhere.
 
-use super::{Invariant, expected_groups};
-use crate::base::json::Json;
+use super::{Invariant, expected_resident};
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,19 +13,13 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let Event::Sweep { broker } = transition.event else {
         return None;
     };
     let memory = transition.after.memory(broker);
     let own = transition.table.behavior(memory.applied, broker).accepts;
     let is_clean = memory.resident.difference(own).is_empty();
-    (!is_clean).then(|| {
-        expected_groups(
-            "expectResident",
-            transition,
-            broker,
-            memory.resident.intersection(own),
-        )
-    })
+    (!is_clean)
+        .then(|| expected_resident(transition.table, broker, memory.resident.intersection(own)))
 }

@@ -1,8 +1,8 @@
 //! A sweep keeps every group that the broker coordinates, by entry or by hash.
 
-use super::{Invariant, expected_groups};
-use crate::base::json::Json;
+use super::{Invariant, expected_resident};
 use crate::base::messages::keys;
+use crate::scenario::written::WrittenStep;
 use crate::verify::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -13,7 +13,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
     check,
 };
 
-fn check(transition: &Transition<'_>) -> Option<Json> {
+fn check(transition: &Transition<'_>) -> Option<WrittenStep> {
     let Event::Sweep { broker } = transition.event else {
         return None;
     };
@@ -25,5 +25,5 @@ fn check(transition: &Transition<'_>) -> Option<Json> {
         .resident
         .intersection(transition.table.behavior(before.applied, broker).accepts);
     let is_spared = own.difference(after.resident).is_empty();
-    (!is_spared).then(|| expected_groups("expectResident", transition, broker, own))
+    (!is_spared).then(|| expected_resident(transition.table, broker, own))
 }

@@ -8,6 +8,7 @@ use crate::base::json::{self, Json, Kind};
 use crate::base::messages::Message;
 use crate::protocol::api::consumer_group::MEMBER_EPOCH_SINCE;
 use crate::scenario::value::{NULL, number, object, string, truth, without_duplicates};
+use crate::scenario::written::{ApiVersion, RequestStep, WrittenStep};
 use crate::scenario::{
     Api, Field, Request, ScenarioError, Type, escaped, literal, read_json, reference, requests,
 };
@@ -225,36 +226,20 @@ impl Composer {
     fn step(&self, form: &Form, draft: &Draft, body: Vec<(String, Json)>) -> Json {
         // Values that the JoinGroup supplies are omitted, so that they follow edits of that step.
         let join = form.join();
-        let fields = [
-            ("as", Some(string(self.name(1)))),
-            ("request", Some(string(&form.api.name))),
-            (
-                "apiVersion",
-                (draft.version.is_some() || form.version != form.api.default)
-                    .then(|| number(form.version)),
-            ),
-            (
-                "broker",
-                join.is_none_or(|join| join.broker != form.broker)
-                    .then(|| string(&form.broker)),
-            ),
-            (
-                "clientId",
-                join.is_none_or(|join| join.client_id != form.client)
-                    .then(|| string(&form.client)),
-            ),
-            (
-                "member",
-                join.and_then(|join| join.name.as_ref()).map(string),
-            ),
-            ("assignor", form.assignor.as_ref().map(string)),
-            ("body", (!body.is_empty()).then(|| object(body))),
-        ];
-        object(
-            fields
-                .into_iter()
-                .filter_map(|(name, value)| Some((name, value?))),
-        )
+        let mut step = RequestStep::new(form.api, (!body.is_empty()).then(|| object(body)));
+        step.name = Some(self.name(1).as_str().into());
+        if draft.version.is_some() || form.version != form.api.default {
+            step.api_version = Some(ApiVersion(form.version));
+        }
+        if join.is_none_or(|join| join.broker != form.broker) {
+            step.broker = Some(form.broker.as_str().into());
+        }
+        if join.is_none_or(|join| join.client_id != form.client) {
+            step.client_id = Some(form.client.as_str().into());
+        }
+        step.member = join.and_then(|join| join.name.as_deref()).map(Into::into);
+        step.assignor = form.assignor.as_deref().map(Into::into);
+        WrittenStep::from(step).into_json()
     }
 
     /// Converts a field's text. `None` omits the field.

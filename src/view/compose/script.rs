@@ -5,7 +5,7 @@ use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::protocol::api::consumer_group::LEAVE_EPOCH;
-use crate::scenario::value::{members, number, object};
+use crate::scenario::with_at;
 
 /// What a sequence does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,11 +118,8 @@ impl Writer<'_> {
                 .next()
                 .map_or_else(unsupported, |error| error.message)
         })?;
-        let at = ("at", number(self.composer.simulation.now() - self.start));
-        let fields = members(&form.step)
-            .iter()
-            .map(|field| (field.key.as_str(), field.value.clone()));
-        self.steps.push(object([at].into_iter().chain(fields)));
+        let at = self.composer.simulation.now() - self.start;
+        self.steps.push(with_at(at, &form.step));
         self.ids
             .extend(send(&mut self.composer.simulation, &request)?);
         self.composer.reserve_name(&request);

@@ -2,6 +2,7 @@
 
 use orrery::base::json::Json;
 use orrery::base::time::Millis;
+use orrery::command::Command;
 use orrery::scenario::Step;
 use orrery::session::{self, Files, Session};
 use orrery::volume::File;
@@ -117,13 +118,11 @@ impl UndoUnit {
         let add = |mut groups: Vec<String>, inactive: bool| {
             groups.sort();
             groups.dedup();
-            json!({"cluster": "addGroups", "groups": groups, "inactive": inactive})
+            Command::AddGroups { groups, inactive }
         };
         let step = match self {
-            Self::Read => steps
-                .split_off_first()
-                .map(|_| json!({"cluster": "read"}))?,
-            Self::Sweep => json!({"cluster": "sweep"}),
+            Self::Read => steps.split_off_first().map(|_| Command::Read)?,
+            Self::Sweep => Command::Sweep,
             Self::Join(groups) => add(groups, false),
             Self::Quiet(groups) => add(groups, true),
             Self::Steps(count) => {
@@ -135,6 +134,6 @@ impl UndoUnit {
                     .then(|| (Vec::new(), -ms as Millis));
             }
         };
-        Some((vec![step.into()], 0))
+        Some((vec![json!(step).into()], 0))
     }
 }
