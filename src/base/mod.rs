@@ -12,3 +12,4 @@ pub mod names;
 pub(crate) mod pseudonyms;
 pub(crate) mod re2;
 pub mod time;
+pub(crate) mod undo;

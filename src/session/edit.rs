@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::action::is_command;
 use super::job::Destination;
 use super::origin::time_of;
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::{Action, ActionKind, Change, Job, Run, Session, SessionError};
 use crate::base::cast::usize_of;
 use crate::base::json::Json;
@@ -136,8 +136,10 @@ impl Session {
                 .at
                 .saturating_add(current.duration(edit, &action.kind))
         });
-        let mut history = UndoStack::clone(&self.history);
-        history.push(change.clone(), self.end().max(until));
+        let mut history = EditHistory::clone(&self.history);
+        history
+            .changes
+            .push((change.clone(), self.end().max(until)));
         let script = history.script();
         let destination = match (&change, last.and_then(|action| script.index_of(action))) {
             _ if matches!(edit, Edit::Wait(_)) => Destination::Latest {
@@ -168,17 +170,14 @@ impl Session {
     /// The change that [`Session::undo`] takes back.
     #[must_use]
     pub fn undoable(&self) -> Option<&Change> {
-        let (change, _) = self
-            .history
-            .changes
-            .get(self.history.applied.checked_sub(1)?)?;
+        let (change, _) = self.history.changes.applied().last()?;
         Some(change)
     }
 
     /// The change that [`Session::redo`] applies again.
     #[must_use]
     pub fn redoable(&self) -> Option<&Change> {
-        let (change, _) = self.history.changes.get(self.history.applied)?;
+        let (change, _) = self.history.changes.next_undone()?;
         Some(change)
     }
 
@@ -206,7 +205,9 @@ impl Session {
             },
             _ => self.here(),
         };
-        self.with_applied(self.history.applied.saturating_sub(1), destination)
+        let mut history = EditHistory::clone(&self.history);
+        history.changes.undo();
+        Job::new(history, self.systems(), Some(self), destination)
     }
 
     /// Applies the last undone edit again, if any, and shows its result.
@@ -220,10 +221,9 @@ impl Session {
             }
             _ => self.here(),
         };
-        self.with_applied(
-            self.history.applied + usize::from(self.can_redo()),
-            destination,
-        )
+        let mut history = EditHistory::clone(&self.history);
+        history.changes.redo();
+        Job::new(history, self.systems(), Some(self), destination)
     }
 
     /// Parses a request or cluster step, which may refer to the requests before the position.
@@ -248,14 +248,6 @@ impl Session {
             }
         }
         parser.parse(step)
-    }
-
-    fn with_applied(&self, applied: usize, destination: Destination) -> Result<Job, SessionError> {
-        let history = UndoStack {
-            applied,
-            ..UndoStack::clone(&self.history)
-        };
-        Job::new(history, self.systems(), Some(self), destination)
     }
 
     fn change_for(&self, edit: &Edit) -> Result<Change, SessionError> {

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::action::is_command;
 use super::origin::{Files, Origin, belong_together, time_of};
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::{Action, Change, Job, Session, SessionError};
 use crate::base::cast::{u64_of, usize_of};
 use crate::base::json::Json;
@@ -47,10 +47,10 @@ impl Session {
             || steps.iter().any(|step| ClientCommand::of(step).is_some());
         let (steps, edits) = split_edits(&steps);
         let origin = origin_of(scenario, scenario.head.setup.volume.clone())?.with_steps(steps);
-        let mut history = UndoStack::new(origin, end);
+        let mut history = EditHistory::new(origin, end);
         for edit in edits {
             history.set_end(edit.actions().first().map_or(end, |action| action.at));
-            history.push(edit, end);
+            history.changes.push((edit, end));
         }
         Ok(Job::opening(history)?.settling(keeps_running && !has_end && until.is_none()))
     }
@@ -66,15 +66,17 @@ impl Session {
         edits: &[(Vec<Json>, Millis)],
         applied: usize,
     ) -> Result<Job, SessionError> {
-        let mut history = UndoStack::new(origin_of(scenario, files)?, 0);
+        let mut history = EditHistory::new(origin_of(scenario, files)?, 0);
         let mut now = 0;
         for (index, (steps, wait)) in edits.iter().enumerate() {
             now = steps.iter().map(time_of).fold(now, Millis::max);
             let actions = vec![Action::new(now, steps, true)];
             now = now.saturating_add(*wait);
-            history.push(Change::Insert { index, actions }, now);
+            history
+                .changes
+                .push((Change::Insert { index, actions }, now));
         }
-        history.applied = applied.min(edits.len());
+        history.changes.seek(applied);
         Job::opening(history)
     }
 

@@ -10,7 +10,7 @@ use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::projection::Projection;
 use super::record::Verbatim;
-use super::script::{Script, UndoStack};
+use super::script::{EditHistory, Script};
 use super::timeline::{Position, Timeline};
 use super::{Action, ActionKind, Edit, Run, Runs, Session, SessionError};
 use crate::base::cast::u32_of;
@@ -31,7 +31,7 @@ const ATTRIBUTION_MS: Millis = 90_000;
 
 /// A copy of a lab's simulation, with its recent past.
 pub struct Follower {
-    history: Arc<UndoStack>,
+    history: Arc<EditHistory>,
     parser: ScenarioBuilder,
     playback: Playback,
     /// Everything but requests, each with its steps in the playback.
@@ -63,7 +63,7 @@ impl Follower {
         let parser = ScenarioBuilder::new(head);
         Ok(Self {
             playback: Playback::start_from(parser.clone().finish(), origin.start.clone()),
-            history: Arc::new(UndoStack::new(origin, 0)),
+            history: Arc::new(EditHistory::new(origin, 0)),
             parser,
             actions: Vec::new(),
             until: 0,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::settle::Settling;
 use super::timeline::{Position, Timeline};
 use super::{Record, Run, Runs, Session, SessionError, Systems};
@@ -69,7 +69,7 @@ impl Destination {
 
 impl Job {
     pub(super) fn new(
-        history: UndoStack,
+        history: EditHistory,
         systems: Systems,
         earlier: Option<&Session>,
         destination: Destination,

@@ -70,7 +70,7 @@ pub use status::ConsumerStatus;
 pub use tables::TABLE_CONSUMERS_MAX;
 
 use self::job::Destination;
-use self::script::{Script, UndoStack};
+use self::script::{EditHistory, Script};
 use self::timeline::{Position, Timeline};
 use self::transport::Playing;
 use crate::base::time::Millis;
@@ -80,7 +80,7 @@ use crate::scenario::Flavor;
 /// A scenario with its edits, simulated to its end, and a position in it. Clones are cheap.
 #[derive(Clone, Debug)]
 pub struct Session {
-    history: Arc<UndoStack>,
+    history: Arc<EditHistory>,
     script: Arc<Script>,
     runs: Runs,
     timeline: Arc<Timeline>,
@@ -132,7 +132,7 @@ impl Session {
             true => Destination::Play(self.actions().len() - 1),
             false => rested.here(),
         };
-        let history = UndoStack::clone(&self.history);
+        let history = EditHistory::clone(&self.history);
         Ok(Job::new(history, systems, Some(self), destination)?.settling(settles))
     }
 

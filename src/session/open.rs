@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::job::Destination;
 use super::origin::{Files, Origin};
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::{Job, Session, SessionError};
 use crate::base::time::Millis;
 use crate::client::{Settings, numbered};
@@ -37,7 +37,7 @@ impl Session {
             [1, 2].map(|number| WrittenStep::from(Start::new(&numbered(group, number), &settings)))
         });
         let origin = three_brokers()?.with_steps(starts.map(|step| step.at(0)).collect());
-        Job::opening(UndoStack::new(origin, EXAMPLE_END_MS))?.finish()
+        Job::opening(EditHistory::new(origin, EXAMPLE_END_MS))?.finish()
     }
 
     /// Three healthy brokers without groups.
@@ -45,7 +45,7 @@ impl Session {
     /// # Errors
     /// None in practice, because the input is constant.
     pub fn empty() -> Result<Self, SessionError> {
-        Job::opening(UndoStack::new(three_brokers()?, 0))?.finish()
+        Job::opening(EditHistory::new(three_brokers()?, 0))?.finish()
     }
 
     /// The cluster of a volume. A volume does not record what brokers have in memory, so each
@@ -59,13 +59,13 @@ impl Session {
         let groups = groups_pinned_to_running_brokers(origin.start.system().kaas()?);
         let step =
             (!groups.is_empty()).then(|| WrittenStep::from(ClusterStep::add_groups(groups)).at(0));
-        Job::opening(UndoStack::new(origin.with_steps(Vec::from_iter(step)), 0))
+        Job::opening(EditHistory::new(origin.with_steps(Vec::from_iter(step)), 0))
     }
 }
 
 impl Job {
     /// Opens a session at its end, in its own system.
-    pub(super) fn opening(history: UndoStack) -> Result<Self, SessionError> {
+    pub(super) fn opening(history: EditHistory) -> Result<Self, SessionError> {
         let systems = history.origin.head.flavor.into();
         Self::new(history, systems, None, Destination::END)
     }

@@ -9,7 +9,7 @@ use serde_json::value::RawValue;
 
 use super::job::Destination;
 use super::origin::{Files, Origin};
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::timeline::Position;
 use super::{Action, Change, Job, Session, SessionError, Systems};
 use crate::base::json::{self, Json};
@@ -65,13 +65,13 @@ impl Session {
 
     pub(super) fn record_at(&self, Position { stop, now }: Position) -> Record {
         let history = &self.history;
-        let changes = history.changes.iter();
+        let changes = history.changes.entries().iter();
         Record {
             head: Some(Verbatim(history.origin.source.clone())),
             steps: verbatim(&history.origin.steps),
             end: history.end,
             changes: changes.map(|(change, end)| (change.into(), *end)).collect(),
-            applied: history.applied,
+            applied: history.changes.cursor(),
             systems: self.systems(),
             now,
             stop,
@@ -94,7 +94,7 @@ impl Session {
             .take()
             .map_or_else(|| Json::from(serde_json::json!({})), |head| head.0);
         let steps = plain(std::mem::take(&mut record.steps));
-        record.into_job(&UndoStack::new(
+        record.into_job(&EditHistory::new(
             Origin::new(head, files)?.with_steps(steps),
             0,
         ))
@@ -151,13 +151,13 @@ impl Record {
         }
     }
 
-    fn into_job(self, unedited: &UndoStack) -> Result<Job, SessionError> {
+    fn into_job(self, unedited: &EditHistory) -> Result<Job, SessionError> {
         let mut history = unedited.clone();
         history.end = self.end;
         for (change, end) in self.changes {
-            history.push(change.into(), end);
+            history.changes.push((change.into(), end));
         }
-        history.applied = history.applied.min(self.applied);
+        history.changes.seek(self.applied);
         let destination = match self.settles {
             true => Destination::END,
             false => Destination::Exactly(Position {

@@ -1,10 +1,11 @@
-//! The undo stack, and the list of actions that results from it.
+//! The user's changes, and the list of actions that results from them.
 
 use std::sync::Arc;
 
 use super::Action;
 use super::origin::Origin;
 use crate::base::time::Millis;
+use crate::base::undo::UndoStack;
 use crate::protocol::rules::Rules;
 
 /// What one undo step changes.
@@ -34,13 +35,12 @@ pub enum Change {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct UndoStack {
+pub(super) struct EditHistory {
     pub(super) origin: Arc<Origin>,
     /// The end of the session before the first change.
     pub(super) end: Millis,
-    /// Each change and the end of the session after it, including undone ones.
-    pub(super) changes: Vec<(Change, Millis)>,
-    pub(super) applied: usize,
+    /// Each change and the end of the session after it.
+    pub(super) changes: UndoStack<(Change, Millis)>,
 }
 
 /// The origin with the applied changes.
@@ -52,25 +52,17 @@ pub(super) struct Script {
     pub(super) end: Millis,
 }
 
-impl UndoStack {
+impl EditHistory {
     pub(super) fn new(origin: Origin, end: Millis) -> Self {
         Self {
             origin: Arc::new(origin),
             end,
-            changes: Vec::new(),
-            applied: 0,
+            changes: UndoStack::new(),
         }
     }
 
-    /// Applies a change and discards the undone ones.
-    pub(super) fn push(&mut self, change: Change, end: Millis) {
-        self.changes.truncate(self.applied);
-        self.changes.push((change, end));
-        self.applied += 1;
-    }
-
     pub(super) fn set_end(&mut self, end: Millis) {
-        let last = self.changes.iter_mut().take(self.applied).next_back();
+        let last = self.changes.last_applied_mut();
         *last.map_or(&mut self.end, |(_, end)| end) = end;
     }
 
@@ -80,7 +72,7 @@ impl UndoStack {
             rules: self.origin.head.setup.rules,
             end: self.end,
         };
-        for (change, end) in self.changes.iter().take(self.applied) {
+        for (change, end) in self.changes.applied() {
             script.apply(change);
             script.end = *end;
         }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::consumers::{default_settings, id_prefix};
 use super::origin::{Files, Origin};
-use super::script::UndoStack;
+use super::script::EditHistory;
 use super::{Job, Session, SessionError};
 use crate::assignor::Assignor;
 use crate::base::cast::u32_of;
@@ -50,7 +50,7 @@ impl Session {
         } else {
             STABLE_MS + 5_000
         };
-        Job::opening(UndoStack::new(origin.with_steps(steps.collect()), end))
+        Job::opening(EditHistory::new(origin.with_steps(steps.collect()), end))
     }
 }
 

@@ -6,6 +6,7 @@ use super::{Command, Simulation};
 use crate::base::cast::u64_of;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
+use crate::base::undo::UndoStack;
 use crate::protocol::event::Event;
 
 /// The initial replay cost between two checkpoints. One deadline or event costs about 1.
@@ -51,8 +52,7 @@ impl Replay for (Millis, Command) {
 #[derive(Clone, Debug)]
 pub struct History<Entry = (Millis, Command)> {
     start: Arc<Simulation>,
-    entries: Arc<Vec<Entry>>,
-    cursor: usize,
+    stack: UndoStack<Entry>,
     /// The state after all entries.
     head: Simulation,
     /// Sorted by position.
@@ -73,8 +73,7 @@ impl<Entry: Replay> History<Entry> {
     pub fn new(start: Simulation) -> Self {
         Self {
             start: Arc::new(start.clone()),
-            entries: Arc::default(),
-            cursor: 0,
+            stack: UndoStack::new(),
             head: start,
             checkpoints: Vec::new(),
             checkpoint_interval: CHECKPOINT_INTERVAL,
@@ -98,42 +97,40 @@ impl<Entry: Replay> History<Entry> {
     /// All entries, including undone ones.
     #[must_use]
     pub fn entries(&self) -> &[Entry] {
-        &self.entries
+        self.stack.entries()
     }
 
     /// The position of the cursor.
     #[must_use]
     pub const fn cursor(&self) -> usize {
-        self.cursor
+        self.stack.cursor()
     }
 
     /// Moves the cursor back by one entry. Returns whether it moved.
     pub fn undo(&mut self) -> bool {
-        self.seek(self.cursor.saturating_sub(1))
+        self.stack.undo()
     }
 
     /// Moves the cursor forward by one entry. Returns whether it moved.
     pub fn redo(&mut self) -> bool {
-        self.seek(self.cursor + 1)
+        self.stack.redo()
     }
 
     /// Moves the cursor to a position, at most to the end. Returns whether it moved.
     pub fn seek(&mut self, position: usize) -> bool {
-        let before = self.cursor;
-        self.cursor = position.min(self.entries.len());
-        self.cursor != before
+        self.stack.seek(position)
     }
 
     /// The state at the cursor.
     #[must_use]
     pub fn current(&self) -> Simulation {
-        self.state_at(self.cursor)
+        self.state_at(self.cursor())
     }
 
     /// The state at a position, at most at the end.
     #[must_use]
     pub fn state_at(&self, position: usize) -> Simulation {
-        if position >= self.entries.len() {
+        if position >= self.entries().len() {
             self.head.clone()
         } else {
             self.restore(position, None)
@@ -169,15 +166,14 @@ impl<Entry: Replay> History<Entry> {
 
     /// Appends the entry that led to the head. `cost` estimates the work of replaying it.
     pub(crate) fn commit(&mut self, entry: Entry, cost: u64) {
-        Arc::make_mut(&mut self.entries).push(entry);
-        self.cursor = self.entries.len();
+        self.stack.push(entry);
         self.cost_since_checkpoint += cost;
         if self.cost_since_checkpoint < self.checkpoint_interval {
             return;
         }
         self.cost_since_checkpoint = 0;
         self.checkpoints.push(Checkpoint {
-            position: self.cursor,
+            position: self.cursor(),
             state: Arc::new(self.head.clone()),
         });
         if self.checkpoints.len() > CHECKPOINTS_MAX {
@@ -187,9 +183,10 @@ impl<Entry: Replay> History<Entry> {
     }
 
     fn discard_undone(&mut self) {
-        Arc::make_mut(&mut self.entries).truncate(self.cursor);
+        self.stack.discard_undone();
+        let end = self.cursor();
         self.checkpoints
-            .retain(|checkpoint| checkpoint.position <= self.cursor);
+            .retain(|checkpoint| checkpoint.position <= end);
     }
 
     /// Replays up to a position, from the nearest checkpoint or from a nearer `known` state.
@@ -208,7 +205,7 @@ impl<Entry: Replay> History<Entry> {
         let nearer = known.filter(|(known, _)| (from..=position).contains(known));
         let (from, state) = nearer.unwrap_or((from, state));
         let mut simulation = state.clone();
-        for entry in self.entries.iter().take(position).skip(from) {
+        for entry in self.entries().iter().take(position).skip(from) {
             let replayed = entry.replay(&mut simulation);
             debug_assert_eq!(replayed, Ok(()), "an accepted entry failed on replay");
             simulation.drain_events();
