@@ -29,7 +29,7 @@ use crate::app::open::{self, Opener};
 use crate::app::preferences::Preferences;
 use crate::app::progress::{self, Progress, ProgressProps, TaskError};
 use crate::app::route::{Navigation, View};
-use crate::app::state::{Action, State};
+use crate::app::state::{Action, State, use_app_state};
 use crate::app::storage::{Loaded, autosave};
 use crate::app::{Open, commands, history, is_embedded};
 use crate::platform::{browser, dom};
@@ -89,9 +89,7 @@ struct Callbacks {
 }
 
 impl Callbacks {
-    fn new(dispatcher: &UseReducerDispatcher<State>) -> Self {
-        let dispatcher = dispatcher.clone();
-        let dispatch = Callback::from(move |action| dispatcher.dispatch(action));
+    fn new(dispatch: &Callback<Action>) -> Self {
         let opener = Opener(dispatch.reform(|loaded| Action::Show(Box::new(loaded))));
         Self {
             on_action: dispatch.reform(Action::Document),
@@ -108,8 +106,9 @@ impl Callbacks {
 
 #[component]
 fn App(props: &AppProps) -> Html {
-    let state = use_reducer(|| props.initial.take().expect("the app is mounted once"));
-    let callbacks = use_memo(state.dispatcher(), Callbacks::new);
+    let (state, dispatch) =
+        use_app_state(|| props.initial.take().expect("the app is mounted once"));
+    let callbacks = use_memo(dispatch, Callbacks::new);
     // These are not effects: a key press or a reload can come between a render and its effects.
     use_memo(state.preferences.single_keys, |single_keys| {
         listeners(*single_keys, callbacks.opener.clone())
@@ -135,7 +134,7 @@ fn App(props: &AppProps) -> Html {
     html! {
         <div class={classes!("app", is_embedded.then_some("embed"))}>
             { (*icons).clone() }
-            <Header state={(*state).clone()} callbacks={(*callbacks).clone()} />
+            <Header state={state.clone()} callbacks={(*callbacks).clone()} />
             if let Some(lab) = state.document.lab() {
                 <LabBar key={state.document.id()} lab={lab.clone()} shows_past={!state.document.is_at_end()} {locale}
                     on_action={&callbacks.on_action} opener={callbacks.opener.clone()} />
