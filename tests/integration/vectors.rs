@@ -57,20 +57,15 @@ fn vectors_pass_with_every_seed() {
 /// The package compares its traces with the same hashes, so native and Wasm give the same bytes.
 #[test]
 fn traces_of_all_vectors_stay_the_same() {
-    let mut told = String::new();
+    let mut lines = String::new();
     for set in SETS {
-        let mut hash = Sha256::new();
         for file in files(&format!("vectors/{set}")) {
-            hash.update(scenario::run(&parse(&file), None).trace());
+            let hash = Sha256::digest(scenario::run(&parse(&file), None).trace());
+            let digits: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
+            lines += &format!("{digits}  {set}/{}\n", stem(&file));
         }
-        let digits: String = hash
-            .finalize()
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect();
-        told += &format!("{digits}  {set}\n");
     }
-    golden("vectors/traces.sha256", &told);
+    golden("vectors/traces.sha256", &lines);
 }
 
 /// Names in `tests/exceptions.toml`: tables with a reason and a link.

@@ -55,14 +55,12 @@ test("every vector and every scenario of the coordinators leaves the trace of th
     const report = runScenario(readFileSync(file, "utf8"));
     assert.equal(report.trace.map((line) => `${line}\n`).join(""), readFileSync(file.replace(/json$/, "trace"), "utf8"), basename(file));
   }
-  const hashes = sets.map((set) => {
+  const hashes = sets.flatMap((set) => files(`vectors/${set}`).map((file) => {
     const hash = createHash("sha256");
-    for (const file of files(`vectors/${set}`)) {
-      for (const line of runScenario(readFileSync(file, "utf8")).trace) hash.update(`${line}\n`);
-    }
-    return `${hash.digest("hex")}  ${set}\n`;
-  });
-  assert.equal(hashes.join(""), readFileSync(join(tests, "vectors/traces.sha256"), "utf8"));
+    for (const line of runScenario(readFileSync(file, "utf8")).trace) hash.update(`${line}\n`);
+    return `${hash.digest("hex")}  ${set}/${basename(file, ".json")}`;
+  }));
+  assert.deepEqual(hashes, readFileSync(join(tests, "vectors/traces.sha256"), "utf8").trimEnd().split("\n"));
 });
 
 test("a Kafka cluster takes requests one by one, and says why it answers so", () => {
