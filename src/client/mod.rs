@@ -12,6 +12,7 @@ pub mod rules;
 mod totals;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
 use std::sync::Arc;
 
 pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
@@ -464,7 +465,10 @@ fn client_mut(all: &mut Arc<Vec<Arc<Client>>>, index: u32) -> Option<&mut Client
 
 /// Returns the name of a client's request in traces.
 fn request_name(client: &str, number: u64) -> Arc<str> {
-    Arc::from(format!("{client}/{number}"))
+    // Every request has a name, and `format!` would grow its buffer twice.
+    let mut name = String::with_capacity(client.len() + 21);
+    let _ = write!(name, "{client}/{number}");
+    name.into()
 }
 
 /// Returns the name of one client of a batch.

@@ -2,6 +2,7 @@
 //!
 //! Variant and field names appear in traces and JSON output, so renaming one is a breaking change.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::sync::Arc;
 
@@ -743,13 +744,13 @@ impl RejectionReason {
 
 /// Formats a name as one token of a trace line. Names are arbitrary strings, so any name that could
 /// break the token or the line is quoted and escaped.
-fn token(name: &str) -> String {
+fn token(name: &str) -> Cow<'_, str> {
     let plain = !name.is_empty()
         && name
             .chars()
             .all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-' | '/' | '*'));
     if plain {
-        return name.to_owned();
+        return name.into();
     }
     let mut out = String::from("\"");
     for c in name.chars() {
@@ -763,11 +764,11 @@ fn token(name: &str) -> String {
         }
     }
     out.push('"');
-    out
+    out.into()
 }
 
-fn token_or_none(name: Option<&str>) -> String {
-    name.map_or_else(|| "<none>".to_owned(), token)
+fn token_or_none(name: Option<&str>) -> Cow<'_, str> {
+    name.map_or("<none>".into(), token)
 }
 
 #[cfg(test)]

@@ -123,7 +123,7 @@ impl Api {
     pub(crate) fn has_response_path(&self, path: &str, version: u64) -> bool {
         let mut fields = Some(&self.response);
         let mut in_array = false;
-        for part in path_parts(path).unwrap_or_default() {
+        for part in path_parts(path) {
             match part {
                 Part::Element(_) if in_array => in_array = false,
                 Part::Field(name) if !in_array => {

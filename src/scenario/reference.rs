@@ -24,15 +24,13 @@ pub(crate) enum Part<'p> {
     Element(&'p str),
 }
 
-/// The segments of a path such as `.a.b[0]`, if it is well-formed.
-pub(crate) fn path_parts(mut path: &str) -> Option<Vec<Part<'_>>> {
-    let mut parts = Vec::new();
-    while parts.is_empty() || !path.is_empty() {
+/// The segments of a path that [`reference()`] has returned, such as `.a.b[0]`.
+pub(crate) fn path_parts(mut path: &str) -> impl Iterator<Item = Part<'_>> {
+    std::iter::from_fn(move || {
         let (part, rest) = first_part(path)?;
-        parts.push(part);
         path = rest;
-    }
-    Some(parts)
+        Some(part)
+    })
 }
 
 fn first_part(path: &str) -> Option<(Part<'_>, &str)> {

@@ -1,14 +1,19 @@
 //! Applies scenario steps to a simulation one at a time. This is the package's `Cluster`.
 
+use std::borrow::Cow;
+
+use serde::Serialize;
+use serde_json::value::RawValue;
+
 use super::query::group_fields;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
-use crate::base::messages::{Arg, Message, joined, keys};
+use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kafka::cluster as kafka;
 use crate::protocol::Cluster as _;
-use crate::protocol::event::Event;
+use crate::protocol::event::{Event, Inputs};
 use crate::protocol::handler::ResponseEnvelope;
 use crate::protocol::rules::Verdict;
 use crate::scenario::error::{Path, ScenarioError};
@@ -33,6 +38,18 @@ pub enum RunError {
     Format(ScenarioError),
     /// The simulation rejects it.
     Model(ModelError),
+}
+
+/// A response with the rule that decided it.
+#[derive(Serialize)]
+struct ExplainedResponse<'a> {
+    request: Cow<'a, str>,
+    at: Millis,
+    response: Option<Box<RawValue>>,
+    rule: &'a str,
+    source: &'a str,
+    verdict: Option<&'a str>,
+    inputs: &'a Inputs,
 }
 
 impl Interpreter {
@@ -110,42 +127,25 @@ impl Interpreter {
     /// `[{request, at, response, rule, source, verdict, inputs}]`.
     pub fn take_responses(&mut self) -> String {
         let responses = self.simulation.drain_responses();
-        array(
-            responses
-                .iter()
-                .map(|response| self.response_json(response)),
-        )
-        .to_text()
+        let responses: Vec<_> = responses.iter().map(|each| self.explained(each)).collect();
+        // Every key is a string, so serializing cannot fail.
+        serde_json::to_string(&responses).unwrap_or_default()
     }
 
-    fn response_json(&self, envelope: &ResponseEnvelope) -> Json {
+    fn explained<'a>(&'a self, envelope: &'a ResponseEnvelope) -> ExplainedResponse<'a> {
         let sent = self.simulation.network().request(envelope.request);
         let name = sent.and_then(|sent| sent.name.as_deref());
         let version = sent.map_or(u64::MAX, |sent| sent.version.unsigned_abs().into());
         let response = wire::response(&envelope.response, version, false);
-        let inputs = envelope.inputs.0.iter().map(|(name, value)| {
-            let value = match value {
-                Arg::Text(text) => string(&**text),
-                Arg::Count(count) => number(count),
-                Arg::Messages(sentences) => string(joined(sentences, Message::text)),
-            };
-            (*name, value)
-        });
-        object([
-            (
-                "request",
-                name.map_or_else(|| string(envelope.request.to_string()), string),
-            ),
-            ("at", number(envelope.at)),
-            ("response", for_javascript(&response)),
-            ("rule", string(envelope.rule.id)),
-            ("source", string(envelope.rule.source)),
-            (
-                "verdict",
-                string_or_null(envelope.rule.verdict.map(Verdict::as_str)),
-            ),
-            ("inputs", object(inputs)),
-        ])
+        ExplainedResponse {
+            request: name.map_or_else(|| envelope.request.to_string().into(), Cow::from),
+            at: envelope.at,
+            response: RawValue::from_string(for_javascript(&response).to_text()).ok(),
+            rule: envelope.rule.id,
+            source: envelope.rule.source,
+            verdict: envelope.rule.verdict.map(Verdict::as_str),
+            inputs: &envelope.inputs,
+        }
     }
 
     /// The cluster, if the system is kaas.

@@ -131,10 +131,8 @@ fn needs_decoding(pattern: &Json) -> bool {
 }
 
 fn value_at<'j>(answer: &'j Json, path: &str) -> Option<&'j Json> {
-    path_parts(path)?
-        .into_iter()
-        .try_fold(answer, |value, part| match part {
-            Part::Field(name) => member(value, name),
-            Part::Element(digits) => list(value)?.get(digits.parse::<usize>().ok()?),
-        })
+    path_parts(path).try_fold(answer, |value, part| match part {
+        Part::Field(name) => member(value, name),
+        Part::Element(digits) => list(value)?.get(digits.parse::<usize>().ok()?),
+    })
 }
