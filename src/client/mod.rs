@@ -29,8 +29,8 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::re2;
 use crate::base::time::{Millis, TimerQueue};
 use crate::protocol::Cluster;
-use crate::protocol::api::Response;
 pub use crate::protocol::api::consumer_group::GroupType as GroupProtocol;
+use crate::protocol::api::{ApiKey, Response};
 use crate::protocol::event::{Event, EventKind};
 use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
@@ -99,7 +99,7 @@ pub struct RequestHeader {
     /// The client's own sequence number for the request.
     number: u64,
     broker: Arc<str>,
-    rpc: &'static str,
+    api: ApiKey,
 }
 
 /// A response on its way to a client.
@@ -306,7 +306,7 @@ impl Clients {
                 index,
                 number: outbound.number,
                 broker: outbound.broker.clone(),
-                rpc: outbound.request.name(),
+                api: outbound.request.api(),
             };
             let NetworkOutcome::Arrives(delay_ms) = self.apply_faults(&header, Direction::Request)
             else {
@@ -495,6 +495,6 @@ impl TrafficFilter {
         };
         is(&self.client, &header.client)
             && is(&self.broker, &header.broker)
-            && is(&self.rpc, header.rpc)
+            && is(&self.rpc, header.api.as_str())
     }
 }

@@ -134,8 +134,8 @@ impl GroupContext<'_, '_> {
         let from = std::mem::replace(&mut self.group.state, next);
         if from != next {
             let what = EventKind::StateChanged {
-                from: from.as_str(),
-                to: next.as_str(),
+                from: from.into(),
+                to: next.into(),
                 generation: self.group.generation,
             };
             self.emit(what, rule);

@@ -9,7 +9,7 @@ use super::context::GroupContext;
 use super::group::State;
 use super::rules;
 use crate::base::cast::u64_of;
-use crate::protocol::api::{ErrorCode, JoinGroupResponse, Response, SyncGroupResponse};
+use crate::protocol::api::{ApiKey, ErrorCode, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -49,7 +49,7 @@ impl GroupContext<'_, '_> {
         for forgotten in std::mem::take(&mut self.group.syncs) {
             let what = EventKind::RequestForgotten {
                 request: forgotten.request.name,
-                api: "SyncGroup",
+                api: ApiKey::SyncGroup,
             };
             self.emit(what, rules::FORGOTTEN_SYNC);
         }

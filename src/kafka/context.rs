@@ -172,8 +172,8 @@ impl GroupContext<'_, '_> {
         );
         if self.group.transition(next, self.context.unix_ms) {
             let what = EventKind::StateChanged {
-                from: from.as_str(),
-                to: next.as_str(),
+                from,
+                to: next,
                 generation: self.group.generation,
             };
             self.emit(what, rule);

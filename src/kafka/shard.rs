@@ -131,7 +131,7 @@ impl Shard {
         for group in self.store.load() {
             let id = group.id.clone();
             let what = EventKind::GroupLoaded {
-                state: group.state().as_str(),
+                state: group.state(),
                 generation: group.generation,
             };
             context.emit(Some(&id), what, rules::LOAD);

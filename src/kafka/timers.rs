@@ -10,7 +10,7 @@ use crate::protocol::event::Cause;
 impl Cluster {
     pub(super) fn fire(&mut self, timer: BrokerTimer) {
         let because = Cause::Timer {
-            timer: timer.kind.describe().0.as_str(),
+            timer: timer.kind.describe().0,
         };
         match timer.kind {
             TimerKind::Arrival(request) => return self.deliver(&timer.broker, *request),

@@ -196,30 +196,6 @@ impl<'g> GroupView<'g> {
     }
 }
 
-/// What the request form reads.
-impl GroupView<'_> {
-    pub(crate) fn state(&self) -> GroupState {
-        ResidentGroup::state(self)
-    }
-
-    pub(crate) fn generation(&self) -> i32 {
-        ResidentGroup::generation(self)
-    }
-
-    pub(crate) fn members(&self) -> Vec<Arc<str>> {
-        let members = ResidentGroup::members(self).into_iter();
-        members.map(|member| member.id.clone()).collect()
-    }
-
-    pub(crate) fn offsets(&self) -> Vec<PartitionOffset> {
-        ResidentGroup::offsets(self)
-    }
-
-    pub(crate) fn consumer(&self) -> Option<DescribedConsumerGroup> {
-        self.consumer_group()
-    }
-}
-
 impl ResidentGroup for GroupView<'_> {
     fn group_type(&self) -> GroupType {
         match self.group {

@@ -10,7 +10,10 @@ use serde::{Serialize, Serializer};
 
 use crate::base::messages::{Arg, Message, joined, needs_escaping};
 use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::Timer;
+use crate::protocol::api::consumer_group::{GroupType, MemberState, ReconciliationState};
+use crate::protocol::api::{ApiKey, ErrorCode};
+use crate::protocol::group::GroupState;
 use crate::protocol::rules::RuleId;
 
 /// One state change. `Display` formats it as a trace line.
@@ -180,8 +183,9 @@ pub enum EventKind {
     Answered {
         /// Name or number of the request.
         request: Arc<str>,
-        /// The API name.
-        api: &'static str,
+        /// The API, or `None` for a closed connection.
+        #[serde(serialize_with = "serialize_api")]
+        api: Option<ApiKey>,
         /// The first error in the response.
         error: ErrorCode,
         /// The values on which the rule decided.
@@ -191,23 +195,23 @@ pub enum EventKind {
     Parked {
         /// Name or number of the request.
         request: Arc<str>,
-        /// The API name.
-        api: &'static str,
+        /// The API.
+        api: ApiKey,
     },
     /// The coordinator dropped a deferred request. The client gets no response while the broker
     /// runs.
     RequestForgotten {
         /// Name or number of the request.
         request: Arc<str>,
-        /// The API name.
-        api: &'static str,
+        /// The API.
+        api: ApiKey,
     },
     /// The group changed state.
     StateChanged {
-        /// Kafka's name of the old state.
-        from: &'static str,
-        /// Kafka's name of the new state.
-        to: &'static str,
+        /// The old state.
+        from: GroupState,
+        /// The new state.
+        to: GroupState,
         /// The generation after the transition.
         generation: i32,
     },
@@ -267,8 +271,8 @@ pub enum EventKind {
         member: Arc<str>,
         /// The member epoch.
         epoch: i32,
-        /// Kafka's name of the member's state.
-        state: &'static str,
+        /// The member's state.
+        state: ReconciliationState,
         /// The partitions that the member may consume.
         partitions: Vec<PartitionOffset>,
         /// The partitions that it must revoke.
@@ -288,8 +292,8 @@ pub enum EventKind {
     },
     /// The group changed its type.
     GroupConverted {
-        /// `classic` or `consumer`.
-        to: &'static str,
+        /// The new type.
+        to: GroupType,
     },
     /// Offsets were committed, loaded or added to a transaction.
     OffsetsStored {
@@ -337,7 +341,7 @@ pub enum EventKind {
     /// The broker loaded the group from its offsets partition.
     GroupLoaded {
         /// The group state.
-        state: &'static str,
+        state: GroupState,
         /// The group's generation.
         generation: i32,
     },
@@ -376,15 +380,15 @@ pub enum EventKind {
     ClientCalled {
         /// The responding broker.
         by: Arc<str>,
-        /// The API name.
-        api: &'static str,
+        /// The API.
+        api: ApiKey,
     },
     /// The client received an error response. Consecutive identical errors produce one event.
     ClientRefused {
         /// The responding broker.
         by: Arc<str>,
-        /// The API name.
-        api: &'static str,
+        /// The API.
+        api: ApiKey,
         /// The error name, or `DISCONNECTED` for a closed connection.
         error: &'static str,
     },
@@ -397,10 +401,10 @@ pub enum EventKind {
     },
     /// A client that uses the consumer protocol changed its member state.
     ClientStateChanged {
-        /// The Java consumer's name of the old state.
-        from: &'static str,
-        /// The Java consumer's name of the new state.
-        to: &'static str,
+        /// The old state.
+        from: MemberState,
+        /// The new state.
+        to: MemberState,
         /// The member epoch.
         epoch: i32,
     },
@@ -508,8 +512,8 @@ pub enum Cause {
     },
     /// A timer fired.
     Timer {
-        /// The timer's name.
-        timer: &'static str,
+        /// The kind of timer.
+        timer: Timer,
     },
 }
 
@@ -619,6 +623,7 @@ impl EventKind {
                 error,
                 inputs,
             } => {
+                let api = api.map_or("", ApiKey::as_str);
                 write!(f, " {api} {} {error}", token(request))?;
                 for (name, value) in &inputs.0 {
                     match value {
@@ -712,6 +717,21 @@ fn partitions(f: &mut fmt::Formatter<'_>, offsets: &[PartitionOffset]) -> fmt::R
     })
 }
 
+fn serialize_api<S: Serializer>(api: &Option<ApiKey>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(api.map_or("", ApiKey::as_str))
+}
+
+impl Cause {
+    /// Returns the timer that fired, if that is the cause.
+    #[must_use]
+    pub const fn timer(&self) -> Option<Timer> {
+        match self {
+            Self::Timer { timer } => Some(*timer),
+            _ => None,
+        }
+    }
+}
+
 impl fmt::Display for Cause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -774,6 +794,41 @@ fn token_or_none(name: Option<&str>) -> Cow<'_, str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn states_timers_and_apis_serialize_as_their_names() {
+        let answered = |api| EventKind::Answered {
+            request: "r".into(),
+            api,
+            error: ErrorCode::None,
+            inputs: Inputs::default(),
+        };
+        let changed = EventKind::ClientStateChanged {
+            from: MemberState::PrepareLeaving,
+            to: MemberState::Leaving,
+            epoch: 1,
+        };
+        let loaded = EventKind::GroupLoaded {
+            state: GroupState::PreparingRebalance,
+            generation: 1,
+        };
+        let converted = EventKind::GroupConverted {
+            to: GroupType::Consumer,
+        };
+        for (what, field, name) in [
+            (answered(Some(ApiKey::JoinGroup)), "api", "JoinGroup"),
+            (answered(None), "api", ""),
+            (changed, "from", "PREPARE_LEAVING"),
+            (loaded, "state", "PreparingRebalance"),
+            (converted, "to", "consumer"),
+        ] {
+            assert_eq!(serde_json::json!(what)[field], name);
+        }
+        let because = Cause::Timer {
+            timer: Timer::MaxPollInterval,
+        };
+        assert_eq!(serde_json::json!(because)["timer"], "max-poll-interval");
+    }
 
     #[test]
     fn trace_lines_escape_special_characters_in_names() {

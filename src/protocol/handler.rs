@@ -173,7 +173,7 @@ impl<Env, BrokerTimer> HandlerContext<'_, Env, BrokerTimer> {
         let inputs = Inputs(inputs);
         let what = EventKind::Answered {
             request: to.name.clone(),
-            api: response.name(),
+            api: response.api(),
             error: response.error(),
             inputs: inputs.clone(),
         };
@@ -256,7 +256,7 @@ impl<BrokerTimer> Outbox<BrokerTimer> {
             group: None,
             what: EventKind::Answered {
                 request: correlation_id.name.clone(),
-                api: "",
+                api: None,
                 error: ErrorCode::None,
                 inputs: Inputs::default(),
             },

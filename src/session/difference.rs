@@ -10,8 +10,10 @@ use super::scene::known_groups;
 use super::status::{self, ConsumerStatus};
 use super::{ActionKind, Run, Runs, Session};
 use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::consumer_group::MemberState;
+use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Event, EventKind};
+use crate::protocol::group::GroupState;
 
 /// Smaller differences in time are ignored.
 const TOLERANCE_MS: Millis = 1_000;
@@ -122,7 +124,10 @@ fn milestones<'r>(
     let is_fatal = |event: &Event| {
         matches!(
             event.what,
-            EventKind::ClientStateChanged { to: "FATAL", .. }
+            EventKind::ClientStateChanged {
+                to: MemberState::Fatal,
+                ..
+            }
         )
     };
     let has_recovered = has_recovered && !run.events_between(from, to).iter().any(is_fatal);
@@ -137,12 +142,12 @@ fn milestones<'r>(
                 Milestone::GroupsMoved
             }
             EventKind::StateChanged {
-                to: "PreparingRebalance",
+                to: GroupState::PreparingRebalance,
                 ..
             }
             | EventKind::GroupEpochBumped { .. } => Milestone::Rebalance,
             EventKind::Answered {
-                api: "ConsumerGroupHeartbeat",
+                api: Some(ApiKey::ConsumerGroupHeartbeat),
                 error: ErrorCode::UnsupportedVersion,
                 ..
             } => Milestone::Unsupported,

@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use super::Run;
 use crate::base::time::Millis;
+use crate::protocol::Timer;
 use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::api::consumer_group::MemberState;
+use crate::protocol::event::{Event, EventKind};
 
 /// The most moved groups whose offsets files are parsed for one outcome.
 const CHECKED_GROUPS_MAX: usize = 1_000;
@@ -52,18 +54,13 @@ impl SideEffects {
             poll_timeout: poll_timeout(run),
             failed_consumers: failed_consumers(run),
             converted: events.iter().rev().find_map(|event| match event.what {
-                EventKind::GroupConverted { to } => Some((event.group.clone()?, to)),
+                EventKind::GroupConverted { to } => Some((event.group.clone()?, to.as_str())),
                 _ => None,
             }),
             revoked_partitions: revoked_partitions(run),
             expired_sessions: count(|event| {
-                matches!(
-                    (&event.what, &event.because),
-                    (
-                        EventKind::MemberRemoved { .. },
-                        Cause::Timer { timer: "session" }
-                    )
-                )
+                matches!(event.what, EventKind::MemberRemoved { .. })
+                    && event.because.timer() == Some(Timer::Session)
             }),
         }
     }
@@ -73,7 +70,10 @@ fn failed_consumers(run: &Run) -> Vec<(Arc<str>, ErrorCode)> {
     let is_fatal = |event: &&Event| {
         matches!(
             event.what,
-            EventKind::ClientStateChanged { to: "FATAL", .. }
+            EventKind::ClientStateChanged {
+                to: MemberState::Fatal,
+                ..
+            }
         )
     };
     let failed = run
@@ -141,14 +141,8 @@ fn offsets_overwritten(run: &Run) -> Vec<Arc<str>> {
 }
 
 fn poll_timeout(run: &Run) -> Option<(Arc<str>, u32)> {
-    let event = run.recent_events().iter().find(|event| {
-        matches!(
-            event.because,
-            Cause::Timer {
-                timer: "max-poll-interval"
-            }
-        )
-    })?;
+    let mut events = run.recent_events().iter();
+    let event = events.find(|event| event.because.timer() == Some(Timer::MaxPollInterval))?;
     let id = event.client.as_ref()?;
     let settings = run.simulation().clients().get(id)?.settings();
     Some((id.clone(), settings.max_poll_interval_ms))

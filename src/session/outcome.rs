@@ -11,6 +11,7 @@ use crate::kaas::assignment::Health;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::Clock;
 use crate::protocol::event::{EventKind, RejectionReason};
+use crate::protocol::group::GroupState;
 use crate::scenario::Flavor;
 use crate::sim::Simulation;
 
@@ -178,7 +179,12 @@ fn reconciling(run: &Run) -> usize {
         .iter()
         .filter(|event| matches!(event.what, EventKind::GroupEpochBumped { .. }));
     let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).collect();
-    groups.retain(|group| matches!(run.group_state(group), Some("Assigning" | "Reconciling")));
+    let cluster = run.simulation().cluster();
+    groups.retain(|group| {
+        cluster
+            .group_state(group)
+            .is_some_and(GroupState::awaits_target)
+    });
     groups.len()
 }
 

@@ -8,7 +8,7 @@ use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::protocol::Cluster;
-use crate::protocol::api::{ErrorCode, Request, Response};
+use crate::protocol::api::{ApiKey, ErrorCode, Request, Response};
 use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
 
 /// Requests per chunk of the log.
@@ -32,7 +32,7 @@ pub(crate) struct SentRequest {
     pub(crate) id: u64,
     /// When it reaches the broker.
     pub(crate) arrives_at: Millis,
-    pub(crate) api: &'static str,
+    pub(crate) api: ApiKey,
     pub(crate) version: i16,
     pub(crate) client: Arc<str>,
     pub(crate) broker: Arc<str>,
@@ -115,7 +115,7 @@ impl Network {
             .unwrap_or(message.version);
         let sent = SentRequest {
             arrives_at: cluster.now().saturating_add(message.delay_ms),
-            api: message.request.name(),
+            api: message.request.api(),
             version: message.version,
             client: message.client_id.clone(),
             broker: message.broker.clone(),

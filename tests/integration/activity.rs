@@ -39,12 +39,12 @@ fn sequence(playback: &Playback, now: u64) -> Vec<String> {
     ) {
         (SequenceRow::Note(event), _) => playback.events()[event].what.name().to_owned(),
         (SequenceRow::Request(_), Some(exchange)) => {
-            format!("{} to {}", exchange.api, exchange.broker)
+            format!("{} to {}", exchange.api.unwrap(), exchange.broker)
         }
-        (SequenceRow::Pending(_), Some(exchange)) => format!("{} pending", exchange.api),
+        (SequenceRow::Pending(_), Some(exchange)) => format!("{} pending", exchange.api.unwrap()),
         (_, Some(exchange)) => format!(
             "{} {:?}",
-            exchange.api,
+            exchange.api.unwrap(),
             exchange.reply.as_ref().unwrap().summary
         ),
         _ => format!("{row:?}"),
@@ -115,7 +115,7 @@ fn a_consumer_rejoins_after_a_failover_in_kaas_but_not_in_kafka() {
         let states = |owner| {
             let phases = lanes[&owner].bands.iter().map(|band| match &band.phase {
                 Phase::Consumer(state) => state.as_str(),
-                Phase::Group(state, _) => state,
+                Phase::Group(state, _) => state.as_str(),
                 _ => "unloaded",
             });
             phases.collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 use orrery::base::json::Json;
 use orrery::scenario::{Playback, requests};
 use orrery::view::activity::Traffic;
-use orrery::view::compose::{Composer, Draft, Prediction, ResidentGroup, Script};
+use orrery::view::compose::{Composer, Draft, Prediction, Script};
 use serde_json::{Value, json};
 
 use crate::activity::play;
@@ -50,10 +50,8 @@ impl Run {
 
     fn group(&self, id: &str) -> (&'static str, usize) {
         let composer = self.composer();
-        let system = composer.simulation().system();
-        let group =
-            ResidentGroup::of(system, id, &system.cluster().coordinator_of(id).unwrap()).unwrap();
-        (group.state, group.members.len())
+        let group = composer.simulation().cluster().resident_group(id).unwrap();
+        (group.state().as_str(), group.member_count())
     }
 }
 

@@ -13,7 +13,7 @@ use orrery::protocol::group::GroupState;
 use orrery::scenario::{self, Playback};
 use orrery::view::inspect::{
     self, Activity, CostError, CostMetric, FileStatus, Hypothesis, NewGroupIds, OwnerReason,
-    Pending, ResidentState,
+    Pending,
 };
 use serde_json::{Value, json};
 
@@ -229,10 +229,7 @@ fn a_stale_copy_is_removed_when_its_broker_reloads() {
         .collect();
     assert_eq!(
         transitions,
-        [
-            (ResidentState::Empty, "lazy-creation"),
-            (ResidentState::Absent, "sweep")
-        ]
+        [(Some(GroupState::Empty), "lazy-creation"), (None, "sweep")]
     );
     let terms = inspect::terms(&reloaded, &"risk.limits".into());
     let terms: Vec<_> = terms

@@ -331,9 +331,7 @@ impl Run {
             let view =
                 view.unwrap_or_else(|| panic!("a timer of a group that is not there: {due:?}"));
             if let Some(member) = &due.member {
-                let is_there = ResidentGroup::members(&view)
-                    .iter()
-                    .any(|own| own.id == member)
+                let is_there = view.members().iter().any(|own| own.id == member)
                     || view.pending_members().contains(member);
                 assert!(is_there, "a timer of a member that is not there: {due:?}");
             }

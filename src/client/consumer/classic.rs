@@ -11,6 +11,7 @@ use crate::assignor::{Assignor, Partition, user_data};
 use crate::base::time::Millis;
 use crate::client::leader::assignments;
 use crate::client::{ClusterMetadata, rules};
+use crate::protocol::Timer;
 use crate::protocol::api::{self, Bytes, Identity, JoinGroupResponse, Protocol, Request};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 use crate::protocol::event::EventKind;
@@ -167,7 +168,7 @@ impl Consumer {
 
     /// Resets the membership after `max.poll.interval.ms`. Only a dynamic member sends LeaveGroup.
     pub(super) fn on_poll_timeout(&mut self, now: Millis) -> Option<OutboundRequest> {
-        let context = EventContext::new(now, Trigger::Timer("max-poll-interval"), rules::LEAVES);
+        let context = EventContext::new(now, Trigger::Timer(Timer::MaxPollInterval), rules::LEAVES);
         let outbound = match self.settings.instance {
             Some(_) => {
                 self.emit(context, EventKind::ClientLeft);

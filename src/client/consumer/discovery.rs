@@ -8,6 +8,7 @@ use super::requests::{OutboundRequest, RequestPurpose};
 use super::{Consumer, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
+use crate::protocol::Timer;
 use crate::protocol::api::{self, ErrorCode, FindCoordinator, Request, node_id};
 use crate::protocol::event::EventKind;
 
@@ -72,7 +73,7 @@ impl Consumer {
         if self.coordinator.is_some() && self.sends_heartbeats() && now >= self.session_expires_at {
             let context = EventContext::new(
                 now,
-                Trigger::Timer("client-session"),
+                Trigger::Timer(Timer::ClientSession),
                 rules::SESSION_TIMEOUT,
             );
             self.lose_coordinator(self.coordinator.clone(), context);

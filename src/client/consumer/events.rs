@@ -5,7 +5,8 @@ use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::impact::ErrorResponse;
 use crate::client::request_name;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::Timer;
+use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Cause, Event, EventKind, PartitionOffset};
 use crate::protocol::rules::{RuleId, RuleRef};
 
@@ -25,8 +26,8 @@ pub(super) enum Trigger {
     Response(u64),
     /// The consumer joining its group.
     Join,
-    /// The timer with this name.
-    Timer(&'static str),
+    /// A timer of the client.
+    Timer(Timer),
 }
 
 impl EventContext {
@@ -91,23 +92,19 @@ impl Consumer {
     /// Records a response's error, if any, and emits an event unless it repeats the previous one.
     pub(super) fn record_response(
         &mut self,
-        rpc: &'static str,
+        api: ApiKey,
         error_response: Option<ErrorResponse>,
         context: EventContext,
     ) {
         let Some(error_response) = error_response else {
             // A successful heartbeat does not clear another API's error.
             let still_applies =
-                |known: &ErrorResponse| rpc.ends_with("Heartbeat") && known.request != rpc;
+                |known: &ErrorResponse| api.is_heartbeat() && known.request != api.as_str();
             self.last_error_response = self.last_error_response.take().filter(still_applies);
             return;
         };
         if self.last_error_response.as_ref() != Some(&error_response) {
-            let (by, api, error) = (
-                error_response.broker.clone(),
-                error_response.request,
-                error_response.error,
-            );
+            let (by, error) = (error_response.broker.clone(), error_response.error);
             let is_rebalance = error == ErrorCode::RebalanceInProgress.as_str();
             let what = match is_rebalance {
                 true => EventKind::ClientCalled { by, api },

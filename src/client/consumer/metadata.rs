@@ -10,6 +10,7 @@ use super::{Consumer, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, Topics, partitions_of, rules};
+use crate::protocol::Timer;
 use crate::protocol::event::EventKind;
 
 impl Consumer {
@@ -78,7 +79,7 @@ impl Consumer {
             return;
         }
         self.refresh_at = cluster.now + interval(self.settings.metadata_max_age_ms);
-        self.update_metadata(cluster, Trigger::Timer("metadata"));
+        self.update_metadata(cluster, Trigger::Timer(Timer::Metadata));
         if matches!(self.next, RebalanceStep::Idle) && self.is_outdated() {
             self.next = RebalanceStep::Join;
         }

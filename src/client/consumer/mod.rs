@@ -24,7 +24,6 @@ use regex::Regex;
 use self::events::EventContext;
 pub(super) use self::producer::Producer;
 use self::reconciliation::Member;
-pub use self::reconciliation::MemberState;
 use self::requests::InFlightRequest;
 pub(super) use self::requests::OutboundRequest;
 pub use self::settings::Settings;
@@ -33,6 +32,7 @@ use super::positions::Positions;
 use super::{ClusterMetadata, GroupProtocol, Topics};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
+pub use crate::protocol::api::consumer_group::MemberState;
 use crate::protocol::api::{Bytes, ErrorCode};
 use crate::protocol::event::{Event, EventKind};
 

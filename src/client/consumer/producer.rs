@@ -16,6 +16,7 @@ use super::{Consumer, RETRY_BACKOFF_MS, Termination};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
+use crate::protocol::Timer;
 use crate::protocol::api::offsets_topic::OFFSETS_TOPIC;
 use crate::protocol::api::{
     self, ErrorCode, FindCoordinator, Identity, InitProducerId, Marker, Request, Response, Topic,
@@ -168,7 +169,7 @@ impl Consumer {
         self.producer = Some(producer);
         if is_lost && has_request && !self.is_inactive() {
             // A real transaction coordinator would respond with PRODUCER_FENCED.
-            let because = Trigger::Timer("transaction");
+            let because = Trigger::Timer(Timer::Transaction);
             self.terminate(
                 Termination::Fenced,
                 EventContext::new(now, because, rules::TRANSACTS),

@@ -15,48 +15,16 @@ use crate::assignor::Partition;
 use crate::base::hash::xxh64;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
+use crate::protocol::Timer;
 use crate::protocol::api::consumer_group::{
-    JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH, TopicPartitions,
+    JOIN_EPOCH, LEAVE_EPOCH, MemberState, STATIC_LEAVE_EPOCH, TopicPartitions,
 };
 use crate::protocol::event::EventKind;
 
 /// The longest time for which Java's network thread sleeps.
 const NETWORK_WAIT_MAX_MS: Millis = 5_000;
 
-/// The state of a consumer that uses the consumer protocol.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, strum::IntoStaticStr, strum::VariantNames)]
-#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
-pub enum MemberState {
-    /// It has not joined yet, or has closed.
-    #[default]
-    Unsubscribed,
-    /// It sends heartbeats with epoch 0 until it gets an assignment.
-    Joining,
-    /// It has an assignment to apply at its next poll.
-    Reconciling,
-    /// It has applied an assignment and has yet to tell the coordinator.
-    Acknowledging,
-    /// It owns the partitions that it was last assigned.
-    Stable,
-    /// The coordinator rejected its id or epoch. It drops its partitions at its next poll and rejoins.
-    Fenced,
-    /// It is about to leave. This takes no virtual time.
-    PrepareLeaving,
-    /// It is sending its last heartbeat. This takes no virtual time.
-    Leaving,
-    /// It left after `max.poll.interval.ms`. It drops its partitions at its next poll and rejoins.
-    Stale,
-    /// A heartbeat failed with a non-retriable error.
-    Fatal,
-}
-
 impl MemberState {
-    /// Returns the name that the Java consumer logs.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
-    }
-
     /// Returns whether the consumer has a member epoch that it considers valid.
     pub(super) const fn has_epoch(self) -> bool {
         matches!(self, Self::Reconciling | Self::Acknowledging | Self::Stable)
@@ -106,7 +74,7 @@ impl Consumer {
         outbox.extend(self.transact(cluster));
         if self.poll_deadline_passed(now) {
             let context =
-                EventContext::new(now, Trigger::Timer("max-poll-interval"), rules::LEAVES);
+                EventContext::new(now, Trigger::Timer(Timer::MaxPollInterval), rules::LEAVES);
             outbox.extend(self.leave_as_member(None, MemberState::Stale, context));
         } else if self.next_group_heartbeat().is_some_and(|at| now >= at) {
             outbox.push(self.send_group_heartbeat(now, &coordinator));
@@ -264,12 +232,12 @@ impl Consumer {
         let from = std::mem::replace(&mut self.member.state, to);
         if from != to {
             self.member.commit_deadline = None;
-            let (from, to, epoch) = (from.as_str(), to.as_str(), self.generation);
+            let epoch = self.generation;
             self.emit(context, EventKind::ClientStateChanged { from, to, epoch });
         }
     }
 }
 
 const fn reconciliation(now: Millis) -> EventContext {
-    EventContext::new(now, Trigger::Timer("poll"), rules::RECONCILES)
+    EventContext::new(now, Trigger::Timer(Timer::Poll), rules::RECONCILES)
 }

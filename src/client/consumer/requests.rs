@@ -10,15 +10,15 @@ use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::impact::ErrorResponse;
 use crate::client::{ClusterMetadata, rules};
-use crate::protocol::api::{ErrorCode, Request, Response};
+use crate::protocol::Timer;
+use crate::protocol::api::{ApiKey, ErrorCode, Request, Response};
 
 /// A request awaiting its response.
 #[derive(Clone, Debug)]
 pub(super) struct InFlightRequest {
     pub(super) number: u64,
     pub(super) broker: Arc<str>,
-    /// The API name.
-    pub(super) rpc: &'static str,
+    pub(super) api: ApiKey,
     pub(super) purpose: RequestPurpose,
     /// The member id and generation at the time of sending.
     pub(super) membership: (Arc<str>, i32),
@@ -71,7 +71,7 @@ impl Consumer {
         self.in_flight.push(InFlightRequest {
             number: self.requests,
             broker: broker.clone(),
-            rpc: request.name(),
+            api: request.api(),
             purpose,
             membership: (self.member_id.clone(), self.generation),
             expires: now.saturating_add(timeout),
@@ -100,7 +100,7 @@ impl Consumer {
         {
             let context = EventContext::new(
                 now,
-                Trigger::Timer("request-timeout"),
+                Trigger::Timer(Timer::RequestTimeout),
                 rules::REQUEST_TIMEOUT,
             );
             self.lose_coordinator(Some(late.broker), context);
@@ -129,8 +129,8 @@ impl Consumer {
         let in_flight = self.in_flight.remove(at);
         let now = cluster.now;
         let context = EventContext::new(now, Trigger::Response(number), rules::of(response));
-        let error_response = ErrorResponse::of(&in_flight.broker, in_flight.rpc, response);
-        self.record_response(in_flight.rpc, error_response, context);
+        let error_response = ErrorResponse::of(&in_flight.broker, in_flight.api.as_str(), response);
+        self.record_response(in_flight.api, error_response, context);
         // The member id or generation may have changed since the request was sent.
         let is_current = in_flight.membership == (self.member_id.clone(), self.generation);
         match (response, &in_flight.purpose) {

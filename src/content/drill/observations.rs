@@ -172,7 +172,7 @@ fn consumer_line(event: &Event) -> Option<Message> {
             Message::new(keys::DRILL_LOG_LOST).with("broker", &**by)
         }
         EventKind::ClientRefused { api, error, .. } => Message::new(keys::DRILL_LOG_FAILED)
-            .with("api", *api)
+            .with("api", api.as_str())
             .with("error", *error),
         EventKind::ClientAssigned { partitions } => listing(keys::DRILL_LOG_ASSIGNED, partitions),
         EventKind::PartitionsGivenUp { partitions } => listing(keys::DRILL_LOG_REVOKED, partitions),
@@ -190,7 +190,7 @@ fn broker_line(event: &Event) -> Option<Message> {
             .with("member", &**member)
             .with("timer", timer(event)),
         EventKind::StateChanged { to, generation, .. } => Message::new(keys::DRILL_LOG_STATE)
-            .with("state", *to)
+            .with("state", to.as_str())
             .with("generation", generation.to_string()),
         EventKind::GroupUnloaded => Message::new(keys::DRILL_LOG_UNLOADED),
         EventKind::GroupLoaded { .. } => Message::new(keys::DRILL_LOG_LOADED),

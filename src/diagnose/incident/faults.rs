@@ -8,6 +8,7 @@ use crate::assignor::Assignor;
 use crate::base::messages::{Key, Message, keys};
 use crate::base::time::Millis;
 use crate::client::{Command, Pause};
+use crate::protocol::Timer;
 use crate::scenario::written::{
     Assignors, BrokerOrNull, ClientStep, ClusterStep, Filter, Lose, Positive, ShortMs, saturate,
 };
@@ -95,7 +96,7 @@ impl Script<'_> {
         self.member_step(FAULT_AT + duration, &Command::Resume);
         fault(
             keys::FAULT_FREEZE,
-            Symptom::RemovedBy(&["session"]),
+            Symptom::RemovedBy(&[Timer::Session]),
             duration,
         )
     }
@@ -175,7 +176,12 @@ impl Script<'_> {
         self.heal(FAULT_AT + self.batch_time(duration));
         fault(
             keys::FAULT_REBALANCE,
-            Symptom::RemovedBy(&["join", "round", "rebalance"]),
+            Symptom::RemovedBy(&[
+                Timer::JoinPhase,
+                Timer::JoinTimeout,
+                Timer::Round,
+                Timer::RebalanceTimeout,
+            ]),
             duration,
         )
     }
@@ -332,7 +338,11 @@ impl Script<'_> {
             self.restart_member(healed_at);
         }
         self.heal(healed_at);
-        fault(keys::FAULT_SYNC, Symptom::RemovedBy(&["sync"]), length)
+        fault(
+            keys::FAULT_SYNC,
+            Symptom::RemovedBy(&[Timer::SyncDeadline, Timer::SyncTimeout]),
+            length,
+        )
     }
 
     fn restart_member(&mut self, at: Millis) {

@@ -12,7 +12,9 @@ use crate::base::cast::u64_of;
 use crate::base::messages::{Key, Message, keys};
 use crate::base::time::Millis;
 use crate::client::State;
-use crate::protocol::event::{self, Event, EventKind};
+use crate::protocol::Timer;
+use crate::protocol::event::{Event, EventKind};
+use crate::protocol::group::GroupState;
 use crate::scenario::{self, ParseOptions};
 use crate::sim::{Simulation, Uninterrupted, complete};
 
@@ -52,8 +54,8 @@ pub struct Measures {
 /// What shows that an incident has occurred.
 pub(super) enum Symptom {
     PollTimeout,
-    /// A member is removed by a timer with one of these words in its name.
-    RemovedBy(&'static [&'static str]),
+    /// A member is removed by one of these timers.
+    RemovedBy(&'static [Timer]),
     RepeatedJoins,
     CoordinatorOtherThan(String),
     /// This consumer is not a stable member at the end.
@@ -124,10 +126,13 @@ impl Run {
         let mut events = self.events.iter();
         let clients = self.simulation.clients();
         match &self.symptom {
-            Symptom::PollTimeout => events.any(|event| timer(event) == "max-poll-interval"),
-            Symptom::RemovedBy(words) => events
+            Symptom::PollTimeout => {
+                events.any(|event| event.because.timer() == Some(Timer::MaxPollInterval))
+            }
+            Symptom::RemovedBy(timers) => events
                 .filter(|event| matches!(event.what, EventKind::MemberRemoved { .. }))
-                .any(|event| words.iter().any(|word| timer(event).contains(word))),
+                .filter_map(|event| event.because.timer())
+                .any(|timer| timers.contains(&timer)),
             Symptom::RepeatedJoins => {
                 events
                     .filter(|event| matches!(event.what, EventKind::MemberAdded { .. }))
@@ -180,7 +185,7 @@ impl Measures {
         for event in events {
             match &event.what {
                 EventKind::StateChanged {
-                    to: "PreparingRebalance",
+                    to: GroupState::PreparingRebalance,
                     ..
                 }
                 | EventKind::TargetAssigned { .. } => measures.rebalances += 1,
@@ -223,11 +228,8 @@ impl Measures {
 }
 
 /// The name of the timer that caused an event, or `none`.
-pub(crate) const fn timer(event: &Event) -> &'static str {
-    match event.because {
-        event::Cause::Timer { timer } => timer,
-        _ => "none",
-    }
+pub(crate) fn timer(event: &Event) -> &'static str {
+    event.because.timer().map_or("none", Timer::as_str)
 }
 
 fn duration(ms: Millis) -> Message {

@@ -16,7 +16,7 @@ use crate::kaas::context::{GroupContext, HandlerContext, TimerKind};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{Member, PendingRequest, State};
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, JoinGroup, JoinGroupResponse, Response};
+use crate::protocol::api::{ApiKey, ErrorCode, JoinGroup, JoinGroupResponse, Response};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::InboundRequest;
 use crate::protocol::rules::RuleRef;
@@ -68,7 +68,7 @@ impl GroupContext<'_, '_> {
         let is_new = self.admit(&id, request, body);
         self.rebalance_on_join(is_new);
         let request = request.correlation_id.clone();
-        let api = "JoinGroup";
+        let api = ApiKey::JoinGroup;
         let parked = EventKind::Parked {
             request: request.name.clone(),
             api,

@@ -11,7 +11,7 @@ use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{PendingRequest, State};
 use crate::kaas::rules;
-use crate::protocol::api::{ErrorCode, Response, SyncGroup, SyncGroupResponse};
+use crate::protocol::api::{ApiKey, ErrorCode, Response, SyncGroup, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::handler::{CorrelationId, InboundRequest};
 
@@ -53,7 +53,7 @@ impl GroupContext<'_, '_> {
             State::CompletingRebalance if !leads => {
                 let what = EventKind::Parked {
                     request: to.name.clone(),
-                    api: "SyncGroup",
+                    api: ApiKey::SyncGroup,
                 };
                 self.emit(what, rules::ASSIGN);
                 self.group.syncs.push(PendingRequest {

@@ -8,6 +8,7 @@ use crate::base::error::ModelError;
 use crate::base::limits::{INSTANTS_MAX, within};
 use crate::base::time::Millis;
 use crate::kaas::command::{Clock, Config};
+use crate::protocol::Timer;
 use crate::protocol::event::Cause;
 
 impl Cluster {
@@ -118,7 +119,9 @@ impl Cluster {
 
     pub(super) fn reap(&mut self, brokers: &[Arc<str>]) {
         for id in brokers {
-            let because = Cause::Timer { timer: "reaper" };
+            let because = Cause::Timer {
+                timer: Timer::Reaper,
+            };
             self.with_broker(id, because, |broker, context| broker.reap(context));
         }
     }

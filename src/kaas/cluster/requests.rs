@@ -77,7 +77,7 @@ impl Cluster {
     /// Handles an expired timer.
     pub(super) fn fire(&mut self, timer: &BrokerTimer) {
         let because = Cause::Timer {
-            timer: timer.kind.describe().0.as_str(),
+            timer: timer.kind.describe().0,
         };
         match &timer.kind {
             TimerKind::Arrival(request) => self.deliver(&timer.broker, request),

@@ -54,11 +54,12 @@ impl Coordinator {
             .events
             .iter_mut()
             .rfind(|event| is_answer(&event.what))
+            && let Some(api) = response.response.api()
         {
             event.rule = RuleId::Coordinator(rules::MIN_ISR);
             event.what = EventKind::Parked {
                 request: id.name.clone(),
-                api: response.response.name(),
+                api,
             };
         }
         let postponed = match handled {

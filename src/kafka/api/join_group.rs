@@ -19,7 +19,9 @@ use crate::kafka::group::{Group, Member};
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::protocol::api::{ErrorCode, JoinGroup, JoinGroupResponse, Response, SyncGroupResponse};
+use crate::protocol::api::{
+    ApiKey, ErrorCode, JoinGroup, JoinGroupResponse, Response, SyncGroupResponse,
+};
 use crate::protocol::event::EventKind;
 use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, Rejection};
@@ -273,7 +275,7 @@ impl GroupContext<'_, '_> {
     fn emit_deferred(&mut self, request: &JoinRequest<'_>, rule: &'static RuleRef) {
         let what = EventKind::Parked {
             request: request.correlation_id.name.clone(),
-            api: "JoinGroup",
+            api: ApiKey::JoinGroup,
         };
         self.emit(what, rule);
     }

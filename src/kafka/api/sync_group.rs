@@ -14,7 +14,9 @@ use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
-use crate::protocol::api::{Bytes, ErrorCode, Request, Response, SyncGroup, SyncGroupResponse};
+use crate::protocol::api::{
+    ApiKey, Bytes, ErrorCode, Request, Response, SyncGroup, SyncGroupResponse,
+};
 use crate::protocol::event::EventKind;
 use crate::protocol::group::GroupState;
 use crate::protocol::handler::{CorrelationId, InboundRequest, Rejection};
@@ -55,7 +57,7 @@ impl GroupContext<'_, '_> {
             .change(member, |member| member.sync = Some(to.clone()));
         let what = EventKind::Parked {
             request: to.name.clone(),
-            api: "SyncGroup",
+            api: ApiKey::SyncGroup,
         };
         self.emit(what, rules::SYNC);
         self.mark_synced(member);

@@ -79,12 +79,12 @@ impl Shard {
             return;
         };
         let (from, group) = (old.state(), old.to_classic(members, context));
-        let to = GroupType::Classic.as_str();
+        let to = GroupType::Classic;
         context.emit(Some(id), EventKind::GroupConverted { to }, rules::DOWNGRADE);
         if from != GroupState::Stable {
             let what = EventKind::StateChanged {
-                from: from.as_str(),
-                to: GroupState::Stable.as_str(),
+                from,
+                to: GroupState::Stable,
                 generation: group.generation,
             };
             context.emit(Some(id), what, rules::DOWNGRADE);

@@ -77,8 +77,8 @@ impl ConsumerContext<'_, '_> {
             _ => rules::RECONCILIATION,
         };
         let what = EventKind::StateChanged {
-            from: from.as_str(),
-            to: to.as_str(),
+            from,
+            to,
             generation: self.group.epoch,
         };
         self.emit(what, rule);
@@ -88,7 +88,7 @@ impl ConsumerContext<'_, '_> {
     fn resume(&mut self) {
         let group = Arc::clone(self.group);
         let what = EventKind::GroupLoaded {
-            state: group.state().as_str(),
+            state: group.state(),
             generation: group.epoch,
         };
         self.emit(what, rules::LOAD);

@@ -155,7 +155,7 @@ impl ConsumerContext<'_, '_> {
             let what = EventKind::MemberReconciled {
                 member: member.id.clone(),
                 epoch: new.epoch,
-                state: new.state.as_str(),
+                state: new.state,
                 partitions: event_partitions(&new.assigned),
                 revoking: event_partitions(&new.revoking),
             };

@@ -38,7 +38,7 @@ impl Shard {
         let inherited = group.members.table_order();
         let events = context.out.events.len();
         let mut handler = self.draft(&mut group, context);
-        let to = GroupType::Consumer.as_str();
+        let to = GroupType::Consumer;
         match state {
             None => handler.emit(EventKind::GroupCreated, rules::GROUP_EXISTS),
             Some(_) => handler.emit(EventKind::GroupConverted { to }, rules::UPGRADE),

@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
+use serde::Serialize;
+use strum::{Display, IntoStaticStr, VariantNames};
+
 use super::ErrorCode;
 use crate::base::hash::xxh64;
 
@@ -64,7 +67,9 @@ impl fmt::Display for TopicId {
 pub type TopicPartitions = BTreeMap<TopicId, BTreeSet<i32>>;
 
 /// The protocol of a group or of one of its members.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Display, IntoStaticStr)]
+#[serde(into = "&'static str")]
+#[strum(serialize_all = "lowercase")]
 pub enum GroupType {
     /// JoinGroup, SyncGroup and Heartbeat. The group leader assigns partitions.
     #[default]
@@ -76,11 +81,8 @@ pub enum GroupType {
 impl GroupType {
     /// Returns Kafka's name for the type.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Classic => "classic",
-            Self::Consumer => "consumer",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -189,7 +191,9 @@ pub struct DescribedConsumer {
 }
 
 /// The coordinator's state of one member of a consumer group.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Display, IntoStaticStr)]
+#[serde(into = "&'static str")]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 pub enum ReconciliationState {
     /// The member holds the target assignment of its epoch.
     #[default]
@@ -203,11 +207,45 @@ pub enum ReconciliationState {
 impl ReconciliationState {
     /// Returns Kafka's name for the state.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Stable => "STABLE",
-            Self::UnrevokedPartitions => "UNREVOKED_PARTITIONS",
-            Self::UnreleasedPartitions => "UNRELEASED_PARTITIONS",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// A consumer's own state under the consumer protocol.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Display, IntoStaticStr, VariantNames,
+)]
+#[serde(into = "&'static str")]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
+pub enum MemberState {
+    /// It has not joined yet, or has closed.
+    #[default]
+    Unsubscribed,
+    /// It sends heartbeats with epoch 0 until it gets an assignment.
+    Joining,
+    /// It has an assignment to apply at its next poll.
+    Reconciling,
+    /// It has applied an assignment and has yet to tell the coordinator.
+    Acknowledging,
+    /// It owns the partitions that it was last assigned.
+    Stable,
+    /// The coordinator rejected its id or epoch. It drops its partitions at its next poll and rejoins.
+    Fenced,
+    /// It is about to leave. This takes no virtual time.
+    PrepareLeaving,
+    /// It is sending its last heartbeat. This takes no virtual time.
+    Leaving,
+    /// It left after `max.poll.interval.ms`. It drops its partitions at its next poll and rejoins.
+    Stale,
+    /// A heartbeat failed with a non-retriable error.
+    Fatal,
+}
+
+impl MemberState {
+    /// Returns the name that the Java consumer logs.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }

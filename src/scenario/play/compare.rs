@@ -119,8 +119,12 @@ impl Tally {
 /// The API and error name, if the event is a response.
 fn answer(event: &Event) -> Option<(&'static str, &'static str)> {
     match &event.what {
-        EventKind::Answered { api: "", .. } => Some(("", "DISCONNECTED")),
-        EventKind::Answered { api, error, .. } => Some((api, error.as_str())),
+        EventKind::Answered { api: None, .. } => Some(("", "DISCONNECTED")),
+        EventKind::Answered {
+            api: Some(api),
+            error,
+            ..
+        } => Some((api.as_str(), error.as_str())),
         EventKind::JoinRefused => Some(("JoinGroup", ErrorCode::NotCoordinator.as_str())),
         _ => None,
     }

@@ -10,6 +10,7 @@ use crate::client::positions::name;
 use crate::client::{Clients, Consumer};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
+use crate::protocol::group::GroupState;
 use crate::scenario::Scenario;
 use crate::scenario::step::{Action, CountQuery, RequestFilter, StateQuery, TimelineQuery};
 use crate::scenario::value::{NULL, array, member, number, string, string_or_null};
@@ -139,7 +140,7 @@ impl EventLog {
 }
 
 fn matches_request(filter: &RequestFilter, sent: &SentRequest) -> bool {
-    filter.rpc == sent.api
+    filter.rpc == sent.api.as_str()
         && passes(filter.client.as_deref(), Some(&sent.client))
         && passes(filter.broker.as_deref(), Some(&sent.broker))
         && passes(filter.group.as_deref(), sent.group.as_ref())
@@ -197,10 +198,13 @@ impl TimelineQuery {
 impl crate::scenario::step::EventFilter {
     pub(crate) const fn is(self, what: &EventKind) -> bool {
         match self {
-            Self::Rebalance => {
-                matches!(what, EventKind::StateChanged { to, .. } if matches!(to.as_bytes(), b"PreparingRebalance"))
-                    || matches!(what, EventKind::GroupEpochBumped { .. })
-            }
+            Self::Rebalance => matches!(
+                what,
+                EventKind::StateChanged {
+                    to: GroupState::PreparingRebalance,
+                    ..
+                } | EventKind::GroupEpochBumped { .. }
+            ),
             Self::Recompute => matches!(what, EventKind::Recomputed { .. }),
             Self::Move => matches!(
                 what,

@@ -12,8 +12,9 @@ use crate::base::messages::Message;
 use crate::base::time::Millis;
 use crate::client::Impact;
 use crate::kaas::ownership::View;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::group::GroupState;
 use crate::scenario::Scenario;
 use crate::scenario::step::{Action, Step};
 use crate::sim::{Command, History, Replay, Simulation, Snapshot};
@@ -439,8 +440,15 @@ impl Playback {
             Stride::State => {
                 events.any(|event| matches!(event.what, EventKind::StateChanged { .. }))
             }
-            Stride::Rebalance => events
-                .any(|event| matches!(event.what, EventKind::StateChanged { to: "Stable", .. })),
+            Stride::Rebalance => events.any(|event| {
+                matches!(
+                    event.what,
+                    EventKind::StateChanged {
+                        to: GroupState::Stable,
+                        ..
+                    }
+                )
+            }),
         }
     }
 
@@ -482,7 +490,7 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
     let notable: BTreeSet<_> = notable.collect();
     events.retain(|event| match &event.what {
         EventKind::Answered {
-            api: "ConsumerGroupHeartbeat",
+            api: Some(ApiKey::ConsumerGroupHeartbeat),
             request,
             ..
         } if notable.contains(request) => true,
@@ -494,7 +502,7 @@ pub(crate) fn is_successful_heartbeat(event: &Event) -> bool {
     matches!(
         event.what,
         EventKind::Answered {
-            api: "Heartbeat" | "ConsumerGroupHeartbeat",
+            api: Some(ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat),
             error: ErrorCode::None,
             ..
         }

@@ -8,7 +8,9 @@ use super::is_error;
 use crate::base::time::Millis;
 use crate::client::State;
 use crate::kaas::assignment::Health;
+use crate::protocol::api::consumer_group::MemberState;
 use crate::protocol::event::{Event, EventKind};
+use crate::protocol::group::GroupState;
 use crate::scenario::Playback;
 use crate::sim::Simulation;
 
@@ -36,7 +38,7 @@ pub enum Phase {
     /// The state of a broker's process.
     Broker(Health),
     /// A group's state, and the broker that holds it.
-    Group(&'static str, Arc<str>),
+    Group(GroupState, Arc<str>),
     /// The group is not in its coordinator's memory.
     Unloaded,
     /// The state of a consumer.
@@ -168,7 +170,7 @@ impl Lane {
             EventKind::StateChanged { to: state, .. } | EventKind::GroupLoaded { state, .. } => {
                 Phase::Group(state, broker.clone())
             }
-            EventKind::GroupCreated => Phase::Group("Empty", broker.clone()),
+            EventKind::GroupCreated => Phase::Group(GroupState::Empty, broker.clone()),
             EventKind::GroupLost { .. }
             | EventKind::GroupRelinquished { .. }
             | EventKind::GroupUnloaded
@@ -202,8 +204,11 @@ impl Lane {
                 ..
             } => State::Rebalancing,
             EventKind::ClientAssigned { .. }
-            | EventKind::ClientStateChanged { to: "STABLE", .. } => State::Stable,
-            EventKind::ClientStateChanged { from, .. } if from != "UNSUBSCRIBED" => {
+            | EventKind::ClientStateChanged {
+                to: MemberState::Stable,
+                ..
+            } => State::Stable,
+            EventKind::ClientStateChanged { from, .. } if from != MemberState::Unsubscribed => {
                 State::Rebalancing
             }
             EventKind::ClientPaused => State::Paused,

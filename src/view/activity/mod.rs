@@ -26,7 +26,7 @@ pub fn is_failure(error: &str) -> bool {
 #[must_use]
 pub fn is_error(event: &Event) -> bool {
     match &event.what {
-        EventKind::Answered { api, error, .. } => api.is_empty() || is_failure(error.as_str()),
+        EventKind::Answered { api, error, .. } => api.is_none() || is_failure(error.as_str()),
         EventKind::ClientRefused { error, .. } => is_failure(error),
         EventKind::JoinRefused
         | EventKind::RequestForgotten { .. }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::traffic::is_heartbeat;
 use super::{Exchange, Traffic};
 use crate::base::time::Millis;
+use crate::protocol::api::ApiKey;
 use crate::scenario::Playback;
 
 /// One row. Unless stated otherwise, it holds an index into [`Traffic::exchanges`].
@@ -88,13 +88,13 @@ impl Traffic {
             };
             if is_shown {
                 while let Some((at, api, _)) = routine.next_if(|(at, ..)| *at < entry.at) {
-                    append(&mut rows, *at, periodic(api));
+                    append(&mut rows, *at, periodic(Some(*api)));
                 }
                 append(&mut rows, entry.at, entry.row);
             }
         }
         for (at, api, _) in routine.take_while(|(at, ..)| *at <= now) {
-            append(&mut rows, *at, periodic(api));
+            append(&mut rows, *at, periodic(Some(*api)));
         }
         for (index, exchange) in self
             .exchanges
@@ -124,15 +124,15 @@ impl Traffic {
                 row.exchange().and_then(|index| self.exchanges.get(index)),
             ) {
                 (SequenceRow::RoundTrip(_), Some(exchange)) if exchange.is_folded() => {
-                    row = periodic(&exchange.api)
+                    row = periodic(exchange.api)
                 }
                 // Real consumers often share a client id, so their other requests only look like retries.
                 (SequenceRow::RoundTrip(_), Some(exchange))
                     if exchange.step.is_none()
-                        || (exchange.is_real && &*exchange.api == "FindCoordinator") =>
+                        || (exchange.is_real && exchange.api == Some(ApiKey::FindCoordinator)) =>
                 {
                     let result = exchange.reply.as_ref().map(|reply| &reply.summary);
-                    if results.insert((&exchange.client, &exchange.broker, &exchange.api), result)
+                    if results.insert((&exchange.client, &exchange.broker, exchange.api), result)
                         == Some(result)
                     {
                         row = SequenceRow::Routine {
@@ -181,10 +181,10 @@ fn append(rows: &mut Vec<(Millis, SequenceRow)>, at: Millis, row: SequenceRow) {
     }
 }
 
-fn periodic(api: &str) -> SequenceRow {
+fn periodic(api: Option<ApiKey>) -> SequenceRow {
     SequenceRow::Routine {
-        heartbeats: is_heartbeat(api).into(),
-        commits: (api == "OffsetCommit").into(),
+        heartbeats: api.is_some_and(ApiKey::is_heartbeat).into(),
+        commits: (api == Some(ApiKey::OffsetCommit)).into(),
         retries: 0,
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{ResponseSummary, SequenceRow};
 use crate::base::cast::usize_of;
 use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::protocol::handler::ResponseEnvelope;
 use crate::scenario::{Action, Lost, Playback, Request, recorded_number};
@@ -19,7 +19,7 @@ pub struct Traffic {
     pub exchanges: Vec<Exchange>,
     pub(super) entries: Vec<Entry>,
     /// Successful heartbeats and commits of simulated consumers, by time.
-    pub(super) routine: Vec<(Millis, &'static str, Option<Arc<str>>)>,
+    pub(super) routine: Vec<(Millis, ApiKey, Option<Arc<str>>)>,
 }
 
 /// A row of the diagram and the first position that shows it.
@@ -35,8 +35,8 @@ pub(super) struct Entry {
 pub struct Exchange {
     /// The request's name in traces.
     pub name: Arc<str>,
-    /// The API name.
-    pub api: Arc<str>,
+    /// The API. `None` if no event or log entry names it.
+    pub api: Option<ApiKey>,
     /// The sender.
     pub client: Arc<str>,
     /// The receiver.
@@ -76,8 +76,8 @@ impl Exchange {
             .iter()
             .filter(|reply| !reply.summary.is_failure());
         success.any(|reply| match self.is_real {
-            true => is_routine(&self.api) || reply.event.is_none(),
-            false => is_routine(&self.api) && self.step.is_none(),
+            true => self.api.is_some_and(is_routine) || reply.event.is_none(),
+            false => self.api.is_some_and(is_routine) && self.step.is_none(),
         })
     }
 
@@ -132,7 +132,7 @@ struct Builder<'s> {
     /// The requests of the steps still to come.
     scripted: VecDeque<&'s SentRequest>,
     /// The APIs of each broker's closed connections, which events do not name.
-    disconnects: BTreeMap<Arc<str>, VecDeque<&'static str>>,
+    disconnects: BTreeMap<Arc<str>, VecDeque<ApiKey>>,
     /// Heartbeat steps that will succeed, with their arrival times.
     heartbeats: Vec<(Millis, usize)>,
     /// What the coordinator assigned to the sender of each unanswered request.
@@ -165,7 +165,9 @@ impl<'s> Builder<'s> {
                     .entry(sent.broker.clone())
                     .or_default()
                     .push_back(sent.api);
-            } else if succeeded(sent) && (is_routine(sent.api) || sent.api == GROUP_HEARTBEAT) {
+            } else if succeeded(sent)
+                && (is_routine(sent.api) || sent.api == ApiKey::ConsumerGroupHeartbeat)
+            {
                 builder
                     .traffic
                     .routine
@@ -179,7 +181,7 @@ impl<'s> Builder<'s> {
     fn finish(mut self) -> Traffic {
         self.traffic.routine.retain(|(at, api, group)| {
             match self.shown_heartbeats.get_mut(&(*at, group.clone())) {
-                Some(count) if *count > 0 && *api == GROUP_HEARTBEAT => *count -= 1,
+                Some(count) if *count > 0 && *api == ApiKey::ConsumerGroupHeartbeat => *count -= 1,
                 _ => return true,
             }
             false
@@ -234,7 +236,7 @@ impl<'s> Builder<'s> {
         let name = request.name.clone().or_else(|| id.map(|id| id.to_string()));
         let index = self.open(Exchange {
             name: name.unwrap_or_default().into(),
-            api: request.rpc.as_str().into(),
+            api: request.rpc.parse().ok(),
             client: request.client_id.as_str().into(),
             broker: request.broker.as_str().into(),
             groups: request.groups().into_iter().map(Arc::from).collect(),
@@ -248,7 +250,7 @@ impl<'s> Builder<'s> {
             id,
             ..Exchange::default()
         });
-        if let Some(sent) = sent.filter(|sent| is_heartbeat(sent.api) && succeeded(sent)) {
+        if let Some(sent) = sent.filter(|sent| sent.api.is_heartbeat() && succeeded(sent)) {
             self.heartbeats.push((sent.arrives_at, index));
         }
     }
@@ -299,7 +301,7 @@ impl<'s> Builder<'s> {
             self.arrive(request, event);
         }
         match &event.what {
-            EventKind::Parked { request, api } => self.set_api(request, api),
+            EventKind::Parked { request, api } => self.set_api(request, Some(*api)),
             EventKind::Answered {
                 request,
                 api,
@@ -307,7 +309,7 @@ impl<'s> Builder<'s> {
                 ..
             } => {
                 self.arrive(request, event);
-                self.add_response(number, request, api, *error);
+                self.add_response(number, request, *api, *error);
             }
             EventKind::MemberReconciled {
                 epoch,
@@ -372,17 +374,17 @@ impl<'s> Builder<'s> {
         self.traffic.exchanges.get_mut(*self.by_name.get(name)?)
     }
 
-    fn set_api(&mut self, name: &str, api: &str) {
-        if let Some(exchange) = self.named(name).filter(|exchange| exchange.api.is_empty()) {
-            exchange.api = api.into();
+    fn set_api(&mut self, name: &str, api: Option<ApiKey>) {
+        if let Some(exchange) = self.named(name) {
+            exchange.api = exchange.api.or(api);
         }
     }
 
-    fn add_response(&mut self, number: usize, name: &str, api: &str, error: ErrorCode) {
+    fn add_response(&mut self, number: usize, name: &str, api: Option<ApiKey>, error: ErrorCode) {
         let Some(&index) = self.by_name.get(name) else {
             return;
         };
-        let summary = if api.is_empty() {
+        let summary = if api.is_none() {
             let simulated = self
                 .traffic
                 .exchanges
@@ -390,12 +392,14 @@ impl<'s> Builder<'s> {
                 .filter(|exchange| exchange.step.is_none());
             let api = simulated
                 .and_then(|exchange| self.disconnects.get_mut(&exchange.broker)?.pop_front());
-            self.set_api(name, api.unwrap_or_default());
+            self.set_api(name, api);
             ResponseSummary::Disconnected
         } else {
             self.set_api(name, api);
             let derived = match (api, error) {
-                (GROUP_HEARTBEAT, ErrorCode::None) => self.heartbeat_summary(name),
+                (Some(ApiKey::ConsumerGroupHeartbeat), ErrorCode::None) => {
+                    self.heartbeat_summary(name)
+                }
                 _ => None,
             };
             derived
@@ -436,7 +440,7 @@ impl<'s> Builder<'s> {
         if let Cause::Request { request } = &event.because
             && let Some(reply) = self
                 .named(request)
-                .filter(|exchange| &*exchange.api != GROUP_HEARTBEAT)
+                .filter(|exchange| exchange.api != Some(ApiKey::ConsumerGroupHeartbeat))
                 .and_then(|exchange| exchange.reply.as_mut())
         {
             reply.summary = summary;
@@ -444,15 +448,9 @@ impl<'s> Builder<'s> {
     }
 }
 
-const GROUP_HEARTBEAT: &str = "ConsumerGroupHeartbeat";
-
-pub(super) fn is_heartbeat(api: &str) -> bool {
-    matches!(api, "Heartbeat" | GROUP_HEARTBEAT)
-}
-
 /// Whether consumers send this request periodically, and its success changes no membership.
-fn is_routine(api: &str) -> bool {
-    matches!(api, "Heartbeat" | "OffsetCommit")
+const fn is_routine(api: ApiKey) -> bool {
+    matches!(api, ApiKey::Heartbeat | ApiKey::OffsetCommit)
 }
 
 fn succeeded(sent: &SentRequest) -> bool {
@@ -460,7 +458,7 @@ fn succeeded(sent: &SentRequest) -> bool {
 }
 
 fn is_sent_by(sent: &SentRequest, request: &Request) -> bool {
-    sent.api == request.rpc
+    sent.api.as_str() == request.rpc
         && *sent.client == *request.client_id
         && sent.name.as_deref() == request.name.as_deref()
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::{Composer, Form, GROUP_HEARTBEAT, ResidentGroup};
+use super::{Composer, Form, GROUP_HEARTBEAT};
 use crate::base::json::Json;
 use crate::protocol::api::{ErrorCode, Response};
 use crate::scenario::value::{members, text_of};
@@ -131,12 +131,12 @@ impl Composer {
 
     /// A topic with committed offsets, else the first topic, and the next offset to commit.
     fn default_topic(&self, form: &Form) -> (Arc<str>, i64) {
-        let resident = ResidentGroup::of(self.simulation.system(), &form.group, &form.broker)
-            .unwrap_or_default();
-        let committed = resident
-            .offsets
-            .iter()
-            .min_by_key(|offset| offset.partition);
+        let group = self
+            .simulation
+            .cluster()
+            .resident_group_on(&form.group, &form.broker);
+        let offsets = group.map(|group| group.offsets()).unwrap_or_default();
+        let committed = offsets.iter().min_by_key(|offset| offset.partition);
         let first = self.simulation.cluster().partition_counts().keys().next();
         let topic = committed.map(|offset| &offset.topic).or(first).cloned();
         let offset = committed

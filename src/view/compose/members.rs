@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Composer, ResidentGroup};
+use super::Composer;
 use crate::protocol::api::consumer_group::{DescribedConsumer, GroupType, TopicPartitions};
 use crate::protocol::api::{ErrorCode, Response};
 use crate::scenario::Request;
@@ -43,8 +43,9 @@ fn kept_partitions(mut member: DescribedConsumer) -> TopicPartitions {
 impl Composer {
     /// Present members first; among them, those of the latest hand-written requests first.
     pub(super) fn members(&self, group: &str, broker: &str) -> Vec<Member> {
-        let resident =
-            ResidentGroup::of(self.simulation.system(), group, broker).unwrap_or_default();
+        let resident = self.simulation.cluster().resident_group_on(group, broker);
+        let present = resident.iter().flat_map(|group| group.members());
+        let present: Vec<_> = present.map(|member| member.id.clone()).collect();
         let mut members: Vec<Member> = Vec::new();
         for join in self
             .sent
@@ -52,14 +53,13 @@ impl Composer {
             .rev()
             .filter(|request| request.groups().contains(&group))
         {
-            if let Some(member) = self.member_of(join, &resident)
+            if let Some(member) = self.member_of(join, &present)
                 && members.iter().all(|known| known.id != member.id)
             {
                 members.push(member);
             }
         }
-        let others = resident
-            .members
+        let others = present
             .iter()
             .filter(|id| members.iter().all(|known| known.id != **id));
         let others: Vec<Member> = others
@@ -69,13 +69,14 @@ impl Composer {
                 is_present: true,
                 is_pending: false,
                 is_leader: false,
-                generation: resident.generation,
+                generation: resident.as_ref().map_or(0, |group| group.generation()),
                 assigned: None,
             })
             .collect();
         members.extend(others);
         for described in resident
-            .consumer
+            .as_ref()
+            .and_then(|group| group.consumer_group())
             .into_iter()
             .flat_map(|group| group.members)
         {
@@ -92,13 +93,13 @@ impl Composer {
         members
     }
 
-    fn member_of(&self, join: &Arc<Request>, resident: &ResidentGroup) -> Option<Member> {
+    fn member_of(&self, join: &Arc<Request>, present: &[Arc<str>]) -> Option<Member> {
         let joined = match self.response_to(join)? {
             Response::JoinGroup(joined) => joined,
             Response::ConsumerGroupHeartbeat(heartbeat) => {
                 let id = heartbeat.member_id.clone()?;
                 return Some(Member {
-                    is_present: resident.members.contains(&id),
+                    is_present: present.contains(&id),
                     id,
                     join: Some(join.clone()),
                     is_pending: false,
@@ -110,7 +111,7 @@ impl Composer {
             _ => return None,
         };
         let needs_rejoin = joined.error_code == ErrorCode::MemberIdRequired;
-        let is_present = resident.members.contains(&joined.member_id);
+        let is_present = present.contains(&joined.member_id);
         (needs_rejoin || joined.error_code == ErrorCode::None).then(|| Member {
             id: joined.member_id.clone(),
             join: Some(join.clone()),

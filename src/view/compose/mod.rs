@@ -16,8 +16,6 @@ use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
 use crate::protocol::api::Response;
-use crate::protocol::api::consumer_group::DescribedConsumerGroup;
-use crate::protocol::event::PartitionOffset;
 use crate::protocol::handler::ResponseEnvelope;
 use crate::scenario::{Action, Flavor, Playback, Request, StepParser};
 use crate::sim::{Simulation, System, Uninterrupted, complete};
@@ -49,56 +47,6 @@ pub enum Prediction {
     Pending(Millis),
     /// The network drops the request.
     Lost,
-}
-
-/// A group in one broker's memory, in one shape for both systems.
-#[derive(Clone, Debug, Default)]
-pub struct ResidentGroup {
-    /// Kafka's name of the state.
-    pub state: &'static str,
-    /// The generation.
-    pub generation: i32,
-    /// The member ids.
-    pub members: Vec<Arc<str>>,
-    /// The details of a KIP-848 group, whose `generation` is its epoch.
-    pub consumer: Option<DescribedConsumerGroup>,
-    offsets: Vec<PartitionOffset>,
-}
-
-impl ResidentGroup {
-    /// Returns `None` if the broker does not hold the group.
-    #[must_use]
-    pub fn of(system: &System, group: &str, broker: &str) -> Option<Self> {
-        let (state, generation, members, offsets, consumer) = match system {
-            System::Kaas(cluster) => {
-                let view = cluster.group(group, Some(broker))?;
-                (
-                    view.state().as_str(),
-                    view.generation(),
-                    view.members(),
-                    view.offsets(),
-                    None,
-                )
-            }
-            System::Kafka(cluster) => {
-                let view = cluster.group(group, Some(broker))?;
-                (
-                    view.state().as_str(),
-                    view.generation(),
-                    view.members(),
-                    view.offsets(),
-                    view.consumer(),
-                )
-            }
-        };
-        Some(Self {
-            state,
-            generation,
-            members,
-            consumer,
-            offsets,
-        })
-    }
 }
 
 impl Composer {

@@ -5,43 +5,10 @@ use std::sync::Arc;
 
 use super::history::positioned_events;
 use crate::kaas::cluster::{Cluster, PendingLoad};
+use crate::protocol::Cluster as _;
 use crate::protocol::event::{Cause, Event, EventKind};
+use crate::protocol::group::GroupState;
 use crate::scenario::Playback;
-
-/// The state of a group in one broker's memory.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ResidentState {
-    /// The broker does not hold the group.
-    Absent,
-    /// `Empty`: no members.
-    Empty,
-    /// `PreparingRebalance`: waiting for members to join.
-    Preparing,
-    /// `CompletingRebalance`: waiting for the leader's assignment.
-    Completing,
-    /// `Assigning` (KIP-848): the target assignment is out of date.
-    Assigning,
-    /// `Reconciling` (KIP-848): members are moving to the target assignment.
-    Reconciling,
-    /// `Stable`: members have their partitions.
-    Stable,
-}
-
-impl ResidentState {
-    /// Converts Kafka's name of a group state; `None` is [`Self::Absent`].
-    #[must_use]
-    pub fn of(state: Option<&str>) -> Self {
-        match state {
-            Some("PreparingRebalance") => Self::Preparing,
-            Some("CompletingRebalance") => Self::Completing,
-            Some("Assigning") => Self::Assigning,
-            Some("Reconciling") => Self::Reconciling,
-            Some("Stable") => Self::Stable,
-            Some(_) => Self::Empty,
-            None => Self::Absent,
-        }
-    }
-}
 
 /// A change of a group's state on one broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,10 +19,10 @@ pub struct StateTransition {
     pub position: u32,
     /// The broker that holds the group.
     pub broker: Arc<str>,
-    /// The state before.
-    pub from: ResidentState,
-    /// The state after.
-    pub to: ResidentState,
+    /// The state before. `None` if the broker did not hold the group.
+    pub from: Option<GroupState>,
+    /// The state after. `None` if the broker has dropped the group.
+    pub to: Option<GroupState>,
     /// The cause.
     pub because: Cause,
     /// Id of the rule that applied.
@@ -68,7 +35,7 @@ pub fn state_transitions(playback: &Playback, group: &str) -> Vec<StateTransitio
     let mut states = BTreeMap::new();
     let transitions = positioned_events(playback).filter_map(|(position, event)| {
         let (broker, to) = (event.broker.as_ref()?, next_state(event, group)?);
-        let from = states.insert(broker, to).unwrap_or(ResidentState::Absent);
+        let from = states.insert(broker, to).flatten();
         (from != to).then(|| StateTransition {
             at: event.at,
             position,
@@ -82,19 +49,20 @@ pub fn state_transitions(playback: &Playback, group: &str) -> Vec<StateTransitio
     transitions.collect()
 }
 
-fn next_state(event: &Event, group: &str) -> Option<ResidentState> {
+/// The state in which the event leaves the group on its broker, if it sets one.
+fn next_state(event: &Event, group: &str) -> Option<Option<GroupState>> {
     let is_own = event.group.as_deref() == Some(group);
     match &event.what {
-        EventKind::BrokerStopped => Some(ResidentState::Absent),
+        EventKind::BrokerStopped => Some(None),
         _ if !is_own => None,
-        EventKind::GroupCreated => Some(ResidentState::Empty),
+        EventKind::GroupCreated => Some(Some(GroupState::Empty)),
         EventKind::StateChanged { to, .. } | EventKind::GroupLoaded { state: to, .. } => {
-            Some(ResidentState::of(Some(to)))
+            Some(Some(*to))
         }
         EventKind::GroupLost { .. }
         | EventKind::GroupRelinquished { .. }
         | EventKind::GroupUnloaded
-        | EventKind::GroupRemoved => Some(ResidentState::Absent),
+        | EventKind::GroupRemoved => Some(None),
         _ => None,
     }
 }
@@ -122,8 +90,8 @@ pub fn lost_generation(cluster: &Cluster, events: &[Event], group: &str) -> Opti
 pub struct StaleCopy {
     /// The broker that holds the copy.
     pub broker: Arc<str>,
-    /// Kafka's name of the copy's state.
-    pub state: &'static str,
+    /// The copy's state.
+    pub state: GroupState,
     /// The copy's generation.
     pub generation: i32,
     /// The number of members in the copy.
@@ -140,11 +108,11 @@ pub fn stale_copies(cluster: &Cluster, group: &str) -> Vec<StaleCopy> {
     let others = others.filter(|broker| Some(&**broker) != coordinator);
     let mut copies: Vec<StaleCopy> = others
         .filter_map(|broker| {
-            let held = cluster.group(group, Some(&broker))?;
+            let held = cluster.resident_group_on(group, &broker)?;
             Some(StaleCopy {
-                state: held.state().as_str(),
+                state: held.state(),
                 generation: held.generation(),
-                members: held.members().len(),
+                members: held.member_count(),
                 removal: None,
                 broker,
             })

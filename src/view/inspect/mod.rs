@@ -29,7 +29,7 @@ pub use coordinator::{
 };
 pub use group_ids::{NewGroupIds, parse_group_ids};
 pub use group_state::{
-    ResidentState, StaleCopy, StateTransition, lost_generation, stale_copies, state_transitions,
+    StaleCopy, StateTransition, lost_generation, stale_copies, state_transitions,
 };
 pub use history::{Term, is_isolated, position_with_broker, position_with_group, terms};
 pub use members::{client_ids, protocol_support};

@@ -58,9 +58,10 @@ pub fn group_type(system: &System, events: &[Event], group: &str) -> GroupType {
         .filter(|event| event.group.as_deref() == Some(group));
     let last = own.find_map(|event| match event.what {
         EventKind::GroupEpochBumped { .. } => Some(GroupType::Consumer),
-        EventKind::GroupCreated | EventKind::GroupConverted { to: "classic" } => {
-            Some(GroupType::Classic)
-        }
+        EventKind::GroupCreated
+        | EventKind::GroupConverted {
+            to: GroupType::Classic,
+        } => Some(GroupType::Classic),
         _ => None,
     });
     last.unwrap_or_default()

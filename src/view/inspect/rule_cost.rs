@@ -6,7 +6,7 @@ use crate::base::time::Millis;
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::Command;
 use crate::kaas::movement;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Playback;
 
@@ -172,7 +172,7 @@ fn rejected_joins(events: &[Event]) -> usize {
             event.what,
             EventKind::JoinRefused
                 | EventKind::Answered {
-                    api: "JoinGroup",
+                    api: Some(ApiKey::JoinGroup),
                     error: ErrorCode::NotCoordinator,
                     ..
                 }

@@ -16,17 +16,19 @@ pub fn sequences(run: &Recording, events: &[Event]) -> Sequences {
         let owned = owned.entry(consumer).or_default();
         match &event.what {
             EventKind::StateChanged { to, generation, .. } => {
-                sequences.group_state(to, *generation)
+                sequences.group_state(to.as_str(), *generation)
             }
             EventKind::ClientStateChanged { from, to, epoch } => {
-                sequences.member_state(consumer, from, to, *epoch)
+                sequences.member_state(consumer, from.as_str(), to.as_str(), *epoch)
             }
             EventKind::CoordinatorFound { by } => {
                 sequences.coordinator(consumer, **by == run.first_coordinator())
             }
-            EventKind::ClientRefused { api, error, .. } => sequences.error(consumer, api, error),
+            EventKind::ClientRefused { api, error, .. } => {
+                sequences.error(consumer, api.as_str(), error)
+            }
             EventKind::ClientCalled { api, .. } => {
-                sequences.error(consumer, api, "REBALANCE_IN_PROGRESS")
+                sequences.error(consumer, api.as_str(), "REBALANCE_IN_PROGRESS")
             }
             EventKind::ClientAssigned { partitions } => {
                 sequences.partitions(run, consumer, "gains", &(&indexes(partitions) - owned));
@@ -83,11 +85,11 @@ fn reconnected_at(run: &Recording, consumer: &str, events: &[Event]) -> u64 {
     let succeeds = |event: &&Event| match &event.what {
         EventKind::Answered {
             request,
-            api,
+            api: Some(api),
             error: ErrorCode::None,
             ..
         } => {
-            api.ends_with("Heartbeat")
+            api.is_heartbeat()
                 && request.split('/').next() == Some(consumer)
                 && event.broker != Some(run.first_coordinator().into())
         }

@@ -1,7 +1,7 @@
 //! The consumer group protocol (KIP-848) in edits, outcomes, the inspector's data and requests.
 
 use orrery::client::{Command, GroupProtocol, Pause};
-use orrery::protocol::api::ErrorCode;
+use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::session::{Edit, Milestone, NewGroups, Session, Systems};
 use orrery::view::activity::{ResponseSummary, SequenceRow, Traffic};
 use orrery::view::compose::{Composer, Draft, Prediction, Script};
@@ -91,7 +91,7 @@ fn the_sequence_has_a_row_for_each_heartbeat_that_changes_the_assignment() {
             .any(|(_, row)| matches!(row, SequenceRow::Pending(_)))
     );
     let first = traffic.exchanges.iter().filter(|exchange| {
-        (&*exchange.api, &*exchange.client) == ("ConsumerGroupHeartbeat", "g-1")
+        (exchange.api, &*exchange.client) == (Some(ApiKey::ConsumerGroupHeartbeat), "g-1")
     });
     let results: Vec<_> = first
         .map(|exchange| exchange.reply.clone().unwrap().summary)

@@ -1,7 +1,7 @@
 //! Sessions reopen from records and scenario files, and the files run to the same state.
 
 use orrery::client::Pause;
-use orrery::protocol::api::ErrorCode;
+use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::protocol::event::{Event, EventKind};
 use orrery::protocol::rules::RULES;
 use orrery::scenario::{Playback, Stride};
@@ -124,7 +124,7 @@ fn assert_same_run(session: &Session, text: &str) {
         !matches!(
             event.what,
             EventKind::Answered {
-                api: "Heartbeat",
+                api: Some(ApiKey::Heartbeat),
                 error: ErrorCode::None,
                 ..
             }

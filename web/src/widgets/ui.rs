@@ -4,6 +4,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use orrery::assignment::Health;
 use orrery::base::messages::Message;
+use orrery::protocol::group::GroupState;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
@@ -66,14 +67,14 @@ pub fn health_pill(health: Health) -> Html {
 }
 
 /// The icon for a group state. `None` is a group that is not in its coordinator's memory.
-pub fn state_icon(state: Option<&str>) -> &'static str {
+pub fn state_icon(state: Option<GroupState>) -> &'static str {
     match state {
         None => "st-none",
-        Some("PreparingRebalance" | "Assigning") => "st-prep",
-        Some("CompletingRebalance" | "Reconciling") => "st-comp",
-        Some("Stable") => "st-stable",
-        Some("Dead") => "st-dead",
-        Some(_) => "st-empty",
+        Some(GroupState::PreparingRebalance | GroupState::Assigning) => "st-prep",
+        Some(GroupState::CompletingRebalance | GroupState::Reconciling) => "st-comp",
+        Some(GroupState::Stable) => "st-stable",
+        Some(GroupState::Dead) => "st-dead",
+        Some(GroupState::Empty) => "st-empty",
     }
 }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use orrery::assignment::Health;
 use orrery::client::State;
 use orrery::protocol::event::EventKind;
+use orrery::protocol::group::GroupState;
 use orrery::view::activity::{Band, Lane, LaneOwner, Mark, Phase, is_error, lanes};
 use orrery::view::inspect::{Turnover, turnovers};
 use web_sys::Element;
@@ -300,15 +301,15 @@ fn band_text(band: &Band) -> String {
 /// The class and label of a band.
 fn phase_style(phase: &Phase) -> (&'static str, String) {
     let class = match phase {
-        Phase::Group("Stable", _) | Phase::Consumer(State::Stable) => "steady",
-        Phase::Broker(Health::Alive) | Phase::Group("Empty", _) => "idle",
+        Phase::Group(GroupState::Stable, _) | Phase::Consumer(State::Stable) => "steady",
+        Phase::Broker(Health::Alive) | Phase::Group(GroupState::Empty, _) => "idle",
         Phase::Broker(Health::Dead) | Phase::Consumer(State::Dead) | Phase::Unloaded => "down",
         _ => "changing",
     };
     let label = match phase {
         Phase::Broker(health) => ui::health_word(*health),
-        Phase::Group("Stable", broker) => format!("Stable · {}", names::shown(broker)),
-        Phase::Group(state, _) => (*state).to_owned(),
+        Phase::Group(GroupState::Stable, broker) => format!("Stable · {}", names::shown(broker)),
+        Phase::Group(state, _) => state.to_string(),
         Phase::Unloaded => t(keys::DRAWER_NOT_LOADED),
         Phase::Consumer(state) => say(keys::DRAWER_CONSUMER_STATE)
             .arg("state", state.as_str())

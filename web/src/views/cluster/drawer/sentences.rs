@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
-use orrery::protocol::api::ErrorCode;
+use orrery::protocol::Timer;
+use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
+use orrery::protocol::group::GroupState;
 
 use crate::app::messages::{Key, Say, keys, say, t};
 use crate::widgets::ui;
@@ -64,15 +66,15 @@ pub fn event_sentence(event: &Event) -> Say {
             .name("topic", topic)
             .count("count", *partitions),
 
-        Kind::JoinRefused => response("JoinGroup", ErrorCode::NotCoordinator),
-        Kind::Answered { api, error, .. } => response(api, *error),
+        Kind::JoinRefused => response(Some(ApiKey::JoinGroup), ErrorCode::NotCoordinator),
+        Kind::Answered { api, error, .. } => response(*api, *error),
         Kind::Parked { api, .. } => say(keys::EVENT_DEFERRED).arg("api", api),
         Kind::RequestForgotten { api, .. } => say(keys::EVENT_REQUEST_DROPPED).arg("api", api),
         Kind::StateChanged {
             from,
             to,
             generation,
-        } => say(transition_key(from, to))
+        } => say(transition_key(*from, *to))
             .arg("from", from)
             .arg("to", to)
             .arg("generation", generation),
@@ -184,13 +186,13 @@ fn with_offsets(key: Key, offsets: &[PartitionOffset]) -> Say {
         .name("first", &first.unwrap_or_default())
 }
 
-fn response(api: &str, error: ErrorCode) -> Say {
-    match error {
-        _ if api.is_empty() => say(keys::EVENT_CONNECTION_CLOSED),
-        ErrorCode::None => say(keys::EVENT_SUCCEEDED).arg("api", api),
-        _ => say(keys::EVENT_ERROR_RETURNED)
+fn response(api: Option<ApiKey>, error: ErrorCode) -> Say {
+    match (api, error) {
+        (None, _) => say(keys::EVENT_CONNECTION_CLOSED),
+        (Some(api), ErrorCode::None) => say(keys::EVENT_SUCCEEDED).arg("api", api),
+        (Some(api), _) => say(keys::EVENT_ERROR_RETURNED)
             .arg("api", api)
-            .arg("error", error.as_str()),
+            .arg("error", error),
     }
 }
 
@@ -211,12 +213,12 @@ pub fn cause_text(cause: &Cause) -> String {
         Cause::Request { request } => say(keys::EVENT_CAUSE_REQUEST)
             .name("request", request)
             .text(),
-        Cause::Timer { timer } => timer_name(timer),
+        Cause::Timer { timer } => timer_name(*timer),
     }
 }
 
-/// The description of a timer id.
-pub fn timer_name(timer: &str) -> String {
+/// The description of a timer.
+pub fn timer_name(timer: Timer) -> String {
     say(keys::EVENT_TIMER).arg("timer", timer).text()
 }
 
@@ -228,11 +230,10 @@ pub fn duration(ms: u64) -> String {
 }
 
 /// A transition that only KIP-848 groups have counts epochs, not generations.
-fn transition_key(from: &str, to: &str) -> Key {
+fn transition_key(from: GroupState, to: GroupState) -> Key {
     match (from, to) {
-        ("Assigning" | "Reconciling", _)
-        | (_, "Assigning" | "Reconciling")
-        | ("Empty", "Stable") => keys::PROTOCOL_TRANSITION,
+        (GroupState::Empty, GroupState::Stable) => keys::PROTOCOL_TRANSITION,
+        _ if from.awaits_target() || to.awaits_target() => keys::PROTOCOL_TRANSITION,
         _ => keys::EVENT_STATE,
     }
 }

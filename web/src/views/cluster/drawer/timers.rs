@@ -47,7 +47,7 @@ fn row(tab: &TabProps, pending: &Pending) -> Html {
                 .map(|id| html! { <>{ " · " }{ ui::name(id) }</> });
             (
                 &timer.broker,
-                html! { <>{ timer_name(timer.what.as_str()) }{ for names }</> },
+                html! { <>{ timer_name(timer.what) }{ for names }</> },
                 advance_to(&tab.document, timer.at),
             )
         }

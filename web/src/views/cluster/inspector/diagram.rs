@@ -1,19 +1,20 @@
 //! The state machines of classic and KIP-848 groups.
 
 use orrery::protocol::api::consumer_group::GroupType;
-use orrery::view::inspect::ResidentState::{
-    self, Absent, Assigning, Completing, Empty, Preparing, Reconciling, Stable,
+use orrery::protocol::group::GroupState::{
+    self, Assigning, CompletingRebalance as Completing, Empty, PreparingRebalance as Preparing,
+    Reconciling, Stable,
 };
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};
 
 /// A transition with its SVG path and its usual cause.
-type Arrow = (ResidentState, ResidentState, &'static str, Key);
+type Arrow = (GroupState, GroupState, &'static str, Key);
 
 struct Machine {
     /// The states in the order of [`BOXES`].
-    states: [ResidentState; 4],
+    states: [GroupState; 4],
     arrows: &'static [Arrow],
     /// Rarer transitions, which are drawn only when they are taken.
     shortcuts: &'static [Arrow],
@@ -118,21 +119,21 @@ const CONSUMER: Machine = Machine {
 /// Draws the states, and highlights `current` and the arrow to it from `previous`.
 pub fn diagram(
     group_type: GroupType,
-    previous: Option<ResidentState>,
-    current: ResidentState,
+    previous: Option<GroupState>,
+    current: Option<GroupState>,
 ) -> Html {
     let machine = match group_type {
         GroupType::Classic => CLASSIC,
         GroupType::Consumer => CONSUMER,
     };
-    let is_taken = |&(from, to, ..): &Arrow| (Some(from), to) == (previous, current);
+    let is_taken = |&(from, to, ..): &Arrow| (Some(from), Some(to)) == (previous, current);
     let shortcut = machine.shortcuts.iter().find(|arrow| is_taken(arrow));
     let arrows = machine.arrows.iter().chain(shortcut).map(|arrow| {
         let ((from, to, path, cause), is_taken) = (*arrow, is_taken(arrow));
         let marker = if is_taken { "url(#state-arrow-taken)" } else { "url(#state-arrow)" };
         html! {
             <path class={classes!("transition", is_taken.then_some("taken"))} d={path} marker-end={marker}>
-                <title>{ format!("{} → {}: {}", state_name(from), state_name(to), t(cause)) }</title>
+                <title>{ format!("{from} → {to}: {}", t(cause)) }</title>
             </path>
         }
     });
@@ -148,24 +149,19 @@ pub fn diagram(
             }
             { for arrows }
             for (state, (x, y, width)) in machine.states.into_iter().zip(BOXES) {
-                <g class={classes!((state == current).then_some("current"))}>
+                <g class={classes!((Some(state) == current).then_some("current"))}>
                     <rect x={x.to_string()} y={y.to_string()} width={width.to_string()} height="26" rx="13" />
-                    <text x={(x + width / 2).to_string()} y={(y + 18).to_string()}>{ state_name(state) }</text>
+                    <text x={(x + width / 2).to_string()} y={(y + 18).to_string()}>{ state.as_str() }</text>
                 </g>
             }
         </svg>
     }
 }
 
-/// Kafka's name of a state.
-pub fn state_name(state: ResidentState) -> String {
-    match state {
-        Absent => t(keys::INSPECTOR_NOT_IN_MEMORY),
-        Empty => "Empty".to_owned(),
-        Preparing => "PreparingRebalance".to_owned(),
-        Completing => "CompletingRebalance".to_owned(),
-        Assigning => "Assigning".to_owned(),
-        Reconciling => "Reconciling".to_owned(),
-        Stable => "Stable".to_owned(),
-    }
+/// Kafka's name of a state. `None` is a group that the broker does not hold.
+pub fn state_name(state: Option<GroupState>) -> String {
+    state.map_or_else(
+        || t(keys::INSPECTOR_NOT_IN_MEMORY),
+        |state| state.to_string(),
+    )
 }

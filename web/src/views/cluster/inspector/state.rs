@@ -1,6 +1,7 @@
 //! The group's state, what it waits for, and its stale copies.
 
-use orrery::view::inspect::{self, ResidentState, StaleCopy, StateTransition};
+use orrery::protocol::group::GroupState;
+use orrery::view::inspect::{self, StaleCopy, StateTransition};
 use yew::prelude::*;
 
 use super::Subject;
@@ -37,11 +38,11 @@ pub fn State(props: &StateProps) -> Html {
     });
     let (past, future) = transitions
         .split_at(transitions.partition_point(|transition| transition.position <= run.position()));
-    let current = ResidentState::of(run.group_state(id));
+    let current = run.simulation().cluster().group_state(id);
     let came_from = past
         .last()
         .filter(|last| last.to == current)
-        .map(|last| last.from);
+        .and_then(|last| last.from);
     let previous = past.last().and_then(|last| {
         past.iter()
             .rfind(|earlier| earlier.position < last.position)
@@ -59,7 +60,7 @@ pub fn State(props: &StateProps) -> Html {
             { diagram(*group_type, came_from, current) }
             <p class="inspector-waiting" aria-live={if subject.paused_at.is_some() { "polite" } else { "off" }}>
                 { tell(&inspect::waiting_for(run.simulation(), id, props.now)) }
-                if let (Some(generation), ResidentState::Stable) = (*lost_generation, current) {
+                if let (Some(generation), Some(GroupState::Stable)) = (*lost_generation, current) {
                     { " " }{ say(keys::INSPECTOR_GENERATION_RESET).arg("generation", generation).text() }
                 }
             </p>
@@ -97,7 +98,7 @@ fn step_button(
 fn stale_copy(copy: &StaleCopy) -> Html {
     let held = say(keys::INSPECTOR_STALE_COPY)
         .name("broker", &copy.broker)
-        .name("state", copy.state)
+        .name("state", copy.state.as_str())
         .name("generation", &copy.generation.to_string())
         .count("count", copy.members);
     let removal = copy.removal.as_ref().filter(|removal| removal.drops > 0);

@@ -80,7 +80,7 @@ fn describe(system: &System, item: &Pending) -> Html {
     match item {
         Pending::Timer(timer) => html! {
             <>
-                { timer_name(timer.what.as_str()) }
+                { timer_name(timer.what) }
                 if let Some(owner) = owner(system, timer) { <p class="hint">{ ui::name(&owner) }</p> }
             </>
         },

@@ -118,7 +118,7 @@ fn chip_marks(groups: &GroupDisplay, group: &SceneGroup) -> Html {
                 <span class="cluster-chip-note">{ placement(run, group) }</span>
             }
             if group.pinned { { Mark::of_placement(group).symbol() } }
-            if groups.options.memory { { Mark::of_state(run.group_state(&group.id)).map(Mark::symbol) } }
+            if groups.options.memory { { Mark::of_unstable(run, group).map(Mark::symbol) } }
             { marks::consumers(run.consumers(&group.id)) }
         </>
     }
@@ -131,10 +131,7 @@ pub fn describe(run: &Run, group: &SceneGroup, is_stale: bool) -> Vec<String> {
         facts.extend([now_on(group), Mark::Stale.label()]);
     } else {
         facts.extend(origin(group));
-        facts.extend([
-            placement(run, group),
-            Mark::State(run.group_state(&group.id)).label(),
-        ]);
+        facts.extend([placement(run, group), Mark::of_state(run, group).label()]);
         facts.extend(marks::describe_consumers(run.consumers(&group.id)));
     }
     facts

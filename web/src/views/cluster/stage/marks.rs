@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery::base::messages::grouped;
 use orrery::client::State;
+use orrery::protocol::group::GroupState;
 use orrery::scenario::Flavor;
-use orrery::session::{ConsumerStatus, Scene, SceneGroup};
+use orrery::session::{ConsumerStatus, Run, Scene, SceneGroup};
 use yew::prelude::*;
 
 use super::RunState;
@@ -28,7 +29,7 @@ pub enum Mark {
     Moved,
     Stale,
     /// The group state at the coordinator, or `None` if the group is not in its memory.
-    State(Option<&'static str>),
+    State(Option<GroupState>),
     Controller,
 }
 
@@ -50,9 +51,14 @@ impl Mark {
         }
     }
 
+    pub fn of_state(run: &Run, group: &SceneGroup) -> Self {
+        Self::State(run.simulation().cluster().group_state(&group.id))
+    }
+
     /// Stable has no mark: it is the normal state, and its icon resembles a consumer.
-    pub fn of_state(state: Option<&'static str>) -> Option<Self> {
-        (state != Some("Stable")).then_some(Self::State(state))
+    pub fn of_unstable(run: &Run, group: &SceneGroup) -> Option<Self> {
+        Some(Self::of_state(run, group))
+            .filter(|mark| *mark != Self::State(Some(GroupState::Stable)))
     }
 
     fn of_consumer(consumer: &ConsumerStatus) -> Self {
@@ -77,7 +83,7 @@ impl Mark {
             Self::OffHash => keys::CLUSTER_MARK_OFF_HASH,
             Self::Moved => keys::CLUSTER_MARK_MOVED,
             Self::Stale => keys::CLUSTER_MARK_STALE,
-            Self::State(Some(state)) => return state.to_owned(),
+            Self::State(Some(state)) => return state.to_string(),
             Self::State(None) => keys::CLUSTER_MARK_NOT_IN_MEMORY,
             Self::Controller => keys::CLUSTER_MARK_CONTROLLER,
         })
@@ -201,7 +207,7 @@ pub fn Legend(
                 run.scene()
                     .groups
                     .iter()
-                    .filter_map(|group| Mark::of_state(run.group_state(&group.id))),
+                    .filter_map(|group| Mark::of_unstable(run, group)),
             );
         }
     }

@@ -86,7 +86,7 @@ fn cells(run: &Run, group: &SceneGroup) -> Html {
             <td title={group.id.to_string()}>{ ui::name(&group.id) }</td>
             <td>{ coordinator_name(group.coordinator.as_deref()) }</td>
             <td>{ group.moved_from.as_deref().map(ui::name) }</td>
-            <td>{ Mark::State(run.group_state(&group.id)).label() }</td>
+            <td>{ Mark::of_state(run, group).label() }</td>
             <td>{ marks::consumer_totals(run.consumers(&group.id)) }</td>
             <td>{ stale_on.join(", ") }</td>
             <td>{ group.slot.map(|slot| slot.to_string()) }</td>

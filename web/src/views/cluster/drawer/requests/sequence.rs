@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::protocol::api::ErrorCode;
+use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::scenario::Playback;
 use orrery::view::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
 
@@ -217,9 +217,10 @@ fn index_of(sorted: &[Arc<str>], id: &Arc<str>) -> usize {
 
 /// The API, and the name by which other steps refer to a hand-written request.
 pub fn title(exchange: &Exchange) -> String {
+    let api = exchange.api.map_or("", ApiKey::as_str);
     match exchange.step {
-        Some(_) => format!("{} {}", exchange.api, names::visible(&exchange.name)),
-        None => exchange.api.to_string(),
+        Some(_) => format!("{api} {}", names::visible(&exchange.name)),
+        None => api.to_owned(),
     }
 }
 
