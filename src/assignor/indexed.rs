@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::{AssignedPartition, Group, Member, Partition, Why, java};
 use crate::base::cast::usize_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::hash::java_hash_code;
 
 pub(super) struct IndexedGroup<'g> {
@@ -248,7 +249,7 @@ impl<'g> IndexedGroup<'g> {
         let racks: BTreeSet<&str> = all
             .map(|rack| &**rack)
             .filter(|rack| !rack.is_empty())
-            .collect();
+            .collect_by_insertion();
         let mut of_members = members.filter_map(|member| self.rack(member));
         let shared = of_members.any(|rack| racks.contains(rack));
         let everywhere = |partition| {

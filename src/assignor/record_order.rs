@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::{StoredState, SubscriptionType, java};
 use crate::base::cast::u32_of;
+use crate::base::collect::CollectByInsertion as _;
 
 /// A change of a partition's owner. All fields are indexes.
 pub(super) struct Transfer {
@@ -128,7 +129,7 @@ pub(super) fn sort_range(
 ) {
     let layout = |member: usize, topic_count: usize| {
         let topics = group.subscription_in_set_order(member).into_iter();
-        let positions: BTreeMap<usize, usize> = topics.zip(0..).collect();
+        let positions: BTreeMap<usize, usize> = topics.zip(0..).collect_by_insertion();
         (java::presized(topic_count), positions)
     };
     let order = group.by_instance();

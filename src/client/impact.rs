@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::{ClusterMetadata, Consumer, Topics, partitions_of};
 use crate::assignor::Partition;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::Millis;
 use crate::protocol::api::{ErrorCode, Response};
 
@@ -163,7 +164,7 @@ impl ImpactTracker {
             }
             (group.clone(), impact)
         });
-        impacts.collect()
+        impacts.collect_by_insertion()
     }
 
     fn impact(&mut self, group: &Arc<str>) -> &mut Impact {

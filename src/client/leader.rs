@@ -7,6 +7,7 @@ use indexmap::IndexMap;
 
 use super::Topics;
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
+use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::api::{Bytes, JoinGroupResponse};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
@@ -35,7 +36,7 @@ pub(crate) fn assignments(
     let group = Group {
         topics: topics
             .map(|(name, partitions)| (name.clone(), Topic::of(*partitions)))
-            .collect(),
+            .collect_by_insertion(),
         members: members.collect(),
         generation_seen: None,
     };

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::assignor::Partition;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::consumer_protocol::Partitions;
@@ -57,7 +58,7 @@ impl Positions {
 
     /// Replaces the assignment. Returns the revoked partitions.
     pub(super) fn replace(&mut self, given: &[Partition]) -> Vec<Partition> {
-        let kept: BTreeSet<&Partition> = given.iter().collect();
+        let kept: BTreeSet<&Partition> = given.iter().collect_by_insertion();
         let revoked = self.keep(|partition| kept.contains(partition));
         for partition in given {
             self.held.entry(partition.clone()).or_insert(None);

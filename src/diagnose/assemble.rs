@@ -14,6 +14,7 @@ use super::{
     TimelineEntry, facts, keys, rules, verdict,
 };
 use crate::base::cast::u64_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::Message;
 use crate::diagnose::incident::Cause;
 use crate::input::log::{Field, GROUPS_MAX, Program, Setting, Signal};
@@ -160,7 +161,7 @@ fn drop_repeats_without_group(groups: &mut Groups<'_>) {
     let causes: BTreeSet<_> = named
         .filter(|finding| finding.affects_whole_group())
         .map(|finding| finding.cause)
-        .collect();
+        .collect_by_insertion();
     let Some(unnamed) = groups.get_mut(&None) else {
         return;
     };

@@ -8,6 +8,7 @@ use super::group::{Cluster, Group};
 use super::names::Names;
 use super::rules::STALL_MS;
 use super::timeline::Entry;
+use crate::base::collect::CollectByInsertion as _;
 use crate::diagnose::incident::{Cause, ClientLibrary, Facts, Protocol};
 use crate::input::log::{Field, Program, Setting, Settings, Signal, client_of};
 use crate::scenario::Flavor;
@@ -40,7 +41,7 @@ pub(super) fn collect<'a>(
     let shortens = !names.redacts;
     let errors: BTreeSet<_> = lines()
         .filter_map(|entry| entry.signal().error_code())
-        .collect();
+        .collect_by_insertion();
     let max_poll_interval_ms =
         logged(Signal::PollTimeout, Field::Limit).or_else(|| set(Setting::MaxPollInterval));
     Facts {

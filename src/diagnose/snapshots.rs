@@ -8,6 +8,7 @@ use super::{Confidence, Inputs, keys};
 use crate::analysis::tables;
 use crate::analysis::volume::report::{Status, analyze};
 use crate::analysis::volume::{self, Severity, Volume, catalog};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::Message;
 use crate::diagnose::incident::{Cause, Detail};
 use crate::input::tables::{Location, TableError, Tables};
@@ -53,7 +54,7 @@ impl VolumeState {
                 .groups
                 .into_iter()
                 .filter_map(|group| Some((group.group_id, group.owner?)))
-                .collect(),
+                .collect_by_insertion(),
             outages,
         }
     }

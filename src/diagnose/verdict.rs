@@ -7,6 +7,7 @@ use super::snapshots::Snapshots;
 use super::timeline::Entry;
 use super::{Confidence, Diagnosis, FileKind, Report, Status, keys};
 use crate::base::cast::u64_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::quoted;
 use crate::base::messages::Message;
 use crate::input::log::{GROUPS_MAX, Program, Signal, Store};
@@ -80,7 +81,10 @@ fn shared_expiry(entries: &[Entry<'_>]) -> Option<Message> {
     expired
         .chunk_by(|one, next| next.at - one.at <= 3_000)
         .find_map(|run| {
-            let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
+            let groups: BTreeSet<_> = run
+                .iter()
+                .filter_map(|entry| entry.group)
+                .collect_by_insertion();
             let note =
                 Message::new(keys::NOTE_SHARED_EXPIRY).with("time", run.first()?.time?.to_string());
             (groups.len() > 1).then(|| note.with("count", u64_of(groups.len())))
@@ -100,7 +104,7 @@ fn diagnosed(diagnoses: &[Diagnosis]) -> Option<Message> {
     let groups: BTreeSet<_> = diagnoses
         .iter()
         .map(|diagnosis| &diagnosis.group_id)
-        .collect();
+        .collect_by_insertion();
     let headline = match (&first.group_id, diagnoses.len()) {
         _ if first.confidence == Confidence::Low => Message::new(keys::HEADLINE_POSSIBLE),
         (None, 1) => Message::new(keys::HEADLINE_CAUSE),

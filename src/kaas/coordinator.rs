@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
@@ -238,7 +239,7 @@ impl Broker {
         included
             .filter(|group| self.accepts(group))
             .cloned()
-            .collect()
+            .collect_by_insertion()
     }
 
     /// Delivers a status report to the controller.

@@ -10,6 +10,7 @@ use super::coordinator::Broker;
 use super::group::Group;
 use super::offsets::Fence;
 use super::rules;
+use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -59,7 +60,7 @@ impl Broker {
         let groups: BTreeSet<Arc<str>> = groups
             .into_iter()
             .filter(|group| self.accepts(group))
-            .collect();
+            .collect_by_insertion();
         for group in groups {
             self.offsets.purge(context, &group, topic, fence);
         }

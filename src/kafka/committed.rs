@@ -3,6 +3,7 @@
 //! Kafka keeps a history of offsets, of consumer groups and of which groups exist, but not of a
 //! classic group's content. Reads see such a group change until it is replaced or deleted.
 
+use crate::base::collect::CollectByInsertion as _;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ impl CommittedState {
     pub(super) fn of(shard: &Shard) -> Self {
         Self {
             shard: shard.clone(),
-            live: shard.groups.keys().cloned().collect(),
+            live: shard.groups.keys().cloned().collect_by_insertion(),
         }
     }
 
@@ -84,14 +85,14 @@ impl Shard {
         shard.groups = Arc::new(
             groups
                 .map(|group| (group.id.clone(), Arc::new(group)))
-                .collect(),
+                .collect_by_insertion(),
         );
         *live = shard
             .groups
             .keys()
             .filter(|id| self.store.has_same_record(&shard.store, id))
             .cloned()
-            .collect();
+            .collect_by_insertion();
         self.store.committed = Some(committed);
     }
 }

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::TimerId;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::Subscription;
@@ -227,7 +228,7 @@ impl Group {
         let members = self.members.iter();
         members
             .map(|member| (member.id.clone(), member.assignment.clone()))
-            .collect()
+            .collect_by_insertion()
     }
 
     /// Selects the protocol with the most votes. Each member votes for its first protocol that all

@@ -12,6 +12,7 @@ use super::transcript::{Transcript, number_in_name};
 use super::usage::{GroupUsage, Stored};
 use crate::analysis::arguments::ArgumentError;
 use crate::base::cast::u64_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
@@ -218,7 +219,7 @@ impl Backend {
         cluster
             .flat_map(|cluster| cluster.lost_offsets().since(self.simulation.now()))
             .map(|(group, partition)| (group.clone(), partition.to_owned()))
-            .collect()
+            .collect_by_insertion()
     }
 
     fn report_losses(&mut self, known: &BTreeSet<(Arc<str>, String)>) {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::api::consumer_group::{DescribedConsumerGroup, GroupType};
 use crate::protocol::api::{ApiKey, Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
@@ -112,7 +113,10 @@ pub trait ResidentGroup {
             }
             Some((member, topics))
         };
-        self.assignments().into_iter().filter_map(decode).collect()
+        self.assignments()
+            .into_iter()
+            .filter_map(decode)
+            .collect_by_insertion()
     }
 }
 

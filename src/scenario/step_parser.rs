@@ -6,6 +6,7 @@ use super::read::read_json;
 use super::syntax::{self, Content};
 use super::value::{brief, is_object};
 use super::{Action, Flavor, Head, Request};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::kaas::command::Command;
@@ -53,7 +54,7 @@ impl StepParser {
         self.context.topics = topics
             .into_iter()
             .map(|(name, partitions)| (name.as_ref().to_owned(), partitions))
-            .collect();
+            .collect_by_insertion();
     }
 
     /// Lets later steps refer to a request that was sent. Does nothing if it has no name.

@@ -13,6 +13,7 @@ use super::value::{
     NULL, array, integer, is_object, is_true, list, member, members, number, object, string,
     string_or_null, text, text_of, truth,
 };
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::{Json, Kind, Member};
 use crate::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
@@ -396,9 +397,9 @@ fn decode(json: &mut Json) {
                         "subscription" => Subscription::decode(&bytes_of(text))
                             .ok()
                             .map(|read| subscription(&read)),
-                        _ => Assignment::decode(&bytes_of(text))
-                            .ok()
-                            .map(|read| partitions(&read.partitions.into_iter().collect())),
+                        _ => Assignment::decode(&bytes_of(text)).ok().map(|read| {
+                            partitions(&read.partitions.into_iter().collect_by_insertion())
+                        }),
                     };
                     decoded.extend(value.map(|value| Member {
                         key: (*name).to_owned(),

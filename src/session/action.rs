@@ -5,6 +5,7 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use crate::base::cast::usize_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::kaas::cluster::ASSIGNMENT;
@@ -228,7 +229,10 @@ impl ActionKind {
     }
 
     fn of_starts(starts: &[&Start]) -> Self {
-        let groups: BTreeSet<_> = starts.iter().map(|start| start.group.0.as_str()).collect();
+        let groups: BTreeSet<_> = starts
+            .iter()
+            .map(|start| start.group.0.as_str())
+            .collect_by_insertion();
         let count = |start: &&Start| start.count.as_ref().map_or(1, |count| count.0);
         match groups.first() {
             Some(&group) if groups.len() == 1 => Self::AddConsumers {

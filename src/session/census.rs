@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::status::{self, ByGroup};
 use super::{ConsumerCounts, ConsumerStatus, real_members};
+use crate::base::collect::CollectByInsertion as _;
 use crate::client::Consumer;
 use crate::protocol::event::{Cause, Event, EventKind};
 use crate::sim::Simulation;
@@ -25,7 +26,7 @@ impl Census {
             .iter()
             .map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
         Self {
-            effects: effects.collect(),
+            effects: effects.collect_by_insertion(),
             statuses,
             removed: removed_members(events),
         }
@@ -50,7 +51,7 @@ impl Census {
         let groups: BTreeSet<_> = events
             .iter()
             .filter_map(|event| event.group.as_ref())
-            .collect();
+            .collect_by_insertion();
         for group in groups {
             if let Some(statuses) = next.statuses.get_mut(group) {
                 let consumers = statuses

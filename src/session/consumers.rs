@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::{Edit, Session, SessionError};
 use crate::base::cast::{u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::limits::{CLIENTS_MAX, within};
 use crate::client::{Command, GroupProtocol, Settings, State, numbered};
@@ -29,7 +30,8 @@ impl Session {
     ) -> Result<Vec<WrittenStep>, SessionError> {
         // Later actions keep their ids.
         let clients = self.primary().playback.last_state().clients().iter();
-        let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).collect();
+        let mut taken: BTreeSet<String> =
+            clients.map(|(id, _)| id.to_string()).collect_by_insertion();
         let total = u64_of(taken.len()) + u64_of(groups.len()) * u64::from(count);
         within("consumers", total, CLIENTS_MAX)?;
         let mut steps = Vec::new();

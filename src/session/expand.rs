@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::action::is_automatic;
 use super::{Edit, NewGroups, Session, SessionError};
 use crate::base::cast::usize_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::limits::{BROKERS_MAX, within};
@@ -282,5 +283,5 @@ impl Session {
 }
 
 fn distinct(groups: &[Arc<str>]) -> BTreeSet<&Arc<str>> {
-    groups.iter().collect()
+    groups.iter().collect_by_insertion()
 }

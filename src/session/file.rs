@@ -9,6 +9,7 @@ use super::origin::{Files, Origin, belong_together, time_of};
 use super::script::EditHistory;
 use super::{Action, Change, Job, Session, SessionError};
 use crate::base::cast::{u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
 use crate::base::limits::within;
 use crate::base::time::Millis;
@@ -145,7 +146,9 @@ impl Session {
         let run = self.primary();
         let all = &run.playback.scenario().steps;
         let rejected = run.playback.rejected_steps().iter();
-        let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).collect();
+        let rejected: BTreeSet<_> = rejected
+            .map(|(step, _)| usize_of(*step))
+            .collect_by_insertion();
         let setup = run
             .projection
             .steps

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::SessionError;
 use super::action::{Action, is_command, is_start};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
 use crate::base::time::Millis;
 use crate::kaas::command::{Clock, Setup};
@@ -52,7 +53,7 @@ impl Origin {
         head.setup.topics = Some(
             topics
                 .map(|(name, count)| (name.to_string(), *count))
-                .collect(),
+                .collect_by_insertion(),
         );
         Ok(Self {
             source,

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::action::is_mode_switch;
 use super::{ActionKind, Run, SceneBroker, Session, SideEffects};
 use crate::base::cast::usize_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::Message;
 use crate::kaas::assignment::Health;
 use crate::kaas::cluster::Cluster;
@@ -178,7 +179,9 @@ fn reconciling(run: &Run) -> usize {
         .recent_events()
         .iter()
         .filter(|event| matches!(event.what, EventKind::GroupEpochBumped { .. }));
-    let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).collect();
+    let mut groups: BTreeSet<_> = changes
+        .filter_map(|event| event.group.as_deref())
+        .collect_by_insertion();
     let cluster = run.simulation().cluster();
     groups.retain(|group| {
         cluster

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::{ConsumerCounts, ConsumerStatus};
+use crate::base::collect::CollectByInsertion as _;
 use crate::client::State;
 use crate::protocol::group::GroupState;
 use crate::sim::Simulation;
@@ -28,7 +29,7 @@ pub(super) fn of_group(
         .iter()
         .filter_map(|status| now.clients().get(&status.id))
         .map(|client| client.settings().client_id.as_ref().unwrap_or(client.id()))
-        .collect();
+        .collect_by_insertion();
     let members = current.members.into_iter();
     let real = members.filter(|(client_id, _)| !simulated.contains(client_id));
     let statuses: Vec<_> = real.map(|(_, status)| status).collect();

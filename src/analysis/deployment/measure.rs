@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Deployment, Outcome, RebalanceProtocol};
 use crate::base::cast::{u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::client::{Consumer, State};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
@@ -60,7 +61,7 @@ fn has_recovered(consumers: &[&Consumer], partitions: u32) -> bool {
         .iter()
         .all(|consumer| consumer.state() == State::Stable)
         && owned().count() == usize_of(partitions)
-        && owned().collect::<BTreeSet<_>>().len() == usize_of(partitions)
+        && owned().collect_by_insertion::<BTreeSet<_>>().len() == usize_of(partitions)
 }
 
 impl EventCounts {

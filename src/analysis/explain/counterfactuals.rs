@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::{Message, keys, localize_fields};
 use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use crate::kaas::controller::{Inputs, recompute};
@@ -99,7 +100,7 @@ pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
         .ids()
         .iter()
         .map(|id| (id.as_str(), view.health(id)))
-        .collect();
+        .collect_by_insertion();
     let mut changes = Vec::new();
     for (id, now) in &rows {
         for health in [Health::Alive, Health::Draining, Health::Dead] {
@@ -214,7 +215,10 @@ fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
         Inputs {
             previous: Some(&edited),
             rows,
-            reported: runs.then(|| Arc::from(group)).into_iter().collect(),
+            reported: runs
+                .then(|| Arc::from(group))
+                .into_iter()
+                .collect_by_insertion(),
             partitions: Vec::new(),
             controller_epoch: 0,
             version: 0,

@@ -8,6 +8,7 @@ use serde::Deserialize;
 use super::play::DryRun;
 use super::{AllKeyword, BrokerSelection, Change, ShutdownMode};
 use crate::analysis::arguments::{ArgumentError, BrokerList, Count, Selection, read};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::de::{Envelope, Mismatch, Node};
 use crate::base::json::{self, Json, Kind};
 use crate::base::limits::{BROKERS_MAX, within};
@@ -58,7 +59,7 @@ pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<Vec<Change
 
 fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
     let rows = assignment.brokers.iter();
-    rows.map(|row| row.id.clone()).collect()
+    rows.map(|row| row.id.clone()).collect_by_insertion()
 }
 
 /// Parses changes and updates `brokers`, on which a later `scale` depends.

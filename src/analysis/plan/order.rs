@@ -9,6 +9,7 @@ use super::play::simulate;
 use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::{Message, keys, localize_fields};
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::api::node_id;
@@ -135,7 +136,7 @@ fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     let groups: BTreeMap<&str, u32> = load
         .iter()
         .map(|load| (&*load.broker, load.groups()))
-        .collect();
+        .collect_by_insertion();
     let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
     by_slot.sort();
     by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));

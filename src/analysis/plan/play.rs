@@ -9,6 +9,7 @@ use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
 use crate::base::cast::{u32_of, u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::limits::{PLAN_STEPS_MAX, within};
 use crate::base::messages::{Key, Message, keys};
@@ -52,7 +53,7 @@ pub(super) async fn simulate<P: Progress>(
         }
     }
     let moved = || steps.iter().flat_map(|step: &PlanStep| &step.moved);
-    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect();
+    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect_by_insertion();
     Ok(Plan {
         assumption: classes.assumption(),
         groups: u32_of(classes.groups.len()),

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::{Active, Consumers};
 use crate::analysis::arguments::{ArgumentError, GroupSelection, Selection, read};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::{self, Json};
 use crate::base::messages::{Message, keys};
 
@@ -19,7 +20,7 @@ pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> 
     Ok(match groups {
         Selection::Keyword(keyword) if keyword == "all" => Active::All,
         Selection::Keyword(_) => Active::Entries,
-        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect()),
+        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect_by_insertion()),
     })
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::listed;
 use crate::analysis::volume::{Finding, FindingKind, catalog};
 use crate::base::cast::u32_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::collect::grouped;
 use crate::base::messages::{Key, keys};
 use crate::input::tables::{Group, Location, OffsetsPartition, Tables};
@@ -80,7 +81,10 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
         .with("count", u32_of(rows.len()))
         .with("total", tables.partition_count().get())
         .with("items", listed(&partitions))
-        .with("brokers", listed(missing.collect::<BTreeSet<_>>()))
+        .with(
+            "brokers",
+            listed(missing.collect_by_insertion::<BTreeSet<_>>()),
+        )
         .with("replicas", u32_of(first.replicas.len()))
         .with("minimum", tables.offsets_topic.as_ref()?.min_isr);
     let groups = tables.groups.iter().filter(|(_, group)| {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::WORKING;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::Key;
 use crate::diagnose::Confidence::{self, High, Low, Medium};
 use crate::diagnose::finding::{Finding, Quote};
@@ -28,7 +29,7 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         .of(Signal::Joined)
         .iter()
         .map(|entry| entry.file)
-        .collect();
+        .collect_by_insertion();
     let is_rejected = group.index.has(&[Signal::InvalidSessionTimeout]);
     let mut findings = Vec::new();
     for &consumer in &group.settings {

@@ -6,6 +6,7 @@ use super::Location;
 use super::columns::{Layout, Row, assignment, broker_id};
 use crate::assignor::Assignor;
 use crate::base::cast::u32_of;
+use crate::base::collect::CollectByInsertion as _;
 
 /// The state of a group of which the tool says only that it is rebalancing.
 pub(super) const REBALANCING: &str = "Rebalancing";
@@ -130,7 +131,7 @@ impl Group {
             .into_iter()
             .flat_map(|member| member.assignment)
             .collect();
-        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect();
+        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect_by_insertion();
         let described = self.offsets.iter().flat_map(|row| &row.partition);
         let mut topics = BTreeMap::<String, u32>::new();
         for (topic, index) in described

@@ -26,6 +26,7 @@ pub use self::lines::{is_group_list, is_table, may_hold_tables};
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
 use crate::base::cast::{u32_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::{Message, keys};
 use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
@@ -165,7 +166,7 @@ impl Tables {
     pub fn brokers(&self) -> BTreeSet<u32> {
         let replicas = self.partitions().iter().flat_map(|row| &row.replicas);
         let coordinators = self.groups.keys().filter_map(|id| self.coordinator(id));
-        replicas.copied().chain(coordinators).collect()
+        replicas.copied().chain(coordinators).collect_by_insertion()
     }
 
     /// The brokers that are in sync for an online partition. The others are probably down.
@@ -175,7 +176,9 @@ impl Tables {
             return self.brokers();
         }
         let online = self.partitions().iter().filter(|row| row.leader.is_some());
-        online.flat_map(|row| row.isr.iter().copied()).collect()
+        online
+            .flat_map(|row| row.isr.iter().copied())
+            .collect_by_insertion()
     }
 
     /// The text of a line; empty after redaction.

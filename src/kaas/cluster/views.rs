@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::{Cluster, offsets_group};
 use crate::base::cast::u32_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::assignment::Health;
 use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
@@ -261,7 +262,10 @@ impl Cluster {
                 }
             }
         }
-        let rows: BTreeSet<Arc<str>> = order.iter().map(|(id, _)| id.clone()).collect();
+        let rows: BTreeSet<Arc<str>> = order
+            .iter()
+            .map(|(id, _)| id.clone())
+            .collect_by_insertion();
         order.extend(
             self.brokers
                 .keys()

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use fnv::FnvBuildHasher;
 use indexmap::IndexSet;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::topics::TopicMetadata;
 use crate::protocol::api::Protocol;
@@ -107,6 +108,6 @@ impl TopicMetadata {
         partitions
             .into_iter()
             .filter_map(|(name, indexes)| Some((self.id(&name)?, BTreeSet::from_iter(indexes))))
-            .collect()
+            .collect_by_insertion()
     }
 }

@@ -8,6 +8,7 @@ use fnv::FnvBuildHasher;
 use indexmap::IndexMap;
 
 use super::member::{CurrentAssignment, Member, Partition, Target};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::hash::java_hash_code;
 use crate::kafka::config::ServerAssignor;
 
@@ -121,7 +122,7 @@ impl Members {
 
     /// Changes the insertion order to `order`, followed by all other members.
     pub(super) fn reorder(&mut self, order: &[Arc<str>]) {
-        let ranks: BTreeMap<_, _> = order.iter().zip(0..).collect();
+        let ranks: BTreeMap<_, _> = order.iter().zip(0..).collect_by_insertion();
         for (id, slot) in &mut self.by_id {
             slot.rank = ranks.get(id).copied().unwrap_or(order.len() + slot.rank);
         }

@@ -14,6 +14,7 @@ use kafka_protocol::messages::{
 use uuid::Uuid;
 
 use super::{Handled, respond, topics};
+use crate::base::collect::CollectByInsertion as _;
 use crate::lab::backend::Backend;
 use crate::lab::codec::{Frame, text};
 use crate::lab::topology::{HOST, OFFSETS_TOPIC, Partition, Topology};
@@ -57,8 +58,11 @@ fn requested(
     let (by_name, by_id): (Vec<_>, Vec<_>) =
         wanted.iter().partition(|topic| topic.topic_id.is_nil());
     let names = by_name.iter().filter_map(|topic| topic.name.as_ref());
-    let names: BTreeSet<_> = names.map(|name| name.as_str()).collect();
-    let ids: BTreeSet<_> = by_id.iter().map(|topic| topic.topic_id).collect();
+    let names: BTreeSet<_> = names.map(|name| name.as_str()).collect_by_insertion();
+    let ids: BTreeSet<_> = by_id
+        .iter()
+        .map(|topic| topic.topic_id)
+        .collect_by_insertion();
     if creates {
         topics::create_missing(backend, &names);
     }

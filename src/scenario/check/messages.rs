@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::context::field;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
 use crate::protocol::api::node_id;
@@ -11,7 +12,7 @@ use crate::scenario::error::{Path, Problem};
 use crate::scenario::value::brief_text;
 
 pub(super) fn no_broker(id: &str, known: &[String]) -> Message {
-    let known: BTreeSet<_> = known.iter().map(String::as_str).collect();
+    let known: BTreeSet<_> = known.iter().map(String::as_str).collect_by_insertion();
     let known: Vec<_> = known.into_iter().collect();
     Message::new(keys::SCENARIO_BROKER_UNKNOWN)
         .with("value", brief_text(id))

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::base::cast::{u32_of, u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::limits::{EVENTS_MAX, within};
 use crate::base::messages::Message;
@@ -487,7 +488,7 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
             }
             _ => None,
         });
-    let notable: BTreeSet<_> = notable.collect();
+    let notable: BTreeSet<_> = notable.collect_by_insertion();
     events.retain(|event| match &event.what {
         EventKind::Answered {
             api: Some(ApiKey::ConsumerGroupHeartbeat),

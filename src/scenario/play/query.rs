@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::consumer_group;
 use crate::assignor::Partition;
 use crate::base::cast::u64_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::collect::grouped;
 use crate::base::json::{self, Json};
 use crate::base::time::Millis;
@@ -308,10 +309,13 @@ fn readers(clients: &Clients, group: &str) -> Json {
     let mut held = grouped(held);
     held.sort_by(|(left, _), (right, _)| left.cmp(right));
     let most = held.iter().map(|(_, readers)| readers.len()).max();
-    let read: BTreeSet<&Partition> = held.iter().map(|(partition, _)| partition).collect();
+    let read: BTreeSet<&Partition> = held
+        .iter()
+        .map(|(partition, _)| partition)
+        .collect_by_insertion();
     let wanted: BTreeSet<Partition> = own()
         .flat_map(|(_, client)| client.subscribed_partitions())
-        .collect();
+        .collect_by_insertion();
     let unread = wanted.iter().filter(|partition| !read.contains(partition));
     object([
         ("unread", number(u64_of(unread.count()))),

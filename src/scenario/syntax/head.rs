@@ -11,6 +11,7 @@ use super::types::{
     OffsetsReplicas, Paragraph, RuleVariants, ScenarioName, Seed, Tags, Timestamp, Title, Topics,
     True, Verified, Volume, saturate,
 };
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::de::{Entries, Node};
 use crate::base::json::{self, Json};
 use crate::base::limits::OFFSETS_PARTITIONS_MAX;
@@ -116,7 +117,7 @@ impl HeadSyntax {
                 None => default_brokers(rows("brokers"), self.flavor),
             },
             topics: Some(match self.topics {
-                Some(topics) => topics.0.into_iter().collect(),
+                Some(topics) => topics.0.into_iter().collect_by_insertion(),
                 None => default_topics(rows("partitions")),
             }),
             clock: self.clock.unwrap_or_default(),
@@ -178,8 +179,14 @@ fn kafka_setup(
     for (key, value) in settings {
         setup.config.set(key, value);
     }
-    let leaders: BTreeMap<_, _> = leaders.into_iter().flat_map(|leaders| leaders.0).collect();
-    let replicas: BTreeMap<_, _> = replicas.into_iter().flat_map(|lists| lists.0).collect();
+    let leaders: BTreeMap<_, _> = leaders
+        .into_iter()
+        .flat_map(|leaders| leaders.0)
+        .collect_by_insertion();
+    let replicas: BTreeMap<_, _> = replicas
+        .into_iter()
+        .flat_map(|lists| lists.0)
+        .collect_by_insertion();
     // A count above the limit is reported later, by the checks of the head.
     let partitions = setup.config.offsets_topic_num_partitions;
     for partition in 0..partitions.min(OFFSETS_PARTITIONS_MAX) {
@@ -195,7 +202,7 @@ fn kafka_setup(
 }
 
 fn volume(file: &Json, snapshot: &[(String, String)]) -> BTreeMap<String, String> {
-    let mut files: BTreeMap<_, _> = snapshot.iter().cloned().collect();
+    let mut files: BTreeMap<_, _> = snapshot.iter().cloned().collect_by_insertion();
     for member in file.get("volume").map(members).unwrap_or_default() {
         let content = match member.value.as_str() {
             Some(text) => text.to_owned(),
@@ -223,7 +230,7 @@ fn default_topics(rows: &[Json]) -> BTreeMap<String, u32> {
     topics_of(partitions)
         .into_iter()
         .map(|(topic, count)| (topic.to_owned(), saturate(count)))
-        .collect()
+        .collect_by_insertion()
 }
 
 const KAFKA_ONLY: &[&str] = &["offsetsLeaders", "offsetsReplicas"];

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::base::cast::{u32_of, u64_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::limits::within;
 use crate::kaas::assignment::{Assignment, GroupEntry, Health};
@@ -172,7 +173,7 @@ impl RuleTable {
         let ids = self.each_group().zip(&self.groups);
         ids.filter(|(group, _)| groups.contains(*group))
             .map(|(_, id)| id.clone())
-            .collect()
+            .collect_by_insertion()
     }
 
     pub(crate) fn each_broker(&self) -> impl DoubleEndedIterator<Item = u32> + use<> {
@@ -191,10 +192,10 @@ impl RuleTable {
         let of = |health| -> BTreeSet<Arc<str>> {
             let brokers = self.each_broker().zip(&self.brokers);
             let other = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
-            other.map(|(_, id)| id.clone()).collect()
+            other.map(|(_, id)| id.clone()).collect_by_insertion()
         };
         let (alive, draining) = (of(Health::Alive), of(Health::Draining));
-        let registered = self.brokers.iter().cloned().collect();
+        let registered = self.brokers.iter().cloned().collect_by_insertion();
         let (entries, choices) = (number >> self.health_bits(), u32_of(self.brokers.len()) + 2);
         let entry = |(group, id): (u32, &Arc<str>)| {
             let choice = entries / choices.pow(group) % choices;
@@ -261,7 +262,7 @@ impl RuleTable {
             let mut broker = Broker::fresh(id.clone());
             broker.swap(Arc::new(view.clone()));
             let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
-            broker.resident = Arc::new(memory.collect());
+            broker.resident = Arc::new(memory.collect_by_insertion());
             let pinned = self.groups.iter().map(|group| entry_of(group, id.clone()));
             let pinned = Assignment {
                 consumer_groups: pinned.collect(),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use indexmap::IndexSet;
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::group::Member;
 use crate::sim::System;
 
@@ -34,6 +35,6 @@ pub fn client_ids(system: &System, group: &str) -> Option<BTreeMap<Arc<str>, Arc
     Some(
         members
             .map(|member| (member.id.clone(), member.client_id.clone()))
-            .collect(),
+            .collect_by_insertion(),
     )
 }

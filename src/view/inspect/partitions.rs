@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
+use crate::base::collect::CollectByInsertion as _;
 use crate::client::Topics;
 use crate::protocol::consumer_protocol::Subscription;
 use crate::protocol::group::ResidentGroup;
@@ -91,11 +92,11 @@ fn computed(topics: &Topics, group: &dyn ResidentGroup) -> BTreeMap<(Arc<str>, i
         topics: topics
             .iter()
             .map(|(topic, partitions)| (topic.clone(), Topic::of(*partitions)))
-            .collect(),
+            .collect_by_insertion(),
         members: members.collect(),
         generation_seen: None,
     };
     let rows = Report::of(assignor, &known).partitions.into_iter();
     rows.map(|row| ((row.topic.clone(), row.partition), row))
-        .collect()
+        .collect_by_insertion()
 }

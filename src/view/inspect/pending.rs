@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::stale_copies;
+use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::cluster::PendingLoad;
 use crate::protocol::Timer;
 use crate::protocol::handler::Deadline;
@@ -74,7 +75,7 @@ pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
     timers
         .filter(|timer| timer.what == Timer::Session)
         .filter_map(|timer| Some((timer.member?, timer.at)))
-        .collect()
+        .collect_by_insertion()
 }
 
 fn reloads(system: &System) -> impl Iterator<Item = PendingLoad> {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::coordinator::coordinator_of;
 use super::history::positioned_events;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::Millis;
 use crate::protocol::event::EventKind;
 use crate::scenario::Playback;
@@ -75,7 +76,7 @@ fn routing_changes(playback: &Playback) -> BTreeMap<u32, Millis> {
     let elections = positioned_events(playback).filter_map(|(position, event)| {
         matches!(event.what, EventKind::OffsetsLeaderChanged { .. }).then_some((position, event.at))
     });
-    loads.chain(elections).collect()
+    loads.chain(elections).collect_by_insertion()
 }
 
 /// The groups in `state`, and those that existed only in a killed broker's memory.

@@ -7,6 +7,7 @@ use super::PlannedGroup;
 use super::leadership::Action;
 use crate::analysis::plan::failover::{Consumers, run_until_rejoined};
 use crate::analysis::plan::impact::{ErrorCount, Impact};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::time::Millis;
 use crate::client::{self, Settings, State};
@@ -34,7 +35,7 @@ impl Estimates {
         progress: &P,
     ) -> Result<Self, P::Error> {
         let mut estimates = BTreeMap::new();
-        for action in actions.collect::<BTreeSet<_>>() {
+        for action in actions.collect_by_insertion::<BTreeSet<_>>() {
             estimates.insert(action, failover(action, consumers, progress).await?);
         }
         Ok(Self(estimates))

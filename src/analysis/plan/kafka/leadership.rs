@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::collect::CollectByInsertion as _;
 use crate::input::tables::{OffsetsPartition, Tables};
 
 /// What a step does to its brokers.
@@ -46,7 +47,7 @@ impl Leadership {
                 .partitions()
                 .iter()
                 .map(|row| (row.index, row.elr.clone()))
-                .collect(),
+                .collect_by_insertion(),
             started: BTreeSet::new(),
         }
     }

@@ -18,6 +18,7 @@ use super::{Active, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::analysis::arguments::ArgumentError;
 use crate::analysis::tables::tally;
 use crate::base::cast::{u32_of, usize_of};
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
@@ -61,7 +62,11 @@ impl<'t> KafkaPlanner<'t> {
         if tables.offsets_topic.is_none() {
             return Err(Message::new(keys::TABLES_PLAN_NEEDS_TOPIC).into());
         }
-        let mut brokers = tables.brokers().iter().map(u32::to_string).collect();
+        let mut brokers = tables
+            .brokers()
+            .iter()
+            .map(u32::to_string)
+            .collect_by_insertion();
         let changes = changes_for_brokers(changes, &mut brokers)?;
         let steps = steps::expand(Leadership::of(tables), &changes)?;
         Ok(Self { tables, steps })
@@ -121,7 +126,7 @@ impl<'t> KafkaPlanner<'t> {
             .iter()
             .flat_map(|step| &step.moved)
             .map(|moved| &moved.group_id);
-        plan.touched = u32_of(touched.collect::<BTreeSet<_>>().len());
+        plan.touched = u32_of(touched.collect_by_insertion::<BTreeSet<_>>().len());
         plan.moved = moves(&handovers(&start, &state), &groups)
             .map(|(_, moved)| moved)
             .collect();
@@ -139,7 +144,7 @@ impl<'t> KafkaPlanner<'t> {
     /// A group is active unless a table shows that it is empty and the options do not name it.
     fn groups(&self, options: &PlanOptions) -> Vec<PlannedGroup> {
         let listed: BTreeSet<&str> = match &options.active {
-            Active::These(ids) => ids.iter().map(|id| &**id).collect(),
+            Active::These(ids) => ids.iter().map(|id| &**id).collect_by_insertion(),
             _ => BTreeSet::new(),
         };
         let mut ids = listed.clone();
@@ -256,7 +261,7 @@ fn handovers(before: &Leadership, after: &Leadership) -> BTreeMap<usize, Arc<Han
             };
             (usize_of(new.index), Arc::new(handover))
         });
-    changed.collect()
+    changed.collect_by_insertion()
 }
 
 fn moves<'g>(

@@ -7,6 +7,7 @@ use super::{KafkaPlanner, Outcome};
 use crate::analysis::plan::verdict::{counted, missing_partitions};
 use crate::analysis::plan::{Gate, Limit, Metric, PlanOptions, Verdict};
 use crate::base::cast::u32_of;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::{Message, keys};
 
 impl KafkaPlanner<'_> {
@@ -69,7 +70,11 @@ impl KafkaPlanner<'_> {
                 "heartbeat",
                 options.consumers.heartbeat_interval_ms.to_string(),
             );
-        let actions: BTreeSet<_> = self.steps.iter().map(|step| step.action).collect();
+        let actions: BTreeSet<_> = self
+            .steps
+            .iter()
+            .map(|step| step.action)
+            .collect_by_insertion();
         let of_actions = actions.into_iter().map(|action| match action {
             Action::Shutdown => keys::TABLES_PLAN_SHUTDOWN,
             Action::Kill => keys::TABLES_PLAN_KILL,

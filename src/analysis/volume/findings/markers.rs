@@ -9,6 +9,7 @@ use super::Finding;
 use super::catalog::*;
 use super::transactions::{partitions, transactions};
 use crate::analysis::volume::slots::SlotCount;
+use crate::base::collect::CollectByInsertion as _;
 use crate::input::volume::{BrokerFile, Content, Volume};
 use crate::kaas::assignment::Health;
 use crate::kaas::ownership::View;
@@ -17,7 +18,7 @@ use crate::kaas::transaction_files::{Marker, Transaction};
 pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Finding> {
     let states: BTreeMap<_, _> = transactions(volume, slots)
         .map(|txn| ((txn.id, txn.state.producer_id), txn.state))
-        .collect();
+        .collect_by_insertion();
     let mut found = Vec::new();
     for file in &volume.markers {
         match &file.content {

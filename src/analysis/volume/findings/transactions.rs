@@ -6,6 +6,7 @@ use super::Finding;
 use super::catalog::*;
 use crate::analysis::volume::clock::Clock;
 use crate::analysis::volume::slots::SlotCount;
+use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::{Path, Pos};
 use crate::base::messages::keys;
 use crate::input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
@@ -34,7 +35,7 @@ pub(super) fn findings(
             .producer_ids
             .iter()
             .map(|file| (file.broker.as_str(), file))
-            .collect(),
+            .collect_by_insertion(),
     };
     let mut found = Vec::from_iter(context.check_unread_slots());
     for file in &volume.slots {
@@ -210,7 +211,7 @@ impl<'a> Context<'a> {
         }
         let mut found = Vec::new();
         for (producer_id, txn) in by_id {
-            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect();
+            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect_by_insertion();
             if let (true, Some(last)) = (names.len() > 1, txn.last()) {
                 let names: Vec<String> = names.into_iter().map(|id| format!("\"{id}\"")).collect();
                 let finding = new_finding(PRODUCER_ID_SHARED, *last)
