@@ -37,14 +37,17 @@ impl Traces {
     /// says that a pattern covers the line, so that the rules judge an exception that it names.
     pub fn follow(&mut self, text: &str, line: u64, is_known: bool) -> Option<u64> {
         let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-        if let Some(class) = exception(text) {
+        let classes: Vec<_> = exceptions(text).collect();
+        if !classes.is_empty() {
             let is_uncaught = has(&["Exception in thread "]);
+            let is_routine = |class: &&str| ROUTINE.iter().any(|part| class.contains(part));
             self.line = Some(line);
-            self.is_routine = !is_uncaught && ROUTINE.iter().any(|part| class.contains(part));
+            self.is_routine = !is_uncaught && classes.iter().all(is_routine);
             // Kafka's ApiException and its subclasses have no frames.
-            let is_kafka = class.contains("kafka.") || class.contains("Kafka");
-            let is_handled = is_known || has(&["INFO", "DEBUG", "TRACE"]);
-            if is_kafka && (is_uncaught || !(is_handled || self.is_routine)) {
+            let is_kafka = |class: &&&str| class.contains("kafka.") || class.contains("Kafka");
+            let is_handled = is_known || is_below_warning(text);
+            let mut own = classes.iter().filter(is_kafka);
+            if own.any(|class| is_uncaught || !(is_handled || is_routine(class))) {
                 return self.line;
             }
         }
@@ -52,10 +55,23 @@ impl Traces {
     }
 }
 
-/// The first exception class in a line. A method in a frame stays joined to its source file.
-fn exception(text: &str) -> Option<&str> {
+/// Whether the line's first level is one at which clients log what they have handled. A name such as
+/// `USER_INFO` is no level.
+fn is_below_warning(text: &str) -> bool {
+    text.split(|ch: char| !(ch.is_ascii_alphanumeric() || matches!(ch, '_' | '-')))
+        .find_map(|word| match word {
+            "TRACE" | "DEBUG" | "INFO" => Some(true),
+            "WARN" | "WARNING" | "ERROR" | "FATAL" => Some(false),
+            _ => None,
+        })
+        .unwrap_or(false)
+}
+
+/// The exception classes in a line, which in a JSON log holds a whole trace with its causes. A method
+/// in a frame stays joined to its source file.
+fn exceptions(text: &str) -> impl Iterator<Item = &str> {
     text.split(|ch: char| !(ch.is_ascii_alphanumeric() || matches!(ch, '.' | '_' | '$' | '(')))
         .map(|word| word.trim_end_matches('.'))
         .filter(|word| CLASS_ENDINGS.iter().any(|end| word.ends_with(end)))
-        .find(|word| word.contains('.') || word.starts_with("Kafka"))
+        .filter(|word| word.contains('.') || word.starts_with("Kafka"))
 }
