@@ -45,7 +45,7 @@ test("a pasted log leads to its cause and both replays, and Back returns to the 
   await assertAccessible(page);
   for (const [label, title] of [
     ["Watch the replay", `Replay: ${POLL}`],
-    ["Watch it with the fix", "Fix: Set max.poll.interval.ms=600000."],
+    ["Watch it with the fix", "Fix: Raise max.poll.interval.ms."],
   ]) {
     await button(page, label).click();
     await button(page.getByRole("banner"), title).waitFor();
