@@ -110,7 +110,12 @@ impl Census {
 
 fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) -> ConsumerCounts {
     let mut counts = ConsumerCounts::default();
-    let membership = |consumer: &Consumer| (consumer.member_id().clone(), consumer.rebalances());
+    let membership = |consumer: &Consumer| {
+        (
+            consumer.member_id().clone(),
+            consumer.assignments_received(),
+        )
+    };
     for status in statuses {
         let [before, now] = [before, now].map(|state| state.clients().get(&status.id));
         if !status.reading {

@@ -12,7 +12,7 @@ impl Consumer {
         assigned: &[Partition],
         context: EventContext,
     ) -> bool {
-        self.rebalances += 1;
+        self.assignments_received += 1;
         self.commit_at =
             context.now + interval(self.settings.auto_commit_interval_ms.unwrap_or_default());
         let revoked = self.held.replace(assigned);

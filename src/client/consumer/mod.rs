@@ -83,7 +83,7 @@ pub struct Consumer {
     assigned_partition_counts: Option<Topics>,
     /// The subscription in the last JoinGroup request.
     subscribed: Vec<Arc<str>>,
-    rebalances: u32,
+    assignments_received: u32,
     last_error: Option<ErrorCode>,
     /// The number of requests sent. It continues across restarts, so that late responses to an
     /// earlier process are ignored.
@@ -207,7 +207,7 @@ impl Consumer {
             last_assignment: None,
             assigned_partition_counts: None,
             subscribed: Vec::new(),
-            rebalances: 0,
+            assignments_received: 0,
             last_error: None,
             requests: former.map_or(0, |former| former.requests),
             in_flight: Vec::new(),
@@ -292,8 +292,8 @@ impl Consumer {
 
     /// Returns the number of assignments received.
     #[must_use]
-    pub const fn rebalances(&self) -> u32 {
-        self.rebalances
+    pub const fn assignments_received(&self) -> u32 {
+        self.assignments_received
     }
 
     /// Returns the last error code received.

@@ -248,7 +248,7 @@ fn client_json(client: &Consumer, now: Millis) -> Json {
     let more = [
         ("state", string(client.state().as_str())),
         ("assignment", assignment(held)),
-        ("rebalances", number(client.rebalances())),
+        ("rebalances", number(client.assignments_received())),
         (
             "lastError",
             string_or_null(client.last_error().map(ErrorCode::as_str)),

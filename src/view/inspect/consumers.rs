@@ -154,7 +154,7 @@ fn departure(
         return Some(Departure::PollTimeout);
     }
     let is_member = members?.contains_key(id);
-    (!is_member && consumer.rebalances() > 0).then_some(Departure::Removed)
+    (!is_member && consumer.assignments_received() > 0).then_some(Departure::Removed)
 }
 
 fn activity(consumer: &Consumer, coordinator: Option<&Arc<str>>) -> Activity {

@@ -134,7 +134,7 @@ fn has_recovered(simulation: &Simulation) -> bool {
 
 fn assignments_received(simulation: &Simulation) -> u32 {
     let consumer = simulation.clients().get(CONSUMER);
-    consumer.map_or(0, |consumer| consumer.rebalances())
+    consumer.map_or(0, crate::client::Consumer::assignments_received)
 }
 
 /// In a controlled shutdown, a broker serves requests until its next heartbeat to the controller.
