@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Impact, PartitionStats};
 use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::is_failure;
 
 /// Totals over the partitions and consumers of any number of groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,7 +62,7 @@ impl ImpactTotals {
     #[must_use]
     pub fn failures(&self) -> BTreeMap<&'static str, u64> {
         let mut failures = self.errors.clone();
-        failures.remove(ErrorCode::MemberIdRequired.as_str());
+        failures.retain(|error, _| is_failure(error));
         failures
     }
 

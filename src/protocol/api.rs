@@ -526,6 +526,12 @@ macro_rules! error_codes {
     };
 }
 
+/// Whether an error name reports a failure. `MEMBER_ID_REQUIRED` is part of every normal join.
+#[must_use]
+pub fn is_failure(error: &str) -> bool {
+    error != ErrorCode::None.as_str() && error != ErrorCode::MemberIdRequired.as_str()
+}
+
 error_codes! {
     /// Success.
     None = "NONE" 0,

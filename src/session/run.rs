@@ -13,7 +13,7 @@ use crate::base::cast::usize_of;
 use crate::base::messages::Message;
 use crate::base::time::Millis;
 use crate::client::Impact;
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::is_failure;
 use crate::protocol::event::Event;
 use crate::scenario::{AssignmentChange, Flavor, Playback};
 use crate::sim::Simulation;
@@ -201,10 +201,9 @@ impl Run {
     pub fn impact(&self) -> BTreeMap<Arc<str>, Impact> {
         let mut impacts = self.simulation.impact();
         for impact in impacts.values_mut() {
-            let handshake = ErrorCode::MemberIdRequired.as_str();
             impact
                 .refusals
-                .retain(|response, _| response.error != handshake);
+                .retain(|response, _| is_failure(response.error));
         }
         impacts
     }

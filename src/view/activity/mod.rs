@@ -13,14 +13,8 @@ pub use sequence::SequenceRow;
 pub use summary::ResponseSummary;
 pub use traffic::{Exchange, Reply, Traffic};
 
-use crate::protocol::api::ErrorCode;
+use crate::protocol::api::is_failure;
 use crate::protocol::event::{Event, EventKind};
-
-/// Whether an error name reports a failure. `MEMBER_ID_REQUIRED` is part of every normal join.
-#[must_use]
-pub fn is_failure(error: &str) -> bool {
-    error != ErrorCode::None.as_str() && error != ErrorCode::MemberIdRequired.as_str()
-}
 
 /// Whether an event is a failed request, read or write.
 #[must_use]

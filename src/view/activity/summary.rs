@@ -90,7 +90,7 @@ impl ResponseSummary {
     #[must_use]
     pub fn is_failure(&self) -> bool {
         match self {
-            Self::Code(error) => super::is_failure(error.as_str()),
+            Self::Code(error) => crate::protocol::api::is_failure(error.as_str()),
             other => *other == Self::Disconnected,
         }
     }

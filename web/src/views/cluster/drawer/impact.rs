@@ -6,11 +6,11 @@ use std::sync::Arc;
 use orrery::base::messages::grouped;
 use orrery::client::{Impact, ImpactTotals};
 use orrery::protocol::api::ErrorCode;
+use orrery::protocol::api::is_failure;
 use orrery::protocol::event::Event;
 use orrery::protocol::rules::Verdict;
 use orrery::scenario::{Playback, response_counts};
 use orrery::session::Session;
-use orrery::view::activity::is_failure;
 use yew::prelude::*;
 
 use super::events::with_subject;
