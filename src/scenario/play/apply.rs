@@ -11,7 +11,7 @@ use crate::client::leader;
 use crate::kaas::versions;
 use crate::protocol::api::{self, Bytes, Response};
 use crate::protocol::handler;
-use crate::scenario::step::{Action, Lost, Request};
+use crate::scenario::step::{Action, Lost, Request, Step};
 use crate::scenario::value::text_of;
 use crate::scenario::{Flavor, Head, Scenario, fields, wire};
 use crate::sim::{
@@ -47,6 +47,18 @@ impl Head {
     }
 }
 
+async fn play<P: Progress>(
+    steps: &[Step],
+    simulation: &mut Simulation,
+    progress: &P,
+) -> Result<(), P::Error> {
+    for step in steps {
+        simulation.run_to(step.at, progress).await?;
+        step.action.apply(simulation, None)?;
+    }
+    Ok(())
+}
+
 impl Scenario {
     /// Plays all steps. Returns the state at `time`, before the steps of that time, and the final
     /// state. Each holds the events of its own part of the run.
@@ -59,17 +71,11 @@ impl Scenario {
         let (earlier, later) = self
             .steps
             .split_at(self.steps.partition_point(|step| step.at < time));
-        for step in earlier {
-            simulation.run_to(step.at, progress).await?;
-            step.action.apply(&mut simulation, None)?;
-        }
+        play(earlier, &mut simulation, progress).await?;
         simulation.run_to(time, progress).await?;
         let before = simulation.clone();
         simulation.drain_events();
-        for step in later {
-            simulation.run_to(step.at, progress).await?;
-            step.action.apply(&mut simulation, None)?;
-        }
+        play(later, &mut simulation, progress).await?;
         Ok([before, simulation])
     }
 

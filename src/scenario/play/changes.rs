@@ -8,7 +8,8 @@ use crate::base::json::{Json, Kind};
 use crate::base::time::Millis;
 use crate::scenario::pattern::escaped;
 use crate::scenario::step::StateQuery;
-use crate::scenario::value::{NULL, array, list, member, number, object, string};
+use crate::scenario::value::{NULL, array, list, member, object};
+use crate::scenario::write::with_at;
 use crate::sim::System;
 
 /// Remembers the last written value of each query.
@@ -136,42 +137,12 @@ impl ChangeTracker {
 
 impl StateQuery {
     fn key(&self) -> (&'static str, String) {
-        let (kind, subject) = self.subject();
+        let (kind, subject) = self.step_key();
         (kind, subject.to_owned())
-    }
-
-    /// The step's key and its value.
-    fn subject(&self) -> (&'static str, &str) {
-        match self {
-            Self::Owner { id, .. } => ("expectOwner", id),
-            Self::Group { group, .. } => ("expectGroup", group),
-            Self::Client { id } => ("expectClient", id),
-            Self::Readers { group } => ("expectReaders", group),
-            Self::Entry { group } => ("expectEntry", group),
-            Self::Resident { broker } => ("expectResident", broker),
-            Self::List { broker } => ("expectList", broker),
-            Self::Log { broker } => ("expectLog", broker),
-            Self::Applied { broker } => ("expectApplied", broker),
-            Self::File { path, .. } => ("expectFile", path),
-            // These are never tracked.
-            Self::Timeline { .. } => ("expectTimeline", ""),
-            Self::Count { .. } => ("expectCount", ""),
-        }
     }
 
     /// The step that expects `pattern` at a time.
     fn step(&self, at: Millis, pattern: Json) -> Json {
-        let (kind, subject) = self.subject();
-        let mut fields = vec![("at", number(at)), (kind, string(subject))];
-        if let Self::Owner { via: Some(via), .. } = self {
-            fields.push(("via", string(&**via)));
-        }
-        let key = if matches!(self, Self::Log { .. }) {
-            "contains"
-        } else {
-            "is"
-        };
-        fields.push((key, pattern));
-        object(fields)
+        with_at(at, &self.expectation(pattern))
     }
 }
