@@ -23,6 +23,22 @@ const MANUAL_CLOCK: ClusterStep = ClusterStep::Clock {
     mode: Clock::Manual,
 };
 
+impl Edit {
+    /// Cuts a broker off from the controller, or connects it again.
+    #[must_use]
+    pub fn set_isolated(broker: &str, is_isolated: bool) -> Self {
+        let step = if is_isolated {
+            ClusterStep::Isolate {
+                broker: broker.into(),
+                volume: None,
+            }
+        } else {
+            ClusterStep::Rejoin(broker.into())
+        };
+        Self::Steps(vec![WrittenStep::Cluster(step).into_json()])
+    }
+}
+
 impl Session {
     /// The steps of an edit at the position. Edits that change the list of actions have none.
     pub(super) fn expand(&self, edit: &Edit) -> Result<Vec<Json>, SessionError> {

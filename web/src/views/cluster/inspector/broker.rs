@@ -8,7 +8,6 @@ use orrery::kaas::coordinator::{LogLine, MoveDirection};
 use orrery::scenario::Flavor;
 use orrery::session::{Edit, SceneBroker, SceneGroup};
 use orrery::view::inspect;
-use serde_json::json;
 use yew::prelude::*;
 
 use super::timers::BrokerTimers;
@@ -134,15 +133,16 @@ fn group_list(title: Key, groups: &[&SceneGroup], on_select: &Callback<Option<Se
 
 #[component]
 fn Network(subject: &Subject) -> Html {
-    let step = |command: &str| {
-        Edit::Steps(vec![
-            json!({"cluster": command, "broker": &*subject.id}).into(),
-        ])
-    };
     let controller = if inspect::is_isolated(subject.run.events(), &subject.id) {
-        (keys::INSPECTOR_REJOIN, step("rejoin"))
+        (
+            keys::INSPECTOR_REJOIN,
+            Edit::set_isolated(&subject.id, false),
+        )
     } else {
-        (keys::INSPECTOR_ISOLATE, step("isolate"))
+        (
+            keys::INSPECTOR_ISOLATE,
+            Edit::set_isolated(&subject.id, true),
+        )
     };
     let between = TrafficFilter {
         broker: Some(subject.id.to_string()),
