@@ -17,6 +17,7 @@ use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::localized;
+use crate::messages::locale;
 use crate::rules::parse_rules;
 
 /// Computes which groups move in each step of the broker changes.
@@ -109,7 +110,9 @@ pub fn invalid_step(files: Vec<JsFile>, changes: &str, redact: bool) -> Result<J
         error = Redaction::of(&[&volume]).refusal(error);
     }
     let problems = error.problems.iter();
-    let messages = problems.map(|problem| problem.message.text()).collect();
+    let messages = problems
+        .map(|problem| problem.message.text_in(locale()))
+        .collect();
     to_js(&InvalidStep { step, messages })
 }
 
