@@ -263,5 +263,6 @@ fn is_never_a_log(path: &str) -> bool {
         path,
         ..FileView::default()
     };
-    is_partition_file(path) || file.is_desktop_metadata()
+    let is_broker_state = path.ends_with(".snapshot") || path.ends_with(".checkpoint");
+    is_partition_file(path) || is_broker_state || file.is_desktop_metadata()
 }

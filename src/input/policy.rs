@@ -83,13 +83,11 @@ pub fn is_secret(path: &str) -> bool {
     !is_offsets_file && LAYOUT.secrets.iter().any(is_copy)
 }
 
-/// Whether a file holds the records, an index or a snapshot of a partition. Most are named after an
-/// offset.
+/// Whether a file is named after an offset, as the segments, indexes and snapshots of a partition are.
 #[must_use]
 pub fn is_partition_file(path: &str) -> bool {
-    let (stem, extension) = path.rsplit_once('.').unwrap_or_default();
+    let (stem, _) = path.rsplit_once('.').unwrap_or_default();
     stem.bytes().rev().take_while(u8::is_ascii_digit).count() >= 20
-        || ["snapshot", "checkpoint"].contains(&extension)
 }
 
 /// Upper bounds on what is read. Anything beyond them is reported as a [`Problem`].

@@ -97,16 +97,16 @@ test("diagnosing writes nothing to browser storage", async (t) => {
 test("a folder's logs, a UTF-16 file and a volume are read on a phone", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "orrery-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  for (const name of ["app.log.1", "messages", "credentials.log", "00000000000000000000.log"])
+  for (const name of ["app.log.1", "messages", "app.snapshot", "credentials.log", "00000000000000000000.log"])
     writeFileSync(join(folder, name), LOG);
   const page = await openPage(t, { ...DIAGNOSE, context: PHONE });
   await page.locator("#open-folder").setInputFiles(folder);
   await cause(page, POLL).waitFor();
   await assertNoHorizontalScroll(page);
   await openFile(page, snapshot("healthy"));
-  await page.getByText("in 3 files").waitFor();
+  await page.getByText("in 4 files").waitFor();
   await showTab(page, "Files");
-  assert.deepEqual(await page.locator("tbody td:nth-child(2)").allInnerTexts(), ["Log", "Log", "Volume"]);
+  assert.deepEqual(await page.locator("tbody td:nth-child(2)").allInnerTexts(), ["Log", "Log", "Log", "Volume"]);
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
   await button(page, "Close the logs").click();
