@@ -7,6 +7,7 @@ use std::sync::Arc;
 use crate::analysis::volume::diff::LazyDiff;
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::messages::{Arg, Key, Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::Health;
 use crate::kaas::movement::Move;
 use crate::kaas::ownership::{Tier, View};
@@ -302,7 +303,7 @@ pub(crate) fn causes(moves: &[Move]) -> Vec<Message> {
             (*count, message)
         })
         .collect();
-    causes.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    causes.shared_sort_by_key(|(count, _)| std::cmp::Reverse(*count));
     causes.into_iter().map(|(_, message)| message).collect()
 }
 

@@ -8,6 +8,7 @@ use super::{AssignedPartition, Group, Member, Partition, Why, java};
 use crate::base::cast::usize_of;
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::hash::java_hash_code;
+use crate::base::sort::SharedSort as _;
 
 pub(super) struct IndexedGroup<'g> {
     pub(super) members: &'g [Member],
@@ -89,7 +90,7 @@ impl<'g> IndexedGroup<'g> {
                 .iter()
                 .filter_map(|topic| number_of(topic))
                 .collect();
-            subscriptions.sort();
+            subscriptions.shared_sort();
             subscriptions.dedup();
             subscriptions
         });
@@ -197,7 +198,7 @@ impl<'g> IndexedGroup<'g> {
             let partition = self.partitions[*partition];
             (topic_rank[partition.topic], partition.number)
         };
-        kept.sort_by_key(key);
+        kept.shared_sort_by_key(key);
         let mut kept = kept.iter().peekable();
         let unassigned = all
             .iter()
@@ -293,7 +294,7 @@ impl<'g> IndexedGroup<'g> {
 
     fn sorted(&self, compare: impl Fn(&Member, &Member) -> std::cmp::Ordering) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.members.len()).collect();
-        members.sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
+        members.shared_sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
         members
     }
 }

@@ -13,6 +13,7 @@ use super::indexed::{IndexedAssignment, IndexedGroup};
 use super::{StoredState, SubscriptionType, java};
 use crate::base::cast::u32_of;
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 
 /// A change of a partition's owner. All fields are indexes.
 pub(super) struct Transfer {
@@ -108,7 +109,7 @@ pub(super) fn sort_uniform(
         arrival[partition] = time;
     }
     let maps = topic_maps(group, transfers, stored);
-    assignments.sort_by_cached_key(|assignment| {
+    assignments.shared_sort_by_key(|assignment| {
         let partition = group.partitions[assignment.partition];
         let map = &maps[assignment.member];
         let set = &map.sets[&partition.topic];
@@ -134,7 +135,7 @@ pub(super) fn sort_range(
     };
     let order = group.by_instance();
     let mut layouts = BTreeMap::new();
-    assignments.sort_by_cached_key(|assignment| {
+    assignments.shared_sort_by_key(|assignment| {
         let (member, topic_count) = match subscriptions {
             SubscriptionType::Homogeneous => (order[0], group.topics.len()),
             SubscriptionType::Heterogeneous => (

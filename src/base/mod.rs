@@ -11,5 +11,6 @@ pub mod messages;
 pub mod names;
 pub(crate) mod pseudonyms;
 pub(crate) mod re2;
+pub mod sort;
 pub mod time;
 pub(crate) mod undo;

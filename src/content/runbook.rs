@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::{Lesson, Section, course, lessons};
 use crate::base::messages::{Locale, Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::incident::{Cause, Remedy, remedies};
 use crate::scenario::Flavor;
 
@@ -33,7 +34,7 @@ pub fn runbook(query: &str, locale: Locale) -> Vec<RunbookEntry> {
         return vec![entry.clone()];
     }
     entries.retain(|entry| entry.errors_in(&query) > 0 || entry.has_words(&query, locale));
-    entries.sort_by_cached_key(|entry| Reverse((entry.errors_in(&query), entry.mentions(&query))));
+    entries.shared_sort_by_key(|entry| Reverse((entry.errors_in(&query), entry.mentions(&query))));
     entries
 }
 

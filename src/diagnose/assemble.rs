@@ -16,6 +16,7 @@ use super::{
 use crate::base::cast::u64_of;
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::Message;
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::incident::Cause;
 use crate::input::log::{Field, GROUPS_MAX, Program, Setting, Signal};
 use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
@@ -147,7 +148,7 @@ fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
             id.and_then(|id| faults.get(&logged.or(Some(partition_for(id, count).into()))))
         {
             group.entries.extend(faults);
-            group.entries.sort_by_key(|entry| entry.id);
+            group.entries.shared_sort_by_key(|entry| entry.id);
         }
     }
 }
@@ -192,7 +193,7 @@ fn diagnoses<'a>(
         .values()
         .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
         .collect();
-    findings.sort_by_cached_key(|(group, finding)| {
+    findings.shared_sort_by_key(|(group, finding)| {
         (
             finding.rank(),
             group.id.is_none(),
@@ -251,9 +252,9 @@ fn select(entries: &[Entry<'_>], repeats: usize, names: &mut Names<'_>) -> Vec<L
         )
     });
     let mut selected: Vec<_> = numbered.filter(|(repeat, _)| *repeat < repeats).collect();
-    selected.sort_by_key(|(repeat, entry)| (*repeat, entry.id));
+    selected.shared_sort_by_key(|(repeat, entry)| (*repeat, entry.id));
     selected.truncate(LINES_MAX);
-    selected.sort_by_key(|(_, entry)| entry.id);
+    selected.shared_sort_by_key(|(_, entry)| entry.id);
     selected
         .into_iter()
         .map(|(_, entry)| names.line(entry))
@@ -286,10 +287,10 @@ fn folded_timeline(
                 .with("limit", u64_of(TIMELINE_MAX))
                 .with("count", u64_of(rows.len())),
         );
-        rows.sort_by_key(|(role, entry)| (*role, entry.id));
+        rows.shared_sort_by_key(|(role, entry)| (*role, entry.id));
         rows.truncate(TIMELINE_MAX);
     }
-    rows.sort_by_key(|(_, entry)| entry.id);
+    rows.shared_sort_by_key(|(_, entry)| entry.id);
     let row = |(role, entry): (Role, Entry<'_>)| TimelineEntry {
         group_id: names.optional(Field::Group, entry.group),
         role,

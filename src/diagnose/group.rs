@@ -6,6 +6,7 @@ use super::Role;
 use super::finding::Finding;
 use super::timeline::{Entry, Index};
 use crate::base::messages::Key;
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::incident::Cause;
 use crate::input::log::{Setting, Settings, Signal};
 
@@ -54,7 +55,7 @@ impl<'a> Group<'a> {
             .filter(|entry| !self.roles.contains_key(&entry.id))
             .copied()
             .collect();
-        open.sort_by_key(|entry| entry.id);
+        open.shared_sort_by_key(|entry| entry.id);
         open
     }
 
@@ -63,7 +64,7 @@ impl<'a> Group<'a> {
         if finding.evidence.is_empty() && finding.quotes.is_empty() {
             return;
         }
-        finding.evidence.sort_by_key(|entry| entry.id);
+        finding.evidence.shared_sort_by_key(|entry| entry.id);
         finding.evidence.dedup_by_key(|entry| entry.id);
         self.roles.extend(
             finding

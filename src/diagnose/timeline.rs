@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::{Deref, RangeInclusive};
 
+use crate::base::sort::SharedSort as _;
 use crate::input::log::{DAY_MS, Event, Field, Setting, Signal, Store};
 
 /// An event in the merged timeline.
@@ -148,7 +149,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
     if !entries.iter().all(|entry| entry.is_mention()) {
         entries.retain(|entry| !entry.is_mention());
     }
-    entries.sort_by_key(|entry| (entry.file, entry.line));
+    entries.shared_sort_by_key(|entry| (entry.file, entry.line));
     let dated = entries
         .iter()
         .filter_map(|entry| entry.time)
@@ -158,7 +159,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
         set_times(file, start);
     }
     infer_groups(&mut entries, store);
-    entries.sort_by_key(|entry| entry.at);
+    entries.shared_sort_by_key(|entry| entry.at);
     let mut members = BTreeMap::new();
     for (id, entry) in entries.iter_mut().enumerate() {
         entry.id = id;

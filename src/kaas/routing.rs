@@ -16,6 +16,7 @@ use std::num::NonZeroU32;
 
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::{BrokerRow, Health};
 use crate::protocol::rules::Divisor;
 
@@ -92,9 +93,9 @@ impl Brokers {
     #[must_use]
     pub fn from_ids<Id: AsRef<str>, Alive: AsRef<str>>(ids: &[Id], alive: &[Alive]) -> Self {
         let mut alive: Vec<&str> = alive.iter().map(AsRef::as_ref).collect();
-        alive.sort();
+        alive.shared_sort();
         let mut ids: Vec<String> = ids.iter().map(|id| id.as_ref().to_owned()).collect();
-        ids.sort();
+        ids.shared_sort();
         let is_alive = ids
             .iter()
             .map(|id| alive.binary_search(&id.as_str()).is_ok())

@@ -9,6 +9,7 @@ use uuid::Uuid;
 
 use crate::base::cast::usize_of;
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::Health;
 use crate::protocol::api::consumer_group::TopicId;
 use crate::protocol::api::node_id;
@@ -67,7 +68,7 @@ impl Topology {
             .into_iter()
             .map(broker)
             .collect();
-        self.brokers.sort_by_key(|broker| broker.node_id);
+        self.brokers.shared_sort_by_key(|broker| broker.node_id);
         self.unfenced = live.iter().map(|id| node(id)).collect_by_insertion();
         // Every broker accepts topic changes, so any running one will do.
         self.controller = self.unfenced.first().copied().unwrap_or(-1);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 use crate::protocol::api::consumer_group::{DescribedConsumerGroup, GroupType};
 use crate::protocol::api::{ApiKey, Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
@@ -109,7 +110,7 @@ pub trait ResidentGroup {
             let mut topics = Assignment::decode(&bytes).ok()?.partitions;
             topics.retain(|(_, partitions)| !partitions.is_empty());
             for (_, partitions) in &mut topics {
-                partitions.sort_unstable();
+                partitions.shared_sort();
             }
             Some((member, topics))
         };

@@ -6,6 +6,7 @@ use indexmap::IndexMap;
 use serde_json::Value;
 
 use crate::base::json::{Json, Kind, Member, Pos, quoted};
+use crate::base::sort::SharedSort as _;
 
 /// The member with this key. Of duplicates, the last counts.
 pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
@@ -98,7 +99,7 @@ fn remove_duplicates(json: &mut Json) {
                 remove_duplicates(&mut field.value);
             }
             let mut keys: Vec<_> = fields.iter().map(|field| &field.key).collect();
-            keys.sort_unstable();
+            keys.shared_sort();
             keys.dedup();
             if keys.len() == fields.len() {
                 return;

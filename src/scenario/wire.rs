@@ -15,6 +15,7 @@ use super::value::{
 };
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::{Json, Kind, Member};
+use crate::base::sort::SharedSort as _;
 use crate::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
     GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, JoinGroupResponse, LeaveGroup,
@@ -621,7 +622,7 @@ fn partitions_of(given: &Json) -> Partitions {
         let mut partitions: Vec<i32> = partitions
             .filter_map(|index| integer(index).and_then(|index| i32::try_from(index).ok()))
             .collect();
-        partitions.sort();
+        partitions.shared_sort();
         all.insert(topic.key.clone(), partitions);
     }
     all

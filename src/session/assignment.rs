@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::{Scene, Session, SessionError};
 use crate::base::json::JsonError;
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::cluster::ASSIGNMENT;
 use crate::kaas::ownership::View;
@@ -95,7 +96,7 @@ fn likely_broker(scene: &Scene, typed: &str) -> Option<Arc<str>> {
     let mut ids: Vec<_> = ids
         .map(|id| (strsim::osa_distance(&id.to_lowercase(), &typed), id))
         .collect();
-    ids.sort();
+    ids.shared_sort();
     let (distance, id) = *ids.first()?;
     let is_unique = ids.get(1).is_none_or(|(next, _)| *next > distance);
     (distance <= TYPO_MAX && is_unique).then(|| id.clone())

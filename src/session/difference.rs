@@ -9,6 +9,7 @@ use std::sync::Arc;
 use super::scene::known_groups;
 use super::status::{self, ConsumerStatus};
 use super::{ActionKind, Run, Runs, Session};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::protocol::api::consumer_group::MemberState;
 use crate::protocol::api::{ApiKey, ErrorCode};
@@ -91,7 +92,7 @@ impl Session {
         let mut differences: Vec<_> = differences
             .filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS))
             .collect();
-        differences.sort_by_key(|found| (found.at, found.milestone));
+        differences.shared_sort_by_key(|found| (found.at, found.milestone));
         let mut differences = differences.into_iter();
         let mut earliest = differences.next()?;
         if gap(&earliest).is_some() {

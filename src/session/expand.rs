@@ -11,6 +11,7 @@ use crate::base::error::ModelError;
 use crate::base::json::Json;
 use crate::base::limits::{BROKERS_MAX, within};
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::client::{GroupProtocol, Settings};
 use crate::kaas::cluster::Cluster;
 use crate::kaas::command::{Clock, Command};
@@ -210,7 +211,7 @@ impl Session {
     /// The registered brokers, by node id.
     fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
-        brokers.sort_by_key(|id| node_id(id).parse::<u64>().ok());
+        brokers.shared_sort_by_key(|id| node_id(id).parse::<u64>().ok());
         brokers
     }
 

@@ -7,6 +7,7 @@ use super::SessionError;
 use super::action::{Action, is_command, is_start};
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::Json;
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::kaas::command::{Clock, Setup};
 use crate::kafka::cluster as kafka;
@@ -70,7 +71,7 @@ impl Origin {
             .filter(|steps| steps.iter().any(is_command))
             .map(|steps| Action::new(steps.first().map_or(0, time_of), steps, false))
             .collect();
-        actions.sort_by_key(|action| action.at);
+        actions.shared_sort_by_key(|action| action.at);
         Self {
             steps,
             actions,

@@ -11,6 +11,7 @@ use super::status::{self, ConsumerStatus};
 use super::{Scene, SessionError};
 use crate::base::cast::usize_of;
 use crate::base::messages::Message;
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::client::Impact;
 use crate::protocol::api::is_failure;
@@ -190,7 +191,7 @@ impl Run {
             .filter_map(|(step, reason)| Some((self.action_of_step(*step)?, reason.clone())))
             .chain(self.projection.invalid.iter().cloned())
             .collect();
-        skipped.sort_by_key(|(action, _)| *action);
+        skipped.shared_sort_by_key(|(action, _)| *action);
         skipped.dedup_by_key(|(action, _)| *action);
         skipped
     }

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::Health;
 use crate::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use crate::kaas::ownership::{Tier, View};
@@ -106,7 +107,7 @@ impl Scene {
             System::Kafka(cluster) => Self::of_kafka(cluster, groups),
         };
         let brokers = &mut scene.brokers;
-        brokers.sort_by_cached_key(|broker| {
+        brokers.shared_sort_by_key(|broker| {
             (node_id(&broker.id).parse::<u64>().ok(), broker.id.clone())
         });
         scene.mark_moves(before);

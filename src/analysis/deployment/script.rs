@@ -9,6 +9,7 @@ use crate::base::hash::xxh64;
 use crate::base::json::Json;
 use crate::base::limits::{DEPLOYMENT_CONSUMERS_MAX, DEPLOYMENT_HEARTBEATS_MAX, within};
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::client::{Command, Settings, numbered};
 use crate::scenario::value::{array, reordered, with, without};
@@ -56,7 +57,7 @@ impl Deployment {
         let ids = || (0..count).map(|number| numbered(GROUP, number));
         let jitter = |id: &str| xxh64(id.as_bytes()) % SPREAD_MS;
         let mut by_start: Vec<_> = ids().collect();
-        by_start.sort_by_key(|id| jitter(id));
+        by_start.shared_sort_by_key(|id| jitter(id));
         let mut steps: Vec<_> = by_start
             .iter()
             .map(|id| self.start_step(jitter(id), id, protocol))

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
+use crate::base::sort::SharedSort as _;
 use crate::sim::Progress;
 
 /// The estimated impact on the consumers of all affected groups.
@@ -85,7 +86,7 @@ impl Impact {
             .collect();
         // The released order has this error last.
         self.refusals
-            .sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
+            .shared_sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
     }
 }
 

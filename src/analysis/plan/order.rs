@@ -11,6 +11,7 @@ use super::{BrokerSelection, Change, Load};
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::messages::{Message, keys, localize_fields};
+use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::{Assignment, Health};
 use crate::protocol::api::node_id;
 use crate::protocol::rules::Rules;
@@ -35,7 +36,7 @@ localize_fields!(Order: text);
 /// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
 pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut ids: Vec<&str> = ids.collect();
-    ids.sort_by_key(|id| (node_id(id).parse::<u64>().ok(), *id));
+    ids.shared_sort_by_key(|id| (node_id(id).parse::<u64>().ok(), *id));
     ids.into_iter().rev().map(str::to_owned).collect()
 }
 
@@ -138,8 +139,9 @@ fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
         .map(|load| (&*load.broker, load.groups()))
         .collect_by_insertion();
     let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
-    by_slot.sort();
-    by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
+    by_slot.shared_sort();
+    by_load
+        .shared_sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
     let reversed = |ids: &Vec<String>| ids.iter().rev().cloned().collect();
     vec![reversed(&by_slot), reversed(&by_load), by_slot, by_load]
 }

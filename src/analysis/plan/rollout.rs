@@ -14,6 +14,7 @@ use crate::base::cast::u64_of;
 use crate::base::collect::grouped;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys, localize_fields};
+use crate::base::sort::SharedSort as _;
 use crate::input::volume::Volume;
 use crate::protocol::rules::{Rules, faulty_variants};
 use crate::sim::{Progress, Uninterrupted, complete};
@@ -170,7 +171,7 @@ async fn compare_variants<P: Progress>(
             all.push((index, wrong));
         }
     }
-    all.sort_by_key(|(index, _)| *index);
+    all.shared_sort_by_key(|(index, _)| *index);
     Ok(all.into_iter().map(|(_, wrong)| wrong).collect())
 }
 

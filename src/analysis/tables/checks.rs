@@ -8,6 +8,7 @@ use crate::base::cast::u32_of;
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::collect::grouped;
 use crate::base::messages::{Key, keys};
+use crate::base::sort::SharedSort as _;
 use crate::input::tables::{Group, Location, OffsetsPartition, Tables};
 
 /// All findings, worst first.
@@ -16,7 +17,7 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
     let mut all = replication(tables);
     all.extend(skewed_leaders(tables).or_else(|| skewed_groups(tables)));
     all.extend(tables.groups.keys().flat_map(|id| of_group(tables, id)));
-    all.sort_by_key(|finding| finding.kind.id);
+    all.shared_sort_by_key(|finding| finding.kind.id);
     all
 }
 

@@ -12,6 +12,7 @@ use serde_json::Value;
 use crate::base::cast::usize_of;
 use crate::base::hash::xxh64;
 use crate::base::messages::{Key, Locale, Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::incident::{
     Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
 };
@@ -184,7 +185,7 @@ fn pick<T: Copy>(options: &[T], seed: u32, purpose: &str) -> Option<T> {
 /// The items in an order that depends only on the key.
 fn shuffled<T>(items: impl IntoIterator<Item = T>, key: &str) -> Vec<T> {
     let mut items: Vec<_> = items.into_iter().enumerate().collect();
-    items.sort_by_cached_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
+    items.shared_sort_by_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
     items.into_iter().map(|(_, item)| item).collect()
 }
 

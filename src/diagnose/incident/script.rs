@@ -6,6 +6,7 @@ use super::parameters::Setting;
 use super::{Cause, Fix, Incident, Protocol};
 use crate::assignor::Assignor;
 use crate::base::names::split_number;
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::client::Command;
 use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
@@ -203,7 +204,7 @@ impl<'a> Script<'a> {
     pub(super) fn finish(mut self, end: Millis) -> Value {
         let incident = self.incident;
         self.steps.retain(|(at, _)| *at <= end);
-        self.steps.sort_by_key(|(at, _)| *at);
+        self.steps.shared_sort_by_key(|(at, _)| *at);
         let (name, title) = match incident.fix {
             Some(_) => ("replay-fixed", "Replay with the fix"),
             None => ("replay", "Replay"),

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use super::{MINUTE, RECOVERY, SECOND, WORKING};
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::Confidence::{High, Low, Medium};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::group::{Cluster, Group};
@@ -63,7 +64,7 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .filter(|entry| is_handover(entry, group, cluster)),
     );
     entries.extend(changes_of_broker(group));
-    entries.sort_by_key(|entry| entry.id);
+    entries.shared_sort_by_key(|entry| entry.id);
     let mut brief = Vec::new();
     for entries in entries.chunk_by(|one, next| next.at - load_ms(next) - one.at <= PAUSE_MS) {
         let Some(episode) = Episode::new(entries, group) else {

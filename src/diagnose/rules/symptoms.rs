@@ -2,6 +2,7 @@
 
 use super::members::removes_member;
 use super::{MINUTE, RECOVERY, SECOND, STALL_MS, WORKING};
+use crate::base::sort::SharedSort as _;
 use crate::diagnose::Role::{Harmless, Unexplained};
 use crate::diagnose::group::{Cluster, Group};
 use crate::diagnose::keys;
@@ -98,7 +99,7 @@ fn rebalances(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             .index
             .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
     });
-    repeated.sort_by_key(|entry| entry.event.writer());
+    repeated.shared_sort_by_key(|entry| entry.event.writer());
     let runs = repeated
         .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= 6 * MINUTE);
     for storm in runs.filter(|run| run.len() >= STORM_JOINS) {

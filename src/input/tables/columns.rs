@@ -4,6 +4,7 @@
 //! therefore cut at the positions of its headings only if it is aligned with them. Otherwise its
 //! words are matched with the types of the columns.
 
+use crate::base::sort::SharedSort as _;
 use std::ops::RangeInclusive;
 
 /// The mode of the tool that printed a table.
@@ -79,7 +80,7 @@ impl<'a> Header<'a> {
             let words: Vec<_> = words(line).collect();
             let mut rows = Vec::new();
             match_words(line, &self.columns, &words, &mut Row::default(), &mut rows);
-            rows.sort_by_key(Row::likelihood);
+            rows.shared_sort_by_key(Row::likelihood);
             let best = rows.pop()?;
             let is_unique = rows
                 .last()

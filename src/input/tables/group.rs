@@ -7,6 +7,7 @@ use super::columns::{Layout, Row, assignment, broker_id};
 use crate::assignor::Assignor;
 use crate::base::cast::u32_of;
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 
 /// The state of a group of which the tool says only that it is rebalancing.
 pub(super) const REBALANCING: &str = "Rebalancing";
@@ -83,7 +84,7 @@ impl Group {
             return owners.into_values().collect();
         }
         let mut members = self.member_rows.clone();
-        members.sort_by(|one, other| one.id.cmp(&other.id));
+        members.shared_sort_by(|one, other| one.id.cmp(&other.id));
         members.dedup_by(|one, other| one.id == other.id);
         for member in members
             .iter_mut()

@@ -8,6 +8,7 @@ use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
 use crate::base::cast::u64_of;
 use crate::base::limits::VOLUME_OFFSETS_MAX;
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::input::Repair;
 use crate::input::policy::{LAYOUT, ROOT_DIR};
 use crate::input::text::without_notices;
@@ -159,7 +160,7 @@ impl Reader {
             }
         }
         for files in [&mut volume.groups, &mut volume.nested_groups] {
-            files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
+            files.shared_sort_by(|left, right| left.group_id.cmp(&right.group_id));
         }
         volume.groups.dedup_by(|next, kept| {
             let is_same = next.group_id == kept.group_id;
@@ -168,7 +169,7 @@ impl Reader {
             }
             is_same
         });
-        volume.slots.sort_by_key(|file| file.slot);
+        volume.slots.shared_sort_by_key(|file| file.slot);
         volume
     }
 }

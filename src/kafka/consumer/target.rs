@@ -11,6 +11,7 @@ use super::update::Update;
 use crate::assignor::{self, Assignor, StoredState, SubscriptionType};
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::limits::PARTITIONS_MAX;
+use crate::base::sort::SharedSort as _;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::rules;
 use crate::protocol::api::ErrorCode;
@@ -146,7 +147,7 @@ fn restore_request_order(input: &mut assignor::Group, update: &Update<'_>) {
             .collect_by_insertion();
         sender
             .topics
-            .sort_by_key(|name| positions.get(&**name).copied());
+            .shared_sort_by_key(|name| positions.get(&**name).copied());
     }
 }
 

@@ -20,6 +20,7 @@ pub(super) use topics::check_topic_name;
 use super::backend::Backend;
 use super::codec::{Frame, Header};
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::scenario::Flavor;
 
 /// What becomes of a request.
@@ -148,7 +149,7 @@ fn version_list(flavor: Flavor) -> ApiVersionsResponse {
             .with_max_version(*api.versions.end())
     };
     let mut entries: Vec<_> = served(flavor).iter().map(entry).collect();
-    entries.sort_by_key(|entry| entry.api_key);
+    entries.shared_sort_by_key(|entry| entry.api_key);
     ApiVersionsResponse::default().with_api_keys(entries)
 }
 

@@ -9,6 +9,7 @@ use crate::base::cast::u64_of;
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::collect::grouped;
 use crate::base::json::{self, Json};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::client::positions::name;
 use crate::client::{Clients, Consumer, Positions};
@@ -307,7 +308,7 @@ fn readers(clients: &Clients, group: &str) -> Json {
         partitions.map(move |partition| (partition.clone(), id.clone()))
     });
     let mut held = grouped(held);
-    held.sort_by(|(left, _), (right, _)| left.cmp(right));
+    held.shared_sort_by(|(left, _), (right, _)| left.cmp(right));
     let most = held.iter().map(|(_, readers)| readers.len()).max();
     let read: BTreeSet<&Partition> = held
         .iter()

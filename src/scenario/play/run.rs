@@ -13,6 +13,7 @@ use crate::base::cast::{u32_of, u64_of};
 use crate::base::json::Json;
 use crate::base::limits::EVENTS_MAX;
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::protocol::event::{Event, EventKind};
 use crate::scenario::Scenario;
@@ -44,7 +45,9 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
         ..Assertions::default()
     };
     let result = play(scenario, &mut simulation, &mut assertions);
-    assertions.failures.sort_by_key(|failure| failure.step);
+    assertions
+        .failures
+        .shared_sort_by_key(|failure| failure.step);
     RunReport {
         failures: assertions.failures,
         stopped: result.err().map(|aborted| aborted.reason),

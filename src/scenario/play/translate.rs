@@ -6,6 +6,7 @@ use super::record::problem;
 use crate::base::cast::{u32_of, u64_of, usize_of};
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::kaas::routing::OFFSETS_PARTITIONS;
 use crate::protocol::Elections;
@@ -66,7 +67,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         });
     }
     // The sort is stable, so steps of one millisecond keep their order.
-    steps.sort_by_key(|(one, _)| *one);
+    steps.shared_sort_by_key(|(one, _)| *one);
     let head = &scenario.head;
     let is_kafka = head.flavor == Flavor::Kafka;
     let [brokers, topics] = match is_kafka {

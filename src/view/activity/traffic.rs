@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::{ResponseSummary, SequenceRow};
 use crate::base::cast::usize_of;
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Cause, Event, EventKind};
@@ -174,7 +175,7 @@ impl<'s> Builder<'s> {
                     .push((sent.arrives_at, sent.api, sent.group.clone()));
             }
         }
-        builder.traffic.routine.sort_by_key(|(at, ..)| *at);
+        builder.traffic.routine.shared_sort_by_key(|(at, ..)| *at);
         builder
     }
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::Composer;
+use crate::base::sort::SharedSort as _;
 use crate::protocol::api::consumer_group::{DescribedConsumer, GroupType, TopicPartitions};
 use crate::protocol::api::{ErrorCode, Response};
 use crate::scenario::Request;
@@ -89,7 +90,7 @@ impl Composer {
                     .then(|| kept_partitions(described));
             }
         }
-        members.sort_by_key(|member| !member.is_present);
+        members.shared_sort_by_key(|member| !member.is_present);
         members
     }
 

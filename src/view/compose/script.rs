@@ -3,6 +3,7 @@
 use super::{Composer, Draft, GROUP_HEARTBEAT, Member, run_until_response, send};
 use crate::base::json::Json;
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 use crate::protocol::api::consumer_group::LEAVE_EPOCH;
 use crate::scenario::with_at;
@@ -75,7 +76,7 @@ impl Writer<'_> {
         self.settle()?;
         let mut joined = self.members();
         joined.retain(is_scripted);
-        joined.sort_by_key(|member| !member.is_leader);
+        joined.shared_sort_by_key(|member| !member.is_leader);
         joined
             .iter()
             .try_for_each(|member| self.send("SyncGroup", Some(&member.id)))

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::coordinator::live_coordinator;
 use super::{client_ids, consumer_group};
+use crate::base::sort::SharedSort as _;
 use crate::client::{Consumer, MemberState, Pause, Settings, State, TrafficFilter};
 use crate::protocol::api::ErrorCode;
 use crate::sim::Simulation;
@@ -107,7 +108,7 @@ pub fn consumers(simulation: &Simulation, group: &str) -> Vec<ConsumerDetail> {
         }
     };
     let mut details: Vec<_> = of_group(simulation, group).map(detail).collect();
-    details.sort_by_key(|detail| detail.id.len());
+    details.shared_sort_by_key(|detail| detail.id.len());
     details
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::stale_copies;
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 use crate::kaas::cluster::PendingLoad;
 use crate::protocol::Timer;
 use crate::protocol::handler::Deadline;
@@ -64,7 +65,7 @@ pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending>
     });
     let reloads = reloads(system).map(Pending::Reload);
     let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();
-    pending.sort_by_key(Pending::at);
+    pending.shared_sort_by_key(Pending::at);
     pending
 }
 
@@ -94,6 +95,6 @@ fn by_time(
         .map(Pending::Timer)
         .chain(reloads.map(Pending::Reload))
         .collect();
-    pending.sort_by_key(|item| item.at().unwrap_or(u64::MAX));
+    pending.shared_sort_by_key(|item| item.at().unwrap_or(u64::MAX));
     pending
 }

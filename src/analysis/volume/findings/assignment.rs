@@ -10,6 +10,7 @@ use crate::analysis::volume::groups::entries_by_group;
 use crate::base::cast::u32_of;
 use crate::base::json::{Json, JsonError, Path};
 use crate::base::messages::keys;
+use crate::base::sort::SharedSort as _;
 use crate::input::volume::{AssignmentFile, Content, StrayKind, Volume};
 use crate::kaas::assignment::Assignment;
 use crate::kaas::files::ASSIGNMENT;
@@ -74,7 +75,7 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
     found.retain(|finding| finding.kind != ENTRY_AWAY_FROM_HOME);
-    found.sort_by_key(|finding| finding.at);
+    found.shared_sort_by_key(|finding| finding.at);
     Ok(found)
 }
 

@@ -7,6 +7,7 @@ use super::entries::EntryIssue;
 use super::{Finding, Kind};
 use crate::analysis::volume::groups::{Group, GroupRef};
 use crate::base::cast::{u32_of, usize_of};
+use crate::base::sort::SharedSort as _;
 use crate::input::volume::Volume;
 use crate::kaas::files::ASSIGNMENT;
 use crate::kaas::ownership::View;
@@ -197,7 +198,7 @@ impl FindingList {
         let mut kinds: Vec<_> = built
             .chain(deferred.iter().map(|one| one.issue.kind()))
             .collect();
-        kinds.sort_by_key(|kind| kind.code());
+        kinds.shared_sort_by_key(|kind| kind.code());
         kinds
     }
 
@@ -215,7 +216,7 @@ impl FindingList {
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let mut found: Vec<_> = deferred.chain(built.cloned()).collect();
-        found.sort_by_key(|finding| finding.kind.severity);
+        found.shared_sort_by_key(|finding| finding.kind.severity);
         found
     }
 }

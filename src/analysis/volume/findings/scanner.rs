@@ -6,6 +6,7 @@ use crate::analysis::volume::clock::Clock;
 use crate::analysis::volume::counts::GroupCounts;
 use crate::analysis::volume::groups::Group;
 use crate::analysis::volume::slots::SlotCount;
+use crate::base::sort::SharedSort as _;
 use crate::kaas::ownership::View;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
@@ -87,7 +88,7 @@ impl SortedRuns {
         if more.is_empty() {
             return;
         }
-        more.sort_by(Finding::order);
+        more.shared_sort_by(Finding::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
             more = merge(last, more);
         }

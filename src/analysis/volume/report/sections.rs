@@ -8,6 +8,7 @@ use crate::analysis::volume::findings::{FindingList, Severity};
 use crate::analysis::volume::groups::Group;
 use crate::analysis::volume::slots::SlotCount;
 use crate::base::cast::u32_of;
+use crate::base::sort::SharedSort as _;
 use crate::input::volume::{GroupFile, Volume};
 use crate::kaas::offsets::OffsetsFile;
 use crate::kaas::ownership::{Tier, View};
@@ -90,7 +91,7 @@ pub(super) fn transaction_reports(
             });
         }
     }
-    reports.sort_by(|left, right| {
+    reports.shared_sort_by(|left, right| {
         (&left.transactional_id, left.slot).cmp(&(&right.transactional_id, right.slot))
     });
     reports

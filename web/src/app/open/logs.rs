@@ -1,5 +1,6 @@
 //! Streams logs and settings into a diagnosis.
 
+use orrery::base::sort::SharedSort as _;
 use orrery::diagnose::Inputs;
 use orrery::input::detect::Format;
 use orrery::input::log::is_diagnosable;
@@ -77,7 +78,7 @@ impl Selection {
                 selection.files.push(item);
             }
         }
-        selection.files.sort_by_cached_key(Item::path);
+        selection.files.shared_sort_by_key(Item::path);
         Ok(selection)
     }
 

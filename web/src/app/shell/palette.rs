@@ -10,6 +10,7 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, say, t};
 use crate::app::route::{Navigation, Selection};
 use crate::platform::dom;
+use orrery::base::sort::SharedSort as _;
 
 /// The shortcut that opens the palette.
 pub const KEYS: &[&str] = &["Ctrl K"];
@@ -164,7 +165,7 @@ fn best<T>(items: impl Iterator<Item = T>, rank: impl Fn(&T) -> Option<usize>) -
     let mut ranked: Vec<_> = items
         .filter_map(|item| Some((rank(&item)?, item)))
         .collect();
-    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.shared_sort_by_key(|(rank, _)| *rank);
     ranked
         .into_iter()
         .take(RESULTS_MAX)

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery::base::sort::SharedSort as _;
 use orrery::scenario::Flavor;
 use orrery::session::{Edit, Scene};
 use yew::prelude::*;
@@ -72,7 +73,7 @@ impl SelectionChange {
                 .collect(),
             Self::Toggle(id) => [current, &[id]].concat(),
         };
-        groups.sort();
+        groups.shared_sort();
         match groups.as_slice() {
             [id] => (Some(Selection::Group(id.clone())), Vec::new()),
             _ => (None, groups),

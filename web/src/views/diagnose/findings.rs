@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery::base::collect::CollectByInsertion as _;
 use orrery::base::messages::grouped;
 use orrery::volume::{Finding, Severity};
 use yew::prelude::*;
@@ -319,7 +320,7 @@ fn Resolved(ResolvedProps { before, now }: &ResolvedProps) -> Html {
         .iter()
         .filter(is_problem)
         .map(accepted::key)
-        .collect();
+        .collect_by_insertion();
     let resolved: Vec<&Finding> = before
         .findings
         .iter()

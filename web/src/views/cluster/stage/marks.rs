@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery::base::collect::CollectByInsertion as _;
 use orrery::base::messages::grouped;
 use orrery::client::State;
 use orrery::protocol::group::GroupState;
@@ -191,7 +192,7 @@ pub fn Legend(
         scenes
             .iter()
             .flat_map(|scene| scene_marks(scene, *options))
-            .collect::<BTreeSet<_>>()
+            .collect_by_insertion::<BTreeSet<_>>()
     });
     let has_chips = options.density == Density::Chips;
     let mut marks = (*of_scenes).clone();

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use js_sys::{Function, JSON};
+use orrery::base::collect::CollectByInsertion as _;
 use orrery::session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
@@ -54,7 +55,10 @@ fn positions(cards: &NodeRef) -> BTreeMap<String, Position> {
             },
         ))
     };
-    chips.into_iter().filter_map(position).collect()
+    chips
+        .into_iter()
+        .filter_map(position)
+        .collect_by_insertion()
 }
 
 /// The keyboard focus follows a group to its new card.

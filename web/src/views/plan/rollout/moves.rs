@@ -1,5 +1,6 @@
 //! The list of every move in a plan.
 
+use orrery::base::sort::SharedSort as _;
 use orrery::kaas::movement::Move;
 use orrery::plan::{Forecast, Plan};
 use yew::prelude::*;
@@ -109,9 +110,9 @@ fn rows(plan: &Plan, only: Option<usize>, search: &str, (column, descending): So
     let mut rows: Vec<Row> = rows.collect();
     match column {
         0 => {}
-        1 => rows.sort_by(|(_, a), (_, b)| a.group_id.cmp(&b.group_id)),
-        2 => rows.sort_by(|(_, a), (_, b)| (&a.from, &a.to).cmp(&(&b.from, &b.to))),
-        _ => rows.sort_by_key(|(_, moved)| moved.reason.key.id),
+        1 => rows.shared_sort_by(|(_, a), (_, b)| a.group_id.cmp(&b.group_id)),
+        2 => rows.shared_sort_by(|(_, a), (_, b)| (&a.from, &a.to).cmp(&(&b.from, &b.to))),
+        _ => rows.shared_sort_by_key(|(_, moved)| moved.reason.key.id),
     }
     if descending {
         rows.reverse();
