@@ -36,6 +36,20 @@ pub fn node_tool(name: &str) -> Command {
     command(root().join(format!("node_modules/.bin/{name}{SCRIPT_SUFFIX}")))
 }
 
+/// The same command at the lowest priority, so that it uses only idle cores.
+pub fn when_idle(original: Command) -> Command {
+    if !cfg!(unix) {
+        return original;
+    }
+    let mut nice = command("nice");
+    nice.args(["-n", "19"])
+        .arg(original.get_program())
+        .args(original.get_args());
+    let variables = original.get_envs();
+    nice.envs(variables.filter_map(|(name, value)| Some((name, value?))));
+    nice
+}
+
 /// Runs a command to completion. A failure is an error that quotes the command line.
 pub trait Run {
     /// Shows the command line and its output.

@@ -13,7 +13,7 @@ pub use self::selection::Stage;
 use self::{package::Installed, selection::Selection};
 use crate::{
     build::{self, Profile},
-    command::{Run as _, command, node_tool},
+    command::{Run as _, command, node_tool, when_idle},
     setup,
 };
 
@@ -38,8 +38,13 @@ pub fn run(words: &[String]) -> Result<ExitCode> {
             let mut compile = build::cargo_wasm("build", Profile::Release)?;
             scope.spawn(move || compile.output());
         }
-        for stage in stages {
+        for &stage in &stages {
             run_stage(stage, filter, &artifacts, &mut report);
+            if stage == Stage::Build && words.is_empty() {
+                // The JavaScript stages often wait. The last two stages report what these commands find.
+                let lints = rust::lint_commands()?.into_iter();
+                scope.spawn(|| lints.for_each(|lint| _ = when_idle(lint).output()));
+            }
         }
         Ok(())
     })?;

@@ -1,5 +1,7 @@
 //! The checks that Cargo runs.
 
+use std::process::Command;
+
 use anyhow::{Result, ensure};
 
 use crate::{
@@ -36,31 +38,51 @@ pub fn xtask_tests() -> Result<()> {
 }
 
 pub fn clippy() -> Result<()> {
-    for crates in [NATIVE, XTASK] {
-        cargo("clippy")
+    clippy_commands().iter_mut().try_for_each(Command::run)
+}
+
+pub fn clippy_wasm() -> Result<()> {
+    clippy_wasm_command()?.run()
+}
+
+pub fn doc() -> Result<()> {
+    doc_commands()?.iter_mut().try_for_each(Command::run)
+}
+
+/// The commands of the `clippy` and `doc` stages. Cargo keeps their results for the next call.
+pub fn lint_commands() -> Result<Vec<Command>> {
+    let mut commands = Vec::from(clippy_commands());
+    commands.push(clippy_wasm_command()?);
+    commands.extend(doc_commands()?);
+    Ok(commands)
+}
+
+fn clippy_commands() -> [Command; 2] {
+    [NATIVE, XTASK].map(|crates| {
+        let mut clippy = cargo("clippy");
+        clippy
             .args(crates)
-            .args(["--all-targets", "--", "-Dwarnings"])
-            .run()?;
-    }
-    Ok(())
+            .args(["--all-targets", "--", "-Dwarnings"]);
+        clippy
+    })
 }
 
 /// Uses the release profile to reuse the macros and build scripts of the release build.
-pub fn clippy_wasm() -> Result<()> {
-    cargo_wasm("clippy", Profile::Release)?
-        .args(["--", "-Dwarnings"])
-        .run()
+fn clippy_wasm_command() -> Result<Command> {
+    let mut clippy = cargo_wasm("clippy", Profile::Release)?;
+    clippy.args(["--", "-Dwarnings"]);
+    Ok(clippy)
 }
 
 /// Documents the product for Wasm, to reuse the dependencies that [`clippy_wasm`] has checked.
-pub fn doc() -> Result<()> {
-    for doc in [
-        &mut cargo_wasm("doc", Profile::Release)?,
-        cargo("doc").args(XTASK),
-    ] {
-        doc.args(["--no-deps", "--document-private-items"])
-            .env("RUSTDOCFLAGS", "-Dwarnings")
-            .run()?;
-    }
-    Ok(())
+fn doc_commands() -> Result<[Command; 2]> {
+    let mut xtask = cargo("doc");
+    xtask.args(XTASK);
+    Ok(
+        [cargo_wasm("doc", Profile::Release)?, xtask].map(|mut doc| {
+            doc.args(["--no-deps", "--document-private-items"])
+                .env("RUSTDOCFLAGS", "-Dwarnings");
+            doc
+        }),
+    )
 }

@@ -20,10 +20,6 @@ pub enum Stage {
     Integration,
     /// Part of native: the page's unit tests.
     Web,
-    /// Rust lints for the host and for Wasm, with warnings denied.
-    Clippy,
-    /// rustdoc, with warnings denied.
-    Doc,
     /// The release build, and tests/tooling.
     Build,
     /// Type checks for JavaScript and TypeScript.
@@ -34,6 +30,10 @@ pub enum Stage {
     Node,
     /// tests/e2e, in Chromium.
     Browser,
+    /// Rust lints for the host and for Wasm, with warnings denied.
+    Clippy,
+    /// rustdoc, with warnings denied.
+    Doc,
 }
 
 impl Stage {
@@ -105,7 +105,7 @@ mod tests {
     fn no_arguments_select_every_check_once() {
         let selection = Selection::parse(&[""; 0]).unwrap();
         let all = [
-            Fmt, Biome, Native, Clippy, Doc, Build, Tsc, Package, Node, Browser,
+            Fmt, Biome, Native, Build, Tsc, Package, Node, Browser, Clippy, Doc,
         ];
         assert_eq!(selection.stages, all.into());
         assert_eq!(selection.filter, None);
