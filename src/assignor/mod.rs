@@ -23,7 +23,6 @@ mod sticky;
 mod uniform;
 mod user_data;
 
-use crate::base::sort::SharedSort as _;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -336,8 +335,7 @@ impl Assignor {
             (Self::ServerRange, Some(stored)) => {
                 record_order::sort_range(&mut assignments, &indexed, stored.subscriptions);
             }
-            _ => assignments
-                .shared_sort_by_key(|assignment| indexed.partitions[assignment.partition]),
+            _ => assignments.sort_by_key(|assignment| indexed.partitions[assignment.partition]),
         }
         Ok(assignments
             .into_iter()

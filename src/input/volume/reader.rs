@@ -160,7 +160,7 @@ impl Reader {
             }
         }
         for files in [&mut volume.groups, &mut volume.nested_groups] {
-            files.shared_sort_by(|left, right| left.group_id.cmp(&right.group_id));
+            files.sort_by(|left, right| left.group_id.cmp(&right.group_id));
         }
         volume.groups.dedup_by(|next, kept| {
             let is_same = next.group_id == kept.group_id;

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use super::{ASSIGNMENT, Cluster, offsets_path};
 use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
-use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::{Assignment, GroupEntry};
 use crate::kaas::files::Content;
 use crate::protocol::event::{Cause, EventKind, RejectionReason};
@@ -94,7 +93,7 @@ impl Cluster {
                 extra: Vec::new(),
             })
         }));
-        entries.shared_sort_by(|one, other| one.group_id.cmp(&other.group_id));
+        entries.sort_by(|one, other| one.group_id.cmp(&other.group_id));
         self.put(
             ASSIGNMENT,
             Content::Assignment(Arc::new(file)),
