@@ -139,20 +139,18 @@ impl ActionKind {
         {
             return Self::RemoveGroups(groups.0.len());
         }
+        let field = |key| text_of(source, key).map(Arc::from);
         let known = match first {
             _ if is_touch_step(source) => Some(Self::AddGroups(
                 sources.iter().filter_map(touched_group).count(),
             )),
-            Some(WrittenStep::Request(step)) => Some(Self::Request {
-                api: step.request.0.name.as_str().into(),
-            }),
             Some(WrittenStep::Client(first)) => Some(Self::of_clients(first, &steps)),
             Some(WrittenStep::Cluster(first)) => Self::of_cluster(first, &steps),
-            Some(WrittenStep::Expect(..)) | None => None,
+            // A stored step can be invalid. Its label still names it.
+            _ => field("request").map(|api| Self::Request { api }),
         };
-        let field = |key| text_of(source, key).map(Arc::from);
         known.unwrap_or_else(|| Self::Other {
-            command: field("cluster").unwrap_or_default(),
+            command: field("cluster").or(field("client")).unwrap_or_default(),
             subject: field("path").or_else(|| field("broker")),
         })
     }
@@ -306,4 +304,24 @@ pub(super) fn is_automatic<'s>(
 ) -> Option<bool> {
     let last = steps.rfind(|step| ClusterCommand::of(step) == Some(mode))?;
     Some(ClusterStep::read(last)?.is_automatic())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::ActionKind;
+
+    #[test]
+    fn an_unknown_request_or_client_command_keeps_its_name() {
+        let request = json!({"request": "Heartbeet", "body": {}}).into();
+        let api = "Heartbeet".into();
+        assert_eq!(ActionKind::of(&[request]), ActionKind::Request { api });
+        let client = json!({"client": "stpo", "id": "c1"}).into();
+        let (command, subject) = ("stpo".into(), None);
+        assert_eq!(
+            ActionKind::of(&[client]),
+            ActionKind::Other { command, subject }
+        );
+    }
 }
