@@ -40,6 +40,7 @@ plan-set-partitions = Assume a number
 plan-load-legend = A dash marks a broker that is down, draining or not in the broker list.
 plan-impact = Impact
 plan-command-same = The same plan on the command line:
+plan-command-placeholder = The same plan on the command line, with the volume's path in place of VOLUME:
 plan-command-own = These numbers are for the simulated cluster. For a real volume, run:
 plan-assumptions = Assumptions
 plan-all-moves = All moves

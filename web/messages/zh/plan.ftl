@@ -28,6 +28,7 @@ plan-set-partitions = 指定分区数
 plan-load-legend = 短横线表示该 broker 已宕机、正在排空或不在 broker 列表中。
 plan-impact = 影响
 plan-command-same = 在命令行中得到相同的计划：
+plan-command-placeholder = 在命令行中得到相同的计划（将 VOLUME 替换为卷的路径）：
 plan-command-own = 以上数字针对模拟集群。对真实的卷请运行：
 plan-assumptions = 假设
 plan-all-moves = 全部迁移

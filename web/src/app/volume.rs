@@ -5,11 +5,12 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use orrery::analysis::comparison::Side;
+use orrery::base::messages::Locale;
 use orrery::volume::report::Options;
 use orrery::volume::{File, Reader, Volume, may_open};
 
 use crate::app::diagnosis::{BATCH, Diagnosis};
-use crate::app::messages::keys;
+use crate::app::messages::{keys, say};
 use crate::app::progress::{Task, TaskResult};
 use crate::widgets::same::Same;
 
@@ -68,6 +69,13 @@ impl OpenedVolume {
     /// The coordination files by their path below `__cluster`, as a simulated cluster starts from them.
     pub fn texts(&self) -> BTreeMap<String, String> {
         self.volume.texts(&self.files)
+    }
+
+    /// The name of the folder or file. `open` and `export` hand a volume over without it.
+    pub fn path(&self) -> Option<&str> {
+        let unnamed = [Locale::English, Locale::Chinese]
+            .map(|locale| say(keys::OPEN_VOLUME_NAME).text_in(locale));
+        (!unnamed.contains(&self.name)).then_some(&self.name)
     }
 
     /// The text of a file by its path below `__cluster`.

@@ -61,10 +61,21 @@ fn unchanged_volume(document: &Document) -> Option<&Same<OpenedVolume>> {
         .filter(|_| !is_edited && document.rules() == Rules::default())
 }
 
+/// Stands for a path that the page does not know, as in the command's usage line.
+const PLACEHOLDER: &str = "VOLUME";
+
 /// The files for which the command line gives the same plan.
 fn paths(document: &Document) -> Option<Vec<String>> {
     let tables = document.tables().map(|opened| opened.paths());
-    tables.or_else(|| Some(vec![unchanged_volume(document)?.name.clone()]))
+    let volume = || {
+        Some(
+            unchanged_volume(document)?
+                .path()
+                .unwrap_or(PLACEHOLDER)
+                .to_owned(),
+        )
+    };
+    tables.or_else(|| Some(vec![volume()?]))
 }
 
 fn start_of(document: &Document) -> Option<Start> {
@@ -149,6 +160,8 @@ fn details(
     let verdict = &forecast.verdict;
     let command_hint = if props.paths.iter().flatten().any(|path| path == PASTED_FILE) {
         keys::TABLES_PLAN_COMMAND
+    } else if props.paths.iter().flatten().any(|path| path == PLACEHOLDER) {
+        keys::PLAN_COMMAND_PLACEHOLDER
     } else if props.paths.is_some() {
         keys::PLAN_COMMAND_SAME
     } else {
