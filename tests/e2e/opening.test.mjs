@@ -166,7 +166,7 @@ test("`open` serves a volume, a reload reads it again, and the stored copy outli
   await page.getByText("This is the copy stored in this browser").waitFor();
   await page.getByText("25 of 25 groups").waitFor();
   assert.match(page.problems.pop(), /404/);
-  await page.getByRole("link", { name: "Plan a restart" }).or(button(page, "Plan a restart")).click();
+  await button(page, "Plan a restart").click();
   await page.getByText("kaas-orrery plan VOLUME --restart all").waitFor();
 });
 
