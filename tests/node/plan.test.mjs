@@ -202,7 +202,7 @@ test("each restart can have its own mode and batch size", () => {
 });
 
 test("an invalid step is explained in the chosen language", () => {
-  const steps = ["plan", recording(KILLED, "1-before"), "--kill", "kaas-1", "--kill", "kaas-9"];
+  const steps = ["plan", recording(KILLED, "1-before"), "--down", "kaas-1", "--down", "kaas-9"];
   const { status, stderr } = cli([...steps, "--lang", "zh"]);
   assert.equal(status, 2);
   assert.match(stderr, /第 2 步：[^\n]*\p{Script=Han}/u);
