@@ -32,7 +32,7 @@ pub struct Impact {
 /// Consumption statistics of one partition since a consumer first subscribed to its topic.
 ///
 /// A partition counts as consumed while a consumer owns it, even one that is paused or has no
-/// position yet.
+/// position yet, from the moment that `onPartitionsAssigned` has returned.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionStats {
     /// The time during which no consumer owned the partition, except in a normal start of the group.
@@ -118,7 +118,7 @@ impl ImpactTracker {
         self.set_topics(cluster.topics, now);
         let id = consumer.id();
         let group = &consumer.settings().group;
-        let held = || consumer.positions().partitions();
+        let held = || consumer.consumed();
         let is_known = |known: &Arc<OwnedPartitions>| {
             known.group == *group && known.partitions.iter().eq(held())
         };

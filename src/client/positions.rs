@@ -40,6 +40,10 @@ impl Positions {
         self.held.keys()
     }
 
+    pub(super) fn contains(&self, partition: &Partition) -> bool {
+        self.held.contains_key(partition)
+    }
+
     /// Returns the known positions at virtual time `now`.
     #[must_use]
     pub fn offsets(&self, now: Millis) -> Vec<(Partition, i64)> {

@@ -53,6 +53,7 @@ fn start(random: &mut Random, id: &str) -> Value {
     json!({
         "client": "start", "id": id, "group": "g", setting: value, "maxPollIntervalMs": 20_000,
         "pollMs": random.one_of(&[0, 700, 6_000]), "autoCommitIntervalMs": random.one_of(&[None, Some(5_000)]),
+        "pollsWhenIdle": random.one_of(&[false, true]), "assignMs": random.one_of(&[0, 0, 300]), "revokeMs": random.one_of(&[0, 0, 300]),
     })
 }
 

@@ -15,7 +15,13 @@ impl Consumer {
         self.assignments_received += 1;
         self.commit_at =
             context.now + interval(self.settings.auto_commit_interval_ms.unwrap_or_default());
+        if self.is_idle() {
+            self.polls_since = context.now;
+        }
+        let is_added = |partition: &&Partition| !self.held.contains(partition);
+        let added = assigned.iter().filter(is_added).cloned().collect();
         let revoked = self.held.replace(assigned);
+        self.call_listener(context.now, revoked.len(), added);
         let revokes = !revoked.is_empty();
         self.emit_revoked(context, revoked);
         let partitions = event_partitions(assigned);

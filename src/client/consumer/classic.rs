@@ -17,17 +17,23 @@ use crate::protocol::consumer_protocol::{Assignment, Subscription};
 use crate::protocol::event::EventKind;
 
 impl Consumer {
-    /// Builds a JoinGroup request. First revokes all partitions, unless every configured assignor
-    /// is cooperative.
-    pub(super) fn join_request(&mut self, cluster: &ClusterMetadata<'_>) -> Request {
-        self.joining = true;
+    /// Revokes all partitions, unless every configured assignor is cooperative.
+    pub(super) fn revoke_before_join(&mut self, now: Millis) {
         let subscribed = self.subscription();
         let stays = self.is_cooperative() && self.generation > NO_GENERATION;
         let revoked = self
             .held
             .keep(|partition| stays && subscribed.contains(&partition.topic));
-        let context = EventContext::new(cluster.now, Trigger::Join, rules::REJOINS);
-        self.emit_revoked(context, revoked);
+        self.call_listener(now, revoked.len(), Vec::new());
+        self.emit_revoked(
+            EventContext::new(now, Trigger::Join, rules::REJOINS),
+            revoked,
+        );
+    }
+
+    pub(super) fn join_request(&mut self, cluster: &ClusterMetadata<'_>) -> Request {
+        self.joining = true;
+        let subscribed = self.subscription();
         self.subscribed.clone_from(&subscribed);
         self.refresh_if_unknown(subscribed.iter().map(|topic| &**topic), cluster);
         let protocols = self.settings.assignors.iter().map(|assignor| {

@@ -73,12 +73,15 @@ impl Consumer {
         if self.pause.take() == Some(Pause::Poll) {
             self.polls_since = now;
         }
-        self.held.resume(now);
+        if self.listener.is_none() {
+            self.held.resume(now);
+        }
         self.emit(EventContext::external(now), EventKind::ClientResumed);
     }
 
     pub(super) fn terminate(&mut self, end: Termination, context: EventContext) {
         self.abandon();
+        self.listener = None;
         self.revoke_all(context);
         if self.end.replace(end) != Some(end) {
             self.emit(

@@ -9,6 +9,7 @@ mod discovery;
 mod events;
 mod heartbeat;
 mod lifecycle;
+mod listener;
 mod metadata;
 mod offsets;
 mod poll;
@@ -22,6 +23,7 @@ use std::sync::Arc;
 use regex::Regex;
 
 use self::events::EventContext;
+use self::listener::ListenerCall;
 pub(super) use self::producer::Producer;
 use self::reconciliation::Member;
 use self::requests::InFlightRequest;
@@ -46,6 +48,7 @@ pub struct Consumer {
     /// The virtual time from which poll intervals are counted. While paused, the time of the last
     /// poll.
     polls_since: Millis,
+    listener: Option<ListenerCall>,
     topics: Arc<Topics>,
     compiled_regex: Option<Arc<Regex>>,
     /// The known topics that match the subscribed regex.
@@ -183,6 +186,7 @@ impl Consumer {
             end: None,
             pause: None,
             polls_since: now,
+            listener: None,
             topics: cluster.topics.clone(),
             refresh_at: now + interval(settings.metadata_max_age_ms),
             compiled_regex: None,

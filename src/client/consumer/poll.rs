@@ -12,6 +12,7 @@ impl Consumer {
         if self.is_inactive() {
             return Vec::from_iter(self.transact(cluster));
         }
+        self.finish_listener(cluster.now);
         self.expire_requests(cluster.now);
         self.refresh(cluster);
         match self.settings.group_protocol {
@@ -44,8 +45,11 @@ impl Consumer {
         outbox.extend(self.due_commits(now, should_join && !self.pre_join_commit_done));
         // Joining can revoke partitions, so wait until their positions are committed.
         if should_join && !self.awaits_auto_commit() {
-            let join = self.join_request(cluster);
-            outbox.push(self.send(now, &coordinator, join, RequestPurpose::Join));
+            self.revoke_before_join(now);
+            if self.listener.is_none() {
+                let join = self.join_request(cluster);
+                outbox.push(self.send(now, &coordinator, join, RequestPurpose::Join));
+            }
         } else if let (RebalanceStep::Sync(assignments), true, true) =
             (&self.next, self.can_rebalance(now), self.pause.is_none())
         {
@@ -64,6 +68,7 @@ impl Consumer {
             return self.next_transaction_time(now);
         }
         let mut due = vec![self.refresh_at];
+        due.extend(self.listener.as_ref().map(|call| call.end));
         due.extend(self.in_flight.iter().map(|in_flight| in_flight.expires));
         due.extend(match self.settings.group_protocol {
             GroupProtocol::Classic => self.classic_deadline(now),
@@ -154,11 +159,27 @@ impl Consumer {
         if self.pause.is_some() || self.busy_since().is_some() {
             return None;
         }
-        let Some(interval) = Some(Millis::from(self.settings.poll_ms)).filter(|ms| *ms > 0) else {
+        if let Some(call) = &self.listener {
+            return Some(at.max(call.end));
+        }
+        let Some(interval) = Some(self.poll_interval()).filter(|ms| *ms > 0) else {
             return Some(at);
         };
         let since = at.saturating_sub(self.polls_since);
         Some(self.polls_since + since.div_ceil(interval) * interval)
+    }
+
+    /// Returns whether the application stays in `poll` because it has no partitions.
+    pub(super) fn is_idle(&self) -> bool {
+        self.settings.polls_when_idle && self.held.partitions().next().is_none()
+    }
+
+    fn poll_interval(&self) -> Millis {
+        if self.is_idle() {
+            0
+        } else {
+            self.settings.poll_ms.into()
+        }
     }
 
     /// Returns when the application began committing its open transaction.
@@ -167,9 +188,12 @@ impl Consumer {
     }
 
     pub(super) fn last_poll(&self, now: Millis) -> Millis {
+        if let Some(call) = &self.listener {
+            return call.start;
+        }
         let now = self.busy_since().unwrap_or(now);
         let since = now.saturating_sub(self.polls_since);
-        match (self.pause, Millis::from(self.settings.poll_ms)) {
+        match (self.pause, self.poll_interval()) {
             (Some(_), _) => self.polls_since,
             (None, 0) => now,
             (None, interval) => self.polls_since + since / interval * interval,

@@ -46,6 +46,8 @@ pub(super) struct Member {
     pub(super) current: Option<TopicPartitions>,
     /// The last assignment received since joining.
     target: Option<TopicPartitions>,
+    /// The assignment that the listener is applying. It is acknowledged when the listener returns.
+    applying: Option<TopicPartitions>,
     /// While positions are being committed before a reconciliation, when to stop trying.
     pub(super) commit_deadline: Option<Millis>,
 }
@@ -158,7 +160,13 @@ impl Consumer {
             })
             .collect();
         let context = reconciliation(now);
-        self.apply_assignment(&assigned, context);
+        if self.member.applying.take().as_ref() != Some(&target) {
+            self.apply_assignment(&assigned, context);
+        }
+        if self.listener.is_some() {
+            self.member.applying = Some(target);
+            return;
+        }
         self.member.current = Some(target);
         self.acknowledge(context);
     }
@@ -191,6 +199,7 @@ impl Consumer {
         self.revoke_all(context);
         self.generation = JOIN_EPOCH;
         (self.member.current, self.member.target) = (None, None);
+        self.member.applying = None;
         self.member.sent = SentFields::default();
         self.heartbeat_at = context.now.max(self.retry_at);
         self.transition(MemberState::Joining, context);

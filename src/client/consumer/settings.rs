@@ -35,6 +35,13 @@ pub struct Settings {
     pub bootstrap: Option<Arc<str>>,
     /// The interval between the application's calls to `poll`, or 0 to poll continuously.
     pub poll_ms: u32,
+    /// Whether the application polls continuously while it has no partitions, and so no records to
+    /// process. Its poll interval then starts when it gets partitions.
+    pub polls_when_idle: bool,
+    /// The time that `onPartitionsAssigned` takes for each added partition.
+    pub assign_ms: u32,
+    /// The time that `onPartitionsRevoked` takes for each partition that a rebalance revokes.
+    pub revoke_ms: u32,
     /// The consumption rate of each assigned partition.
     pub records_per_second: u32,
     /// `auto.commit.interval.ms`, or `None` if `enable.auto.commit` is off.
@@ -67,6 +74,9 @@ impl Settings {
             client_id: None,
             bootstrap: None,
             poll_ms: 0,
+            polls_when_idle: false,
+            assign_ms: 0,
+            revoke_ms: 0,
             records_per_second: 0,
             auto_commit_interval_ms: None,
             metadata_max_age_ms: 300_000,

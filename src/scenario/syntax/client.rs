@@ -89,6 +89,9 @@ pub(crate) struct Start {
     pub(crate) group_protocol: Option<Protocol>,
     pub(crate) remote_assignor: Option<NonEmpty>,
     pub(crate) regex: Option<NonEmpty>,
+    pub(crate) polls_when_idle: Option<bool>,
+    pub(crate) assign_ms: Option<ShortMs>,
+    pub(crate) revoke_ms: Option<ShortMs>,
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
@@ -177,6 +180,9 @@ impl Start {
             client_id: settings.client_id.clone(),
             bootstrap: settings.bootstrap.as_deref().map(BrokerId::from),
             poll_ms: changed(|of| of.poll_ms).map(ShortMs),
+            polls_when_idle: settings.polls_when_idle.then_some(true),
+            assign_ms: changed(|of| of.assign_ms).map(ShortMs),
+            revoke_ms: changed(|of| of.revoke_ms).map(ShortMs),
             records_per_second: changed(|of| of.records_per_second).map(Unsigned),
             auto_commit_interval_ms: Some(PositiveOrNull(settings.auto_commit_interval_ms)),
             metadata_max_age_ms: changed(|of| of.metadata_max_age_ms).map(Positive),
@@ -237,6 +243,9 @@ impl Start {
             client_id: self.client_id,
             bootstrap: self.bootstrap.map(|id| id.0.into()),
             poll_ms: self.poll_ms.map_or(defaults.poll_ms, |ms| ms.0),
+            polls_when_idle: self.polls_when_idle.unwrap_or(defaults.polls_when_idle),
+            assign_ms: self.assign_ms.map_or(defaults.assign_ms, |ms| ms.0),
+            revoke_ms: self.revoke_ms.map_or(defaults.revoke_ms, |ms| ms.0),
             records_per_second: self
                 .records_per_second
                 .map_or(defaults.records_per_second, |rate| rate.0),
