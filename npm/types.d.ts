@@ -1138,6 +1138,10 @@ export interface DeploymentOptions {
   pauseMs?: number;
   /** Between a consumer's calls to `poll`, up to 120,000. Default: 1,000. */
   pollMs?: number;
+  /** Time in `onPartitionsAssigned` for each added partition, up to 60,000. Default: 0. */
+  assignMs?: number;
+  /** Time in `onPartitionsRevoked` for each partition, up to 60,000. Default: 0. */
+  revokeMs?: number;
   /** Gives each consumer a `group.instance.id`. */
   staticMembers?: boolean;
   /** Kills consumers instead of closing them. */
@@ -1146,7 +1150,7 @@ export interface DeploymentOptions {
 
 /** See {@link compareDeployment}. */
 export interface DeploymentComparison {
-  /** Names the protocol with the least unconsumed time, of those under which the group recovers. */
+  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. */
   headline: string;
   /** One for each protocol under which the group does not recover. */
   warnings: string[];
@@ -1155,7 +1159,7 @@ export interface DeploymentComparison {
   outcomes: DeploymentOutcome[];
 }
 
-/** The impact under one protocol, from the first stop to the end of the simulation. */
+/** The impact under one protocol from the first stop on: of several runs, the median one or one that did not recover. */
 export interface DeploymentOutcome {
   protocol: "eager" | "cooperative" | "consumer";
   /** Whether all consumers end up stable, with one owner for each partition. If not, the numbers are lower bounds. */
@@ -1164,6 +1168,10 @@ export interface DeploymentOutcome {
   error: string | null;
   /** Time without a consumer, summed over all partitions. */
   unconsumedMs: number;
+  /** The least `unconsumedMs` of all runs. */
+  minUnconsumedMs: number;
+  /** The greatest `unconsumedMs` of all runs. */
+  maxUnconsumedMs: number;
   /** The largest share of one partition in `unconsumedMs`. */
   worstPartitionMs: number;
   /** New generations or target assignments. */

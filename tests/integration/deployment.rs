@@ -108,3 +108,59 @@ fn invalid_and_oversized_deployments_are_refused() {
             .contains("heartbeats")
     );
 }
+
+/// Partition-seconds of one run each with Java 4.4.0 consumers on Apache Kafka 4.4.0.
+#[test]
+fn real_deployments_lie_within_a_quarter_of_the_ranges() {
+    for (options, real) in [
+        (r#"{"pollMs": 0}"#, [40, 101, 124]),
+        ("{}", [65, 122, 124]),
+        (r#"{"assignMs": 500}"#, [707, 210, 197]),
+    ] {
+        let comparison = compared(options);
+        let expected = real.into_iter().zip([(264, 108), (24, 48), (24, 48)]);
+        for (outcome, (real, counts)) in comparison.outcomes.iter().zip(expected) {
+            let [low, high] = outcome.unconsumed_range();
+            assert!(
+                low * 3 <= real * 4 && real * 4 <= high * 5,
+                "{options}: {low} to {high}, really {real}"
+            );
+            assert_eq!((outcome.revoked, outcome.moved), counts);
+        }
+        let names_eager = comparison.headline.text().contains("eager");
+        assert_eq!(names_eager, real[0] < real[1], "{options}");
+    }
+}
+
+#[test]
+fn a_listener_adds_its_time_to_the_downtime_of_static_members() {
+    for outcome in compared(r#"{"staticMembers": true, "assignMs": 250}"#).outcomes {
+        assert_eq!(outcome.unconsumed_range(), [24 * (10 + 1); 2]);
+    }
+}
+
+#[test]
+fn slow_revocation_delays_the_next_owner_under_every_protocol() {
+    let slow = compared(r#"{"revokeMs": 6000, "pauseMs": 90000}"#).outcomes;
+    for (quick, slow) in compared(r#"{"pauseMs": 90000}"#).outcomes.iter().zip(slow) {
+        assert!(slow.recovered && slow.unconsumed_ms > quick.unconsumed_ms);
+    }
+}
+
+#[test]
+fn a_protocol_is_named_unless_another_range_lies_below_its_own() {
+    for options in ["{}", r#"{"assignMs": 100}"#, r#"{"assignMs": 500}"#] {
+        let DeploymentComparison {
+            headline, outcomes, ..
+        } = compared(options);
+        let headline = headline.text();
+        for outcome in &outcomes {
+            let is_beaten = outcomes
+                .iter()
+                .any(|other| other.unconsumed_range()[1] < outcome.unconsumed_range()[0]);
+            let is_named =
+                headline.starts_with("No protocol") || headline.contains(outcome.protocol.as_str());
+            assert_eq!(is_named, !is_beaten, "{headline}");
+        }
+    }
+}

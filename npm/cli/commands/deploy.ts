@@ -21,6 +21,8 @@ export function deployCommand(): Command {
     .option("--downtime-ms <n>", sentence("help-deploy-downtime"))
     .option("--pause-ms <n>", sentence("help-deploy-pause"))
     .option("--poll-ms <n>", sentence("help-deploy-poll"))
+    .option("--assign-ms <n>", sentence("help-deploy-assign"))
+    .option("--revoke-ms <n>", sentence("help-deploy-revoke"))
     .option("--static-members", sentence("help-deploy-static"))
     .option("--kill", sentence("help-deploy-kill"))
     .option("--flavor <system>", sentence("help-deploy-flavor"))
@@ -40,8 +42,8 @@ async function deploy(options: Options, command: Command): Promise<void> {
 
 /** The core checks the values. Its errors are reported under the name of the flag. */
 function compare(options: Options, command: Command): DeploymentComparison {
-  const { consumers, partitions, downtimeMs, pauseMs, pollMs, staticMembers, kill, flavor } = options;
-  const fields = Object.entries({ consumers, partitions, downtimeMs, pauseMs, pollMs, staticMembers, kill, flavor })
+  const { format: _format, scenario: _scenario, ...deployment } = options;
+  const fields = Object.entries(deployment)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => [name, /^\s*\d{1,15}\s*$/.test(String(value)) ? Number(value) : value]);
   try {

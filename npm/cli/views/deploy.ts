@@ -5,9 +5,12 @@ import { count } from "../words.js";
 
 type Metric = [label: string, value: (outcome: DeploymentOutcome) => string];
 
+const seconds = (ms: number) => count(Math.round(ms / 1000));
+
 const METRICS: Metric[] = [
-  ["deploy-unconsumed", ({ unconsumedMs }) => count(Math.round(unconsumedMs / 1000))],
-  ["deploy-worst", ({ worstPartitionMs }) => count(Math.round(worstPartitionMs / 1000))],
+  ["deploy-unconsumed", ({ unconsumedMs }) => seconds(unconsumedMs)],
+  ["deploy-range", ({ minUnconsumedMs, maxUnconsumedMs }) => `${seconds(minUnconsumedMs)}-${seconds(maxUnconsumedMs)}`],
+  ["deploy-worst", ({ worstPartitionMs }) => seconds(worstPartitionMs)],
   ["deploy-rebalances", ({ rebalances }) => count(rebalances)],
   ["deploy-revoked", ({ revoked }) => count(revoked)],
   ["deploy-moved", ({ moved }) => count(moved)],

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{Deployment, Outcome, RebalanceProtocol};
 use crate::base::cast::{u64_of, usize_of};
 use crate::base::collect::CollectByInsertion as _;
+use crate::base::sort::SharedSort as _;
 use crate::client::{Consumer, State};
 use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Cause, Event, EventKind};
@@ -17,12 +18,35 @@ struct EventCounts {
     revoked: u64,
 }
 
+/// Runs every phase. Returns the median run, or one that did not recover, with the range of all.
 pub(super) async fn simulate<P: Progress>(
     deployment: &Deployment,
     protocol: RebalanceProtocol,
     progress: &P,
 ) -> Result<Outcome, P::Error> {
-    let scenario = deployment.scenario(protocol)?;
+    let first = run(deployment, protocol, 0, progress).await?;
+    let mut runs = vec![first.clone()];
+    for phase in 1..deployment.phases() {
+        runs.push(run(deployment, protocol, phase, progress).await?);
+    }
+    runs.shared_sort_by_key(|run| run.unconsumed_ms);
+    let median = runs.get(runs.len() / 2).unwrap_or(&first).unconsumed_ms;
+    let failed = runs.iter().find(|run| !run.recovered);
+    let typical = runs.iter().find(|run| run.unconsumed_ms == median);
+    Ok(Outcome {
+        min_unconsumed_ms: runs.first().unwrap_or(&first).unconsumed_ms,
+        max_unconsumed_ms: runs.last().unwrap_or(&first).unconsumed_ms,
+        ..failed.or(typical).unwrap_or(&first).clone()
+    })
+}
+
+async fn run<P: Progress>(
+    deployment: &Deployment,
+    protocol: RebalanceProtocol,
+    phase: u64,
+    progress: &P,
+) -> Result<Outcome, P::Error> {
+    let scenario = deployment.scenario(protocol, phase)?;
     let [mut before, mut simulation] = scenario
         .play_across(deployment.settling_ms(), progress)
         .await?;
@@ -43,6 +67,8 @@ pub(super) async fn simulate<P: Progress>(
             .and_then(|consumer| consumer.last_error())
             .map(ErrorCode::as_str),
         unconsumed_ms: impact.unconsumed_ms,
+        min_unconsumed_ms: impact.unconsumed_ms,
+        max_unconsumed_ms: impact.unconsumed_ms,
         worst_partition_ms: impact.longest_unconsumed_ms,
         rebalances: u64_of(counts.generations.difference(&earlier.generations).count()),
         revoked: counts.revoked,

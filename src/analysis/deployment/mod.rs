@@ -38,6 +38,10 @@ pub struct Deployment {
     pub pause_ms: u32,
     /// The time between a consumer's calls to `poll`, or 0 to poll continuously.
     pub poll_ms: u32,
+    /// The time that `onPartitionsAssigned` takes for each added partition.
+    pub assign_ms: u32,
+    /// The time that `onPartitionsRevoked` takes for each partition.
+    pub revoke_ms: u32,
     /// Whether each consumer has a `group.instance.id`.
     pub static_members: bool,
     /// Whether consumers are killed instead of closed.
@@ -53,6 +57,8 @@ impl Default for Deployment {
             downtime_ms: 10_000,
             pause_ms: 20_000,
             poll_ms: 1_000,
+            assign_ms: 0,
+            revoke_ms: 0,
             static_members: false,
             kill: false,
         }
@@ -85,7 +91,8 @@ impl RebalanceProtocol {
 /// The result of [`compare`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DeploymentComparison {
-    /// Names the protocol with the least unconsumed time, of those under which the group recovers.
+    /// Names the protocols with the least unconsumed time, of those under which the group recovers.
+    /// Protocols whose ranges overlap are a tie.
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// One for each protocol under which the group does not recover.
@@ -101,6 +108,9 @@ pub struct DeploymentComparison {
 localize_fields!(DeploymentComparison: headline, warnings, assumptions);
 
 /// The impact under one protocol, from the first stop to the end of the simulation.
+///
+/// The deployment runs with several phases of the consumers' timers. Except for the range, the
+/// fields describe the run with the median unconsumed time, or a run that did not recover.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Outcome {
@@ -112,6 +122,10 @@ pub struct Outcome {
     pub error: Option<&'static str>,
     /// The time without a consumer, summed over all partitions.
     pub unconsumed_ms: Millis,
+    /// The least `unconsumed_ms` of all runs.
+    pub min_unconsumed_ms: Millis,
+    /// The greatest `unconsumed_ms` of all runs.
+    pub max_unconsumed_ms: Millis,
     /// The largest share of one partition in `unconsumed_ms`.
     pub worst_partition_ms: Millis,
     /// The number of new generations or target assignments.

@@ -18,6 +18,8 @@ pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
             "downtimeMs",
             "pauseMs",
             "pollMs",
+            "assignMs",
+            "revokeMs",
             "staticMembers",
             "kill",
         ]);
@@ -40,6 +42,8 @@ pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
             downtime_ms: number("downtimeMs", 0..=600_000, defaults.downtime_ms)?,
             pause_ms: number("pauseMs", 0..=600_000, defaults.pause_ms)?,
             poll_ms: number("pollMs", 0..=120_000, defaults.poll_ms)?,
+            assign_ms: number("assignMs", 0..=60_000, defaults.assign_ms)?,
+            revoke_ms: number("revokeMs", 0..=60_000, defaults.revoke_ms)?,
             static_members: flag("staticMembers")?,
             kill: flag("kill")?,
         })

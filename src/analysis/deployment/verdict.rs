@@ -8,25 +8,50 @@ impl Outcome {
     /// Returns `unconsumed_ms` in whole partition-seconds.
     #[must_use]
     pub const fn unconsumed_seconds(&self) -> u64 {
-        (self.unconsumed_ms + 500) / 1000
+        seconds(self.unconsumed_ms)
+    }
+
+    /// Returns the least and the greatest unconsumed time in whole partition-seconds.
+    #[must_use]
+    pub const fn unconsumed_range(&self) -> [u64; 2] {
+        [
+            seconds(self.min_unconsumed_ms),
+            seconds(self.max_unconsumed_ms),
+        ]
     }
 }
 
+const fn seconds(ms: u64) -> u64 {
+    (ms + 500) / 1000
+}
+
+/// A protocol is among the best unless the whole range of another lies below its own.
 pub(super) fn headline(outcomes: &[Outcome]) -> Message {
-    let recovered = || outcomes.iter().filter(|outcome| outcome.recovered);
-    let Some(least) = recovered().map(Outcome::unconsumed_seconds).min() else {
+    let recovered = outcomes.iter().filter(|outcome| outcome.recovered);
+    let ranges = recovered.map(|outcome| (outcome.protocol.as_str(), outcome.unconsumed_range()));
+    let Some(ceiling) = ranges.clone().map(|(_, [_, high])| high).min() else {
         return Message::new(keys::DEPLOYMENT_NONE_RECOVERS);
     };
-    let best = recovered().filter(|outcome| outcome.unconsumed_seconds() == least);
-    let best: Vec<_> = best.map(|outcome| outcome.protocol.as_str()).collect();
+    let (mut best, mut low, mut high) = (Vec::new(), ceiling, ceiling);
+    for (protocol, [least, greatest]) in ranges.filter(|(_, [least, _])| *least <= ceiling) {
+        best.push(protocol);
+        (low, high) = (low.min(least), high.max(greatest));
+    }
     let headline = match *best.as_slice() {
         [protocol] => Message::new(keys::DEPLOYMENT_BEST).with("protocol", protocol),
         [first, second] => Message::new(keys::DEPLOYMENT_TWO_BEST)
             .with("first", first)
             .with("second", second),
-        _ => Message::new(keys::DEPLOYMENT_ALL_EQUAL),
+        _ if low == high => Message::new(keys::DEPLOYMENT_ALL_EQUAL),
+        _ => Message::new(keys::DEPLOYMENT_NO_BEST),
     };
-    headline.with("seconds", least)
+    let amount = match low == high {
+        true => Message::new(keys::DEPLOYMENT_AMOUNT).with("seconds", low),
+        false => Message::new(keys::DEPLOYMENT_RANGE)
+            .with("low", low)
+            .with("high", high),
+    };
+    headline.with("amount", vec![amount])
 }
 
 pub(super) fn warning(outcome: &Outcome) -> Option<Message> {
@@ -58,7 +83,9 @@ pub(super) fn assumptions(deployment: &Deployment) -> Vec<Message> {
             .with("downtime", deployment.downtime_ms)
             .with("pause", deployment.pause_ms)
             .with("spread", SPREAD_MS),
-        Message::new(keys::DEPLOYMENT_SETTINGS),
-        Message::new(keys::DEPLOYMENT_LISTENERS),
+        Message::new(keys::DEPLOYMENT_SETTINGS).with("runs", deployment.phases()),
+        Message::new(keys::DEPLOYMENT_LISTENERS)
+            .with("assign", deployment.assign_ms)
+            .with("revoke", deployment.revoke_ms),
     ]
 }

@@ -2,9 +2,12 @@
 
 deployment-title = 滚动发布，{ $protocol } 协议
 deployment-invalid = 无法模拟此次发布：{ $reason }
-deployment-best = { $protocol } 协议对消费的中断总量最少：{ $seconds } 分区·秒未被消费。
-deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量最少：{ $seconds } 分区·秒未被消费。
-deployment-all-equal = 三种协议都有 { $seconds } 分区·秒未被消费。
+deployment-best = { $protocol } 协议对消费的中断总量最少：{ $amount }未被消费。
+deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量最少：{ $amount }未被消费。
+deployment-all-equal = 三种协议都有 { $amount }未被消费。
+deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
+deployment-amount = { $seconds } 分区·秒
+deployment-range = { $low } 至 { $high } 分区·秒
 deployment-none-recovers = 消费者组在任何协议下都未能恢复。
 deployment-fatal = 在 { $protocol } 协议下，消费者因 { $error } 而停止。{ $error ->
     [UNRELEASED_INSTANCE_ID] 被强制终止的静态成员在会话过期前仍占用其实例 id。请正常关闭消费者，或在会话超时后再重启。
@@ -18,7 +21,7 @@ deployment-group = { $system ->
 } 上的消费者组有 { $consumers } 个{ $membership ->
     [static] 静态
    *[dynamic] 动态
-}成员和 { $partitions } 个分区。每个消费者两次 poll 间隔 { $poll } ms。
+}成员和 { $partitions } 个分区。每个消费者持有分区时两次 poll 间隔 { $poll } ms。
 deployment-schedule = 每次{ $stop ->
     [kill] 强制终止
    *[close] 关闭
@@ -26,5 +29,5 @@ deployment-schedule = 每次{ $stop ->
     [kill] 被强制终止的动态成员在 45 秒会话超时前仍占有其分区，classic 重平衡也会等待它。
    *[close] {""}
 }
-deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。超时均为默认值，心跳间隔为 3 秒，consumer 协议下为 5 秒。
-deployment-listeners = 请求和重平衡监听器不耗时。如果消费者需要写出或重建状态，还应比较撤销和迁移的分区数。
+deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。超时均为默认值，心跳间隔为 3 秒，consumer 协议下为 5 秒。每种协议以不同的定时器相位（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
+deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。请求不耗时。

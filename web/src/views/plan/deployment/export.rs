@@ -48,6 +48,8 @@ fn csv(outcomes: &[Outcome]) -> String {
         "rebalances",
         "revoked",
         "moved",
+        "minUnconsumedMs",
+        "maxUnconsumedMs",
     ]);
     for outcome in outcomes {
         table.row(&[
@@ -59,6 +61,8 @@ fn csv(outcomes: &[Outcome]) -> String {
             &outcome.rebalances.to_string(),
             &outcome.revoked.to_string(),
             &outcome.moved.to_string(),
+            &outcome.min_unconsumed_ms.to_string(),
+            &outcome.max_unconsumed_ms.to_string(),
         ]);
     }
     table.finish()

@@ -13,7 +13,7 @@ use crate::views::plan::parts::{choice_field, number_field, set_option};
 /// The option, the core's field, the label and the value.
 type NumberField = (&'static str, &'static str, Key, fn(&Deployment) -> u32);
 
-const NUMBERS: [NumberField; 5] = [
+const NUMBERS: [NumberField; 7] = [
     ("consumers", "consumers", keys::DEPLOYMENT_CONSUMERS, |of| {
         of.consumers
     }),
@@ -33,6 +33,12 @@ const NUMBERS: [NumberField; 5] = [
         of.pause_ms
     }),
     ("poll-ms", "pollMs", keys::DEPLOYMENT_POLL, |of| of.poll_ms),
+    ("assign-ms", "assignMs", keys::DEPLOYMENT_ASSIGN, |of| {
+        of.assign_ms
+    }),
+    ("revoke-ms", "revokeMs", keys::DEPLOYMENT_REVOKE, |of| {
+        of.revoke_ms
+    }),
 ];
 
 pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {

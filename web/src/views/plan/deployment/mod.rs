@@ -17,16 +17,23 @@ use crate::app::{Open, notice};
 use crate::widgets::callback::filter_map;
 use crate::widgets::ui;
 
-type Metric = fn(&Outcome) -> u64;
+type Metric = fn(&Outcome) -> String;
 
-const METRICS: [(Key, Metric); 5] = [
-    (keys::DEPLOYMENT_UNCONSUMED, Outcome::unconsumed_seconds),
-    (keys::DEPLOYMENT_WORST, |outcome| {
-        (outcome.worst_partition_ms + 500) / 1000
+const METRICS: [(Key, Metric); 6] = [
+    (keys::DEPLOYMENT_UNCONSUMED, |outcome| {
+        grouped(outcome.unconsumed_seconds())
     }),
-    (keys::DEPLOYMENT_REBALANCES, |outcome| outcome.rebalances),
-    (keys::DEPLOYMENT_REVOKED, |outcome| outcome.revoked),
-    (keys::DEPLOYMENT_MOVED, |outcome| outcome.moved),
+    (keys::DEPLOYMENT_RANGE, |outcome| {
+        outcome.unconsumed_range().map(grouped).join("–")
+    }),
+    (keys::DEPLOYMENT_WORST, |outcome| {
+        grouped((outcome.worst_partition_ms + 500) / 1000)
+    }),
+    (keys::DEPLOYMENT_REBALANCES, |outcome| {
+        grouped(outcome.rebalances)
+    }),
+    (keys::DEPLOYMENT_REVOKED, |outcome| grouped(outcome.revoked)),
+    (keys::DEPLOYMENT_MOVED, |outcome| grouped(outcome.moved)),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -117,7 +124,7 @@ fn table(outcomes: &[Outcome], on_open: &Callback<Open>) -> Html {
 
 fn cell(outcome: &Outcome, metric: Metric) -> String {
     match outcome.recovered {
-        true => grouped(metric(outcome)),
+        true => metric(outcome),
         false => t(keys::DEPLOYMENT_FAILED),
     }
 }
