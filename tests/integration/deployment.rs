@@ -1,6 +1,6 @@
 //! The rolling deployment under three protocols.
 
-use orrery::analysis::deployment::{DeploymentComparison, compare, parse_deployment};
+use orrery::analysis::deployment::{DeploymentComparison, Outcome, compare, parse_deployment};
 use orrery::base::messages::Locale;
 use orrery::scenario;
 
@@ -148,19 +148,29 @@ fn slow_revocation_delays_the_next_owner_under_every_protocol() {
 }
 
 #[test]
-fn a_protocol_is_named_unless_another_range_lies_below_its_own() {
-    for options in ["{}", r#"{"assignMs": 100}"#, r#"{"assignMs": 500}"#] {
-        let DeploymentComparison {
-            headline, outcomes, ..
-        } = compared(options);
-        let headline = headline.text();
-        for outcome in &outcomes {
-            let is_beaten = outcomes
-                .iter()
-                .any(|other| other.unconsumed_range()[1] < outcome.unconsumed_range()[0]);
-            let is_named =
-                headline.starts_with("No protocol") || headline.contains(outcome.protocol.as_str());
-            assert_eq!(is_named, !is_beaten, "{headline}");
+fn the_named_protocols_lie_wholly_below_the_others() {
+    for options in [
+        "{}",
+        r#"{"assignMs": 50}"#,
+        r#"{"assignMs": 100}"#,
+        r#"{"assignMs": 500}"#,
+    ] {
+        let comparison = compared(options);
+        let headline = comparison.headline.text();
+        let (named, others): (Vec<_>, Vec<_>) = comparison
+            .outcomes
+            .iter()
+            .partition(|outcome| headline.contains(outcome.protocol.as_str()));
+        assert_eq!(named.is_empty(), headline.starts_with("No protocol"));
+        for best in named {
+            let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;
+            assert!(others.iter().all(is_below), "{headline}");
         }
     }
+}
+
+#[test]
+fn a_listener_that_outlasts_the_poll_interval_never_recovers() {
+    let outcomes = compared(r#"{"consumers": 1, "assignMs": 20000}"#).outcomes;
+    assert!(outcomes.iter().all(|outcome| !outcome.recovered));
 }

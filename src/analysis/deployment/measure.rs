@@ -78,11 +78,7 @@ async fn run<P: Progress>(
 }
 
 fn has_recovered(consumers: &[&Consumer], partitions: u32) -> bool {
-    let owned = || {
-        consumers
-            .iter()
-            .flat_map(|consumer| consumer.positions().partitions())
-    };
+    let owned = || consumers.iter().flat_map(|consumer| consumer.consumed());
     consumers
         .iter()
         .all(|consumer| consumer.state() == State::Stable)

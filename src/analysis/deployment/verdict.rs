@@ -3,6 +3,7 @@
 use super::script::SPREAD_MS;
 use super::{Deployment, Outcome};
 use crate::base::messages::{Message, keys};
+use crate::base::sort::SharedSort as _;
 
 impl Outcome {
     /// Returns `unconsumed_ms` in whole partition-seconds.
@@ -25,18 +26,20 @@ const fn seconds(ms: u64) -> u64 {
     (ms + 500) / 1000
 }
 
-/// A protocol is among the best unless the whole range of another lies below its own.
+/// The best protocols are the fewest whose ranges lie wholly below those of the others.
 pub(super) fn headline(outcomes: &[Outcome]) -> Message {
     let recovered = outcomes.iter().filter(|outcome| outcome.recovered);
-    let ranges = recovered.map(|outcome| (outcome.protocol.as_str(), outcome.unconsumed_range()));
-    let Some(ceiling) = ranges.clone().map(|(_, [_, high])| high).min() else {
+    let mut ranges: Vec<_> = recovered.clone().map(Outcome::unconsumed_range).collect();
+    ranges.shared_sort();
+    let merge = |[low, high]: [u64; 2], [least, greatest]: [u64; 2]| match least <= high {
+        true => [low, high.max(greatest)],
+        false => [low, high],
+    };
+    let Some([low, high]) = ranges.into_iter().reduce(merge) else {
         return Message::new(keys::DEPLOYMENT_NONE_RECOVERS);
     };
-    let (mut best, mut low, mut high) = (Vec::new(), ceiling, ceiling);
-    for (protocol, [least, greatest]) in ranges.filter(|(_, [least, _])| *least <= ceiling) {
-        best.push(protocol);
-        (low, high) = (low.min(least), high.max(greatest));
-    }
+    let best = recovered.filter(|outcome| seconds(outcome.min_unconsumed_ms) <= high);
+    let best: Vec<_> = best.map(|outcome| outcome.protocol.as_str()).collect();
     let headline = match *best.as_slice() {
         [protocol] => Message::new(keys::DEPLOYMENT_BEST).with("protocol", protocol),
         [first, second] => Message::new(keys::DEPLOYMENT_TWO_BEST)

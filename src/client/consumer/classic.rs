@@ -24,7 +24,10 @@ impl Consumer {
         let revoked = self
             .held
             .keep(|partition| stays && subscribed.contains(&partition.topic));
-        self.call_listener(now, revoked.len(), Vec::new());
+        // A consumer without a generation has lost its partitions, which takes no time.
+        if self.generation > NO_GENERATION {
+            self.call_listener(now, revoked.len(), Vec::new());
+        }
         self.emit_revoked(
             EventContext::new(now, Trigger::Join, rules::REJOINS),
             revoked,

@@ -47,7 +47,7 @@ impl Consumer {
     }
 
     /// Returns the owned partitions, except those that the listener is still taking over.
-    pub(in crate::client) fn consumed(&self) -> impl Iterator<Item = &Partition> {
+    pub(crate) fn consumed(&self) -> impl Iterator<Item = &Partition> {
         let added = self.listener.as_ref().map_or(&[][..], |call| &call.added);
         let owned = self.held.partitions();
         owned.filter(move |partition| added.binary_search(partition).is_err())

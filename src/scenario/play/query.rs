@@ -304,7 +304,7 @@ fn readers(clients: &Clients, group: &str) -> Json {
             .filter(|(_, client)| *client.settings().group == *group)
     };
     let held = own().flat_map(|(id, client)| {
-        let partitions = client.positions().partitions();
+        let partitions = client.consumed();
         partitions.map(move |partition| (partition.clone(), id.clone()))
     });
     let mut held = grouped(held);

@@ -36,4 +36,4 @@ deployment-schedule = One consumer at a time is { $stop ->
    *[close] {""}
 }
 deployment-settings = Eager uses the range assignor, cooperative uses cooperative-sticky, and consumer (KIP-848) uses uniform. Timeouts are the defaults, with heartbeats every 3 s, or 5 s under the consumer protocol. Each protocol runs { $runs } times with different timer phases and with up to 4 % more or less time between polls; apart from the range, the numbers are those of the median run.
-deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Requests take no time.
+deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs. Requests take no time.

@@ -30,4 +30,4 @@ deployment-schedule = 每次{ $stop ->
    *[close] {""}
 }
 deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。超时均为默认值，心跳间隔为 3 秒，consumer 协议下为 5 秒。每种协议以不同的定时器相位（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
-deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。请求不耗时。
+deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。监听器运行期间，消费者保留的分区仍计为已消费。请求不耗时。
