@@ -26,6 +26,16 @@ test("a protocol that fails has a warning instead of numbers, in both languages"
   assert.match(cli([...args, "--lang=zh"]).stdout, /^eager 和 cooperative 协议.* 60 +60 +失败/s);
 });
 
+test("listener time reverses the ranking, and the result has a range", () => {
+  assert.match(compareDeployment().headline, /^The eager protocol/);
+  const result = compareDeployment({ assignMs: 500, revokeMs: 10 });
+  assert.match(result.headline, /^The cooperative and consumer protocols/);
+  for (const { minUnconsumedMs, unconsumedMs, maxUnconsumedMs } of result.outcomes)
+    assert.ok(minUnconsumedMs < unconsumedMs && unconsumedMs < maxUnconsumedMs);
+  const { stdout } = cli(["deploy", "--assign-ms=500", "--revoke-ms=10", "--format=json"]);
+  assert.deepEqual(JSON.parse(stdout), result);
+});
+
 test("an invalid value is reported with its option", () => {
   assert.throws(() => compareDeployment({ pollMs: -1 }), { path: "$.pollMs" });
   const { status, stderr } = cli(["deploy", "--poll-ms", "5s"]);

@@ -11,6 +11,7 @@ import { deploymentDocument } from "../views/deploy.ts";
 type Options = OutputOptions & { scenario?: string } & { [Name in keyof DeploymentOptions]?: string | true };
 
 const PROTOCOLS = ["eager", "cooperative", "consumer"] as const;
+const OUTPUT_OPTIONS = ["format", "lang", "scenario"];
 
 export function deployCommand(): Command {
   return new Command("deploy")
@@ -42,9 +43,8 @@ async function deploy(options: Options, command: Command): Promise<void> {
 
 /** The core checks the values. Its errors are reported under the name of the flag. */
 function compare(options: Options, command: Command): DeploymentComparison {
-  const { format: _format, scenario: _scenario, ...deployment } = options;
-  const fields = Object.entries(deployment)
-    .filter(([, value]) => value !== undefined)
+  const fields = Object.entries(options)
+    .filter(([name]) => !OUTPUT_OPTIONS.includes(name))
     .map(([name, value]) => [name, /^\s*\d{1,15}\s*$/.test(String(value)) ? Number(value) : value]);
   try {
     return orrery.compareDeployment(Object.fromEntries(fields));
