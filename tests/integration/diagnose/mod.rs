@@ -4,6 +4,7 @@ mod errors;
 mod field;
 mod layouts;
 mod limits;
+mod lossless_advice;
 mod recorded;
 mod rules;
 mod settings;

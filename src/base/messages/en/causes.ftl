@@ -19,7 +19,7 @@ session-timeout-title = A consumer stopped sending heartbeats
 session-timeout-explanation = The coordinator received no heartbeat for a whole session timeout and removed the member. The process was killed, frozen or cut off from the network. Its partitions were not consumed until the session expired.
 session-timeout-confirmation = The coordinator's log shows `heartbeat expiration` or `session expired`; kaas logs neither. The consumer's log has a gap or connection errors just before that time.
 session-timeout-advice-kafkajs = The client sends no heartbeats while a handler runs. Call `heartbeat()` during long work, or raise `sessionTimeout` above the longest processing time.
-session-timeout-advice-aiokafka = Heartbeats share the event loop with your code. Move blocking calls to `run_in_executor` and await them.
+session-timeout-advice-aiokafka = Heartbeats share the event loop with your code. Set `enable_auto_commit=False`, move blocking calls to `run_in_executor`, await them, and then call `commit()`. Auto-commit would run during the work and cover all that `getmany()` returned, so a crash would lose the unprocessed records.
 session-timeout-advice-kafka-python = Heartbeats come from a Python thread. Look for native code that holds the GIL, and do not use a consumer across `fork()`.
 session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault. Close the consumer on shutdown; static members and, by default, Kafka Streams stay in the group even then.
 session-timeout-advice-classic = To tolerate pauses, raise `{ $session }`. A crash then takes longer to detect.
@@ -31,11 +31,11 @@ member-churn-confirmation = The coordinator's log shows which client id joins re
 member-churn-advice-source = Keep the consumer running instead of recreating it. Give health checks and scripts their own group id; a new group starts without offsets.
 member-churn-advice-worker = Find out why the workers restart. The tasks of a departed worker stay unassigned for up to `scheduled.rebalance.max.delay.ms`, 5 min by default.
 member-churn-advice-kafkajs = An error thrown by a handler restarts the consumer once the retries are used up. Look for `Crash` in its log.
-member-churn-advice-sarama = When one `ConsumeClaim` returns, the whole session ends and the group rebalances. Do not return on a processing error.
-member-churn-advice-static = With its own consumer property `group.instance.id`, a consumer that returns within the session timeout, with the same topics, causes no rebalance. Its partitions are not consumed meanwhile.
-member-churn-advice-static-sarama = With its own `Consumer.Group.InstanceId`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile.
-member-churn-advice-static-franz-go = With its own `kgo.InstanceID`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile.
-member-churn-advice-static-python = In recent releases, a consumer with its own `group_instance_id` can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile.
+member-churn-advice-sarama = When one `ConsumeClaim` returns, the whole session ends and the group rebalances. Retry a failed record, or save it to a dead-letter topic, before you continue: marking a later record commits past the failed one and loses it. If neither succeeds, return without marking it.
+member-churn-advice-static = With its own consumer property `group.instance.id`, a consumer that returns within the session timeout, with the same topics, causes no rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-sarama = With its own `Consumer.Group.InstanceId`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-franz-go = With its own `kgo.InstanceID`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-python = In recent releases, a consumer with its own `group_instance_id` can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
 
 coordinator-moved-title = The coordinator moved to another broker
 coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can erase the offsets of the other partitions.
@@ -73,7 +73,7 @@ coordinator-loading-confirmation = The new coordinator's log gives the duration 
 coordinator-loading-advice-wait = Wait; a broker restart begins the load again. Then check the partition sizes with `kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe --topic-list __consumer_offsets`, and repair the log cleaner if they keep growing.
 
 metadata-changed-title = Topics, partitions or subscriptions changed
-metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. A static member that restarts with other topics is such a change.
+metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
 metadata-changed-confirmation = The group leader's log lists the old and new partition counts in `cached metadata has changed`. With `group.protocol=consumer`, the coordinator's log shows the change.
 metadata-changed-advice-expected = One rebalance per change needs no action. If it repeats, narrow the subscription pattern and give all members the same topics.
 metadata-changed-advice-new-partitions = A new partition has no offset: if `{ $reset }` starts at the end, its first records are skipped.
@@ -163,7 +163,7 @@ offset-out-of-range-confirmation = To confirm, compare the offset in the consume
 offset-out-of-range-advice-retention = Deleted records can only be produced again from their source. Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog.
 offset-out-of-range-advice-reset = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records read since the jump are repeated.
 offset-out-of-range-advice-backlog = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
-offset-out-of-range-advice-kafka-go = The reader ignores `{ $reset }` here: it skips to the first offset, or waits if it is beyond the last.
+offset-out-of-range-advice-kafka-go = The reader ignores `{ $reset }` here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, stop the readers and reset the group to the topic's first offsets. Records already read from the new topic are repeated.
 offset-out-of-range-advice-truncated = After a truncation, new records reuse the offsets of the lost ones. Reconcile what was processed with the source. If the group is past the truncation point, stop it and reset it to that offset.
 offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
 
@@ -192,7 +192,7 @@ commit-during-rebalance-title = A commit failed because a rebalance was in progr
 commit-during-rebalance-explanation = The consumer committed while the group was moving to a new generation, and the commit was rejected. The consumer is usually still a member. If its partitions move, the new owners process the records since the last successful commit again.
 commit-during-rebalance-confirmation = The consumer's log shows the failed commit and then a successful join. The coordinator's log gives the reason in `Preparing to rebalance group` and removes no member.
 commit-during-rebalance-advice-repeat = An occasional failure needs no action if processing tolerates repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
-commit-during-rebalance-advice-java = Catch `RebalanceInProgressException`, call `poll()`, and commit again for the partitions that are still assigned. Also commit in `onPartitionsRevoked`.
+commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before you commit again, or commit explicit offsets of processed records for the partitions that are still assigned. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them. Also commit the processed offsets in `onPartitionsRevoked`.
 commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
 commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within `{ $poll }`.
 commit-during-rebalance-advice-python = Commit processed records in the listener's `on_partitions_revoked`.
@@ -212,13 +212,13 @@ poison-record-advice-handler = Fix the handler, or limit its retries and send th
 poison-record-advice-format = If the record cannot be deserialized, first check the deserializer and the schema registry: skipping would then drop every record.
 poison-record-advice-java = Catch `RecordDeserializationException`, save the record, and `seek()` to its offset plus one.
 poison-record-advice-spring = Use `DefaultErrorHandler` with a finite back-off and a `DeadLetterPublishingRecoverer`. Without a recoverer, the record is only logged.
-poison-record-advice-spring-format = Wrap the deserializer in `ErrorHandlingDeserializer`. Add a `DeadLetterPublishingRecoverer`, or the record is only logged.
+poison-record-advice-spring-format = Wrap the deserializer in `ErrorHandlingDeserializer`. Add a `DeadLetterPublishingRecoverer`, or the record is only logged. A batch listener receives the record with a null key or value instead. It must check the deserialization exception header and throw `BatchListenerFailedException` for that record, or the offset is committed and the record is lost.
 poison-record-advice-streams = Since Kafka 3.9, `processing.exception.handler` can continue, which drops the record.
 poison-record-advice-streams-format = `LogAndContinueExceptionHandler` in `deserialization.exception.handler` (prefixed with `default.` before Kafka 4.0) drops such records.
 poison-record-advice-task = `errors.tolerance=all` skips records that fail in converters or transforms. They are lost unless you set `errors.deadletterqueue.topic.name`.
 poison-record-advice-smallrye = Set the channel's `failure-strategy=dead-letter-queue`; `ignore` drops the record.
 poison-record-advice-smallrye-format = Give the channel a `DeserializationFailureHandler` that saves the record.
-poison-record-advice-kafkajs = Catch the error in the handler; a thrown error makes the client fetch the record again.
+poison-record-advice-kafkajs = A thrown error makes the client fetch the record again. Catch it for each record, save the record to a dead-letter topic, and throw if that fails. If the handler only catches the error, the offset is committed and the record is lost; an early return from `eachBatch` by default loses the rest of the batch too.
 poison-record-advice-skip = To skip it unprocessed, copy it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-offset NEXT --dry-run`, then use `--execute`. Uncommitted records before it are skipped too.
 poison-record-advice-skip-kaas = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
 

@@ -19,7 +19,7 @@ session-timeout-title = 消费者停止发送心跳
 session-timeout-explanation = 协调器在整个会话超时内没有收到心跳，于是移除了该成员。进程可能被终止、冻结或与网络断开。会话过期之前，它的分区无人消费。
 session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` 或 `session expired`；kaas 不记录这两者。在此之前，消费者日志会有一段空白或连接错误。
 session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`，或把 `sessionTimeout` 调到高于最长处理时间。
-session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请把阻塞调用放入 `run_in_executor` 并 await 其结果。
+session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
 session-timeout-advice-kafka-python = 心跳由 Python 线程发送。请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
 session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。退出时请关闭消费者；即便如此，静态成员以及默认配置的 Kafka Streams 仍会留在组内。
 session-timeout-advice-classic = 如需容忍停顿，请调高 `{ $session }`。发现崩溃所需的时间也会随之变长。
@@ -31,11 +31,11 @@ member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加
 member-churn-advice-source = 让消费者持续运行，不要反复创建。健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
 member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
 member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
-member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。不要在处理出错时返回。
-member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。
-member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。
-member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。
-member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。
+member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
+member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
 coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能抹掉其他分区的 Offset。
@@ -73,7 +73,7 @@ coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` �
 coordinator-loading-advice-wait = 请等待；重启 broker 会使加载从头开始。之后用 `kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe --topic-list __consumer_offsets` 检查分区大小；如果持续增长，请修复 log cleaner。
 
 metadata-changed-title = 主题、分区或订阅发生了变化
-metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。静态成员重启后订阅了其他主题，也属于这类变化。
+metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。
 metadata-changed-confirmation = 组 leader 日志中的 `cached metadata has changed` 会列出变化前后的分区数。使用 `group.protocol=consumer` 时，协调器日志会显示该变化。
 metadata-changed-advice-expected = 每次变化引起一次重平衡，无需处理。如果反复发生，请收窄订阅模式，并让所有成员订阅相同的主题。
 metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 `{ $reset }` 从末尾开始，它最初的记录会被跳过。
@@ -163,7 +163,7 @@ offset-out-of-range-confirmation = 如需确认，请将消费者报错中的 Of
 offset-out-of-range-advice-retention = 已删除的记录只能从数据源重新写入。请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。
 offset-out-of-range-advice-reset = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
 offset-out-of-range-advice-backlog = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`：它会跳到第一个 Offset；若已超出最后一个 Offset，则会等待。
+offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并把消费者组重置到该主题最早的 Offset。已从新主题读取的记录会被重复处理。
 offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset。请将已处理的数据与数据源核对。如果该组已越过截断点，请停止该组并重置到该 Offset。
 offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
 
@@ -192,7 +192,7 @@ commit-during-rebalance-title = 重平衡进行中导致提交失败
 commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
 commit-during-rebalance-advice-repeat = 如果处理逻辑能容忍重复的记录，偶尔失败无需处理。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
-commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException`，调用 `poll()`，再为仍然持有的分区重新提交。同时在 `onPartitionsRevoked` 中提交。
+commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录再重新提交，或为仍然持有的分区显式提交已处理记录的 Offset。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset。
 commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
 commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 `{ $poll }` 之内处理完。
 commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中提交已处理的记录。
@@ -212,13 +212,13 @@ poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把�
 poison-record-advice-format = 如果记录无法反序列化，请先检查反序列化器和 schema registry：若问题出在它们，跳过会丢弃所有记录。
 poison-record-advice-java = 捕获 `RecordDeserializationException`，保存该记录，再 `seek()` 到其 Offset 加一的位置。
 poison-record-advice-spring = 使用 `DefaultErrorHandler`，并配置有限的退避和 `DeadLetterPublishingRecoverer`。没有 recoverer 时，该记录只会写入日志。
-poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。
+poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
 poison-record-advice-streams = 自 Kafka 3.9 起，`processing.exception.handler` 可以选择继续，该记录会被丢弃。
 poison-record-advice-streams-format = 把 `deserialization.exception.handler`（Kafka 4.0 之前带 `default.` 前缀）设为 `LogAndContinueExceptionHandler` 会丢弃这类记录。
 poison-record-advice-task = `errors.tolerance=all` 会跳过在 converter 或 transform 中失败的记录。除非设置 `errors.deadletterqueue.topic.name`，否则这些记录会丢失。
 poison-record-advice-smallrye = 为该 channel 设置 `failure-strategy=dead-letter-queue`；`ignore` 会丢弃该记录。
 poison-record-advice-smallrye-format = 为该 channel 配置一个保存该记录的 `DeserializationFailureHandler`。
-poison-record-advice-kafkajs = 在处理函数中捕获错误；抛出错误会使客户端重新拉取该记录。
+poison-record-advice-kafkajs = 抛出错误会使客户端重新拉取该记录。请逐条捕获错误，把记录存入死信主题，保存失败时再抛出。如果处理函数只捕获错误，Offset 会被提交，该记录随之丢失；默认情况下，从 `eachBatch` 提前返回还会丢失该批次的其余记录。
 poison-record-advice-skip = 如需不处理而直接跳过，请先复制该记录，停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-offset NEXT --dry-run`，再改用 `--execute`。它之前未提交的记录也会被跳过。
 poison-record-advice-skip-kaas = 如需不经处理直接跳过，请先复制该记录，再将其分区重置到下一个 Offset。它之前未提交的记录也会被跳过。
 
