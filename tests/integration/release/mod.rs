@@ -1,5 +1,7 @@
-//! Programs written against release 76c84844. They must compile and pass unchanged.
+//! Programs written against release 76c84844, and the whole public API of release 0a1ad0a9.
+//! They must compile and pass unchanged.
 
+mod api_0a1ad0a9;
 mod examples;
 mod program;
 mod signatures;
