@@ -1,5 +1,5 @@
-// What the releases wrote or documented keeps working: links, browser storage, scenario files, exported data, URL
-// parameters and the <kaas-orrery> element. The fixtures were written by the releases and are never regenerated.
+// What the releases wrote or documented keeps working: links, browser storage, scenario files, walkthroughs, exported
+// data, URL parameters and the <kaas-orrery> element. The fixtures come from the releases and are never regenerated.
 import assert from "node:assert/strict";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,8 @@ import { deflateSync, inflateSync } from "node:zlib";
 import { Cluster } from "../../npm/dist/node.js";
 import { differences } from "../node/release/compare.mjs";
 import { coordinators, download, heading, temporaryFolder, titled } from "./support/documents.mjs";
-import { button, clipboard, copyLink, idle, openFile, ready, serve, singleFile } from "./support/page.mjs";
+import { button, clipboard, copyLink, idle, openFile, ready, serve, showView, singleFile } from "./support/page.mjs";
+import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 import { open } from "./support.mjs";
 
 const WIDE = { viewport: { width: 1600, height: 1000 }, permissions: ["clipboard-read", "clipboard-write"] };
@@ -109,12 +110,18 @@ test("a link of format s opens whole", async (t) => {
   await assertNoProblem(page);
 });
 
-for (const { description, fragment, visible } of read("stored-76c84844/links.json")) {
-  test(`a stored link of format 2 opens whole: ${description}`, async (t) => {
+const linksOfFormat2 = ["76c84844", "0a1ad0a9"].flatMap((release) =>
+  read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
+);
+for (const { release, description, fragment, visible } of linksOfFormat2) {
+  test(`a stored link of format 2 opens whole: ${release}, ${description}`, async (t) => {
     const page = await start(t, `/${fragment}`);
     await shows(page, visible, "body");
     await assertNoProblem(page);
-    assert.deepEqual(differences(unpack(fragment), unpack(await copyLink(page))), []);
+    const record = unpack(fragment);
+    // A presented walkthrough has a Share menu of its own.
+    const link = await copyLink(page, record.look.step ? page : undefined);
+    assert.deepEqual(differences(record, unpack(link)), []);
   });
 }
 
@@ -130,6 +137,22 @@ test("a stored session of format 2 comes back with its volume and its view", asy
   assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
 });
 
+test("a stored session comes back with its accepted finding and the progress in the course", async (t) => {
+  const { localStorage, mustComeBack } = read("stored-0a1ad0a9/storage.json");
+  const progress = read("stored-0a1ad0a9/progress.json");
+  const page = await startWithStorage(t, { ...localStorage, ...progress.localStorage });
+  await titled(page, "messy.tar");
+  await shows(page, mustComeBack.visible);
+  await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+  await button(page, "Dismiss").click();
+  const entry = JSON.parse(Object.values(localStorage)[0]);
+  const { document, volume } = unpack(`#${entry.session}`);
+  assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
+  await page.getByRole("region", { name: "Accepted" }).getByRole("button").waitFor();
+  await showView(page, "Learn");
+  await shows(page, [new RegExp(`\\b${progress.mustComeBack.correct} of \\d+ answered correctly`)]);
+});
+
 test("a lab's recording opens whole", async (t) => {
   const recording = read("stored-76c84844/lab-recording.json");
   const page = await start(t, "/");
@@ -143,16 +166,23 @@ test("a lab's recording opens whole", async (t) => {
 });
 
 test("the data of an exported page opens in this page", async (t) => {
-  const file = join(temporaryFolder(t), "exported.html");
-  const data = readFileSync(fixture("stored-76c84844/exported-data.html"), "utf8");
-  const html = readFileSync(new URL(singleFile), "utf8");
-  const end = html.lastIndexOf("</body>");
-  writeFileSync(file, html.slice(0, end) + data + html.slice(end));
-  const page = await open(t, { url: pathToFileURL(file).href, context: WIDE });
-  await ready(page);
-  await idle(page);
+  const page = await startExported(t, "stored-76c84844/exported-data.html");
   await shows(page, ["orders", "search"]);
   await assertNoProblem(page);
+});
+
+test("an exported walkthrough opens whole, and follows the parameters step and edit", async (t) => {
+  const { walkthrough } = read("stored-0a1ad0a9/walkthrough.json");
+  const page = await startExported(t, "stored-0a1ad0a9/exported-data.html");
+  await atStep(page, 1);
+  await goToStep(page, walkthrough.length);
+  await shows(page, walkthrough.at(-1).code, "body");
+  await page.evaluate(() => location.assign("#step=2&edit=1"));
+  await atStep(page, 2);
+  assert.equal(await page.getByLabel("Title", { exact: true }).inputValue(), walkthrough[1].title);
+  assert.equal(await stepTitle(page).innerText(), "kaas-1 kaas-2");
+  await assertNoProblem(page);
+  assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
 });
 
 test("?lang= wins over the browser's language and the stored one; ?embed=1 hides the top bar", async (t) => {
@@ -197,6 +227,18 @@ test("the element follows its attributes lesson, link, lang and site", async (t)
 
 async function start(t, path) {
   const page = await open(t, { path, context: WIDE });
+  await ready(page);
+  await idle(page);
+  return page;
+}
+
+/** Opens this page as one file, with the data that a release embedded in its own. */
+async function startExported(t, path) {
+  const file = join(temporaryFolder(t), "exported.html");
+  const html = readFileSync(new URL(singleFile), "utf8");
+  const end = html.lastIndexOf("</body>");
+  writeFileSync(file, html.slice(0, end) + readFileSync(fixture(path), "utf8") + html.slice(end));
+  const page = await open(t, { url: pathToFileURL(file).href, context: WIDE });
   await ready(page);
   await idle(page);
   return page;

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { additions, differences, maskProse } from "./release/compare.mjs";
 import { fixtures } from "./release/inputs.mjs";
 import { expected, observe, RELEASES, releasesWith, SUITES } from "./release/suites.mjs";
+import { drawn, isWellFormed } from "./release/svg.mjs";
 import { folder, home, tests } from "./support/project.mjs";
 
 for (const suite of SUITES) {
@@ -46,6 +47,16 @@ test("a later release records only what it adds", () => {
   assert.deepEqual(additions(earlier, later), { list: [{}, { b: null }, 3], added: false });
   assert.deepEqual(differences(additions(earlier, later), later), []);
   assert.equal(additions(later, later), undefined);
+});
+
+test("a figure must be well-formed and self-contained", () => {
+  const svg = (content) => `<svg width="1">${content}</svg>`;
+  assert.ok(isWellFormed(svg('<g><path d="M0 0"/><text>a &amp; b</text></g>')));
+  for (const content of ["<g>", "<g></a>", "<g x=1></g>", "a & b", "a < b", '</svg><svg width="1">']) {
+    assert.equal(isWellFormed(svg(content)), false, content);
+  }
+  const isSelfContained = (content) => drawn(svg(content)).selfContained;
+  assert.deepEqual(['<use href="#a"/>', '<use href="a.svg"/>', "<script/>"].map(isSelfContained), [true, false, false]);
 });
 
 // Paths<T> lists the fields and string literals of T: none may disappear. Widen<T> lets unions in results grow.

@@ -37,9 +37,9 @@ export function run(context, line, observe) {
   return { status, ...observe(stdout, stderr) };
 }
 
-/** Starts a command that runs until it is stopped. */
-export function start(context, line) {
-  return spawn(process.execPath, argumentsOf(context, line), { cwd: context.directory });
+/** Starts a command that runs until it is stopped. `words` are further arguments, which may contain spaces. */
+export function start(context, line, ...words) {
+  return spawn(process.execPath, [...argumentsOf(context, line), ...words], { cwd: context.directory });
 }
 
 export function withoutRandomParts(addresses) {

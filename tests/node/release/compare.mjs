@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 
 const PROSE = "<prose>";
 const PROSE_FIELDS = new Set(
-  `about action advice args assumption assumptions briefing change checks columns consumers difference effects
-   explanation fetch gaps headline inputs message note notes problem reason remedies replaySummary says sentence
-   stopped summary systems text title unchecked warnings why`.split(/\s+/),
+  `about action advice args assumption assumptions briefing change checks columns consumers decisionText difference
+   effects explanation fetch gaps headline inputs message note notes problem reason reasons remedies replaySummary
+   replayVerdict says sentence stopped summary systems text title unchecked unknown warnings why`.split(/\s+/),
 );
 
 /** The result of a call as JSON data, or the error that it threw. */

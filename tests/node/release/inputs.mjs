@@ -86,7 +86,7 @@ export function writeInputs(directory) {
   symlinkSync("../volume/__cluster", at("linked/__cluster"));
   copyFileSync(savedScenario, at("new-scenario.json"));
   copyFileSync(join(tests, "fixtures/stored-76c84844/lab-recording.json"), at("lab-recording.json"));
-  for (const name of ["logs", "kafka-tables", "kaas-runs"]) symlinkSync(join(tests, "cases", name), at(name));
+  for (const name of ["logs", "kafka-tables", "kaas-runs", "pasted"]) symlinkSync(join(tests, "cases", name), at(name));
   symlinkSync(join(tests, "snapshots"), at("snapshots"));
   write("consumer.properties", "group.id=billing\nsession.timeout.ms=3000\nheartbeat.interval.ms=3000\n");
   const tar = (...args) => execFileSync("tar", args, { cwd: directory });

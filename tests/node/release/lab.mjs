@@ -1,4 +1,4 @@
-// Release cases: the lab, on 127.0.0.1. Its clock is real, so times, ports and tokens are not recorded.
+// Release cases: the lab, on 127.0.0.1. Its clock is real, so times, ports, tokens and random seeds are not recorded.
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -87,7 +87,7 @@ async function shutdown(api, lab) {
   await lab.apply([{ cluster: "shutdown", broker: before }]);
   const stopped = lab.events().find(({ what }) => what === "brokerStopped");
   const { text, complete, endsAt } = lab.scenario("saved");
-  const { steps, ...head } = JSON.parse(text);
+  const { steps, seed, ...head } = JSON.parse(text);
   return {
     coordinators: [before, lab.coordinator("orders")],
     up: lab.brokers.map(({ up }) => up),

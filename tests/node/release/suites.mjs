@@ -9,6 +9,8 @@ import { corrected } from "./corrections.mjs";
 import { fixtures, writeInputs } from "./inputs.mjs";
 
 const FIRST = ["entries", "library", "errors", "cluster", "cli"];
+const SECOND = [...FIRST, "diagnose", "tables", "volumes", "simulations", "learning", "lab"];
+const THIRD = [...SECOND, "figures", "gates", "deployments", "walkthroughs", "causes", "verdicts"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -16,10 +18,8 @@ const FIRST = ["entries", "library", "errors", "cluster", "cli"];
  */
 export const RELEASES = {
   f4fd655: { suites: FIRST, declarations: { types: "kaas-orrery" } },
-  "76c84844": {
-    suites: [...FIRST, "diagnose", "tables", "volumes", "simulations", "learning", "lab"],
-    declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" },
-  },
+  "76c84844": { suites: SECOND, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
+  "0a1ad0a9": { suites: THIRD, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
