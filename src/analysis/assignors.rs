@@ -1,13 +1,10 @@
-//! Checks what a user gives to an assignor, and writes a group in the same form.
+//! Checks what a user gives to an assignor.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use indexmap::IndexMap;
-use serde_json::{Value, json};
-
-use super::arguments::{ArgumentError, TopicId};
-use crate::assignor::{Assignor, Group, Member, Partition, Topic};
-use crate::base::json::{self, Json};
+use super::arguments::ArgumentError;
+use crate::assignor::{Assignor, Group};
+use crate::base::json;
 use crate::base::messages::{Message, keys};
 use crate::base::names;
 
@@ -62,40 +59,5 @@ pub fn parse_assignor(name: &str) -> Result<Assignor, ArgumentError> {
             .with("found", json::quoted(name))
             .with("known", Assignor::ALL.map(Assignor::as_str).join(", "))
             .into()
-    })
-}
-
-impl Group {
-    /// The group in the form that the package's `assign()` takes.
-    #[must_use]
-    pub fn to_json(&self) -> Json {
-        let by_topic = |value: fn(&Topic) -> Value| -> Value {
-            self.topics
-                .iter()
-                .map(|(name, topic)| (&**name, value(topic)))
-                .collect()
-        };
-        Json::from(json!({
-            "topics": by_topic(|topic| json!(topic.partitions)),
-            "partitionRacks": by_topic(|topic| json!(topic.racks)),
-            "topicIds": by_topic(|topic| json!(TopicId::encode(topic.id))),
-            "members": self.members.iter().map(member_value).collect::<Value>(),
-        }))
-    }
-}
-
-fn member_value(member: &Member) -> Value {
-    let mut owned: IndexMap<&str, Vec<i32>> = IndexMap::new();
-    for Partition { topic, partition } in &member.owned {
-        owned.entry(topic).or_default().push(*partition);
-    }
-    json!({
-        "memberId": member.id,
-        "groupInstanceId": member.instance,
-        "rackId": member.rack,
-        "topics": member.topics,
-        "ownedPartitions": Value::from_iter(owned),
-        "generation": member.generation,
-        "subscriptionGeneration": member.subscription_generation,
     })
 }

@@ -14,6 +14,7 @@ mod constrained;
 mod general;
 mod indexed;
 pub(crate) mod java;
+mod json;
 mod range;
 mod record_order;
 mod report;

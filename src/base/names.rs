@@ -11,6 +11,18 @@ pub(crate) fn hint<'a>(name: &str, known: impl IntoIterator<Item = &'a str>) -> 
     Vec::from_iter(likely(name, known).map(question))
 }
 
+/// Whether a file name without its extension is `name`, or that of a copy such as `name (1)` or
+/// `Copy of Name`.
+#[must_use]
+pub fn is_file_name_of(stem: &str, name: &str) -> bool {
+    let stem = stem.to_lowercase();
+    stem.split_once(&name.to_lowercase())
+        .is_some_and(|(before, after)| {
+            let is_letter = |ch: char| ch.is_ascii_alphabetic();
+            !before.ends_with(is_letter) && !after.starts_with(is_letter)
+        })
+}
+
 /// The known name that `name` most likely stands for, if one is close.
 ///
 /// Numbers are never corrected: `kaas-9` is another broker, not a misspelling of `kaas-0`.

@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde::de::{Deserializer as _, IgnoredAny, MapAccess, Visitor};
 
+pub use crate::base::names::is_file_name_of;
 use crate::input::log::is_diagnosable;
 use crate::input::policy::{ROOT_DIR, is_at_top};
 use crate::input::tables::is_table;
@@ -70,18 +71,6 @@ impl Format {
             Self::Scenario | Self::KafkaTables | Self::Log | Self::Unknown => None,
         }
     }
-}
-
-/// Whether a file name without its extension is `name`, or that of a copy such as `name (1)` or
-/// `Copy of Name`.
-#[must_use]
-pub fn is_file_name_of(stem: &str, name: &str) -> bool {
-    let stem = stem.to_lowercase();
-    stem.split_once(&name.to_lowercase())
-        .is_some_and(|(before, after)| {
-            let is_letter = |ch: char| ch.is_ascii_alphabetic();
-            !before.ends_with(is_letter) && !after.starts_with(is_letter)
-        })
 }
 
 /// Whether the name is that of an archive. It only selects the error for other content.

@@ -32,3 +32,6 @@ pub(crate) mod takeover;
 pub mod transaction_files;
 pub(crate) mod transactions;
 pub mod versions;
+
+/// The product's name, which is the same in every language.
+pub const NAME: &str = "kaas";

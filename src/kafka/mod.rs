@@ -29,3 +29,6 @@ mod store;
 mod timers;
 mod topics;
 pub mod view;
+
+/// The product's name, which is the same in every language.
+pub const NAME: &str = "Apache Kafka";

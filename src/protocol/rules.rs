@@ -235,6 +235,11 @@ pub fn faulty_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
     })
 }
 
+/// The faulty variants that the explorer and comparisons offer. Neither has a broker's bootstrap.
+pub fn explored_variants() -> impl Iterator<Item = (&'static str, &'static str)> {
+    faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
+}
+
 /// Defines `Rules` and `RULES` from each rule's field, scenario id and source.
 macro_rules! rules {
     ($($(#[$doc:meta])* $field:ident: $variants:ident = $id:literal, $source:literal;)+) => {

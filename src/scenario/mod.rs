@@ -21,6 +21,7 @@ mod subjects;
 mod syntax;
 mod touch;
 pub(crate) mod value;
+mod variation;
 pub mod walkthrough;
 pub(crate) mod wire;
 mod write;
@@ -47,6 +48,8 @@ pub(crate) use syntax::{setting_names, written};
 pub use touch::{TOUCH, Touch};
 pub(crate) use touch::{is_touch_step, touched_group};
 pub use value::for_javascript;
+pub(crate) use variation::faulty_title;
+pub use variation::{RebalanceProtocol, Variation};
 pub(crate) use write::{head_json, lines_to_text, rules_json, to_text, with_at};
 
 use crate::base::json::Json;
@@ -117,6 +120,15 @@ impl Flavor {
         match self {
             Self::Kafka => Self::Kaas,
             Self::Kaas => Self::Kafka,
+        }
+    }
+
+    /// The product's name, which is the same in every language.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Kafka => crate::kafka::NAME,
+            Self::Kaas => crate::kaas::NAME,
         }
     }
 

@@ -72,7 +72,8 @@ pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
 pub use tables::TABLE_CONSUMERS_MAX;
-pub use variation::Variation;
+
+pub use crate::scenario::Variation;
 
 use self::job::Destination;
 use self::script::{EditHistory, Script};

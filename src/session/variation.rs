@@ -11,36 +11,10 @@ use super::{Action, Change, Job, Session, SessionError};
 use crate::analysis::deployment::RebalanceProtocol;
 use crate::assignor::Assignor;
 use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
 use crate::client::{GroupProtocol, Settings};
 use crate::protocol::rules::{RULES, Rules};
-use crate::scenario::Flavor;
 use crate::scenario::value::{text_of, with, without};
-
-/// What differs from a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Variation {
-    /// kaas follows its real rules.
-    RealRules,
-    /// All consumers rebalance with this protocol.
-    Protocol(RebalanceProtocol),
-    /// All consumers are static members, or else none is.
-    StaticMembers(bool),
-}
-
-impl Variation {
-    /// The name of its run in a figure.
-    #[must_use]
-    pub fn title(self) -> Message {
-        match self {
-            Self::RealRules => keys::FIGURE_REAL_RULES.into(),
-            Self::Protocol(RebalanceProtocol::Consumer) => keys::FIGURE_CONSUMER_PROTOCOL.into(),
-            Self::Protocol(protocol) => protocol.title(),
-            Self::StaticMembers(true) => keys::FIGURE_STATIC_MEMBERS.into(),
-            Self::StaticMembers(false) => keys::FIGURE_DYNAMIC_MEMBERS.into(),
-        }
-    }
-}
+use crate::scenario::{Flavor, Variation};
 
 impl Session {
     /// The protocol of a group's first consumer, and then the others that the system has.

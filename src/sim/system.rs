@@ -64,8 +64,8 @@ impl System {
     /// The error for an operation that only the other system has.
     pub(super) const fn unsupported(&self) -> ModelError {
         let system = match self {
-            Self::Kaas(_) => "kaas",
-            Self::Kafka(_) => "Apache Kafka",
+            Self::Kaas(_) => kaas::NAME,
+            Self::Kafka(_) => kafka::NAME,
         };
         ModelError::UnsupportedCommand { system }
     }

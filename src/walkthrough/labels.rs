@@ -1,12 +1,11 @@
 //! The name and the summary of each run of a step.
 
 use super::{ShownRun, ShownStep, caption};
-use crate::analysis::deployment::RebalanceProtocol;
 use crate::base::cast::u64_of;
 use crate::base::messages::{Locale, Message, keys};
 use crate::figure::cluster::run_summary;
 use crate::protocol::rules::{RULES, Rules};
-use crate::scenario::Flavor;
+use crate::scenario::faulty_title;
 use crate::scenario::walkthrough::Comparison;
 use crate::session::Variation;
 
@@ -32,8 +31,7 @@ impl ShownStep {
             .flat_map(|other| &other.consumers)
             .map(|(name, value)| format!("{name}={value}"));
         let parts = [
-            differs(|other| other.flavor.is_some())
-                .then(|| system_name(run.run().flavor()).to_owned()),
+            differs(|other| other.flavor.is_some()).then(|| run.run().flavor().name().to_owned()),
             differs(|other| other.rules.is_some()).then(|| rules(run, locale)),
             differs(|other| other.protocol.is_some())
                 .then(|| first(run.session.protocol_variations(group)))
@@ -74,63 +72,6 @@ impl ShownStep {
     }
 }
 
-impl Comparison {
-    /// The comparisons that need no input, for a run of this system.
-    #[must_use]
-    pub fn offered(flavor: Flavor, rules: Rules) -> Vec<(Self, Message)> {
-        let system =
-            Message::new(keys::WALKTHROUGH_SYSTEM).with("name", system_name(flavor.other()));
-        let mut offered = vec![(
-            Self {
-                flavor: Some(flavor.other()),
-                ..Self::default()
-            },
-            system,
-        )];
-        let protocols = RebalanceProtocol::ALL
-            .into_iter()
-            .filter(|protocol| flavor == Flavor::Kafka || protocol.assignor().is_some());
-        offered.extend(protocols.map(|protocol| {
-            (
-                Self {
-                    protocol: Some(<&str>::from(protocol).to_owned()),
-                    ..Self::default()
-                },
-                Variation::Protocol(protocol).title(),
-            )
-        }));
-        offered.extend([true, false].map(|is_static| {
-            (
-                Self {
-                    is_static: Some(is_static),
-                    ..Self::default()
-                },
-                Variation::StaticMembers(is_static).title(),
-            )
-        }));
-        if rules != Rules::default() {
-            offered.push((
-                Self {
-                    rules: Some([].into()),
-                    ..Self::default()
-                },
-                Variation::RealRules.title(),
-            ));
-        } else if flavor == Flavor::Kaas {
-            offered.extend(crate::verify::explore::variants().map(|(rule, variant)| {
-                (
-                    Self {
-                        rules: Some([(rule.to_owned(), variant.to_owned())].into()),
-                        ..Self::default()
-                    },
-                    faulty(&format!("{rule}={variant}")),
-                )
-            }));
-        }
-        offered
-    }
-}
-
 fn rules(run: &ShownRun, locale: Locale) -> String {
     let own = run.session.rules();
     let changed = RULES
@@ -141,18 +82,7 @@ fn rules(run: &ShownRun, locale: Locale) -> String {
         .collect();
     match changed.is_empty() {
         true => Variation::RealRules.title(),
-        false => faulty(&changed.join(", ")),
+        false => faulty_title(&changed.join(", ")),
     }
     .text_in(locale)
-}
-
-fn faulty(rules: &str) -> Message {
-    Message::new(keys::WALKTHROUGH_FAULTY).with("rules", rules)
-}
-
-const fn system_name(flavor: Flavor) -> &'static str {
-    match flavor {
-        Flavor::Kaas => "kaas",
-        Flavor::Kafka => "Apache Kafka",
-    }
 }

@@ -77,10 +77,6 @@ impl HealthName {
 }
 
 impl TopicId {
-    pub(crate) fn encode(id: u128) -> Self {
-        Self(URL_SAFE_NO_PAD.encode(id.to_be_bytes()))
-    }
-
     /// The 128 bits of the id.
     #[must_use]
     pub fn decode(&self) -> Option<u128> {

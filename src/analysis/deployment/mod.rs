@@ -19,12 +19,12 @@ use serde::Serialize;
 pub use self::parse::parse_deployment;
 pub use self::script::GROUP;
 use crate::analysis::ownership::{Ownership, Workload};
-use crate::assignor::Assignor;
 use crate::base::error::ModelError;
 use crate::base::messages::{Message, keys, localize_fields};
 use crate::base::time::Millis;
 use crate::client::ownership_log::OwnershipLog;
 use crate::scenario::Flavor;
+pub use crate::scenario::RebalanceProtocol;
 use crate::sim::{Progress, Uninterrupted, complete};
 
 /// How much of the time before the first restart a history includes.
@@ -90,45 +90,6 @@ impl Default for Deployment {
             static_members: false,
             kill: false,
         }
-    }
-}
-
-/// How a group rebalances.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
-#[serde(rename_all = "lowercase")]
-#[strum(serialize_all = "lowercase")]
-pub enum RebalanceProtocol {
-    /// The classic protocol with the range assignor.
-    Eager,
-    /// The classic protocol with the cooperative-sticky assignor.
-    Cooperative,
-    /// The consumer protocol with the uniform assignor.
-    Consumer,
-}
-
-impl RebalanceProtocol {
-    /// All of them, oldest first.
-    pub const ALL: [Self; 3] = [Self::Eager, Self::Cooperative, Self::Consumer];
-
-    /// The client-side assignor that selects it.
-    pub(crate) const fn assignor(self) -> Option<Assignor> {
-        match self {
-            Self::Eager => Some(Assignor::Range),
-            Self::Cooperative => Some(Assignor::CooperativeSticky),
-            Self::Consumer => None,
-        }
-    }
-
-    /// The name in figures.
-    #[must_use]
-    pub fn title(self) -> Message {
-        Message::new(keys::FIGURE_PROTOCOL).with("protocol", self.as_str())
-    }
-
-    /// Returns the name used in results.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
     }
 }
 

@@ -56,10 +56,7 @@ impl Drill {
     /// What the engineer on call is told.
     #[must_use]
     pub fn briefing(&self) -> Message {
-        let system = match self.incident.flavor() {
-            Flavor::Kafka => "Apache Kafka",
-            Flavor::Kaas => "kaas",
-        };
+        let system = self.incident.flavor().name();
         Message::new(keys::DRILL_BRIEFING)
             .with("group", self.incident.group())
             .with("topic", self.incident.topic())

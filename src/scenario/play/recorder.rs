@@ -8,7 +8,7 @@ use super::changes::ChangeTracker;
 use super::event_log::EventLog;
 use super::player::{Aborted, StepObserver, play};
 use super::query::Observed;
-use super::resolve::{Usage, resolve};
+use super::resolve::{Usage, resolve, response_json, response_json_for};
 use crate::base::json::{Json, Kind, Member};
 use crate::base::messages::{Message, keys};
 use crate::base::time::Millis;
@@ -207,7 +207,7 @@ impl Recorder<'_> {
         if has_placeholder(response) {
             match (received, text(response)) {
                 (Some(_), _) => {
-                    let actual = exchange?.json_for(response)?;
+                    let actual = response_json_for(exchange?, response)?;
                     let write = |value: &Json| {
                         self.response_pattern(value)
                             .unwrap_or_else(|| escaped(value))
@@ -348,7 +348,9 @@ impl Recorder<'_> {
 /// The response to the named request, if it has reached the sender.
 fn received<'s>(name: &str, simulation: &'s Simulation) -> Option<&'s Json> {
     let exchange = simulation.network().exchange(name)?;
-    exchange.received(simulation.now()).and(exchange.json())
+    exchange
+        .received(simulation.now())
+        .and(response_json(exchange))
 }
 
 /// Whether the text ends like a generated member id: a UUID in Kafka, 16 hex digits in kaas.

@@ -117,7 +117,11 @@ impl RunReport {
             ("stopped", string_or_null(stopped.as_deref())),
             (
                 "bills",
-                array(self.bills.iter().map(|(group, bill)| bill.json(group))),
+                array(
+                    self.bills
+                        .iter()
+                        .map(|(group, bill)| impact_json(bill, group)),
+                ),
             ),
         ]);
         if with_trace {
@@ -180,31 +184,29 @@ impl RunReport {
     }
 }
 
-impl Impact {
-    fn json(&self, group: &str) -> Json {
-        let partitions = self.partitions.iter().map(|(partition, reading)| {
-            object([
-                ("partition", string(name(partition))),
-                ("unreadMs", number(reading.unread_ms)),
-                ("contestedMs", number(reading.contested_ms)),
-                ("moved", number(reading.moved)),
-                ("returned", number(reading.returned)),
-            ])
-        });
-        let refusals = self.refusals.iter().map(|(refusal, times)| {
-            object([
-                ("broker", string(&*refusal.broker)),
-                ("request", string(refusal.request)),
-                ("error", string(refusal.error)),
-                ("times", number(*times)),
-            ])
-        });
+fn impact_json(impact: &Impact, group: &str) -> Json {
+    let partitions = impact.partitions.iter().map(|(partition, reading)| {
         object([
-            ("group", string(group)),
-            ("partitions", array(partitions)),
-            ("refusals", array(refusals)),
+            ("partition", string(name(partition))),
+            ("unreadMs", number(reading.unread_ms)),
+            ("contestedMs", number(reading.contested_ms)),
+            ("moved", number(reading.moved)),
+            ("returned", number(reading.returned)),
         ])
-    }
+    });
+    let refusals = impact.refusals.iter().map(|(refusal, times)| {
+        object([
+            ("broker", string(&*refusal.broker)),
+            ("request", string(refusal.request)),
+            ("error", string(refusal.error)),
+            ("times", number(*times)),
+        ])
+    });
+    object([
+        ("group", string(group)),
+        ("partitions", array(partitions)),
+        ("refusals", array(refusals)),
+    ])
 }
 
 impl Failure {

@@ -86,30 +86,23 @@ fn resolve_within(
 fn look_up(name: &str, path: &str, simulation: &Simulation) -> Option<Json> {
     match simulation.clients().get(name) {
         Some(client) => value_at(&client_facts(client), path).cloned(),
-        None => value_at(simulation.network().exchange(name)?.json()?, path).cloned(),
+        None => value_at(response_json(simulation.network().exchange(name)?)?, path).cloned(),
     }
 }
 
-impl Exchange {
-    /// The response with the fields of the request's API version.
-    pub(super) fn json(&self) -> Option<&Json> {
-        let response = self.response()?;
-        let version = self.version.unsigned_abs().into();
-        Some(
-            self.rendered
-                .get_or_init(|| wire::response(response, version, false)),
-        )
-    }
+/// The response with the fields of the request's API version.
+pub(super) fn response_json(exchange: &Exchange) -> Option<&Json> {
+    let response = exchange.response()?;
+    let version = exchange.version.unsigned_abs().into();
+    let render = || wire::response(response, version, false);
+    Some(exchange.rendered.get_or_init(render))
+}
 
-    /// The response, with consumer protocol bytes decoded if the pattern names the decoded fields.
-    pub(super) fn json_for(&self, pattern: &Json) -> Option<Json> {
-        let version = self.version.unsigned_abs().into();
-        Some(wire::response(
-            self.response()?,
-            version,
-            needs_decoding(pattern),
-        ))
-    }
+/// The response, with consumer protocol bytes decoded if the pattern names the decoded fields.
+pub(super) fn response_json_for(exchange: &Exchange, pattern: &Json) -> Option<Json> {
+    let version = exchange.version.unsigned_abs().into();
+    let response = exchange.response()?;
+    Some(wire::response(response, version, needs_decoding(pattern)))
 }
 
 /// Bytes can be written as text or as base64. Returns the form that responses use.

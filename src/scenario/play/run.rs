@@ -8,7 +8,7 @@ use super::mismatch::{Mismatch, check};
 use super::player::{StepObserver, play};
 use super::query::Observed;
 use super::report::{Failure, RunReport};
-use super::resolve::{Usage, resolve};
+use super::resolve::{Usage, resolve, response_json_for};
 use crate::base::cast::{u32_of, u64_of};
 use crate::base::json::Json;
 use crate::base::limits::EVENTS_MAX;
@@ -318,7 +318,7 @@ fn check_response(
     simulation: &Simulation,
 ) -> Result<Option<Mismatch>, Message> {
     let pattern = resolve(pattern, Usage::Pattern, simulation)?;
-    let Some(actual) = exchange.and_then(|exchange| exchange.json_for(&pattern)) else {
+    let Some(actual) = exchange.and_then(|exchange| response_json_for(exchange, &pattern)) else {
         return Ok(None);
     };
     let differences = differences(&pattern, &actual, false);

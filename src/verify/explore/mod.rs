@@ -19,7 +19,8 @@ use crate::base::cast::{u32_of, usize_of};
 use crate::base::error::ModelError;
 use crate::base::lookup::Lookup;
 use crate::base::messages::{Message, localize_fields};
-use crate::protocol::rules::{RULES, Rules, faulty_variants};
+pub use crate::protocol::rules::explored_variants as variants;
+use crate::protocol::rules::{RULES, Rules};
 use crate::scenario::written::WrittenStep;
 use crate::scenario::{self, Outcome, ParseOptions};
 use crate::verify::invariant::{INVARIANTS, Invariant};
@@ -310,10 +311,4 @@ impl Verdict {
             scenario,
         }
     }
-}
-
-/// The incorrect rule variants that affect this model, as (rule, variant). Bootstrap is not
-/// modelled.
-pub fn variants() -> impl Iterator<Item = (&'static str, &'static str)> {
-    faulty_variants().filter(|(rule, _)| *rule != "bootstrap")
 }

@@ -1,15 +1,6 @@
 //! How names from user data are shown: as text, nothing lost, nothing that disturbs its surroundings.
 
 pub use orrery::base::names::{shown, visible};
-use orrery::scenario::Flavor;
-
-/// The product name, which is the same in every language.
-pub fn system_name(flavor: Flavor) -> &'static str {
-    match flavor {
-        Flavor::Kaas => "kaas",
-        Flavor::Kafka => "Apache Kafka",
-    }
-}
 
 /// A name in a narrow place beside what matters more: cut in the middle much earlier.
 pub fn short(name: &str) -> String {

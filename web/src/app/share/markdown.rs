@@ -5,7 +5,7 @@ pub use orrery::base::markdown::escape;
 use super::journal::{GroupMove, JournalEntry};
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::names::{self, system_name};
+use crate::app::names;
 
 /// A volume's verdict, the latest actions, and the moves of the last one.
 pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
@@ -66,7 +66,7 @@ fn moves_table(moves: &[GroupMove]) -> String {
         keys::SHARE_TO,
         keys::SHARE_REASON,
     ];
-    let mut out = format!("\n### {}\n\n", system_name(moves[0].system));
+    let mut out = format!("\n### {}\n\n", moves[0].system.name());
     out += &table_head(headings.map(t));
     for moved in moves.iter().take(MOVES_MAX) {
         let [from, to] = [&moved.from, &moved.to].map(|id| id.as_deref().unwrap_or("–"));

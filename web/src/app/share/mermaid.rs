@@ -7,7 +7,7 @@ use orrery::session::ActionKind;
 use super::journal::JournalEntry;
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, say, t};
-use crate::app::names::{self, system_name};
+use crate::app::names;
 
 pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
     let journal = &journal[journal.len().saturating_sub(ACTIONS_MAX)..];
@@ -62,7 +62,7 @@ pub fn sequence(document: &Document, journal: &[JournalEntry]) -> String {
         for moved in moves {
             *counts
                 .entry((
-                    system_name(moved.system),
+                    moved.system.name(),
                     moved.from.as_deref(),
                     moved.to.as_deref(),
                 ))

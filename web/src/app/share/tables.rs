@@ -3,7 +3,6 @@
 use super::csv::Table;
 use super::journal::JournalEntry;
 use crate::app::document::Document;
-use crate::app::names::system_name;
 use crate::app::progress::{Task, TaskResult};
 
 pub fn moves(journal: &[JournalEntry]) -> String {
@@ -20,7 +19,7 @@ pub fn moves(journal: &[JournalEntry]) -> String {
                 moved.to.as_deref().unwrap_or_default(),
                 &moved.reason,
                 moved.rule,
-                system_name(moved.system),
+                moved.system.name(),
             ]);
         }
     }
@@ -50,7 +49,7 @@ pub async fn events(document: &Document, task: &Task) -> TaskResult<String> {
                     event.what.name(),
                     event.rule.as_str(),
                     &event.to_string(),
-                    system_name(run.flavor()),
+                    run.flavor().name(),
                 ]);
             }
         }

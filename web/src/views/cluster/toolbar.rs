@@ -13,7 +13,6 @@ use super::group_toolbar::{breadcrumbs, group_controls};
 use super::state::{Density, Editor, Setting, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names::system_name;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::tabs::Segmented;
 use crate::widgets::ui;
@@ -38,8 +37,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     } = props;
     let kaas = document.run(Flavor::Kaas);
     let names = vec![
-        system_name(Flavor::Kaas).to_owned(),
-        system_name(Flavor::Kafka).to_owned(),
+        Flavor::Kaas.name().to_owned(),
+        Flavor::Kafka.name().to_owned(),
         t(keys::CLUSTER_BOTH),
     ];
     let selected = SYSTEMS
@@ -57,7 +56,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                         { breadcrumbs(group, &props.on_setting) }
                     }
                     if document.is_live() {
-                        <b>{ system_name(document.primary().flavor()) }</b>
+                        <b>{ document.primary().flavor().name() }</b>
                     } else {
                         <Segmented label={t(keys::CLUSTER_SYSTEM)} options={names} {selected}
                             on_select={on_action.reform(|index: usize| DocumentAction::Show(SYSTEMS[index]))} />

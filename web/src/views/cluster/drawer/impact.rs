@@ -19,7 +19,6 @@ use super::sentences::duration;
 use super::steps::branch_name;
 use super::tabs::TabProps;
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names::system_name;
 use crate::widgets::same::SameArc;
 use crate::widgets::ui;
 
@@ -52,11 +51,11 @@ pub fn compared_runs(session: &Session) -> Vec<NamedRun> {
     let shown = session
         .runs()
         .iter()
-        .map(|run| (system_name(run.flavor()).to_owned(), run));
+        .map(|run| (run.flavor().name().to_owned(), run));
     let branches = session.branches().iter().map(Session::primary).enumerate();
     let branches = branches.map(|(index, run)| {
         (
-            format!("{} ({})", branch_name(index), system_name(run.flavor())),
+            format!("{} ({})", branch_name(index), run.flavor().name()),
             run,
         )
     });
@@ -87,7 +86,7 @@ pub fn ImpactTab(tab: &TabProps) -> Html {
     let so_far = so_far.map(|run| {
         (
             say(keys::DRAWER_SO_FAR)
-                .arg("name", system_name(run.flavor()))
+                .arg("name", run.flavor().name())
                 .text(),
             totals(&run.impact()),
         )

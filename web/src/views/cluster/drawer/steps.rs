@@ -11,7 +11,6 @@ use super::list::List;
 use super::tabs::{TabProps, setter};
 use crate::app::document::{DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::names::system_name;
 use crate::platform::dom;
 use crate::widgets::panel::Panel;
 use crate::widgets::ui;
@@ -55,7 +54,7 @@ fn skipped(session: &Session) -> Vec<(usize, String)> {
             all.push((
                 index,
                 say(keys::DRAWER_SKIPPED)
-                    .arg("system", system_name(run.flavor()))
+                    .arg("system", run.flavor().name())
                     .arg("reason", tell(&reason))
                     .text(),
             ));
@@ -83,7 +82,7 @@ fn moves(session: &Session) -> Vec<(usize, String)> {
             let text = say(keys::DRAWER_STEP_MOVES).count("count", count).text();
             match session.runs().len() {
                 1 => (action, text),
-                _ => (action, format!("{}: {text}", system_name(run.flavor()))),
+                _ => (action, format!("{}: {text}", run.flavor().name())),
             }
         }));
     }

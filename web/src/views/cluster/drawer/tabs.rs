@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::{DrawerProps, events, impact, lanes, listing, requests, steps, timers};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
-use crate::app::names::system_name;
 use crate::app::route::Selection;
 use crate::widgets::callback::filter_map;
 use crate::widgets::menu::{Menu, MenuItem};
@@ -142,7 +141,7 @@ pub fn OpenDrawer(props: &OpenDrawerProps) -> Html {
         <>
             if has_switch {
                 <Segmented label={t(keys::DRAWER_SYSTEM)} selected={*system} on_select={setter(&system)}
-                    options={runs.iter().map(|run| system_name(run.flavor()).to_owned()).collect::<Vec<_>>()} />
+                    options={runs.iter().map(|run| run.flavor().name().to_owned()).collect::<Vec<_>>()} />
             }
             <Menu class="small ghost" label={say(keys::DRAWER_SPEED).arg("factor", *props.speed).text()}>
                 for speed in SPEEDS {

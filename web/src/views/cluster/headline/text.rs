@@ -13,7 +13,7 @@ use orrery::session::{
 use super::{effects, protocol};
 use crate::app::document::{Document, action_label};
 use crate::app::messages::{Key, Locale, Say, keys, locale, say, t, tell};
-use crate::app::names::{self, system_name};
+use crate::app::names;
 
 /// For example "kaas-1 crashed: 4 of 10 groups moved to kaas-2".
 pub fn title(outcome: &Outcome) -> String {
@@ -324,8 +324,8 @@ pub fn difference(difference: &Difference) -> String {
     };
     let only_in = |flavor: Flavor| {
         say(keys::HEADLINE_ONLY_IN)
-            .arg("system", system_name(flavor))
-            .arg("other", system_name(flavor.other()))
+            .arg("system", flavor.name())
+            .arg("other", flavor.other().name())
     };
     let sentence = match (difference.kaas, difference.kafka) {
         (Some(kaas), Some(kafka)) => say(keys::HEADLINE_TIMES)

@@ -25,7 +25,7 @@ pub use self::pin::PinMenu;
 use self::subject::Subject;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
-use crate::app::names::{self, system_name};
+use crate::app::names;
 use crate::app::route::Selection;
 use crate::widgets::fold::Fold;
 use crate::widgets::panel::Panel;
@@ -86,7 +86,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     html! {
         <Panel class="inspector" title={names::shown(id)} on_close={props.on_select.reform(|()| None)}>
             if document.runs().len() > 1 {
-                <Tabs label={t(keys::INSPECTOR_SYSTEM)} tabs={[Flavor::Kaas, Flavor::Kafka].map(|flavor| system_name(flavor).to_owned()).to_vec()} {selected} on_select={on_tab}>
+                <Tabs label={t(keys::INSPECTOR_SYSTEM)} tabs={[Flavor::Kaas, Flavor::Kafka].map(|flavor| flavor.name().to_owned()).to_vec()} {selected} on_select={on_tab}>
                     { body }
                 </Tabs>
             } else {

@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::{Figures, RunState, StageProps};
 use crate::app::document::Document;
 use crate::app::messages::{keys, t, tell};
-use crate::app::names::system_name;
 use crate::app::progress::{Task, TaskError, TaskResult};
 use crate::views::background::use_background;
 use crate::views::cluster::drawer::branch_name;
@@ -39,7 +38,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     let has_captions = runs.len() > 1;
     let shown = runs.map(|(run, outcome)| ShownRun {
         run: RunState::new(run),
-        title: system_name(run.flavor()).to_owned(),
+        title: run.flavor().name().to_owned(),
         summary: outcome
             .iter()
             .filter(|_| has_captions)

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::cluster::GroupDisplay;
 use super::{coordinator_name, marks};
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names::{self, system_name};
+use crate::app::names;
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;
@@ -46,7 +46,7 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
         KAFKA_COLUMNS
     };
     let label = say(keys::CLUSTER_GROUPS_OF)
-        .arg("broker", system_name(run.flavor()))
+        .arg("broker", run.flavor().name())
         .text();
     html! {
         if !rows.is_empty() { <Rows {label} {columns} count={rows.len()} {cells} sort={*sort} {onsort} {selected} {onselect} /> }

@@ -10,7 +10,6 @@ use super::super::tabs::TabProps;
 use super::{details, paused_at};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t, tell};
-use crate::app::names::system_name;
 use crate::app::{names, notice};
 use crate::platform::dom;
 use crate::widgets::choice::Choice;
@@ -280,7 +279,7 @@ fn Predicted(props: &PredictedProps) -> Html {
         move || drop(timer)
     });
     let label = say(keys::REQUESTS_PREDICTION)
-        .arg("system", system_name(props.composer.flavor()))
+        .arg("system", props.composer.flavor().name())
         .text();
     html! {
         <div class="request-prediction" role="status" tabindex="0" aria-label={label.clone()} aria-busy={(shown.0.as_ref() != Some(&props.form)).to_string()}>

@@ -1,0 +1,134 @@
+//! The ways in which a compared run can differ from a scenario's own.
+
+use serde::Serialize;
+
+use super::Flavor;
+use super::walkthrough::Comparison;
+use crate::assignor::Assignor;
+use crate::base::messages::{Message, keys};
+use crate::protocol::rules::{Rules, explored_variants};
+
+/// How a group rebalances.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub enum RebalanceProtocol {
+    /// The classic protocol with the range assignor.
+    Eager,
+    /// The classic protocol with the cooperative-sticky assignor.
+    Cooperative,
+    /// The consumer protocol with the uniform assignor.
+    Consumer,
+}
+
+impl RebalanceProtocol {
+    /// All of them, oldest first.
+    pub const ALL: [Self; 3] = [Self::Eager, Self::Cooperative, Self::Consumer];
+
+    /// The client-side assignor that selects it.
+    pub(crate) const fn assignor(self) -> Option<Assignor> {
+        match self {
+            Self::Eager => Some(Assignor::Range),
+            Self::Cooperative => Some(Assignor::CooperativeSticky),
+            Self::Consumer => None,
+        }
+    }
+
+    /// The name in figures.
+    #[must_use]
+    pub fn title(self) -> Message {
+        Message::new(keys::FIGURE_PROTOCOL).with("protocol", self.as_str())
+    }
+
+    /// Returns the name used in results.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// What differs from a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variation {
+    /// kaas follows its real rules.
+    RealRules,
+    /// All consumers rebalance with this protocol.
+    Protocol(RebalanceProtocol),
+    /// All consumers are static members, or else none is.
+    StaticMembers(bool),
+}
+
+impl Variation {
+    /// The name of its run in a figure.
+    #[must_use]
+    pub fn title(self) -> Message {
+        match self {
+            Self::RealRules => keys::FIGURE_REAL_RULES.into(),
+            Self::Protocol(RebalanceProtocol::Consumer) => keys::FIGURE_CONSUMER_PROTOCOL.into(),
+            Self::Protocol(protocol) => protocol.title(),
+            Self::StaticMembers(true) => keys::FIGURE_STATIC_MEMBERS.into(),
+            Self::StaticMembers(false) => keys::FIGURE_DYNAMIC_MEMBERS.into(),
+        }
+    }
+}
+
+impl Comparison {
+    /// The comparisons that need no input, for a run of this system.
+    #[must_use]
+    pub fn offered(flavor: Flavor, rules: Rules) -> Vec<(Self, Message)> {
+        let system = Message::new(keys::WALKTHROUGH_SYSTEM).with("name", flavor.other().name());
+        let mut offered = vec![(
+            Self {
+                flavor: Some(flavor.other()),
+                ..Self::default()
+            },
+            system,
+        )];
+        let protocols = RebalanceProtocol::ALL
+            .into_iter()
+            .filter(|protocol| flavor == Flavor::Kafka || protocol.assignor().is_some());
+        offered.extend(protocols.map(|protocol| {
+            (
+                Self {
+                    protocol: Some(<&str>::from(protocol).to_owned()),
+                    ..Self::default()
+                },
+                Variation::Protocol(protocol).title(),
+            )
+        }));
+        offered.extend([true, false].map(|is_static| {
+            (
+                Self {
+                    is_static: Some(is_static),
+                    ..Self::default()
+                },
+                Variation::StaticMembers(is_static).title(),
+            )
+        }));
+        if rules != Rules::default() {
+            offered.push((
+                Self {
+                    rules: Some([].into()),
+                    ..Self::default()
+                },
+                Variation::RealRules.title(),
+            ));
+        } else if flavor == Flavor::Kaas {
+            offered.extend(explored_variants().map(|(rule, variant)| {
+                (
+                    Self {
+                        rules: Some([(rule.to_owned(), variant.to_owned())].into()),
+                        ..Self::default()
+                    },
+                    faulty_title(&format!("{rule}={variant}")),
+                )
+            }));
+        }
+        offered
+    }
+}
+
+/// The name of a run under faulty variants, given as `rule=variant`.
+pub(crate) fn faulty_title(rules: &str) -> Message {
+    Message::new(keys::WALKTHROUGH_FAULTY).with("rules", rules)
+}
