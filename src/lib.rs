@@ -33,25 +33,24 @@
 //! The crate has no clock, randomness or I/O. Time is an argument, and every state change is an
 //! event that names its cause and its rule. docs/ARCHITECTURE.md describes the layers.
 
-pub mod analysis;
-pub mod assignor;
-pub mod base;
-pub mod client;
-pub mod content;
-pub mod diagnose;
-pub mod figure;
-pub mod input;
-pub mod kaas;
-pub mod kafka;
-pub mod lab;
-pub mod protocol;
-mod released;
-pub mod scenario;
-pub mod session;
-pub mod sim;
-pub mod verify;
-pub mod view;
-pub mod walkthrough;
+pub mod messages;
+
+pub use orrery_figure::walkthrough;
+#[cfg(feature = "lab")]
+pub use orrery_lab as lab;
+pub use orrery_model::{assignor, base, client, kaas, kafka, protocol, sim};
+pub use orrery_session::view;
+pub use {
+    orrery_content as content, orrery_diagnose as diagnose, orrery_figure as figure,
+    orrery_input as input, orrery_scenario as scenario, orrery_session as session,
+    orrery_verify as verify,
+};
+
+/// Questions about a cluster or a volume.
+pub mod analysis {
+    pub use orrery_analysis::*;
+    pub use orrery_diagnose::{self as diagnose, incident};
+}
 
 pub use analysis::{explain, plan, volume};
 pub use base::{error, hash};

@@ -4,8 +4,7 @@ use std::error::Error;
 use std::path::PathBuf;
 use std::{env, fs};
 
-#[path = "../src/base/messages/codegen.rs"]
-mod codegen;
+use orrery_codegen as codegen;
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=messages");

@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::assignor::{Assignor, Group};
+use orrery_model::base::json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names;
+
 use super::arguments::ArgumentError;
-use crate::assignor::{Assignor, Group};
-use crate::base::json;
-use crate::base::messages::{Message, keys};
-use crate::base::names;
+use crate::keys;
 
 /// The index of the first member that repeats an id, and the error for it.
 #[must_use]

@@ -4,13 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::volume::diff::LazyDiff;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::messages::{Arg, Key, Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::kaas::assignment::Health;
-use crate::kaas::movement::Move;
-use crate::kaas::ownership::{Tier, View};
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::movement::Move;
+use orrery_model::kaas::ownership::{Tier, View};
+
+use crate::keys;
+use crate::volume::diff::LazyDiff;
 
 /// One side of a comparison.
 #[derive(Clone, Debug, Default)]
@@ -352,8 +354,8 @@ mod tests {
     use Health::{Alive, Dead, Draining};
 
     use super::*;
-    use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
-    use crate::protocol::rules::Rules;
+    use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
+    use orrery_model::protocol::rules::Rules;
 
     #[test]
     fn drain_counts_every_group_and_summarizes_causes() {

@@ -1,14 +1,16 @@
 //! Decides whether an analysis passes a pipeline's conditions. None passes for lack of data.
 
+use orrery_input::tables::{Group, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::tables::{self, listed};
 use super::volume::report::{Report, Status, Verdict};
 use super::volume::{Gap, Severity, Volume};
-use crate::base::cast::u32_of;
-use crate::base::json::quoted;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::input::tables::{Group, Tables};
+use crate::keys;
 
 /// What makes an analysis fail. By default, an error does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

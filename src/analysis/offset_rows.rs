@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::kaas::cluster::GroupOffsets;
-use crate::kaas::offsets::OffsetsFile;
-use crate::protocol::event::PartitionOffset;
+use orrery_model::kaas::cluster::GroupOffsets;
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::protocol::event::PartitionOffset;
 
 /// The offset of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub fn offset_rows(offsets: &GroupOffsets) -> BTreeMap<(Arc<str>, i32), OffsetRo
 }
 
 /// The offsets in a broker's memory by topic and partition.
-pub(crate) fn memory_rows(
+pub fn memory_rows(
     committed: &[PartitionOffset],
     pending: &[(i64, Vec<PartitionOffset>)],
 ) -> BTreeMap<(Arc<str>, i32), OffsetRow> {
@@ -49,7 +49,7 @@ pub(crate) fn memory_rows(
 }
 
 /// A key that is not `topic/partition` is listed as a topic with partition -1.
-pub(crate) fn in_file(file: &OffsetsFile) -> impl Iterator<Item = ((Arc<str>, i32), i64)> {
+pub fn in_file(file: &OffsetsFile) -> impl Iterator<Item = ((Arc<str>, i32), i64)> {
     file.offsets.iter().map(|committed| {
         let (topic, partition) = committed.place().unwrap_or((&committed.key, -1));
         ((Arc::from(topic), partition), committed.offset)

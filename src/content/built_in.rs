@@ -1,8 +1,10 @@
 //! The built-in walkthroughs: the tour, the design of kaas, and the lessons.
 
+use orrery_model::base::messages::{Locale, Message};
+use orrery_scenario::{self as scenario, Scenario, ScenarioError};
+
 use super::{Lesson, course, embed};
-use crate::base::messages::{Locale, Message, keys};
-use crate::scenario::{self, Scenario, ScenarioError};
+use crate::keys;
 
 /// The name of the tour.
 pub const TOUR: &str = "tour";

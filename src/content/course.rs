@@ -1,7 +1,9 @@
 //! The order in which to take the lessons.
 
+use orrery_model::base::messages::Message;
+
 use super::{Lesson, lessons};
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// A part of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

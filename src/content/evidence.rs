@@ -1,15 +1,14 @@
 //! Evidence for or against a claim: a result that the model can reproduce.
 
+use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json;
+use orrery_model::base::limits;
+use orrery_model::kaas::routing::Brokers;
+use orrery_scenario::{self as scenario, Outcome};
+use orrery_verify::explore::{Bounds, Explorer};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
-
-use crate::analysis::arguments::ArgumentError;
-use crate::base::cast::u32_of;
-use crate::base::json;
-use crate::base::limits;
-use crate::kaas::routing::Brokers;
-use crate::scenario::{self, Outcome};
-use crate::verify::explore::{Bounds, Explorer};
 
 /// One item of evidence. Serializes as `Evidence` of the npm package.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,11 +6,11 @@
 use std::error::Error;
 use std::sync::LazyLock;
 
+use orrery_scenario::{self as scenario, Outcome, ParseOptions, Scenario, ScenarioError, Step};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::{Translated, load, unpacked};
-use crate::scenario::{self, Outcome, ParseOptions, Scenario, ScenarioError, Step};
 
 /// Returns all lessons by number. [`course`](super::course()) has the order in which to take them.
 #[must_use]

@@ -2,14 +2,15 @@
 
 use std::cmp::Reverse;
 
+use orrery_diagnose::incident::{Cause, Remedy, remedies};
+use orrery_input::log::{KafkaError, Program, errors_named_in};
+use orrery_model::base::messages::{Catalogue, Locale, Message};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_scenario::Flavor;
 use serde::Serialize;
 
 use super::{Lesson, Section, course, lessons};
-use crate::base::messages::{Catalogue, Locale, Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::incident::{Cause, Remedy, remedies};
-use crate::input::log::{KafkaError, Program, errors_named_in};
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// The entries that match a query, best match first and otherwise commonest first.
 ///
@@ -150,8 +151,8 @@ impl RunbookEntry {
 
     fn of_alert(id: &'static str, name: &'static str, locale: Locale) -> Self {
         let text = |part| {
-            Catalogue::Alerts
-                .format(&format!("alert-{id}-{part}"), locale, &[])
+            keys::translations(Catalogue::Alerts)
+                .and_then(|alerts| alerts.format(&format!("alert-{id}-{part}"), locale, &[]))
                 .unwrap_or_default()
         };
         Self {

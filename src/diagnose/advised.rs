@@ -1,12 +1,13 @@
 //! Adds advice and replays to a report, which gives the result of the package's `diagnose()`.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use super::{Confidence, Diagnosis, Line, Report, keys};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, localize_fields};
-use crate::diagnose::incident::{Cause, Replay, advice, replay};
+use crate::incident::{Cause, Replay, advice, replay};
 
 /// Each replay runs two simulations.
 const REPLAYS_MAX: usize = 20;

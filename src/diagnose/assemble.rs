@@ -4,6 +4,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
+use orrery_input::log::{Field, GROUPS_MAX, KafkaError, Program, Setting, Signal, client_of};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+
 use super::finding::{Finding, SKEW_MS};
 use super::group::{Cluster, Group};
 use super::names::Names;
@@ -13,13 +20,7 @@ use super::{
     Confidence, Diagnosis, FileSummary, Inputs, Options, Remark, Report, Role, Status,
     TimelineEntry, facts, keys, rules, verdict,
 };
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Message;
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::incident::Cause;
-use crate::input::log::{Field, GROUPS_MAX, KafkaError, Program, Setting, Signal, client_of};
-use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+use crate::incident::Cause;
 
 const LINES_MAX: usize = 8;
 const TIMELINE_MAX: usize = 500;

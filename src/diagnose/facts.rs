@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::log::{Field, Program, Setting, Settings, Signal, client_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_scenario::Flavor;
+
 use super::Confidence;
 use super::finding::{Finding, Quote, SKEW_MS};
 use super::group::{Cluster, Group};
 use super::names::Names;
 use super::rules::STALL_MS;
 use super::timeline::Entry;
-use crate::base::collect::CollectByInsertion as _;
-use crate::diagnose::incident::{Cause, ClientLibrary, Facts, Protocol};
-use crate::input::log::{Field, Program, Setting, Settings, Signal, client_of};
-use crate::scenario::Flavor;
+use crate::incident::{Cause, ClientLibrary, Facts, Protocol};
 
 pub(super) fn collect<'a>(
     finding: &Finding<'a>,

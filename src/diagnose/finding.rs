@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::log::{Field, Setting, Settings, Signal, client_of};
+use orrery_input::tables::OffsetsPartition;
+use orrery_model::base::messages::{Key, Message};
+
 use super::Confidence;
 use super::timeline::{Entry, during};
-use crate::base::messages::{Key, Message};
-use crate::diagnose::incident::{Cause, Detail, Severity};
-use crate::input::log::{Field, Setting, Settings, Signal, client_of};
-use crate::input::tables::OffsetsPartition;
+use crate::incident::{Cause, Detail, Severity};
 
 /// The clocks of two machines, or the lines of two threads, may differ by this much.
 pub(super) const SKEW_MS: i64 = 5_000;

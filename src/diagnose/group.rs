@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::log::{Setting, Settings, Signal};
+use orrery_model::base::messages::Key;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::Role;
 use super::finding::Finding;
 use super::timeline::{Entry, Index};
-use crate::base::messages::Key;
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::incident::Cause;
-use crate::input::log::{Setting, Settings, Signal};
+use crate::incident::Cause;
 
 #[derive(Default)]
 pub(super) struct Group<'a> {

@@ -2,17 +2,18 @@
 
 use std::io::Read;
 
+use orrery_input::archive::Bundle;
+use orrery_input::detect::Format;
+use orrery_input::log::{Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit};
+use orrery_input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
+use orrery_input::settings::{self, Settings};
+use orrery_input::volume::{FileView, Volume};
+use orrery_input::{self as input, InputError, Opened, Text, tables};
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::messages::{Locale, Message};
+
 use super::snapshots::VolumeState;
 use super::{FileKind, FileSummary, Options, Report, assemble, keys};
-use crate::base::cast::{u32_of, u64_of};
-use crate::base::messages::{Locale, Message};
-use crate::input::archive::Bundle;
-use crate::input::detect::Format;
-use crate::input::log::{Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit};
-use crate::input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
-use crate::input::settings::{self, Settings};
-use crate::input::volume::{FileView, Volume};
-use crate::input::{self, InputError, Opened, Text, tables};
 
 /// A table or an `assignment.json` is parsed whole, up to this size.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;

@@ -1,12 +1,13 @@
 //! Writes names and lines for the report. Every name in a report passes through here.
 
+use orrery_input::log::{Event, Field, Setting, Settings};
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::pseudonyms::Pseudonyms;
+
 use super::finding::Quote;
 use super::mask::masked;
 use super::snapshots::file_of;
 use super::{FileSummary, Line};
-use crate::base::cast::usize_of;
-use crate::base::pseudonyms::Pseudonyms;
-use crate::input::log::{Event, Field, Setting, Settings};
 
 /// Protocol names that reveal nothing.
 const ASSIGNORS: [&str; 7] = [

@@ -1,11 +1,12 @@
 //! The result of a diagnosis.
 
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
 use strum::IntoStaticStr;
 
 use super::keys;
-use crate::base::messages::{Message, localize_fields};
-use crate::diagnose::incident::{Cause, Facts};
+use crate::incident::{Cause, Facts};
 
 /// How to write a [`Report`].
 #[derive(Clone, Copy, Debug, Default)]

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::tables;
+use orrery_analysis::volume::report::{Status, analyze};
+use orrery_analysis::volume::{self, Severity, Volume, catalog};
+use orrery_input::tables::{Location, TableError, Tables};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+
 use super::finding::{Finding, Quote};
 use super::names::Names;
 use super::{Confidence, Inputs, keys};
-use crate::analysis::tables;
-use crate::analysis::volume::report::{Status, analyze};
-use crate::analysis::volume::{self, Severity, Volume, catalog};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Message;
-use crate::diagnose::incident::{Cause, Detail};
-use crate::input::tables::{Location, TableError, Tables};
+use crate::incident::{Cause, Detail};
 
 #[derive(Clone)]
 pub(super) struct VolumeState {
@@ -238,9 +239,9 @@ fn table_outage<'t>(
     let topic = tables.offsets_topic.as_ref()?;
     let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
-    let (summary, detail) = match found.kind {
-        catalog::OFFSETS_BELOW_MIN_ISR => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
-        _ => (keys::TABLE_OFFLINE, None),
+    let (summary, detail) = match found.kind == catalog::OFFSETS_BELOW_MIN_ISR {
+        true => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
+        false => (keys::TABLE_OFFLINE, None),
     };
     let mut finding = Finding::new(
         Cause::CoordinatorUnavailable,

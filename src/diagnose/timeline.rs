@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::{Deref, RangeInclusive};
 
-use crate::base::sort::SharedSort as _;
-use crate::input::log::{DAY_MS, Event, Field, Setting, Signal, Store};
+use orrery_input::log::{DAY_MS, Event, Field, Setting, Signal, Store};
+use orrery_model::base::sort::SharedSort as _;
 
 /// An event in the merged timeline.
 #[derive(Clone, Copy)]

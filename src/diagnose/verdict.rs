@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_input::log::{GROUPS_MAX, Program, Signal, Store};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+
 use super::names::Names;
 use super::snapshots::Snapshots;
 use super::timeline::Entry;
 use super::{Confidence, Diagnosis, FileKind, Report, Status, keys};
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::quoted;
-use crate::base::messages::Message;
-use crate::input::log::{GROUPS_MAX, Program, Signal, Store};
 
 /// Sets the status and the headline, and adds notes on what was not read.
 pub(super) fn conclude(

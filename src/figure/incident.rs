@@ -1,13 +1,15 @@
 //! An incident as its logs show it: a lane per consumer, with generations and evidence.
 
+use orrery_diagnose::{Diagnosis, Report, Role, TimelineEntry};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::draw::{Area, Colour, Line, Shape, Text, px, scaled};
 use super::legend::legend;
 use super::{Figure, Frame, Subject};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::base::names::shown;
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::{Diagnosis, Report, Role, TimelineEntry};
+use crate::keys;
 
 const LANES_MAX: usize = 8;
 const LANE_HEIGHT: i32 = 44;

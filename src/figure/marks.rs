@@ -1,9 +1,11 @@
 //! The symbols of figures. They differ in shape as well as in colour.
 
+use orrery_model::base::messages::Message;
+use orrery_session::SceneGroup;
+use orrery_session::view::inspect::Activity;
+
 use super::draw::{Area, Colour, Line, Pattern, Point, Shape};
-use crate::base::messages::{Message, keys};
-use crate::session::SceneGroup;
-use crate::view::inspect::Activity;
+use crate::keys;
 
 const PIN: &str = "M-3 -6h6M-2 -6v4l-3 4h10l-3 -4v-4M0 2v5";
 

@@ -3,16 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_analysis::offset_rows::{in_file, memory_rows};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::names::shown;
+use orrery_model::protocol::event::EventKind;
+use orrery_model::sim::System;
+use orrery_session::Run;
+
 use super::draw::{Area, Colour, Line, Shape, Text, px, slots};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::analysis::offset_rows::{in_file, memory_rows};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, grouped, keys};
-use crate::base::names::shown;
-use crate::protocol::event::EventKind;
-use crate::session::Run;
-use crate::sim::System;
+use crate::keys;
 
 const ROWS_MAX: usize = 8;
 const PADDING: i32 = 14;

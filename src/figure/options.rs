@@ -1,12 +1,13 @@
 //! The options of a figure for a script.
 
+use orrery_analysis::arguments::{ArgumentError, read};
+use orrery_analysis::ownership::Workload;
+use orrery_model::base::json;
+use orrery_model::base::limits::TIME_MAX;
+use orrery_model::base::messages::Locale;
+use orrery_model::base::time::Millis;
+
 use super::{Frame, Palette};
-use crate::analysis::arguments::{ArgumentError, read};
-use crate::analysis::ownership::Workload;
-use crate::base::json;
-use crate::base::limits::TIME_MAX;
-use crate::base::messages::Locale;
-use crate::base::time::Millis;
 
 /// How a figure is drawn outside the page.
 #[derive(Clone, Debug, PartialEq, Eq)]

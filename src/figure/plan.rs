@@ -2,14 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::plan::{Load, Plan, PlanStep};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::draw::{Area, Colour, Line, Pattern, Shape, Text, px, scaled, slots};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::analysis::plan::{Load, Plan, PlanStep};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, grouped, keys};
-use crate::base::names::natural_key;
-use crate::base::sort::SharedSort as _;
+use crate::keys;
 
 const STEPS_MAX: usize = 24;
 /// Only the largest flows of a step are drawn.

@@ -2,17 +2,19 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::hash::java_hash_code;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::rules::Divisor;
+use orrery_model::sim::System;
+
 use super::draw::{Area, Colour, Line, Shape, Text};
 use super::{Figure, Frame, Subject};
-use crate::base::cast::{u32_of, u64_of};
-use crate::base::hash::java_hash_code;
-use crate::base::messages::{Key, Message, keys};
-use crate::base::names::shown;
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::{Tier, View};
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::rules::Divisor;
-use crate::sim::System;
+use crate::keys;
 
 const PADDING: i32 = 12;
 /// From the boxes down to the slots.

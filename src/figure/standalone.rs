@@ -3,27 +3,29 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_analysis::deployment::DeploymentComparison;
+use orrery_analysis::ownership::Ownership;
+use orrery_analysis::plan::{Plan, Verdict};
+use orrery_analysis::tables::Explanation;
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::client::ImpactTotals;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_scenario::{Action, Playback, SETTLE_MS, Scenario};
+use orrery_session::{Scene, status};
+
 use super::chart::{self, Track};
 use super::cluster::{self, ClusterOptions, ClusterState, Source};
 use super::draw::{Area, Shape};
 use super::group::{self, GroupOptions, GroupState};
 use super::route::{Route, RouteLayout};
 use super::{Figure, Options, Sheet, Subject, plan};
-use crate::analysis::deployment::DeploymentComparison;
-use crate::analysis::ownership::Ownership;
-use crate::analysis::plan::{Plan, Verdict};
-use crate::analysis::tables::Explanation;
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys};
-use crate::base::names::shown;
-use crate::client::ImpactTotals;
-use crate::input::volume::Volume;
-use crate::kaas::ownership::View;
-use crate::protocol::rules::{RULES, Rules};
-use crate::scenario::{Action, Playback, SETTLE_MS, Scenario};
-use crate::session::{Scene, status};
+use crate::keys;
 
 const WARNINGS_MAX: usize = 8;
 

@@ -1,10 +1,12 @@
 //! Resolves broker names as operators type them. The pod of broker `kaas-1` is `<release>-kaas-1`.
 
-use crate::base::error::ModelError;
-use crate::base::limits::{BROKERS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::base::names::split_number;
-use crate::input::list::split_names;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::{BROKERS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::split_number;
+
+use crate::keys;
+use crate::list::split_names;
 
 /// Finds the broker that `name` means: its id in any letter case, its pod, or its pod's DNS name.
 ///
@@ -69,7 +71,8 @@ pub fn parse_brokers(text: &str) -> Result<Vec<String>, ModelError> {
 }
 
 /// Reduces `pod/NAME` and `NAME.service.namespace:port` to the name in lower case.
-pub(crate) fn pod_name(name: &str) -> String {
+#[doc(hidden)]
+pub fn pod_name(name: &str) -> String {
     let host = name.trim().rsplit('/').next().unwrap_or_default();
     host.split(['.', ':'])
         .next()

@@ -2,16 +2,16 @@
 
 use std::fmt;
 
+pub use orrery_model::base::names::is_file_name_of;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::files::ASSIGNMENT;
+use orrery_model::kaas::offsets::parse_key;
 use serde::de::{Deserializer as _, IgnoredAny, MapAccess, Visitor};
 
-pub use crate::base::names::is_file_name_of;
-use crate::input::log::is_diagnosable;
-use crate::input::policy::{ROOT_DIR, is_at_top};
-use crate::input::tables::is_table;
-use crate::input::volume::File;
-use crate::kaas::assignment::Assignment;
-use crate::kaas::files::ASSIGNMENT;
-use crate::kaas::offsets::parse_key;
+use crate::log::is_diagnosable;
+use crate::policy::{ROOT_DIR, is_at_top};
+use crate::tables::is_table;
+use crate::volume::File;
 
 /// The format of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -159,7 +159,7 @@ const ARCHIVE_SUFFIXES: &[&str] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::input::volume::FileKind;
+    use crate::volume::FileKind;
 
     fn file(path: String, content: Result<String, String>) -> File {
         File {

@@ -1,10 +1,12 @@
 //! Why an input, or one file of it, was not read.
 
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Locale, Message};
+
 use super::detect::{Format, is_archive_name};
 use super::policy::{Problem, STREAM_BYTES_MAX};
 use super::volume::NOT_UTF8;
-use crate::base::json::quoted;
-use crate::base::messages::{Locale, Message, keys};
+use crate::keys;
 
 /// Why an input cannot be used at all. This says nothing about the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,12 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::{self, Path, quoted, shortened};
+use orrery_model::base::limits::LIST_IDS_MAX;
+use orrery_model::base::messages::Message;
+
 use super::settings::is_settings;
 use super::text::without_notices;
-use crate::base::cast::u64_of;
-use crate::base::json::{self, Path, quoted, shortened};
-use crate::base::limits::LIST_IDS_MAX;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// The ids of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

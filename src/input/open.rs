@@ -2,6 +2,10 @@
 
 use std::io::{self, BufReader, Read};
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::shortened;
+use orrery_model::base::messages::Locale;
+use orrery_model::kaas::files::ASSIGNMENT;
 use rawzip::RangeReader;
 
 use super::archive::{self, Entry, ReaderAt};
@@ -13,10 +17,6 @@ use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
 use super::tables::{is_group_list, is_table};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair, Steps, Text};
-use crate::base::cast::u64_of;
-use crate::base::json::shortened;
-use crate::base::messages::Locale;
-use crate::kaas::files::ASSIGNMENT;
 
 /// The decoded content of a file, a pipe or pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]

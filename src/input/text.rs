@@ -1,12 +1,13 @@
 //! Decodes text and undoes what shells, editors and kubectl do to it in copying.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
 use serde::{Deserialize, Serialize};
 
 use super::InputError;
 use super::detect::Format;
 use super::tables::is_table;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// Decoded text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -163,7 +164,8 @@ fn is_klog(line: &[u8]) -> bool {
 
 /// UTF-16 or UTF-32.
 #[derive(Clone, Copy)]
-pub(crate) struct WideEncoding {
+#[doc(hidden)]
+pub struct WideEncoding {
     /// Bytes per code unit.
     width: usize,
     is_big_endian: bool,

@@ -3,10 +3,10 @@
 use bytes::{Buf, BufMut, Bytes};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{BatchDecodeInfo, Compression, RecordBatchDecoder, TimestampType};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::time::Millis;
 
 use super::codec::read_varint;
-use crate::base::cast::u32_of;
-use crate::base::time::Millis;
 
 // Positions in the header of format 2. The checksum starts after the first two fields.
 const BASE_OFFSET_AT: usize = 0;

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::ApiKey;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::TimerId;
 
 use super::api::Pending;
 use super::limits;
-use crate::base::cast::usize_of;
-use crate::base::messages::{Message, keys};
-use crate::base::time::TimerId;
+use crate::keys;
 
 /// The length of the size field that precedes each frame.
 pub(super) const SIZE_BYTES: usize = 4;

@@ -3,16 +3,18 @@
 use std::collections::BTreeSet;
 use std::mem;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::{quoted, shortened};
+use orrery_model::base::messages::Message;
+use orrery_model::client::Direction;
+
 use super::api::{self, Held, Pending, Reply};
 use super::codec::Frame;
 use super::connection::Connection;
 use super::verdict::Delivery;
 use super::{ConnectionId, Lab, Output, limits};
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::{quoted, shortened};
-use crate::base::messages::{Message, keys};
-use crate::client::Direction;
+use crate::keys;
 
 impl Lab {
     /// Handles a connection's requests until it has to wait.

@@ -1,8 +1,10 @@
 //! The progress of a drill.
 
-use crate::base::messages::{Message, keys};
-use crate::content::{DrillStatus, LabDrill};
-use crate::sim::Simulation;
+use orrery_content::{DrillStatus, LabDrill};
+use orrery_model::base::messages::Message;
+use orrery_model::sim::Simulation;
+
+use crate::keys;
 
 pub(super) struct RunningDrill {
     pub(super) seed: u32,

@@ -1,14 +1,15 @@
 //! Faults that name their target by role, such as `kill the coordinator of billing for 20s`.
 
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::brief_text;
+use orrery_scenario::{failure_name, fault_apis};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::backend::Backend;
-use crate::base::json::quoted;
-use crate::base::messages::{Key, Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::value::brief_text;
-use crate::scenario::{failure_name, fault_apis};
+use crate::keys;
 
 const DEFAULT_MS: Millis = 10_000;
 const DURATION_MS_MAX: Millis = 3_600_000;

@@ -1,13 +1,14 @@
 //! The inputs of the simulation, from which the page runs its own copy.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::Simulation;
+use orrery_scenario::Context;
+use orrery_session::Checkpoint;
+
 use super::limits::JOURNAL_BYTES;
 use super::lines::Lines;
-use crate::base::cast::u64_of;
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::scenario::Context;
-use crate::session::Checkpoint;
-use crate::sim::Simulation;
 
 const CHECKPOINT_INPUTS: u64 = 2_000;
 

@@ -1,8 +1,8 @@
 //! The limits of a lab. docs/LAB.md says what happens beyond each.
 
-use crate::base::cast::u64_of;
-use crate::base::messages::{Key, Message};
-use crate::base::time::Millis;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
 
 /// Open connections to all brokers.
 pub const CONNECTIONS: usize = 4_096;

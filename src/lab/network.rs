@@ -2,11 +2,11 @@
 
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::ApiKey;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{Direction, Fault, NetworkFault, TrafficFilter};
+use orrery_scenario::error_code;
 
 use super::codec::api_name;
-use crate::base::time::Millis;
-use crate::client::{Direction, Fault, NetworkFault, TrafficFilter};
-use crate::scenario::error_code;
 
 #[derive(Default)]
 pub(super) struct Network {

@@ -2,6 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::{BROKERS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_scenario::value::{brief_text, number, string, with};
+use orrery_scenario::written::{ClusterStep, WrittenStep};
+use orrery_scenario::{Flavor, Scenario, head_from_json, setting_names};
+use orrery_session::{Files, Prelude, Session};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -9,14 +17,7 @@ use super::api::check_topic_name;
 use super::codec::camel_case;
 use super::settings::BROKER_SETTINGS;
 use super::verdict::Limits;
-use crate::analysis::arguments::ArgumentError;
-use crate::base::json::Json;
-use crate::base::limits::{BROKERS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::scenario::value::{brief_text, number, string, with};
-use crate::scenario::written::{ClusterStep, WrittenStep};
-use crate::scenario::{Flavor, Scenario, head_from_json, setting_names};
-use crate::session::{Files, Prelude, Session};
+use crate::keys;
 
 const DEFAULT_BROKERS: u32 = 3;
 

@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::brief_text;
+
 use super::backend::Backend;
 use super::batch::Batch;
 use super::limits::{self, RECORD_RATE, RECORD_VALUE_BYTES};
 use super::records::PartitionKey;
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::value::brief_text;
+use crate::keys;
 
 const TICK_MS: Millis = 100;
 /// A process that was suspended does not make up for more than this.

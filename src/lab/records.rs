@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
+use orrery_model::base::time::Millis;
 
 use super::batch::{Batch, Producer};
 use super::limits::RECORD_BYTES;
 use super::log::{EMPTY, Log};
-use crate::base::time::Millis;
 
 /// The memory of a batch apart from its bytes.
 const BATCH_OVERHEAD: usize = 256;

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::arguments::ArgumentError;
+use orrery_analysis::ownership::Observed;
+use orrery_model::base::json::{Json, quoted};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 use serde_json::Value;
 
 use super::backend::fault_label;
 use super::producer::records_in;
 use super::{Conditions, Fault, Lab, Limits, Report};
-use crate::analysis::arguments::ArgumentError;
-use crate::analysis::ownership::Observed;
-use crate::base::json::{Json, quoted};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
+use crate::keys;
 
 /// A fault between [`Lab::begin`] and [`Lab::finish`].
 pub(super) struct RunningFault {

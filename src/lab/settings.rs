@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_scenario::value::brief_text;
 use serde_json::{Map, Value};
 
 use super::codec::camel_case;
 use super::limits::{BATCH_BYTES, FRAME_BYTES, PARTITIONS};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::scenario::value::brief_text;
+use crate::keys;
 
 const VALUE_BYTES_MAX: usize = 1_000;
 const LONG_MAX: &str = "9223372036854775807";

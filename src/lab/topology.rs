@@ -4,18 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::api::consumer_group::TopicId;
+use orrery_model::protocol::api::node_id;
+use orrery_model::sim::System;
+use orrery_model::{kaas, kafka};
 use serde::Serialize;
 use uuid::Uuid;
 
 use super::records::PartitionKey;
-use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::sort::SharedSort as _;
-use crate::kaas::assignment::Health;
-use crate::protocol::api::consumer_group::TopicId;
-use crate::protocol::api::node_id;
-use crate::sim::System;
-use crate::{kaas, kafka};
 
 pub(super) const LOOPBACK: &str = "127.0.0.1";
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";

@@ -2,19 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::{OneLine, number, object, string, text_of, with};
+use orrery_scenario::{
+    self as scenario, FileLimits, RECORDED_PREFIX, escaped, for_javascript, lines_to_text,
+    recorded_number, to_text, with_at,
+};
+use orrery_session::{InitialState, end_marker};
 use serde::Serialize;
 
 use super::lines::Lines;
-use crate::analysis::arguments::ArgumentError;
-use crate::base::json::{Json, Kind};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::value::{OneLine, number, object, string, text_of, with};
-use crate::scenario::{
-    self, FileLimits, RECORDED_PREFIX, escaped, for_javascript, lines_to_text, recorded_number,
-    to_text, with_at,
-};
-use crate::session::{InitialState, end_marker};
+use crate::keys;
 
 const LIMITS: FileLimits = FileLimits::RECORDING;
 /// Room for the scenario's name and for the step that marks the end.

@@ -5,12 +5,14 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::Simulation;
+use orrery_session::view::inspect;
+
 use super::limits::{self, GROUP_STATE_BYTES};
-use crate::base::cast::usize_of;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::sim::Simulation;
-use crate::view::inspect;
+use crate::keys;
 
 /// The memory of a group or a member, apart from what its requests contain.
 const ENTITY_BYTES: usize = 1_024;

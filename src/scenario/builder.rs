@@ -1,21 +1,23 @@
 //! Builds a scenario in memory, one step at a time and without the size limits of a file.
 
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::Simulation;
+
 use super::check::Context;
 use super::error::Path;
 use super::write::with_at;
 use super::{Head, RunError, Scenario, ScenarioError, Step, syntax};
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::sim::Simulation;
 
 #[derive(Clone)]
-pub(crate) struct ScenarioBuilder {
-    pub(crate) context: Context,
+#[doc(hidden)]
+pub struct ScenarioBuilder {
+    pub context: Context,
     scenario: Scenario,
 }
 
 impl ScenarioBuilder {
-    pub(crate) fn new(head: Head) -> Self {
+    pub fn new(head: Head) -> Self {
         Self {
             context: Context::new(&head),
             scenario: Scenario {
@@ -27,7 +29,7 @@ impl ScenarioBuilder {
     }
 
     /// Appends the step if it is valid after the earlier ones.
-    pub(crate) fn push(&mut self, at: Millis, step: &Json) -> Result<(), ScenarioError> {
+    pub fn push(&mut self, at: Millis, step: &Json) -> Result<(), ScenarioError> {
         let source = with_at(at, step);
         let step = syntax::step(&source, self.context.flavor, &Path::Root)?;
         let action = self.context.step(step, &source, at, &Path::Root)?;
@@ -36,17 +38,13 @@ impl ScenarioBuilder {
     }
 
     /// Removes the steps so far. Later steps may still refer to them.
-    pub(crate) fn take_steps(&mut self) -> Vec<Step> {
+    pub fn take_steps(&mut self) -> Vec<Step> {
         std::mem::take(&mut self.scenario.steps)
     }
 
     /// Applies further steps at the simulation's time, and keeps only those. After an error, the
     /// steps before it may have taken effect.
-    pub(crate) fn apply(
-        &mut self,
-        steps: &[Json],
-        simulation: &mut Simulation,
-    ) -> Result<(), RunError> {
+    pub fn apply(&mut self, steps: &[Json], simulation: &mut Simulation) -> Result<(), RunError> {
         self.scenario.steps.clear();
         for step in steps {
             self.push(simulation.now(), step)?;
@@ -54,15 +52,15 @@ impl ScenarioBuilder {
         Ok(self.scenario.apply_now(simulation)?)
     }
 
-    pub(crate) fn steps(&self) -> &[Step] {
+    pub fn steps(&self) -> &[Step] {
         &self.scenario.steps
     }
 
-    pub(crate) const fn len(&self) -> usize {
+    pub const fn len(&self) -> usize {
         self.scenario.steps.len()
     }
 
-    pub(crate) fn finish(self) -> Scenario {
+    pub fn finish(self) -> Scenario {
         self.scenario
     }
 }

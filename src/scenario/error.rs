@@ -2,9 +2,9 @@
 
 use std::fmt::{self, Display};
 
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::json::{Json, Pos, Step};
-use crate::base::messages::Message;
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::json::{Json, Pos, Step};
+use orrery_model::base::messages::Message;
 
 /// Every problem found in an invalid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]

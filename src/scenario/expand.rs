@@ -1,10 +1,11 @@
 //! Completes the body of a request: what `member` supplies, and the defaults of JoinGroup.
 
+use orrery_model::base::json::{Json, Kind, Member, Pos};
+use orrery_model::protocol::api::consumer_group::MEMBER_EPOCH_SINCE;
+
 use super::fields::Api;
 use super::step::Request;
 use super::value::{array, members, number, object, string};
-use crate::base::json::{Json, Kind, Member, Pos};
-use crate::protocol::api::consumer_group::MEMBER_EPOCH_SINCE;
 
 /// The version of a step without `apiVersion`. `join` is the request that its `member` names.
 pub(super) fn default_version(api: &Api, join: Option<&Request>) -> u64 {

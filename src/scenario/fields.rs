@@ -6,6 +6,9 @@ use std::ops::RangeInclusive;
 use std::sync::LazyLock;
 
 use indexmap::IndexMap;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::{self, Json, Kind, Member};
+use orrery_model::base::messages::{Key, Message};
 use serde::{Deserialize, Deserializer};
 
 use super::error::{Path, Problem};
@@ -18,9 +21,7 @@ use super::value::{
 };
 use super::wire::{BYTES, decode_base64};
 use super::{Flavor, Request};
-use crate::base::cast::u64_of;
-use crate::base::json::{self, Json, Kind, Member};
-use crate::base::messages::{Key, Message, keys};
+use crate::keys;
 
 /// The definition of an API of the group or transaction protocol.
 #[derive(Debug, Deserialize)]
@@ -80,7 +81,8 @@ pub(crate) fn is_foreign(request: &str, flavor: Flavor) -> bool {
 }
 
 /// Looks up an API by name.
-pub(crate) fn api(name: &str) -> Option<&'static Api> {
+#[doc(hidden)]
+pub fn api(name: &str) -> Option<&'static Api> {
     TABLES.apis.iter().find(|api| api.name == name)
 }
 
@@ -92,7 +94,8 @@ pub(super) fn api_names() -> &'static [&'static str] {
 }
 
 /// The APIs that a network fault can name. Only a lab's real clients send the last four.
-pub(crate) fn fault_apis() -> &'static [&'static str] {
+#[doc(hidden)]
+pub fn fault_apis() -> &'static [&'static str] {
     static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| {
         [
             api_names(),
@@ -117,7 +120,8 @@ pub(super) fn failure_names() -> &'static [&'static str] {
 }
 
 /// The error of that name, unless it is `NONE`.
-pub(crate) fn failure_name(name: &str) -> Option<&'static str> {
+#[doc(hidden)]
+pub fn failure_name(name: &str) -> Option<&'static str> {
     failure_names().iter().copied().find(|known| *known == name)
 }
 
@@ -127,25 +131,29 @@ pub(crate) fn is_error_name(name: &str) -> bool {
 }
 
 /// The numeric code of the error with this name.
-pub(crate) fn error_code(name: &str) -> Option<i16> {
+#[doc(hidden)]
+pub fn error_code(name: &str) -> Option<i16> {
     TABLES.errors.get(name).copied()
 }
 
 impl Api {
     /// Removes the request fields that this version lacks.
-    pub(crate) fn trim_request(&self, body: &mut Json, version: u64) {
+    #[doc(hidden)]
+    pub fn trim_request(&self, body: &mut Json, version: u64) {
         trim(body, &self.request, version);
     }
 
     /// Whether a request of this version carries the field.
-    pub(crate) fn has_request_field(&self, field: &str, version: u64) -> bool {
+    #[doc(hidden)]
+    pub fn has_request_field(&self, field: &str, version: u64) -> bool {
         self.request
             .iter()
             .any(|known| known.name == field && known.is_in(version))
     }
 
     /// Removes the response fields that this version lacks.
-    pub(crate) fn trim(&self, response: &mut Json, version: u64) {
+    #[doc(hidden)]
+    pub fn trim(&self, response: &mut Json, version: u64) {
         trim(response, &self.response, version);
     }
 

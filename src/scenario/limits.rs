@@ -1,15 +1,18 @@
 //! The size limits of a file. docs/SCENARIO.md, Limits.
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::json::{Json, Pos};
+use orrery_model::base::messages::Message;
+
 use super::FILE_MAX;
 use super::error::{Path, ScenarioError};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::json::{Json, Pos};
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 #[derive(Clone, Copy)]
-pub(crate) struct FileLimits {
-    pub(crate) bytes: usize,
-    pub(crate) steps: u32,
+#[doc(hidden)]
+pub struct FileLimits {
+    pub bytes: usize,
+    pub steps: u32,
 }
 
 impl FileLimits {
@@ -19,12 +22,12 @@ impl FileLimits {
     };
 
     /// A lab writes a step for every heartbeat.
-    pub(crate) const RECORDING: Self = Self {
+    pub const RECORDING: Self = Self {
         bytes: 16 << 20,
         steps: 50_000,
     };
 
-    pub(crate) fn of(head: &Json) -> Self {
+    pub fn of(head: &Json) -> Self {
         match head.get("recording") {
             Some(_) => Self::RECORDING,
             None => Self::ORDINARY,

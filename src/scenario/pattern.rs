@@ -1,11 +1,12 @@
 //! Matches values against patterns. docs/SCENARIO.md, Matching.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::{Json, Kind};
+
 use super::error::Path;
 use super::value::{
     NULL, SAFE_INTEGER, array, integer, list, member, members, number, same, same_number, string,
 };
-use crate::base::cast::u64_of;
-use crate::base::json::{Json, Kind};
 
 /// A mismatch between a pattern and a value.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +95,7 @@ pub(crate) fn filled(pattern: &Json, actual: &Json, write: &dyn Fn(&Json) -> Jso
             let mut out = Vec::new();
             for field in fields {
                 let value = member(actual, &field.key).cloned().unwrap_or(NULL);
-                out.push(crate::base::json::Member {
+                out.push(orrery_model::base::json::Member {
                     value: filled(&field.value, &value, write)?,
                     ..field.clone()
                 });
@@ -326,7 +327,7 @@ const LISTED: usize = 20;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::json::parse;
+    use orrery_model::base::json::parse;
 
     /// Pattern, value, and the differences there must be.
     const CASES: &[(&str, &str, &[&str])] = &[

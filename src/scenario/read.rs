@@ -1,14 +1,16 @@
 //! Parses a scenario file or a head: first its [`syntax`], then the [`check`]s across steps.
 
+use orrery_model::base::json::{self, Json, Kind, Member, Pos};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::command::Setup;
+
 use super::check::{self, Context};
 use super::error::{Path, Problem, ScenarioError};
 use super::syntax::{self, StepSyntax};
 use super::value::{array, members, number, string, text_of, without_duplicates};
 use super::written::{ClusterStep, Filter, WrittenStep};
 use super::{FileLimits, Flavor, Head, Scenario, Step};
-use crate::base::json::{self, Json, Kind, Member, Pos};
-use crate::base::messages::{Message, keys};
-use crate::kaas::command::Setup;
+use crate::keys;
 
 /// Options of [`parse_with`].
 #[derive(Clone, Copy, Debug, Default)]
@@ -75,7 +77,8 @@ pub fn head_from_json(head: Json) -> Result<Head, ScenarioError> {
 }
 
 /// Validates a scenario that is already a JSON value.
-pub(crate) fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, ScenarioError> {
+#[doc(hidden)]
+pub fn checked(file: &Json, options: ParseOptions<'_>) -> Result<Scenario, ScenarioError> {
     let sources = file
         .get("steps")
         .and_then(Json::as_array)
@@ -163,7 +166,8 @@ pub(crate) fn with_defaults(mut head: Json) -> Json {
 }
 
 /// Parses JSON text within the [`FileLimits`]. Of duplicate keys, the last counts.
-pub(crate) fn read_json(text: &str) -> Result<Json, ScenarioError> {
+#[doc(hidden)]
+pub fn read_json(text: &str) -> Result<Json, ScenarioError> {
     as_written(text).map(without_duplicates)
 }
 

@@ -1,12 +1,13 @@
 //! Reads hand-written requests and their responses.
 
+use orrery_model::base::json::Json;
+use orrery_model::protocol::handler;
+
 use super::pattern::literal;
 use super::reference::reference;
 use super::step::Request;
 use super::value::{list, member, number, text, text_of};
 use super::wire;
-use crate::base::json::Json;
-use crate::protocol::handler;
 
 /// A response with the fields of its API version, and with consumer protocol bytes decoded.
 #[must_use]
@@ -48,7 +49,7 @@ const GROUP_FIELDS: &[(&str, bool)] = &[
 
 #[cfg(test)]
 mod tests {
-    use crate::scenario::{Action, Flavor, StepParser, parse_head, read_json, requests};
+    use crate::{Action, Flavor, StepParser, parse_head, read_json, requests};
 
     #[test]
     fn requests_name_their_groups() {

@@ -1,14 +1,13 @@
 //! Steps of a scenario.
 
 use borsh::{BorshDeserialize, BorshSerialize};
+use orrery_model::assignor::Assignor;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::client;
+use orrery_model::kaas::command::Command;
+use orrery_model::kafka::cluster as kafka;
 use serde::{Deserialize, Serialize};
-
-use crate::assignor::Assignor;
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::client;
-use crate::kaas::command::Command;
-use crate::kafka::cluster as kafka;
 
 /// A step and when it happens.
 #[derive(Clone, Debug, PartialEq)]
@@ -281,7 +280,8 @@ impl StateQuery {
     }
 
     /// The query for a group's coordinator.
-    pub(crate) fn owner(group: &str, via: Option<String>) -> Self {
+    #[doc(hidden)]
+    pub fn owner(group: &str, via: Option<String>) -> Self {
         Self::Owner {
             id: group.to_owned(),
             via,

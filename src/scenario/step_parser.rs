@@ -1,15 +1,17 @@
 //! Parses single steps for a cluster that is driven interactively.
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::command::Command;
+
 use super::check::{self, Context};
 use super::error::{Path, ScenarioError};
 use super::read::read_json;
 use super::syntax::{self, Content};
 use super::value::{brief, is_object};
 use super::{Action, Flavor, Head, Request};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::kaas::command::Command;
+use crate::keys;
 
 /// Parses one step at a time by the rules of a scenario file.
 ///
@@ -145,7 +147,7 @@ pub fn command_from_json(step: &Json) -> Result<Command, ScenarioError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::setup;
+    use crate::setup;
 
     #[test]
     fn a_head_may_be_empty_and_a_command_is_a_cluster_step() {

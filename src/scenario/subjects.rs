@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::kaas::command::Command;
+
 use super::written::{ClusterStep, Groups, WrittenStep};
 use super::{Action, Flavor, Scenario, StateQuery, Step};
-use crate::kaas::command::Command;
 
 impl Scenario {
     /// Adds the groups that only `expectOwner` names to a kaas cluster, as inactive groups.

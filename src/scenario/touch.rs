@@ -1,11 +1,12 @@
 //! Recognizes the pair of requests that stands for the `touch` command in a file.
 
+use orrery_model::base::json::Json;
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::kaas::group::State;
+
 use super::reference::{is_reference, reference};
 use super::value::{self, member, text_of};
 use super::{Action, Flavor, Request, Scenario, pattern};
-use crate::base::json::Json;
-use crate::kaas::cluster::Cluster;
-use crate::kaas::group::State;
 
 impl Scenario {
     /// Returns the touch that the steps at `index` and `index + 1` stand for.
@@ -42,7 +43,8 @@ impl Scenario {
 }
 
 /// Whether a step as written is one of the two requests of a touch.
-pub(crate) fn is_touch_step(step: &Json) -> bool {
+#[doc(hidden)]
+pub fn is_touch_step(step: &Json) -> bool {
     let sender = match text_of(step, "request") {
         Some("JoinGroup") => step.get("body"),
         Some("LeaveGroup") => step
@@ -55,7 +57,8 @@ pub(crate) fn is_touch_step(step: &Json) -> bool {
 }
 
 /// The group of a step that is the first request of a touch.
-pub(crate) fn touched_group(step: &Json) -> Option<&str> {
+#[doc(hidden)]
+pub fn touched_group(step: &Json) -> Option<&str> {
     let is_join = is_touch_step(step) && text_of(step, "request") == Some("JoinGroup");
     text_of(step.get("body")?, "groupId")
         .filter(|_| is_join)

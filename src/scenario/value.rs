@@ -3,10 +3,9 @@
 use std::fmt::{self, Display};
 
 use indexmap::IndexMap;
+use orrery_model::base::json::{Json, Kind, Member, Pos, quoted};
+use orrery_model::base::sort::SharedSort as _;
 use serde_json::Value;
-
-use crate::base::json::{Json, Kind, Member, Pos, quoted};
-use crate::base::sort::SharedSort as _;
 
 /// The member with this key. Of duplicates, the last counts.
 pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
@@ -14,7 +13,7 @@ pub(crate) fn member<'j>(json: &'j Json, key: &str) -> Option<&'j Json> {
 }
 
 /// The members of an object, none for anything else.
-pub(crate) fn members(json: &Json) -> &[Member] {
+pub fn members(json: &Json) -> &[Member] {
     json.as_object().unwrap_or_default()
 }
 
@@ -47,12 +46,12 @@ pub(crate) fn integer(json: &Json) -> Option<i128> {
 }
 
 /// The value of an integer that fits `u64`.
-pub(crate) fn unsigned(json: &Json) -> Option<u64> {
+pub fn unsigned(json: &Json) -> Option<u64> {
     integer(json).and_then(|number| u64::try_from(number).ok())
 }
 
 /// The text of the string member of that name.
-pub(crate) fn text_of<'j>(json: &'j Json, key: &str) -> Option<&'j str> {
+pub fn text_of<'j>(json: &'j Json, key: &str) -> Option<&'j str> {
     member(json, key).and_then(text)
 }
 
@@ -86,7 +85,7 @@ pub(crate) fn same_number(left: &str, right: &str) -> bool {
 }
 
 /// Merges duplicate keys as `JSON.parse` does: the first position with the last value.
-pub(crate) fn without_duplicates(mut json: Json) -> Json {
+pub fn without_duplicates(mut json: Json) -> Json {
     remove_duplicates(&mut json);
     json
 }
@@ -119,25 +118,25 @@ fn remove_duplicates(json: &mut Json) {
 }
 
 /// JSON `null`.
-pub(crate) const NULL: Json = Json::new(Kind::Null);
+pub const NULL: Json = Json::new(Kind::Null);
 
 /// Builds a string.
-pub(crate) fn string(text: impl Into<String>) -> Json {
+pub fn string(text: impl Into<String>) -> Json {
     Json::new(Kind::String(text.into()))
 }
 
 /// Builds a number.
-pub(crate) fn number(number: impl Display) -> Json {
+pub fn number(number: impl Display) -> Json {
     Json::new(Kind::Number(number.to_string()))
 }
 
 /// Builds an array.
-pub(crate) fn array(items: impl IntoIterator<Item = Json>) -> Json {
+pub fn array(items: impl IntoIterator<Item = Json>) -> Json {
     Json::new(Kind::Array(items.into_iter().collect()))
 }
 
 /// Builds an object.
-pub(crate) fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)>) -> Json {
+pub fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)>) -> Json {
     Json::new(Kind::Object(
         fields
             .into_iter()
@@ -151,7 +150,7 @@ pub(crate) fn object<K: Into<String>>(fields: impl IntoIterator<Item = (K, Json)
 }
 
 /// The object with a member added or replaced.
-pub(crate) fn with(mut json: Json, key: &str, value: Json) -> Json {
+pub fn with(mut json: Json, key: &str, value: Json) -> Json {
     if let Some(old) = json.get_mut(key) {
         *old = value;
     } else if let Kind::Object(fields) = &mut json.kind {
@@ -162,7 +161,7 @@ pub(crate) fn with(mut json: Json, key: &str, value: Json) -> Json {
 }
 
 /// The object without these members.
-pub(crate) fn without(json: &Json, keys: &[&str]) -> Json {
+pub fn without(json: &Json, keys: &[&str]) -> Json {
     let kept = members(json)
         .iter()
         .filter(|field| !keys.contains(&field.key.as_str()));
@@ -170,7 +169,7 @@ pub(crate) fn without(json: &Json, keys: &[&str]) -> Json {
 }
 
 /// The object with the members of these names first, in this order.
-pub(crate) fn reordered(mut json: Json, keys: &[&str]) -> Json {
+pub fn reordered(mut json: Json, keys: &[&str]) -> Json {
     if let Kind::Object(fields) = &mut json.kind {
         for key in keys.iter().rev() {
             if let Some(index) = fields.iter().position(|field| field.key == *key) {
@@ -188,7 +187,7 @@ pub(crate) fn string_or_null(text: Option<&str>) -> Json {
 }
 
 /// Builds a boolean.
-pub(crate) fn truth(truth: bool) -> Json {
+pub fn truth(truth: bool) -> Json {
     Json::new(Kind::Bool(truth))
 }
 
@@ -211,7 +210,7 @@ pub fn for_javascript(value: &Json) -> Json {
 }
 
 /// Converts to serde_json's type, which has no positions.
-pub(crate) fn to_serde(json: Json) -> Value {
+pub fn to_serde(json: Json) -> Value {
     // `1e4` and `9000.0` are integers in a scenario.
     if let Some(number) = unsigned(&json) {
         return number.into();
@@ -232,7 +231,7 @@ pub(crate) fn to_serde(json: Json) -> Value {
 }
 
 /// The value on one line, with a space after each comma and colon.
-pub(crate) struct OneLine<'j>(pub(crate) &'j Json);
+pub struct OneLine<'j>(pub &'j Json);
 
 impl Display for OneLine<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -241,12 +240,12 @@ impl Display for OneLine<'_> {
 }
 
 /// Formats a value for a message: one line of at most 80 characters.
-pub(crate) fn brief(json: &Json) -> String {
+pub fn brief(json: &Json) -> String {
     cut(&OneLine(json).to_string())
 }
 
 /// Quotes text for a message, in at most 80 characters.
-pub(crate) fn brief_text(text: &str) -> String {
+pub fn brief_text(text: &str) -> String {
     cut(&quoted(text))
 }
 

@@ -1,12 +1,13 @@
 //! The ways in which a compared run can differ from a scenario's own.
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::rules::{Rules, explored_variants};
 use serde::Serialize;
 
 use super::Flavor;
 use super::walkthrough::Comparison;
-use crate::assignor::Assignor;
-use crate::base::messages::{Message, keys};
-use crate::protocol::rules::{Rules, explored_variants};
+use crate::keys;
 
 /// How a group rebalances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, strum::IntoStaticStr)]
@@ -26,7 +27,8 @@ impl RebalanceProtocol {
     pub const ALL: [Self; 3] = [Self::Eager, Self::Cooperative, Self::Consumer];
 
     /// The client-side assignor that selects it.
-    pub(crate) const fn assignor(self) -> Option<Assignor> {
+    #[doc(hidden)]
+    pub const fn assignor(self) -> Option<Assignor> {
         match self {
             Self::Eager => Some(Assignor::Range),
             Self::Cooperative => Some(Assignor::CooperativeSticky),
@@ -129,6 +131,7 @@ impl Comparison {
 }
 
 /// The name of a run under faulty variants, given as `rule=variant`.
-pub(crate) fn faulty_title(rules: &str) -> Message {
+#[doc(hidden)]
+pub fn faulty_title(rules: &str) -> Message {
     Message::new(keys::WALKTHROUGH_FAULTY).with("rules", rules)
 }

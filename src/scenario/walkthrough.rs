@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::messages::Locale;
+use orrery_model::base::time::Millis;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::value::to_serde;
 use super::{Flavor, Scenario};
-use crate::base::messages::Locale;
-use crate::base::time::Millis;
 
 /// The most steps of a walkthrough.
 pub const STEPS_MAX: usize = 100;
@@ -195,7 +195,8 @@ impl Scenario {
 }
 
 /// Whether steps from a link or from storage stay within a file's counts.
-pub(crate) fn is_within_limits(steps: &[Step]) -> bool {
+#[doc(hidden)]
+pub fn is_within_limits(steps: &[Step]) -> bool {
     let fits =
         |step: &Step| step.compare.len() <= COMPARED_MAX && step.answers.len() <= ANSWERS_MAX;
     steps.len() <= STEPS_MAX && steps.iter().all(fits)

@@ -7,27 +7,27 @@ use std::sync::Arc;
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
-
-use super::fields::api;
-use super::value::{
-    NULL, array, integer, is_object, is_true, list, member, members, number, object, string,
-    string_or_null, text, text_of, truth,
-};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::{Json, Kind, Member};
-use crate::base::sort::SharedSort as _;
-use crate::protocol::api::{
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::{Json, Kind, Member};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
     GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, JoinGroupResponse, LeaveGroup,
     LeaveGroupResponse, ListGroups, Marker, OffsetCommit, OffsetDelete, OffsetFetch,
     PartitionError, Producer, Protocol, Request, Response, SyncGroup, SyncGroupResponse, Topic,
     TxnOffsetCommit,
 };
-use crate::protocol::consumer_protocol::{Assignment, Partitions, Subscription};
+use orrery_model::protocol::consumer_protocol::{Assignment, Partitions, Subscription};
+
+use super::fields::api;
+use super::value::{
+    NULL, array, integer, is_object, is_true, list, member, members, number, object, string,
+    string_or_null, text, text_of, truth,
+};
 
 /// Converts a valid body whose references are resolved. Omitted fields get Kafka's defaults. Returns
 /// `None` for an unknown API.
-pub(crate) fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
+pub fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
     let from = Body(body);
     let group_id = from.text("groupId");
     Some(match rpc {
@@ -112,7 +112,7 @@ pub(crate) fn request(rpc: &str, version: u64, body: &Json) -> Option<Request> {
 
 /// Converts a response to JSON with the fields of its version. `decoded` adds `subscription` and
 /// `assignedPartitions` beside the consumer protocol's bytes.
-pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json {
+pub fn response(response: &Response, version: u64, decoded: bool) -> Json {
     let mut json = match response {
         Response::JoinGroup(joined) => join_response(joined, version),
         Response::SyncGroup(synced) => sync_response(synced),
@@ -192,7 +192,7 @@ pub(crate) fn response(response: &Response, version: u64, decoded: bool) -> Json
 }
 
 /// Decodes a byte field: UTF-8 text, or `base64:…`.
-pub(crate) fn bytes_of(text: &str) -> Vec<u8> {
+pub fn bytes_of(text: &str) -> Vec<u8> {
     match text.strip_prefix("base64:") {
         Some(code) => decode_base64(code).unwrap_or_default(),
         None => text.as_bytes().to_vec(),

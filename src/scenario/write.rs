@@ -3,25 +3,27 @@
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write as _};
 
+use orrery_model::base::json::{self, Json, Kind};
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::command::{Clock, Config, Start};
+use orrery_model::protocol::Elections;
+use orrery_model::protocol::rules::{RULES, Rules};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use super::step::{StateQuery, Step};
 use super::value::{self, OneLine, number, object, string, without_duplicates};
 use super::{Flavor, Head, ScenarioError, StepParser};
-use crate::base::json::{self, Json, Kind};
-use crate::base::time::Millis;
-use crate::kaas::command::{Clock, Config, Start};
-use crate::protocol::Elections;
-use crate::protocol::rules::{RULES, Rules};
 
 /// Writes a file with one head field or step on each line.
-pub(crate) fn to_text<'s>(head: &Json, steps: impl Iterator<Item = &'s Json>) -> String {
+#[doc(hidden)]
+pub fn to_text<'s>(head: &Json, steps: impl Iterator<Item = &'s Json>) -> String {
     lines_to_text(head, steps.map(OneLine))
 }
 
 /// Like [`to_text`], for steps that are already formatted.
-pub(crate) fn lines_to_text(head: &Json, steps: impl Iterator<Item = impl Display>) -> String {
+#[doc(hidden)]
+pub fn lines_to_text(head: &Json, steps: impl Iterator<Item = impl Display>) -> String {
     let mut out = String::from("{\n");
     for field in value::members(head) {
         // Writing to a string cannot fail.
@@ -65,7 +67,8 @@ struct HeadFields<'h> {
 }
 
 /// The head as JSON, without the fields that have their default.
-pub(crate) fn head_json(head: &Head) -> Json {
+#[doc(hidden)]
+pub fn head_json(head: &Head) -> Json {
     let setup = &head.setup;
     let mut json = without_nulls(json!(HeadFields {
         scenario: 1,
@@ -112,7 +115,8 @@ fn changed_settings(config: &Config) -> Map<String, Value> {
 }
 
 /// The rule variants that differ from kaas' own.
-pub(crate) fn rules_json(rules: &Rules) -> Json {
+#[doc(hidden)]
+pub fn rules_json(rules: &Rules) -> Json {
     changed_rules(rules).into()
 }
 
@@ -200,7 +204,8 @@ fn has_no_duplicates(value: &Json) -> bool {
 }
 
 /// The step with `at` as its first field.
-pub(crate) fn with_at(at: Millis, step: &Json) -> Json {
+#[doc(hidden)]
+pub fn with_at(at: Millis, step: &Json) -> Json {
     let others = value::members(step)
         .iter()
         .filter(|field| field.key != "at")

@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::kaas::cluster::ASSIGNMENT;
-use crate::scenario::value::{text_of, without};
-use crate::scenario::written::{
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_scenario::value::{text_of, without};
+use orrery_scenario::written::{
     ClientCommand, ClientStep, ClusterCommand, ClusterStep, Paused, Start, WrittenStep,
 };
-use crate::scenario::{is_touch_step, recorded_number, touched_group};
+use orrery_scenario::{is_touch_step, recorded_number, touched_group};
 
 /// Scenario steps that happen together.
 #[derive(Clone, Debug, PartialEq)]
@@ -286,7 +286,8 @@ impl ActionKind {
 }
 
 /// Whether the step does something, unlike an expectation.
-pub(crate) fn is_command(step: &Json) -> bool {
+#[doc(hidden)]
+pub fn is_command(step: &Json) -> bool {
     ["cluster", "client", "request"]
         .iter()
         .any(|kind| step.get(kind).is_some())

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::json::JsonError;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::event::RejectionReason;
+use orrery_scenario::written::ClusterStep;
+
 use super::{Scene, Session, SessionError};
-use crate::base::json::JsonError;
-use crate::base::sort::SharedSort as _;
-use crate::kaas::assignment::Assignment;
-use crate::kaas::cluster::ASSIGNMENT;
-use crate::kaas::ownership::View;
-use crate::protocol::event::RejectionReason;
-use crate::scenario::written::ClusterStep;
 
 /// The largest edit distance at which an id counts as misspelt.
 const TYPO_MAX: usize = 3;

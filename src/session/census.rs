@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::client::Consumer;
+use orrery_model::protocol::event::{Cause, Event, EventKind};
+use orrery_model::sim::Simulation;
+
 use super::status::{self, ByGroup};
 use super::{ConsumerCounts, ConsumerStatus, real_members};
-use crate::base::collect::CollectByInsertion as _;
-use crate::client::Consumer;
-use crate::protocol::event::{Cause, Event, EventKind};
-use crate::sim::Simulation;
 
 #[derive(Clone, Debug)]
 pub(super) struct Census {

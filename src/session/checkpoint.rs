@@ -6,21 +6,21 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use borsh::{BorshDeserialize, BorshSerialize};
 use flate2::Compression;
 use flate2::bufread::{DeflateDecoder, DeflateEncoder};
-
-use crate::scenario::Context;
-use crate::sim::Simulation;
+use orrery_model::sim::Simulation;
+use orrery_scenario::Context;
 
 /// Its form is not stable: a lab passes it only to the page that it serves.
 #[derive(Clone, BorshSerialize, BorshDeserialize)]
-pub(crate) struct Checkpoint {
+#[doc(hidden)]
+pub struct Checkpoint {
     /// The number of inputs before it.
-    pub(crate) inputs: u64,
-    pub(crate) context: Context,
-    pub(crate) simulation: Simulation,
+    pub inputs: u64,
+    pub context: Context,
+    pub simulation: Simulation,
 }
 
 impl Checkpoint {
-    pub(crate) fn to_text(&self) -> Option<String> {
+    pub fn to_text(&self) -> Option<String> {
         let (plain, mut packed) = (borsh::to_vec(self).ok()?, Vec::new());
         DeflateEncoder::new(plain.as_slice(), Compression::fast())
             .read_to_end(&mut packed)

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::{CLIENTS_MAX, within};
+use orrery_model::client::{Command, GroupProtocol, Settings, State, numbered};
+use orrery_scenario::written::{ClientStep, Start, WrittenStep};
+
 use super::{Edit, Session, SessionError};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::limits::{CLIENTS_MAX, within};
-use crate::client::{Command, GroupProtocol, Settings, State, numbered};
-use crate::scenario::written::{ClientStep, Start, WrittenStep};
 
 /// How much of a group id goes into the ids of its consumers, which have at most 100 characters.
 const PREFIX_MAX: usize = 80;

@@ -6,15 +6,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::consumer_group::MemberState;
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::group::GroupState;
+
 use super::scene::known_groups;
 use super::status::{self, ConsumerStatus};
 use super::{ActionKind, Run, Runs, Session};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::protocol::api::consumer_group::MemberState;
-use crate::protocol::api::{ApiKey, ErrorCode};
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::group::GroupState;
 
 /// Smaller differences in time are ignored.
 const TOLERANCE_MS: Millis = 1_000;

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::client;
+use orrery_model::sim::Simulation;
+use orrery_scenario::{self as scenario, ScenarioError, StepParser};
+
 use super::action::is_command;
 use super::job::Destination;
 use super::origin::time_of;
 use super::script::EditHistory;
 use super::{Action, ActionKind, Change, Job, Run, Session, SessionError};
-use crate::base::cast::usize_of;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::client;
-use crate::scenario::{self, ScenarioError, StepParser};
-use crate::sim::Simulation;
+use crate::keys;
 
 /// The least time between a kill and the next edit, so that the failover is also complete in a
 /// system that is shown only later. The slowest is that of kaas' controller.

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::api::consumer_group::MemberState;
+use orrery_model::protocol::event::{Event, EventKind};
+
 use super::Run;
-use crate::base::time::Millis;
-use crate::protocol::Timer;
-use crate::protocol::api::ErrorCode;
-use crate::protocol::api::consumer_group::MemberState;
-use crate::protocol::event::{Event, EventKind};
 
 /// The most moved groups whose offsets files are parsed for one outcome.
 const CHECKED_GROUPS_MAX: usize = 1_000;

@@ -2,10 +2,12 @@
 
 use std::fmt;
 
-use crate::base::error::ModelError;
-use crate::base::json::JsonError;
-use crate::base::messages::{Message, keys};
-use crate::scenario::{RunError, ScenarioError};
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::JsonError;
+use orrery_model::base::messages::Message;
+use orrery_scenario::{RunError, ScenarioError};
+
+use crate::keys;
 
 /// Why a session cannot be opened, edited or saved. The session is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq)]

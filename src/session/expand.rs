@@ -3,22 +3,24 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::{BROKERS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::client::{GroupProtocol, Settings};
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::kaas::command::{Clock, Command};
+use orrery_model::protocol::Elections;
+use orrery_model::protocol::api::node_id;
+use orrery_scenario::Flavor;
+use orrery_scenario::written::{ApplyTo, ClientStep, ClusterCommand, ClusterStep, WrittenStep};
+
 use super::action::is_automatic;
 use super::{Edit, NewGroups, Session, SessionError};
-use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::json::Json;
-use crate::base::limits::{BROKERS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::client::{GroupProtocol, Settings};
-use crate::kaas::cluster::Cluster;
-use crate::kaas::command::{Clock, Command};
-use crate::protocol::Elections;
-use crate::protocol::api::node_id;
-use crate::scenario::Flavor;
-use crate::scenario::written::{ApplyTo, ClientStep, ClusterCommand, ClusterStep, WrittenStep};
+use crate::keys;
 
 const MANUAL_CLOCK: ClusterStep = ClusterStep::Clock {
     mode: Clock::Manual,

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::within;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::ASSIGNMENT;
+use orrery_model::protocol::Elections;
+use orrery_scenario::value::{members, string, text_of, with, without};
+use orrery_scenario::written::ClientCommand;
+use orrery_scenario::{self as scenario, FileLimits, Scenario, Step, head_json, to_text};
 use serde_json::json;
 
 use super::action::is_command;
 use super::origin::{Files, Origin, belong_together, time_of};
 use super::script::EditHistory;
 use super::{Action, Change, Job, Session, SessionError};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::Json;
-use crate::base::limits::within;
-use crate::base::time::Millis;
-use crate::kaas::cluster::ASSIGNMENT;
-use crate::protocol::Elections;
-use crate::scenario::value::{members, string, text_of, with, without};
-use crate::scenario::written::ClientCommand;
-use crate::scenario::{self, FileLimits, Scenario, Step, head_json, to_text};
 
 /// The note on the first step of an edit.
 const EDIT: &str = "edit";
@@ -226,7 +226,8 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
 }
 
 /// The last step of a file, which keeps it from running on when it is opened.
-pub(crate) fn end_marker(at: Millis) -> Result<Json, scenario::ScenarioError> {
+#[doc(hidden)]
+pub fn end_marker(at: Millis) -> Result<Json, scenario::ScenarioError> {
     Ok(noted(&Step::wait_until(at)?, END))
 }
 

@@ -3,6 +3,12 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::{array, unsigned};
+use orrery_scenario::{Playback, ScenarioBuilder, equivalent_step};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -13,12 +19,7 @@ use super::record::Verbatim;
 use super::script::{EditHistory, Script};
 use super::timeline::{Position, Timeline};
 use super::{Action, ActionKind, Checkpoint, Edit, Run, Runs, Session, SessionError};
-use crate::base::cast::u32_of;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::value::{array, unsigned};
-use crate::scenario::{Playback, ScenarioBuilder, equivalent_step};
+use crate::keys;
 
 /// At twice this many frames the older half is dropped, so that an update has a bounded cost.
 const KEPT_FRAMES: u32 = 2_000;

@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::limits::{TIME_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::Flavor;
+
 use super::script::EditHistory;
 use super::settle::Settling;
 use super::timeline::{Position, Timeline};
 use super::{Record, Run, Runs, Session, SessionError, Systems};
-use crate::base::cast::u64_of;
-use crate::base::limits::{TIME_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// A session that has yet to be simulated.
 #[derive(Debug)]

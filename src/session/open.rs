@@ -1,14 +1,14 @@
 //! The ways to start a session other than from a file.
 
+use orrery_model::base::time::Millis;
+use orrery_model::client::{Settings, numbered};
+use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
 use serde_json::json;
 
 use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::script::EditHistory;
 use super::{Job, Session, SessionError};
-use crate::base::time::Millis;
-use crate::client::{Settings, numbered};
-use crate::scenario::written::{ClusterStep, Start, WrittenStep};
 use crate::view::inspect::groups_pinned_to_running_brokers;
 
 const EXAMPLE_GROUPS: [&str; 10] = [

@@ -3,19 +3,20 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::Json;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::command::{Clock, Setup};
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::Elections;
+use orrery_model::protocol::rules::Rules;
+use orrery_model::sim::Simulation;
+use orrery_scenario::value::unsigned;
+use orrery_scenario::{Flavor, Head, head_from_json, is_touch_step};
+
 use super::SessionError;
 use super::action::{Action, is_command, is_start};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::Json;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::kaas::command::{Clock, Setup};
-use crate::kafka::cluster as kafka;
-use crate::protocol::Elections;
-use crate::protocol::rules::Rules;
-use crate::scenario::value::unsigned;
-use crate::scenario::{Flavor, Head, head_from_json, is_touch_step};
-use crate::sim::Simulation;
 
 /// File contents by path under `__cluster`.
 pub type Files = BTreeMap<String, String>;

@@ -3,18 +3,19 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::kaas::command::Clock;
+use orrery_model::protocol::event::{EventKind, RejectionReason};
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::Simulation;
+use orrery_scenario::Flavor;
+
 use super::action::is_mode_switch;
 use super::{ActionKind, Run, SceneBroker, Session, SideEffects};
-use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Message;
-use crate::kaas::assignment::Health;
-use crate::kaas::cluster::Cluster;
-use crate::kaas::command::Clock;
-use crate::protocol::event::{EventKind, RejectionReason};
-use crate::protocol::group::GroupState;
-use crate::scenario::Flavor;
-use crate::sim::Simulation;
 
 /// What the last action has caused in one system, up to the position.
 ///

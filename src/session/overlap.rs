@@ -2,13 +2,14 @@
 
 use std::mem::discriminant;
 
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::command::Clock;
+use orrery_model::protocol::event::EventKind;
+use orrery_model::sim::System;
+
 use super::script::Script;
 use super::timeline::Timeline;
 use super::{Action, ActionKind, Run};
-use crate::kaas::assignment::Health;
-use crate::kaas::command::Clock;
-use crate::protocol::event::EventKind;
-use crate::sim::System;
 
 /// For each action, the index of the action from which its effects are counted.
 pub(super) fn baselines(script: &Script, runs: &[Run], timeline: &Timeline) -> Vec<usize> {

@@ -1,9 +1,10 @@
 //! Maps playing time to positions, so that every change is visible and idle time is skipped.
 
+use orrery_model::base::time::Millis;
+
 use super::Run;
 use super::settle::is_significant;
 use super::timeline::{Position, Stop};
-use crate::base::time::Millis;
 
 /// Playing time in µs per ms of virtual time.
 const MICROS_PER_MS: u64 = 330;

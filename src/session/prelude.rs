@@ -1,18 +1,18 @@
 //! The state and the steps from which a lab starts.
 
+use orrery_input::policy::is_secret;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::Simulation;
+use orrery_scenario::value::{members, object, string, text_of, with, without};
+use orrery_scenario::written::{ClusterCommand, ClusterStep, WrittenStep};
+use orrery_scenario::{Flavor, Head, head_json};
 use serde_json::json;
 
 use super::action::is_automatic;
 use super::origin::{Files, Origin};
 use super::projection::project;
 use super::{Session, SessionError};
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::input::policy::is_secret;
-use crate::scenario::value::{members, object, string, text_of, with, without};
-use crate::scenario::written::{ClusterCommand, ClusterStep, WrittenStep};
-use crate::scenario::{Flavor, Head, head_json};
-use crate::sim::Simulation;
 
 /// The fields of a head that describe its file and not its cluster.
 const DESCRIPTION: [&str; 8] = [
@@ -20,36 +20,38 @@ const DESCRIPTION: [&str; 8] = [
 ];
 
 /// A cluster at time 0.
-pub(crate) struct InitialState {
+#[doc(hidden)]
+pub struct InitialState {
     /// A scenario head without its volume.
-    pub(crate) head: Json,
+    pub head: Json,
     files: Files,
 }
 
 /// What happens in a lab before clients connect.
-pub(crate) struct Prelude {
-    pub(crate) flavor: Flavor,
-    pub(crate) initial: InitialState,
+#[doc(hidden)]
+pub struct Prelude {
+    pub flavor: Flavor,
+    pub initial: InitialState,
     /// The time and the steps of each action.
-    pub(crate) actions: Vec<(Millis, Vec<Json>)>,
-    pub(crate) end: Millis,
+    pub actions: Vec<(Millis, Vec<Json>)>,
+    pub end: Millis,
 }
 
 impl InitialState {
     /// Starts the cluster. The returned head has no volume.
-    pub(crate) fn start(&self) -> Result<(Head, Simulation), SessionError> {
+    pub fn start(&self) -> Result<(Head, Simulation), SessionError> {
         let mut origin = Origin::new(self.head.clone(), self.files.clone())?;
         origin.head.setup.volume.clear();
         Ok((origin.head, origin.start))
     }
 
     /// The head and the files as a JSON array.
-    pub(crate) fn to_text(&self) -> String {
+    pub fn to_text(&self) -> String {
         format!("[{},{}]", self.head.to_text(), json!(self.files))
     }
 
     /// The head of a scenario file with this name.
-    pub(crate) fn file_head(&self, name: &str) -> Json {
+    pub fn file_head(&self, name: &str) -> Json {
         let mut head = Json::from(
             json!({"scenario": 1, "name": name, "title": "Lab recording", "recording": true}),
         );
@@ -68,7 +70,7 @@ impl InitialState {
 }
 
 impl Prelude {
-    pub(crate) fn empty(flavor: Flavor, head: Json) -> Self {
+    pub fn empty(flavor: Flavor, head: Json) -> Self {
         Self {
             flavor,
             initial: InitialState {
@@ -81,7 +83,7 @@ impl Prelude {
     }
 
     /// The actions of a session, in its own system or the given one.
-    pub(crate) fn of(session: &Session, flavor: Option<Flavor>) -> Result<Self, SessionError> {
+    pub fn of(session: &Session, flavor: Option<Flavor>) -> Result<Self, SessionError> {
         let origin = &session.history.origin;
         let flavor = flavor.unwrap_or(origin.head.flavor);
         let (scenario, projection) = project(origin, &session.script, flavor)?;
@@ -112,7 +114,7 @@ impl Prelude {
     }
 
     /// The steps that switch on the clock and the elections, if these are manual at the end.
-    pub(crate) fn mode_switches(&self) -> Vec<Json> {
+    pub fn mode_switches(&self) -> Vec<Json> {
         let is_manual = |switch: &ClusterStep| {
             let mode = ClusterCommand::from(switch);
             // The head's field has the name of the command.

@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
+use orrery_model::base::messages::Message;
+use orrery_scenario::written::{ClusterStep, WrittenStep};
+use orrery_scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
+
 use super::SessionError;
 use super::action::is_mode_switch;
 use super::origin::Origin;
 use super::script::Script;
-use crate::base::messages::Message;
-use crate::scenario::written::{ClusterStep, WrittenStep};
-use crate::scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
 
 /// Relates actions to the steps of their scenario.
 #[derive(Debug, Default)]

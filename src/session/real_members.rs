@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::client::State;
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::Simulation;
+
 use super::{ConsumerCounts, ConsumerStatus};
-use crate::base::collect::CollectByInsertion as _;
-use crate::client::State;
-use crate::protocol::group::GroupState;
-use crate::sim::Simulation;
 use crate::view::inspect::Activity;
 
 /// A group of either protocol.

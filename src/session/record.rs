@@ -4,6 +4,13 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::json::{self, Json};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::without_duplicates;
+use orrery_scenario::written::ClusterCommand::{self, Kill, Leader};
+use orrery_scenario::written::{ClusterStep, WrittenStep};
+use orrery_scenario::{Flavor, SETTLE_MS, Scenario, Step, StepParser, walkthrough};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use serde_json::value::RawValue;
 
@@ -12,13 +19,7 @@ use super::origin::{Files, Origin};
 use super::script::EditHistory;
 use super::timeline::Position;
 use super::{Action, Change, Job, Session, SessionError, Systems};
-use crate::base::json::{self, Json};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::value::without_duplicates;
-use crate::scenario::written::ClusterCommand::{self, Kill, Leader};
-use crate::scenario::written::{ClusterStep, WrittenStep};
-use crate::scenario::{Flavor, SETTLE_MS, Scenario, Step, StepParser, walkthrough};
+use crate::keys;
 
 /// A session with its undo and redo steps, its position and its branches, but without files.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -3,21 +3,22 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::Impact;
+use orrery_model::protocol::api::is_failure;
+use orrery_model::protocol::event::Event;
+use orrery_model::sim::Simulation;
+use orrery_scenario::{AssignmentChange, Flavor, Playback};
+
 use super::census::Census;
 use super::origin::Origin;
 use super::projection::{Projection, project};
 use super::script::Script;
 use super::status::{self, ConsumerStatus};
 use super::{Scene, SessionError};
-use crate::base::cast::usize_of;
-use crate::base::messages::Message;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::Impact;
-use crate::protocol::api::is_failure;
-use crate::protocol::event::Event;
-use crate::scenario::{AssignmentChange, Flavor, Playback};
-use crate::sim::Simulation;
 
 /// One system's playback of a session, and its state at the position.
 #[derive(Clone, Debug)]

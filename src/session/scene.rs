@@ -6,14 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::base::sort::SharedSort as _;
-use crate::kaas::assignment::Health;
-use crate::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
-use crate::kaas::ownership::{Tier, View};
-use crate::kafka::cluster as kafka;
-use crate::protocol::api::node_id;
-use crate::protocol::event::{Event, EventKind};
-use crate::sim::System;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::api::node_id;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::sim::System;
 
 /// The brokers of one system and the groups on each of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -100,7 +100,8 @@ pub struct SceneGroup {
 
 impl Scene {
     /// `events` are all events so far, and `recent` those since `before`.
-    pub(crate) fn new(now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
+    #[doc(hidden)]
+    pub fn new(now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
         let groups = known_groups(now, events);
         let mut scene = match now {
             System::Kaas(cluster) => Self::of_kaas(cluster, &groups),
@@ -114,7 +115,8 @@ impl Scene {
     }
 
     /// The placement that an assignment gives, if every broker is as it is listed.
-    pub(crate) fn of_assignment(view: &View, ids: &BTreeSet<Arc<str>>) -> Self {
+    #[doc(hidden)]
+    pub fn of_assignment(view: &View, ids: &BTreeSet<Arc<str>>) -> Self {
         let assignment = view.assignment();
         let brokers = (0..).zip(view.brokers().ids()).map(|(slot, id)| {
             let health = view.health(id).unwrap_or(Health::Dead);

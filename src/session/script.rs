@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::time::Millis;
+use orrery_model::base::undo::UndoStack;
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario::walkthrough;
+
 use super::Action;
 use super::origin::Origin;
-use crate::base::time::Millis;
-use crate::base::undo::UndoStack;
-use crate::protocol::rules::Rules;
-use crate::scenario::walkthrough;
 
 /// What one undo step changes.
 #[derive(Clone, Debug, PartialEq)]

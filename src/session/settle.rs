@@ -3,16 +3,17 @@
 //! Heartbeats never stop, so the playback runs ahead until nothing has changed for as long as the
 //! slowest pending timeout could take.
 
+use orrery_model::base::time::Millis;
+use orrery_model::client::{GroupProtocol, State};
+use orrery_model::kaas::command::Clock;
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::handler::Deadline;
+use orrery_model::sim::System;
+use orrery_scenario::Playback;
+
 use super::script::Script;
 use super::{ActionKind, ConsumerStatus, status};
-use crate::base::time::Millis;
-use crate::client::{GroupProtocol, State};
-use crate::kaas::command::Clock;
-use crate::protocol::Timer;
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::handler::Deadline;
-use crate::scenario::Playback;
-use crate::sim::System;
 
 /// The interval between checks. A settled session ends on a multiple of it.
 const CHECK_MS: Millis = 1_000;

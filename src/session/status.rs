@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::base::collect::grouped;
-use crate::client::{Consumer, State};
-use crate::sim::{Simulation, System};
+use orrery_model::base::collect::grouped;
+use orrery_model::client::{Consumer, State};
+use orrery_model::sim::{Simulation, System};
+
 use crate::view::inspect::{Activity, CoordinatorView};
 
 pub(crate) type ByGroup = BTreeMap<Arc<str>, Vec<ConsumerStatus>>;
@@ -35,7 +36,7 @@ impl ConsumerStatus {
     }
 }
 
-pub(crate) fn consumers(simulation: &Simulation) -> ByGroup {
+pub fn consumers(simulation: &Simulation) -> ByGroup {
     let consumers = simulation
         .clients()
         .iter()

@@ -2,21 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::tables::{Group, Tables};
+use orrery_model::assignor::Assignor;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{GroupProtocol, Settings, numbered};
+use orrery_model::protocol::api::offsets_topic::partition_for;
+use orrery_scenario::value::reordered;
+use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
 use serde_json::{Value, json};
 
 use super::consumers::{default_settings, id_prefix};
 use super::origin::{Files, Origin};
 use super::script::EditHistory;
 use super::{Job, Session, SessionError};
-use crate::assignor::Assignor;
-use crate::base::cast::u32_of;
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::client::{GroupProtocol, Settings, numbered};
-use crate::input::tables::{Group, Tables};
-use crate::protocol::api::offsets_topic::partition_for;
-use crate::scenario::value::reordered;
-use crate::scenario::written::{ClusterStep, Start, WrittenStep};
 
 /// The most consumers that are started. A group that does not fit is shown without members.
 pub const TABLE_CONSUMERS_MAX: u32 = 500;

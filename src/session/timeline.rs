@@ -1,11 +1,12 @@
 //! Merges the frames of the simulated systems into one sequence of stops.
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::time::Millis;
+
 use super::Run;
 use super::overlap::baselines;
 use super::pacing::Pacing;
 use super::script::Script;
-use crate::base::cast::usize_of;
-use crate::base::time::Millis;
 
 /// Every point at which the position can stop.
 #[derive(Debug, Default)]

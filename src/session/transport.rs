@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::time::Millis;
+use orrery_scenario::{Flavor, Stride};
+
 use super::job::Destination;
 use super::timeline::Position;
 use super::{Session, Systems};
-use crate::base::time::Millis;
-use crate::scenario::{Flavor, Stride};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Playing {

@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::deployment::RebalanceProtocol;
+use orrery_model::assignor::Assignor;
+use orrery_model::base::json::Json;
+use orrery_model::client::{GroupProtocol, Settings};
+use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_scenario::value::{text_of, with, without};
+use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
 
 use super::action::is_start;
 use super::job::Destination;
 use super::script::EditHistory;
 use super::{Action, Change, Job, Session, SessionError};
-use crate::analysis::deployment::RebalanceProtocol;
-use crate::assignor::Assignor;
-use crate::base::json::Json;
-use crate::client::{GroupProtocol, Settings};
-use crate::protocol::rules::{RULES, Rules};
-use crate::scenario::value::{text_of, with, without};
-use crate::scenario::{Flavor, Variation};
 
 impl Session {
     /// The protocol of a group's first consumer, and then the others that the system has.

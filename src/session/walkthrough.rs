@@ -2,6 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::deployment::RebalanceProtocol;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_scenario::value::{array, with, without};
+use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step};
+use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
 
 use super::action::is_start;
@@ -10,12 +16,7 @@ use super::origin::time_of;
 use super::script::EditHistory;
 use super::variation::{real_rules, varied, varied_starts};
 use super::{ActionKind, Change, Job, Session, SessionError, Variation};
-use crate::analysis::deployment::RebalanceProtocol;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::scenario::value::{array, with, without};
-use crate::scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step};
-use crate::scenario::{self, Failure, ParseOptions, Scenario, StepParser};
+use crate::keys;
 
 impl Session {
     /// The captioned steps.
@@ -111,7 +112,8 @@ impl Session {
     }
 
     /// The scenario up to an answer's expectation, which is its last step.
-    pub(crate) fn with_answer(&self, answer: &Answer) -> Result<Scenario, SessionError> {
+    #[doc(hidden)]
+    pub fn with_answer(&self, answer: &Answer) -> Result<Scenario, SessionError> {
         let mut fields = answer.expect.as_object().into_iter().flat_map(Map::keys);
         if !fields.any(|field| field.starts_with("expect")) {
             return Err(SessionError(Message::new(

@@ -1,6 +1,7 @@
 //! Rechecks every claim and generates docs/reference/CLAIMS*.md; `ORRERY_BLESS=1` rewrites the files.
 
 use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use orrery::base::messages::Locale;
 use orrery::content::{Check, Document, Evidence, Translated, Verdict, claims, documents};
@@ -9,7 +10,27 @@ use orrery::session::Session;
 use serde_json::{Value, json};
 
 use crate::reference::generated_page;
-use crate::support::{files, read, stem, tests};
+use crate::support::{files, golden, read, stem, tests};
+
+#[test]
+fn each_example_scenario_equals_the_test_or_vector_that_it_copies() {
+    fn check(directory: &Path) -> usize {
+        let entries = std::fs::read_dir(tests().join("../src/content/examples").join(directory));
+        let paths = entries
+            .unwrap()
+            .map(|entry| directory.join(entry.unwrap().file_name()));
+        let check_one = |path: PathBuf| match path.extension() {
+            None => check(&path),
+            Some(_) => {
+                let copy = format!("../src/content/examples/{}", path.display());
+                golden(&copy, &read(&tests().join(path)));
+                1
+            }
+        };
+        paths.map(check_one).sum()
+    }
+    assert!(check(Path::new("")) > 100);
+}
 
 #[test]
 fn the_model_reproduces_all_evidence() {
@@ -155,7 +176,7 @@ fn the_claims_reference_is_up_to_date() {
         conditions. A claim without evidence is not modelled.\n\n\
         Paragraph numbers (¶) count the non-empty lines of a document from 1. Headings and references are skipped. A stated goal is\n\
         treated as a claim that the goal is met.\n\n\
-        A scenario used as evidence must also be listed in `src/content/scenarios.rs`.",
+        A scenario used as evidence must also be copied to `src/content/examples`.",
         "Document",
         [
             "Holds.",
@@ -171,7 +192,7 @@ fn the_claims_reference_is_up_to_date() {
         本页转述两份文档中所有可验证的论断，并给出模型的结论。测试会重新验证全部依据；每条论断下方的命令可重新验证并显示该论断的依据。\n\n\
         依据全部支持时，论断成立；全部反对时，不成立；两者都有时，有条件成立；没有依据的论断属于未建模。\n\n\
         段落编号（¶）按文档的非空行从 1 开始计数。标题和参考资料不算论断。文档提出的目标按“该目标已实现”来验证。\n\n\
-        用作依据的场景还须列入 `src/content/scenarios.rs`。",
+        用作依据的场景还须复制到 `src/content/examples`。",
         "文档",
         ["成立。", "有条件成立。", "不成立。", "未建模。"],
     );

@@ -34,7 +34,7 @@ fn the_findings_reference_is_up_to_date() {
     generated_page(
         "FINDINGS",
         Locale::English,
-        "`core.ftl` and `findings.ftl` in `src/base/messages/en/`",
+        "`core.ftl` and `findings.ftl` in `src/analysis/messages/en/`",
         &english,
     );
     let chinese = reference(
@@ -51,7 +51,7 @@ fn the_findings_reference_is_up_to_date() {
     generated_page(
         "FINDINGS",
         Locale::Chinese,
-        "`src/base/messages/zh/` 中的 `core.ftl` 和 `findings.ftl`",
+        "`src/analysis/messages/zh/` 中的 `core.ftl` 和 `findings.ftl`",
         &chinese,
     );
 }

@@ -1,4 +1,4 @@
-//! The import direction between the layers of the core. See docs/ARCHITECTURE.md.
+//! The import direction between the modules of `orrery-model`. Cargo enforces that between crates.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,13 +11,7 @@ const LAYERS: &[&[&str]] = &[
     &["protocol"],
     &["assignor"],
     &["kaas", "kafka", "client"],
-    &["sim", "input"],
-    &["scenario"],
-    &["analysis"],
-    &["diagnose", "verify", "view"],
-    &["content", "session"],
-    &["figure", "lab"],
-    &["walkthrough"],
+    &["sim"],
 ];
 
 fn rank(layer: &str) -> Option<usize> {
@@ -64,22 +58,19 @@ fn a_layer_imports_only_from_lower_layers() {
         imported_modules("use crate::{a, b::C};\n// crate::d\ncrate::e::f();"),
         ["a", "b", "e"]
     );
-    let src = tests().join("../src");
     let mut violations = Vec::new();
-    for file in rust_files(&src)
+    for (own, layer) in LAYERS
         .iter()
-        .filter(|file| !file.ends_with("src/lib.rs") && !file.ends_with("src/released.rs"))
+        .enumerate()
+        .flat_map(|(own, row)| row.iter().map(move |layer| (own, *layer)))
     {
-        let path = file.strip_prefix(&src).unwrap();
-        let layer = path.iter().next().unwrap().to_str().unwrap();
-        let own = rank(layer).unwrap_or_else(|| panic!("{} is in no layer", path.display()));
-        for module in imported_modules(&read(file)) {
-            let is_released_path = module == "released" && path == Path::new("analysis/mod.rs");
-            if module != layer
-                && !is_released_path
-                && rank(&module).is_none_or(|other| other >= own)
-            {
-                violations.push(format!("{} imports crate::{module}", path.display()));
+        let files = rust_files(&tests().join("../src/model").join(layer));
+        assert!(!files.is_empty(), "{layer} has no files");
+        for file in files {
+            for module in imported_modules(&read(&file)) {
+                if module != layer && rank(&module).is_some_and(|other| other >= own) {
+                    violations.push(format!("{} imports crate::{module}", file.display()));
+                }
             }
         }
     }

@@ -1,17 +1,14 @@
 //! Formatting and consistency of the message catalogues.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
 use orrery::base::messages::{Arg, Catalogue, Key, Locale, Message, Segment, Translations};
 use orrery::kaas::rules;
+use orrery_codegen as codegen;
 
 use crate::support::{read, stem, tests};
-
-#[allow(dead_code, reason = "the build scripts use the rest")]
-#[path = "../../src/base/messages/codegen.rs"]
-mod codegen;
 
 #[test]
 fn counts_are_exact_grouped_and_select_plurals() {
@@ -91,6 +88,27 @@ fn every_rule_has_a_description() {
 }
 
 #[test]
+fn every_message_of_every_crate_is_found_by_its_id() {
+    use Catalogue::*;
+    let catalogues = [
+        Core, Tables, Deployment, Rules, Causes, Findings, Diagnose, Figure, Replay, Errors, Alerts,
+    ];
+    for catalogue in catalogues {
+        for id in variables_by_id("en", &format!("{catalogue:?}").to_lowercase()).keys() {
+            for locale in [Locale::English, Locale::Chinese] {
+                let text = orrery::messages::format(catalogue, id, locale, &[]);
+                assert!(text.is_some(), "src/messages.rs does not find {id}");
+                assert_eq!(
+                    catalogue.format(id, locale, &[]),
+                    text,
+                    "src/model/released.rs"
+                );
+            }
+        }
+    }
+}
+
+#[test]
 fn messages_for_the_page_are_translated() {
     let not_on_the_page = [
         "placement-",
@@ -115,8 +133,7 @@ fn messages_for_the_page_are_translated() {
 
 #[test]
 fn translations_use_only_the_ids_and_variables_of_the_english_catalogue() {
-    for directory in ["../src/base/messages", "../npm/shared/messages"] {
-        let directory = tests().join(directory);
+    for directory in core_directories().chain([tests().join("../npm/shared/messages")]) {
         // Listing the files also checks them, as the build script does for the core.
         codegen::catalogues(&directory.join("en")).unwrap();
         for path in codegen::catalogues(&directory.join("zh")).unwrap() {
@@ -162,7 +179,27 @@ fn invalid_catalogues_fail_the_build() {
 
 /// Reads a catalogue and returns the variables that each message uses.
 pub fn variables_by_id(locale: &str, name: &str) -> BTreeMap<String, BTreeSet<String>> {
-    variables_in(&tests().join(format!("../src/base/messages/{locale}/{name}.ftl")))
+    let mut all = BTreeMap::new();
+    let parts = core_directories().map(|directory| directory.join(format!("{locale}/{name}.ftl")));
+    for (id, variables) in parts
+        .filter(|part| part.exists())
+        .flat_map(|part| variables_in(&part))
+    {
+        assert_eq!(
+            all.insert(id.clone(), variables),
+            None,
+            "two crates have {id}"
+        );
+    }
+    assert!(!all.is_empty(), "no crate has {locale}/{name}.ftl");
+    all
+}
+
+/// The directory of messages of each crate of the core.
+fn core_directories() -> impl Iterator<Item = PathBuf> {
+    let crates = std::fs::read_dir(tests().join("../src")).unwrap();
+    let directories = crates.map(|entry| entry.unwrap().path().join("messages"));
+    directories.filter(|directory| directory.is_dir())
 }
 
 fn variables_in(path: &Path) -> BTreeMap<String, BTreeSet<String>> {

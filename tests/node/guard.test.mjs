@@ -29,7 +29,7 @@ test("package.ftl has exactly the messages that the package uses", () => {
   const used = new Set([
     ...files.map(read).join("\n").match(/(?<=")((argument|place|problem|snapshot|volume)-[a-z0-9-]+|usage-file|diagnose-too-many|diff-mixed)(?=")/g),
   ]);
-  for (const key of read("src/base/messages/en/core.ftl").match(/^[a-z0-9-]+(?= =)/gm)) used.delete(key);
+  for (const key of read("src/input/messages/en/core.ftl").match(/^[a-z0-9-]+(?= =)/gm)) used.delete(key);
   assert.deepEqual([...used].sort(), defined.sort());
 });
 

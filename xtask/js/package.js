@@ -86,5 +86,5 @@ export async function buildPackage(siteInputs) {
   chmodSync("npm/dist/cli.js", 0o755);
 
   const inputs = [...siteInputs, ...Object.keys(metafile.inputs)];
-  writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-lab", "orrery-web"], inputs));
+  writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-npm-lab", "orrery-web"], inputs));
 }

@@ -133,5 +133,5 @@ const LIBRARY: Module = Module {
 const LAB: Module = Module {
     name: "lab",
     cargo_target: "--lib",
-    artifact: "orrery_lab.wasm",
+    artifact: "orrery_npm_lab.wasm",
 };

@@ -1,8 +1,8 @@
 //! The Wasm module of `kaas-orrery/lab`. The TypeScript files beside it supply the sockets and the clock.
 
-use orrery::lab::{self, Conditions, ConnectionId, Fault, Options, Output, Source};
 use orrery::scenario::{self, ParseOptions};
 use orrery::volume::{File, Volume};
+use orrery_lab::{self as lab, Conditions, ConnectionId, Fault, Options, Output, Source};
 use wasm_bindgen::prelude::*;
 
 use orrery_shared::convert::to_json;

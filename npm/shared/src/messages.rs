@@ -47,8 +47,8 @@ pub fn format_message(
     let own = CATALOGUES
         .iter()
         .find_map(|own| own.format(id, locale, &args));
-    own.or_else(|| Catalogue::Core.format(id, locale, &args))
-        .or_else(|| Catalogue::Diagnose.format(id, locale, &args))
+    own.or_else(|| orrery::messages::format(Catalogue::Core, id, locale, &args))
+        .or_else(|| orrery::messages::format(Catalogue::Diagnose, id, locale, &args))
 }
 
 /// Numbers arrive formatted. Only 1 has a plural form of its own in the supported languages.

@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use crate::base::error::ModelError;
-use crate::base::json::{JsonError, Pos};
-use crate::base::messages::Message;
-use crate::input::tables::TableError;
-use crate::scenario::{self, RunError, ScenarioError};
+use orrery_input::tables::TableError;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::{JsonError, Pos};
+use orrery_model::base::messages::Message;
+use orrery_scenario::{self as scenario, RunError, ScenarioError};
 
 /// An invalid argument. Only scenarios can have several problems.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,12 +3,14 @@
 mod error;
 mod syntax;
 
+use orrery_input::volume::{AssignmentFile, Content, Volume};
+use orrery_model::base::messages::Message;
+
 pub use error::{ArgumentError, Problem};
 pub(crate) use syntax::{BrokerList, Count, GroupSelection, Selection};
 pub use syntax::{HealthName, TopicId, read};
 
-use crate::base::messages::{Message, keys};
-use crate::input::volume::{AssignmentFile, Content, Volume};
+use crate::keys;
 
 /// The `assignment.json` of a volume.
 ///

@@ -4,13 +4,15 @@ use std::num::NonZeroU32;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use orrery_model::base::json::Json;
+use orrery_model::base::json::de::{Dialect, Mismatch, Node};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::constrained;
+use orrery_model::kaas::assignment::Health;
 use serde::{Deserialize, Serialize};
 
 use super::{ArgumentError, Problem};
-use crate::base::json::Json;
-use crate::base::json::de::{Dialect, Mismatch, Node, constrained};
-use crate::base::messages::{Key, Message, keys};
-use crate::kaas::assignment::Health;
+use crate::keys;
 
 /// Reads an argument and reports one problem. An unknown field takes precedence, because a
 /// misspelled name also leaves a field missing.

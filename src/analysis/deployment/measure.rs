@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::client::{Consumer, State};
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::{Cause, Event, EventKind};
+use orrery_model::sim::{Progress, Simulation};
+
 use super::{Deployment, History, Outcome, RebalanceProtocol};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::sort::SharedSort as _;
-use crate::client::{Consumer, State};
-use crate::protocol::Timer;
-use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Cause, Event, EventKind};
-use crate::sim::{Progress, Simulation};
 
 /// What the events of a part of the scenario add up to.
 #[derive(Default)]

@@ -1,6 +1,7 @@
 //! Compares one rolling deployment of consumers under the eager, cooperative and consumer protocols.
 //!
 //! ```
+//! # mod orrery { pub use {orrery_analysis as analysis, orrery_model::base}; }
 //! use orrery::analysis::deployment::{Deployment, compare};
 //!
 //! let comparison = compare(&Deployment { consumers: 3, ..Deployment::default() })?;
@@ -14,18 +15,20 @@ mod parse;
 mod script;
 mod verdict;
 
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::client::ownership_log::OwnershipLog;
+use orrery_model::localize_fields;
+use orrery_model::sim::{Progress, Uninterrupted, complete};
+use orrery_scenario::Flavor;
+pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
 pub use self::parse::parse_deployment;
 pub use self::script::GROUP;
-use crate::analysis::ownership::{Ownership, Workload};
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::base::time::Millis;
-use crate::client::ownership_log::OwnershipLog;
-use crate::scenario::Flavor;
-pub use crate::scenario::RebalanceProtocol;
-use crate::sim::{Progress, Uninterrupted, complete};
+use crate::keys;
+use crate::ownership::{Ownership, Workload};
 
 /// How much of the time before the first restart a history includes.
 const LEAD_IN_MS: Millis = 10_000;

@@ -1,10 +1,11 @@
 //! The options of a deployment comparison.
 
+use orrery_model::base::json;
+use orrery_model::base::limits::DEPLOYMENT_CONSUMERS_MAX;
+
 use super::Deployment;
-use crate::analysis::arguments::{ArgumentError, read};
-use crate::analysis::ownership::Workload;
-use crate::base::json;
-use crate::base::limits::DEPLOYMENT_CONSUMERS_MAX;
+use crate::arguments::{ArgumentError, read};
+use crate::ownership::Workload;
 
 /// Parses an object with any of the fields of [`Deployment`], in camel case.
 ///

@@ -1,23 +1,24 @@
 //! Writes a deployment as a scenario. The times are the same under every protocol.
 
-use serde_json::json;
-
-use super::{Deployment, RebalanceProtocol, Restart};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::error::ModelError;
-use crate::base::hash::xxh64;
-use crate::base::json::Json;
-use crate::base::limits::{DEPLOYMENT_CONSUMERS_MAX, DEPLOYMENT_HEARTBEATS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::{Command, Settings, numbered};
-use crate::scenario::value::{array, reordered, with, without};
-use crate::scenario::written::{
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::error::ModelError;
+use orrery_model::base::hash::xxh64;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::{DEPLOYMENT_CONSUMERS_MAX, DEPLOYMENT_HEARTBEATS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{Command, Settings, numbered};
+use orrery_scenario::value::{array, reordered, with, without};
+use orrery_scenario::written::{
     Assignors, ClientStep, InstanceId, OneOrMany, Positive, Protocol, ShortMs, Start, WrittenStep,
     saturate,
 };
-use crate::scenario::{self, Flavor, ParseOptions, Scenario, StateQuery};
+use orrery_scenario::{self as scenario, Flavor, ParseOptions, Scenario, StateQuery};
+use serde_json::json;
+
+use super::{Deployment, RebalanceProtocol, Restart};
+use crate::keys;
 
 /// The id of the deployed group.
 pub const GROUP: &str = "app";

@@ -1,9 +1,11 @@
 //! The sentences of a deployment comparison.
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::script::SPREAD_MS;
 use super::{Deployment, Outcome};
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
+use crate::keys;
 
 impl Outcome {
     /// Returns `unconsumed_ms` in whole partition-seconds.

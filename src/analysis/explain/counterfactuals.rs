@@ -3,14 +3,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
+use orrery_model::kaas::controller::{Inputs, recompute};
+use orrery_model::kaas::ownership::View;
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::{ListedBrokers, Rules};
 use serde::Serialize;
 
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
-use crate::kaas::controller::{Inputs, recompute};
-use crate::kaas::ownership::View;
-use crate::protocol::rules::{ListedBrokers, Rules};
+use crate::keys;
 
 /// A minimal set of changes that gives the group another coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

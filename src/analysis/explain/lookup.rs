@@ -1,12 +1,14 @@
 //! Traces a coordinator lookup step by step.
 
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::{Ownership, Tier, View};
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::{Divisor, RuleId};
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
-use crate::base::cast::{u32_of, u64_of};
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::{Ownership, Tier, View};
-use crate::protocol::rules::{Divisor, RuleId};
+use crate::keys;
 
 /// One step of a coordinator lookup.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -251,9 +253,9 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
         _ => keys::EXPLAIN_ANSWER_HASH,
     };
     let message = Message::new(key).with("broker", broker);
-    let message = match key {
-        keys::EXPLAIN_ANSWER_HASH | keys::EXPLAIN_ANSWER_AGREES => message,
-        _ => message.with("hash", hash),
+    let message = match [keys::EXPLAIN_ANSWER_HASH, keys::EXPLAIN_ANSWER_AGREES].contains(&key) {
+        true => message,
+        false => message.with("hash", hash),
     };
     Step {
         message,

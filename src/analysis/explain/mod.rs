@@ -5,17 +5,17 @@ mod lookup;
 mod notes;
 mod trials;
 
+use orrery_model::base::limits::COUNTERFACTUAL_BROKERS_MAX;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
 
 pub use self::counterfactuals::{Change, Counterfactual, counterfactual};
 pub use self::lookup::{BrokerChoice, Step, StepDetail};
 pub use self::notes::notes;
 pub use self::trials::{Trial, TrialChange, trials};
-use crate::base::limits::COUNTERFACTUAL_BROKERS_MAX;
-use crate::base::messages::localize_fields;
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::{Tier, View};
-use crate::protocol::rules::Rules;
 
 /// How the coordinator of one group is selected.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -44,7 +44,7 @@ pub struct Explanation {
     /// The broker that the hash selects when all brokers are alive.
     pub home_broker: Option<String>,
     /// Assignment version; serialized as a decimal string from 2^53.
-    #[serde(serialize_with = "crate::base::json::safe")]
+    #[serde(serialize_with = "orrery_model::base::json::safe")]
     pub assignment_version: i64,
     /// The steps of the lookup, in order.
     pub steps: Vec<Step>,
@@ -100,7 +100,7 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
+    use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry};
 
     #[test]
     fn explains_fallback_arithmetic() {

@@ -1,9 +1,11 @@
 //! What a volume shows about a group besides its coordinator and findings.
 
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::input::volume::Volume;
-use crate::kaas::files::NAME_MAX;
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::files::NAME_MAX;
+
+use crate::keys;
 
 /// Says if the volume does not know the group, and why its offsets may be old or missing.
 #[must_use]

@@ -1,9 +1,10 @@
 //! Evaluates every single change to the brokers or to a group's entry.
 
+use orrery_model::kaas::assignment::{BrokerRow, GroupEntry, Health};
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::rules::Rules;
+
 use super::counterfactuals::{Change, candidates, coordinator_after, coordinator_under};
-use crate::kaas::assignment::{BrokerRow, GroupEntry, Health};
-use crate::kaas::ownership::View;
-use crate::protocol::rules::Rules;
 
 /// A hypothetical change and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,8 +79,8 @@ pub fn trials(view: &View, group: &str, rules: &Rules, newcomer: &str) -> Vec<Tr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kaas::cluster::Cluster;
-    use crate::kaas::command::{Command, Setup};
+    use orrery_model::kaas::cluster::Cluster;
+    use orrery_model::kaas::command::{Command, Setup};
 
     /// Applies the command and publishes a new assignment.
     fn change(cluster: &mut Cluster, command: &Command) {

@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::assignor::Partition;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
+use orrery_model::client::ownership_log::{Entry, OwnedPartitions, OwnershipLog};
+use orrery_model::client::{Topics, partitions_of};
+
 use super::{Consumption, Owner, Ownership, Row, Span};
-use crate::assignor::Partition;
-use crate::base::cast::u32_of;
-use crate::base::names::natural_key;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
-use crate::client::ownership_log::{Entry, OwnedPartitions, OwnershipLog};
-use crate::client::{Topics, partitions_of};
 
 #[derive(Default)]
 struct Builder<'l> {

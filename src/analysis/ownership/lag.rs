@@ -3,14 +3,16 @@
 //! The workload does not take part in the simulation, so it changes no trace. Offsets are counted in
 //! thousandths of a record, which is what one record per second amounts to in a millisecond.
 
+use orrery_model::assignor::Partition;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::offsets_group;
+use orrery_model::protocol::event::{Event, EventKind};
+
 use super::{Consumption, Owner, Ownership, Row, Span};
-use crate::assignor::Partition;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::kaas::cluster::offsets_group;
-use crate::protocol::event::{Event, EventKind};
+use crate::keys;
 
 /// The Java consumer's `auto.commit.interval.ms`.
 const COMMIT_INTERVAL_MS: u32 = 5_000;

@@ -7,17 +7,17 @@ mod timers;
 
 use std::sync::Arc;
 
+use orrery_model::assignor::Partition;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::time::Millis;
+use orrery_model::client::ownership_log::{OwnerStatus, OwnershipLog};
+use orrery_model::protocol::event::Event;
+use orrery_scenario::Playback;
 use serde::{Deserialize, Serialize};
 
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
 pub use self::timers::TimerWait;
-use crate::assignor::Partition;
-use crate::base::cast::usize_of;
-use crate::base::time::Millis;
-use crate::client::ownership_log::{OwnerStatus, OwnershipLog};
-use crate::protocol::event::Event;
-use crate::scenario::Playback;
 
 const RECOVERY_MS_MAX: Millis = 60_000;
 /// More clients take too long to simulate at once.

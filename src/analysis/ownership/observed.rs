@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use orrery_model::assignor::Partition;
+use orrery_model::base::time::Millis;
 use serde::{Deserialize, Serialize};
 
 use super::{Backlog, Consumption, Lag, Ownership, Row, Span};
-use crate::assignor::Partition;
-use crate::base::time::Millis;
 
 /// The last minutes of a group of real consumers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

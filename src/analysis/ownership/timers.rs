@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ApiKey;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::event::{Cause, Event, EventKind};
+
 use super::{Interval, Ownership};
-use crate::base::time::Millis;
-use crate::protocol::Timer;
-use crate::protocol::api::ApiKey;
-use crate::protocol::api::consumer_group::GroupType;
-use crate::protocol::event::{Cause, Event, EventKind};
 
 /// More waits than this cannot be labelled.
 const WAITS_MAX: usize = 500;

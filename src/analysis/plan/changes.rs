@@ -3,19 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
+use orrery_input::brokers::{new_broker, resolve_broker};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::de::{Envelope, Mismatch, Node};
+use orrery_model::base::json::{self, Json, Kind};
+use orrery_model::base::limits::{BROKERS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::protocol::rules::RULES;
 use serde::Deserialize;
 
 use super::play::DryRun;
 use super::{AllKeyword, BrokerSelection, Change, ShutdownMode};
-use crate::analysis::arguments::{ArgumentError, BrokerList, Count, Selection, read};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::de::{Envelope, Mismatch, Node};
-use crate::base::json::{self, Json, Kind};
-use crate::base::limits::{BROKERS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::input::brokers::{new_broker, resolve_broker};
-use crate::kaas::assignment::Assignment;
-use crate::protocol::rules::RULES;
+use crate::arguments::{ArgumentError, BrokerList, Count, Selection, read};
+use crate::keys;
 
 /// Parses one change or a list of changes: `{"restart":"all","how":"drain","batch":2}`,
 /// `{"restart":["b"]}`, `{"down":"b"}`, `{"drain":"b"}`, `{"add":"b"}`, `{"remove":"b"}`,
@@ -248,7 +249,7 @@ const OPTIONS: &[&str] = &["how", "batch", "variant"];
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kaas::assignment::{BrokerRow, Health};
+    use orrery_model::kaas::assignment::{BrokerRow, Health};
 
     #[test]
     fn invalid_changes_are_rejected_with_their_path() {
@@ -341,8 +342,8 @@ mod tests {
 
     #[test]
     fn check_steps_names_the_first_invalid_step() {
-        let setup = crate::kaas::command::Setup::default();
-        let cluster = crate::kaas::cluster::Cluster::new(&setup).unwrap();
+        let setup = orrery_model::kaas::command::Setup::default();
+        let cluster = orrery_model::kaas::cluster::Cluster::new(&setup).unwrap();
         let assignment = cluster.reference().unwrap().assignment();
         let cases = [
             (r#"[{"scale":5},{"down":"kaas-4"},{"scale":2}]"#, None),

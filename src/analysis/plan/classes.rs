@@ -8,16 +8,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::hash::fnv1a_32;
+use orrery_model::base::limits::BROKERS_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
+use orrery_model::kaas::cluster::DEFAULT_BROKERS;
+use orrery_model::kaas::movement::Move;
+use orrery_model::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
+
 use super::impact::GroupCount;
 use super::{Active, Change, GroupFacts, LastUse, PlanOptions, PlanStart, ShutdownMode};
-use crate::base::cast::{u32_of, u64_of, usize_of};
-use crate::base::hash::fnv1a_32;
-use crate::base::limits::BROKERS_MAX;
-use crate::base::messages::{Message, keys};
-use crate::kaas::assignment::{Assignment, GroupEntry, Health};
-use crate::kaas::cluster::DEFAULT_BROKERS;
-use crate::kaas::movement::Move;
-use crate::protocol::rules::{Divisor, FirstEntry, ListedBrokers, Rules};
+use crate::keys;
 
 /// The groups of a plan, with the attributes that determine their moves and impact.
 #[derive(Clone)]
@@ -310,7 +312,7 @@ pub(super) fn hash_period(given: &Assignment, changes: &[Change], rules: &Rules)
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kaas::assignment::BrokerRow;
+    use orrery_model::kaas::assignment::BrokerRow;
 
     #[test]
     fn duplicated_broker_counts_once_among_the_alive() {

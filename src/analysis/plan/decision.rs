@@ -1,11 +1,12 @@
 //! Whether to go ahead with a restart, and why.
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 use super::gate::missing_groups;
 use super::{Active, Change, Gate, GateStatus, Plan, PlanStart, Verdict};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// Whether a restart can go ahead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

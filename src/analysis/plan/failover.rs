@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::base::limits::within;
-use crate::base::time::Millis;
-use crate::client::{self, ImpactTotals, Settings};
-use crate::kaas::command::{Clock, Command, Setup};
-use crate::kaas::group::State;
-use crate::protocol::Elections;
-use crate::sim::Progress;
-use crate::sim::{self, Simulation};
+use orrery_model::base::limits::within;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{self, ImpactTotals, Settings};
+use orrery_model::kaas::command::{Clock, Command, Setup};
+use orrery_model::kaas::group::State;
+use orrery_model::protocol::Elections;
+use orrery_model::sim::Progress;
+use orrery_model::sim::{self, Simulation};
 
 /// The consumers that each active group is assumed to have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,14 +2,15 @@
 
 use std::str::FromStr;
 
+use orrery_model::base::messages::Message;
+use orrery_model::sim::Progress;
 use serde::Serialize;
 use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::classes::Groups;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
-use crate::base::messages::{Message, keys};
-use crate::sim::Progress;
+use crate::keys;
 
 /// A quantity of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, AsRefStr, EnumString, VariantNames)]

@@ -1,10 +1,12 @@
 //! The findings of a volume that a plan does not simulate.
 
+use orrery_input::volume::{Content, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
 use super::verdict::counted;
-use crate::analysis::volume::report::{LazyReport, Options, Totals};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
-use crate::input::volume::{Content, Volume};
+use crate::keys;
+use crate::volume::report::{LazyReport, Options, Totals};
 
 const PRODUCER_ID_REUSE: [&str; 3] = [
     "producer-id-beyond-block",

@@ -5,12 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::sim::Progress;
 use serde::Serialize;
 
 use super::Plan;
 use super::failover::{Consumers, Failover, FailoverEstimate};
-use crate::base::sort::SharedSort as _;
-use crate::sim::Progress;
 
 /// The estimated impact on the consumers of all affected groups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

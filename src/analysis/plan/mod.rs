@@ -22,6 +22,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::movement::Move;
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::Rules;
+pub use orrery_model::sim::Progress;
+use orrery_model::sim::{Uninterrupted, complete};
 use serde::Serialize;
 
 pub use self::changes::{StepError, check_steps, parse_changes};
@@ -41,13 +48,7 @@ pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
 pub use self::written::{WrittenStep, number_or_text, split_restart_flag, step_flags};
-use crate::analysis::comparison::causes;
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, localize_fields};
-use crate::kaas::movement::Move;
-use crate::protocol::rules::Rules;
-pub use crate::sim::Progress;
-use crate::sim::{Uninterrupted, complete};
+use crate::comparison::causes;
 
 /// A change of brokers or of their rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -84,7 +85,7 @@ pub enum Change {
     },
     /// All brokers switch to another variant of a rule.
     Rule {
-        /// One of [`RULES`](crate::protocol::rules::RULES).
+        /// One of [`RULES`](orrery_model::protocol::rules::RULES).
         rule: &'static str,
         /// One of its variants.
         variant: &'static str,
@@ -203,7 +204,7 @@ pub struct PlanStep {
     /// The affected brokers; empty for a rule change.
     pub brokers: Vec<String>,
     /// Assignment version after the step; `None` without a valid assignment.
-    #[serde(serialize_with = "crate::base::json::safe_or_null")]
+    #[serde(serialize_with = "orrery_model::base::json::safe_or_null")]
     pub version: Option<i64>,
     /// Groups that move, by group id.
     pub moved: Vec<Move>,

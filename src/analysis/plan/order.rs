@@ -2,20 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::{Assignment, Health};
+use orrery_model::localize_fields;
+use orrery_model::protocol::api::node_id;
+use orrery_model::protocol::rules::Rules;
+use orrery_model::sim::Progress;
 use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups};
 use super::play::simulate;
 use super::rollout::{JOINS_MAX, estimated_joins};
 use super::{BrokerSelection, Change, Load};
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::base::sort::SharedSort as _;
-use crate::kaas::assignment::{Assignment, Health};
-use crate::protocol::api::node_id;
-use crate::protocol::rules::Rules;
-use crate::sim::Progress;
+use crate::keys;
 
 /// The restart order with the fewest moves.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -3,23 +3,25 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::kaas::assignment::{Assignment, Health};
+use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
+use orrery_model::kaas::command::{Command, Setup};
+use orrery_model::kaas::movement::{self, Move};
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::protocol::rules::Rules;
+use orrery_model::sim::Progress;
+
 use super::classes::{GroupClasses, reduced_assignment};
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
-use crate::base::cast::{u32_of, u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::limits::{PLAN_STEPS_MAX, within};
-use crate::base::messages::{Key, Message, keys};
-use crate::kaas::assignment::{Assignment, Health};
-use crate::kaas::cluster::{ASSIGNMENT, Cluster};
-use crate::kaas::command::{Command, Setup};
-use crate::kaas::movement::{self, Move};
-use crate::kaas::ownership::{Tier, View};
-use crate::protocol::rules::Rules;
-use crate::sim::Progress;
+use crate::keys;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.

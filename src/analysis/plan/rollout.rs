@@ -1,5 +1,14 @@
 //! Compares a plan with the same changes under incorrect rule variants.
 
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::grouped;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::{Rules, faulty_variants};
+use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups, hash_period};
@@ -9,15 +18,8 @@ use super::verdict::consumers_assumption;
 use super::{
     Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, VolumeHealth, forecast,
 };
-use crate::analysis::arguments::{ArgumentError, assignment_of};
-use crate::base::cast::u64_of;
-use crate::base::collect::grouped;
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::base::sort::SharedSort as _;
-use crate::input::volume::Volume;
-use crate::protocol::rules::{Rules, faulty_variants};
-use crate::sim::{Progress, Uninterrupted, complete};
+use crate::arguments::{ArgumentError, assignment_of};
+use crate::keys;
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -45,7 +47,7 @@ localize_fields!(Rollout: verdict, gates, plan, consumers, wrong, order);
 /// The outcome of a plan under an incorrect variant of one rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct VariantOutcome {
-    /// One of [`RULES`](crate::protocol::rules::RULES).
+    /// One of [`RULES`](orrery_model::protocol::rules::RULES).
     pub rule: &'static str,
     /// Its variant.
     pub variant: &'static str,

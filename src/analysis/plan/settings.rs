@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::{self, Json};
+use orrery_model::base::messages::Message;
+
 use super::{Active, Consumers};
-use crate::analysis::arguments::{ArgumentError, GroupSelection, Selection, read};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::{self, Json};
-use crate::base::messages::{Message, keys};
+use crate::arguments::{ArgumentError, GroupSelection, Selection, read};
+use crate::keys;
 
 /// Parses which groups have members: `"entries"`, `"all"` or a list of group ids.
 ///

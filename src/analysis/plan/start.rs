@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::volume::{Gap, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::offsets::Fence;
+use orrery_model::sim::Simulation;
+
 use super::VolumeHealth;
-use crate::analysis::offset_rows::offset_rows;
-use crate::analysis::volume::{Clock, frozen_brokers};
-use crate::base::cast::u32_of;
-use crate::input::volume::{Gap, Volume};
-use crate::kaas::assignment::Assignment;
-use crate::kaas::offsets::Fence;
-use crate::sim::Simulation;
+use crate::offset_rows::offset_rows;
+use crate::volume::{Clock, frozen_brokers};
 
 /// An assignment and what is known about its groups.
 #[derive(Clone, Debug)]

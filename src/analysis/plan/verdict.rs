@@ -1,14 +1,16 @@
 //! A plan in words: its result, what is unknown and what was assumed.
 
+use orrery_input::volume::Gap;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
 
 use super::classes::Groups;
 use super::decision::{Decision, has_restart, of_kaas};
 use super::failover::{Consumers, Failover};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Key, Message, keys, localize_fields};
-use crate::input::volume::Gap;
+use crate::keys;
 
 /// The sentences that summarize a plan. They contain no names and need no redaction.
 #[derive(Clone, Debug, PartialEq, Serialize)]

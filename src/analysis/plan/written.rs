@@ -1,8 +1,7 @@
 //! The steps of a plan as a user writes them, in the flags of `kaas-orrery plan` or in the page.
 
+use orrery_input::list::split_names;
 use serde_json::{Value, json};
-
-use crate::input::list::split_names;
 
 /// One step flag and its value.
 #[derive(Clone, Debug, Default, PartialEq)]

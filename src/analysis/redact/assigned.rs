@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::assignor::{Difference, Report};
-use crate::base::pseudonyms::Pseudonyms;
+use orrery_model::assignor::{Difference, Report};
+use orrery_model::base::pseudonyms::Pseudonyms;
 
 /// Replaces member ids and topics. Assignors sort by them, so this must follow the assignment.
 pub fn redact_assignments<'r>(

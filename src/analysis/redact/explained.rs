@@ -1,9 +1,10 @@
 //! Redacts the explanation of one group in a volume.
 
+use orrery_model::base::messages::{Arg, Message};
+
 use super::{HIDDEN, Redaction};
-use crate::analysis::explain::{Change, Explanation};
-use crate::analysis::volume::Finding;
-use crate::base::messages::{Arg, Message};
+use crate::explain::{Change, Explanation};
+use crate::volume::Finding;
 
 impl Redaction {
     /// Redacts a lookup, with the findings and notes about its group. The steps omit the hash,

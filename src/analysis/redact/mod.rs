@@ -11,16 +11,17 @@ mod names;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::json;
+use orrery_model::base::messages::{Arg, Message};
+use orrery_model::base::pseudonyms::Pseudonyms;
+use orrery_model::kaas::movement::{Handover, Move};
+
 pub use self::assigned::redact_assignments;
-use crate::analysis::arguments::ArgumentError;
-use crate::analysis::plan::{Load, Rollout};
-use crate::analysis::volume::diff::{Diff, DiffGaps};
-use crate::analysis::volume::report::{GroupReport, LazyReport, Report};
-use crate::analysis::volume::{Finding, LAYOUT, Volume};
-use crate::base::json;
-use crate::base::messages::{Arg, Message};
-use crate::base::pseudonyms::Pseudonyms;
-use crate::kaas::movement::{Handover, Move};
+use crate::arguments::ArgumentError;
+use crate::plan::{Load, Rollout};
+use crate::volume::diff::{Diff, DiffGaps};
+use crate::volume::report::{GroupReport, LazyReport, Report};
+use crate::volume::{Finding, LAYOUT, Volume};
 
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]

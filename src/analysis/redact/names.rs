@@ -1,8 +1,8 @@
 //! Collects the names in a volume that need a pseudonym.
 
 use super::FIELDS;
-use crate::analysis::volume::Volume;
-use crate::analysis::volume::report::group_ids;
+use crate::volume::Volume;
+use crate::volume::report::group_ids;
 
 pub(super) fn brokers(volume: &Volume) -> Vec<String> {
     let mut names: Vec<&str> = Vec::new();

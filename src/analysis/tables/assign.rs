@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_input::tables::{Group, Member, Tables};
+use orrery_model::assignor::{self, Assignor, Partition, Topic};
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::limits::{PARTITIONS_MAX, within};
+use orrery_model::base::messages::Message;
+
 use super::explain::unknown_group;
 use super::{listed, unread};
-use crate::assignor::{self, Assignor, Partition, Topic};
-use crate::base::cast::{u32_of, u64_of};
-use crate::base::limits::{PARTITIONS_MAX, within};
-use crate::base::messages::{Message, keys};
-use crate::input::tables::{Group, Member, Tables};
+use crate::keys;
 
 /// The result of [`assignor_input`].
 #[derive(Clone, Debug, PartialEq, Eq)]

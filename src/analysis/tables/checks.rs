@@ -2,14 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_input::tables::{Group, Location, OffsetsPartition, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::collect::grouped;
+use orrery_model::base::messages::Key;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::{lag, listed};
-use crate::analysis::volume::{Finding, FindingKind, catalog};
-use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::collect::grouped;
-use crate::base::messages::{Key, keys};
-use crate::base::sort::SharedSort as _;
-use crate::input::tables::{Group, Location, OffsetsPartition, Tables};
+use crate::keys;
+use crate::volume::{Finding, FindingKind, catalog};
 
 /// All findings, worst first.
 #[must_use]

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
+use orrery_input::tables::{Group, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::movement::{Handover, Move};
+use orrery_model::kafka::rules;
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::RuleId;
 use serde::Serialize;
 
 use super::report::unread;
 use super::trend::{GroupTrend, Trend, duration};
-use crate::analysis::volume::diff::{DiffGaps, DiffTotals};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::base::sort::SharedSort as _;
-use crate::input::tables::{Group, Tables};
-use crate::kaas::movement::{Handover, Move};
-use crate::kafka::rules;
-use crate::protocol::rules::RuleId;
+use crate::keys;
+use crate::volume::diff::{DiffGaps, DiffTotals};
 
 /// The result of [`diff`]. It has all fields of a [diff of volumes](crate::volume::diff::Diff).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -2,17 +2,19 @@
 
 use std::num::NonZeroU32;
 
+use orrery_input::tables::{OffsetsPartition, Tables, UNNAMED_GROUP};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::hash::java_hash_code;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::hint;
+use orrery_model::localize_fields;
+use orrery_model::protocol::api::offsets_topic::partition_for;
 use serde::Serialize;
 
 use super::checks::findings_at;
 use super::{GroupReport, Lag, listed, unread};
-use crate::analysis::volume::{Finding, describe_offsets_topic};
-use crate::base::cast::u32_of;
-use crate::base::hash::java_hash_code;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::base::names::hint;
-use crate::input::tables::{OffsetsPartition, Tables, UNNAMED_GROUP};
-use crate::protocol::api::offsets_topic::partition_for;
+use crate::keys;
+use crate::volume::{Finding, describe_offsets_topic};
 
 /// The result of [`explain`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_input::tables::{Group, Offset, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
 use serde::Serialize;
 
-use crate::analysis::volume::{Finding, catalog};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
-use crate::input::tables::{Group, Offset, Tables};
+use crate::keys;
+use crate::volume::{Finding, catalog};
 
 /// A lag below this many records is normal between two commits, and is not remarked on.
 pub(super) const LAG_MIN: u64 = 100;
@@ -193,7 +194,8 @@ pub(super) fn most_lagging(tables: &Tables) -> Option<(&str, &Group, u64)> {
 }
 
 /// Whether a group lags so much that one table cannot show it to be healthy.
-pub(crate) fn has_lag(tables: &Tables) -> bool {
+#[doc(hidden)]
+pub fn has_lag(tables: &Tables) -> bool {
     most_lagging(tables).is_some()
 }
 

@@ -1,4 +1,4 @@
-//! Analysis of an Apache Kafka cluster from its [admin tables](crate::input::tables).
+//! Analysis of an Apache Kafka cluster from its [admin tables](orrery_input::tables).
 
 mod assign;
 mod checks;
@@ -13,7 +13,8 @@ pub(crate) use self::checks::tally;
 pub use self::checks::{findings, group_findings};
 pub use self::diff::{Diff, diff};
 pub use self::explain::{Explanation, ExplanationStep, explain, explain_redacted};
-pub(crate) use self::lag::has_lag;
+#[doc(hidden)]
+pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 pub(crate) use self::report::unread;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};

@@ -1,15 +1,17 @@
 //! The report on a cluster: its verdict, brokers, groups and findings.
 
+use orrery_input::tables::{Group, TableError, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::checks::tally;
 use super::lag::{Lag, most_lagging};
 use super::{findings, listed};
-use crate::analysis::volume::report::{Status, Verdict};
-use crate::analysis::volume::{Finding, Severity, prepend_counts, worst_problem};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys, localize_fields};
-use crate::input::tables::{Group, TableError, Tables};
+use crate::keys;
+use crate::volume::report::{Status, Verdict};
+use crate::volume::{Finding, Severity, prepend_counts, worst_problem};
 
 /// The result of [`analyze`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::tables::{Group, Offset};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::lag::LAG_MIN;
 use super::listed;
-use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Key, Message, keys, localize_fields};
-use crate::base::sort::SharedSort as _;
-use crate::input::tables::{Group, Offset};
+use crate::keys;
 
 /// Twice the default of `auto.commit.interval.ms`.
 const BETWEEN_COMMITS_MS: u64 = 10_000;

@@ -3,8 +3,8 @@
 //! `assignment.json` states when it was written. Comparing that with its modification time shows
 //! whether a copy has kept the times, shifted them or replaced them.
 
-use crate::base::time::WallTime;
-use crate::input::volume::Volume;
+use orrery_input::volume::Volume;
+use orrery_model::base::time::WallTime;
 
 /// The times of a snapshot, in Unix milliseconds on the brokers' clock.
 #[derive(Clone, Copy, Debug)]

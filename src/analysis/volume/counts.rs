@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::volume::findings::ItemList;
-use crate::analysis::volume::groups::Group;
-use crate::analysis::volume::report::{Totals, file_report};
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::limits::BROKERS_MAX;
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::View;
-use crate::kaas::routing::Brokers;
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::limits::BROKERS_MAX;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+use orrery_model::kaas::routing::Brokers;
+
+use crate::volume::findings::ItemList;
+use crate::volume::groups::Group;
+use crate::volume::report::{Totals, file_report};
 
 /// Running counts over the groups added so far.
 #[derive(Default)]

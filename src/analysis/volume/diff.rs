@@ -3,15 +3,16 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_input::volume::{Gap, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::movement::{Move, moves};
+use orrery_model::kaas::ownership::View;
+use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::analysis::volume::clock::{Clock, PRECISION_MS};
-use crate::analysis::volume::report::{group_ids, view_of};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, localize_fields};
-use crate::input::volume::{Gap, Volume};
-use crate::kaas::movement::{Move, moves};
-use crate::kaas::ownership::View;
+use crate::volume::clock::{Clock, PRECISION_MS};
+use crate::volume::report::{group_ids, view_of};
 
 /// The differences between two volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

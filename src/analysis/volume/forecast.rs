@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::analysis::volume::groups::Group;
-use crate::analysis::volume::report::LazyReport;
-use crate::base::cast::usize_of;
-use crate::input::volume::Volume;
-use crate::kaas::assignment::{Assignment, Health};
-use crate::kaas::controller::{Inputs, recompute, rows};
-use crate::kaas::movement::{Move, moves};
-use crate::kaas::ownership::View;
-use crate::protocol::rules::Rules;
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::usize_of;
+use orrery_model::kaas::assignment::{Assignment, Health};
+use orrery_model::kaas::controller::{Inputs, recompute, rows};
+use orrery_model::kaas::movement::{Move, moves};
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::rules::Rules;
+
+use crate::volume::groups::Group;
+use crate::volume::report::LazyReport;
 
 /// Returns the moves that the next recompute causes for a range of groups, in id order. Groups are
 /// independent, so a caller can work in batches.
@@ -72,8 +73,8 @@ fn recomputed(view: &View, groups: &[Group<'_>]) -> View {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::volume::report::Analysis;
-    use crate::input::volume::{File, FileKind};
+    use crate::volume::report::Analysis;
+    use orrery_input::volume::{File, FileKind};
 
     /// The moves of all groups, computed `batch` groups at a time.
     fn all_moves(volume: &Volume, batch: usize) -> Vec<Move> {

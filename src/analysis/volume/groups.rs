@@ -1,8 +1,8 @@
 //! Joins the offsets files and the assignment entries of a volume by group id.
 
-use crate::base::cast::{u32_of, usize_of};
-use crate::input::volume::{GroupFile, Volume};
-use crate::kaas::assignment::GroupEntry;
+use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::kaas::assignment::GroupEntry;
 
 /// A group that has an offsets file, an entry or both.
 #[derive(Clone, Copy, Debug)]

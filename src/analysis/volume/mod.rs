@@ -2,7 +2,7 @@
 //!
 //! [`Volume::read`] decodes the files, [`report::analyze`] lists groups, transactions and findings,
 //! and [`diff::diff`] compares two snapshots. The input types are re-exported from
-//! [`crate::input`].
+//! [`orrery_input`].
 
 mod clock;
 mod counts;
@@ -13,19 +13,19 @@ mod groups;
 pub mod report;
 mod slots;
 
+pub use orrery_input::Repair;
+pub use orrery_input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
+pub use orrery_input::volume::{
+    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, Gap, GroupFile, NOT_UTF8,
+    Reader, SlotFile, Stray, StrayKind, Volume,
+};
+
 pub(crate) use clock::Clock;
+#[doc(hidden)]
+pub use findings::catalog;
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
     lint, shell_word,
 };
-pub(crate) use findings::{
-    catalog, describe_offsets_topic, frozen_brokers, prepend_counts, worst_problem,
-};
+pub(crate) use findings::{describe_offsets_topic, frozen_brokers, prepend_counts, worst_problem};
 pub use forecast::next_recompute;
-
-pub use crate::input::Repair;
-pub use crate::input::policy::{LAYOUT, Layout, is_at_top, is_secret, may_open};
-pub use crate::input::volume::{
-    AssignmentFile, BrokerFile, Content, File, FileKind, FileView, Gap, GroupFile, NOT_UTF8,
-    Reader, SlotFile, Stray, StrayKind, Volume,
-};

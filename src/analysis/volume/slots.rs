@@ -2,9 +2,9 @@
 
 use std::num::NonZeroU32;
 
-use crate::base::hash::fnv1a_32;
-use crate::input::volume::{SlotFile, Volume};
-use crate::kaas::routing::TXN_SLOTS;
+use orrery_input::volume::{SlotFile, Volume};
+use orrery_model::base::hash::fnv1a_32;
+use orrery_model::kaas::routing::TXN_SLOTS;
 
 /// The value of `KAAS_TXN_NUM_SLOTS` that the checks use.
 #[derive(Clone, Copy, Debug)]

@@ -1,14 +1,15 @@
 //! Drills that are solved on a running cluster, with Kafka's own tools.
 
+use orrery_diagnose::incident::{Cause, Incident};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::client::State;
+use orrery_model::sim::Simulation;
+use orrery_session::view::inspect;
 use serde::{Deserialize, Serialize};
 
 use super::application;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::client::State;
-use crate::diagnose::incident::{Cause, Incident};
-use crate::sim::Simulation;
-use crate::view::inspect;
+use crate::keys;
 
 /// An incident that is still going on when its scenario ends.
 #[derive(Clone, Debug, PartialEq, Eq)]

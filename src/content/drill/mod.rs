@@ -5,18 +5,20 @@
 mod lab;
 mod observations;
 
+use orrery_diagnose::incident::{
+    Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
+};
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::hash::xxh64;
+use orrery_model::base::messages::{Key, Locale, Message};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_scenario::Flavor;
+
 pub use lab::{DrillStatus, LabDrill};
 pub use observations::Observation;
 use serde_json::Value;
 
-use crate::base::cast::usize_of;
-use crate::base::hash::xxh64;
-use crate::base::messages::{Key, Locale, Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::incident::{
-    Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
-};
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// A simulated incident with a hidden cause.
 pub struct Drill {

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use orrery_diagnose::incident::{Incident, Protocol, Run, timer};
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
 use serde::Serialize;
 
-use crate::base::messages::{Locale, Message, keys};
-use crate::base::time::Millis;
-use crate::diagnose::incident::{Incident, Protocol, Run, timer};
-use crate::kaas::assignment::Health;
-use crate::protocol::event::{Event, EventKind, PartitionOffset};
+use crate::keys;
 
 /// One source of evidence, as a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -1,12 +1,13 @@
 //! What to do about each cause, by client library, group protocol and system.
 
 use Condition::{NoVariant, Not, Variant};
+use orrery_model::base::messages::{Key, Message};
+use orrery_scenario::Flavor;
 
 use super::catalogue::entry;
 use super::parameters::is_plain_name;
 use super::{Cause, ClientLibrary, Detail, Facts, Incident, Protocol};
-use crate::base::messages::{Key, Message, keys};
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// The remedies that apply to an incident, most useful first.
 #[must_use]

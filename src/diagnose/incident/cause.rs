@@ -1,11 +1,11 @@
 //! The causes of incidents.
 
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
 use serde::Serialize;
 use strum::{IntoStaticStr, VariantArray};
 
 use super::catalogue::{Severity, entry};
-use crate::base::messages::Message;
-use crate::scenario::Flavor;
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(

@@ -1,11 +1,11 @@
 //! The last step of a replay's scenario, which asserts whether the symptom occurs.
 
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::ErrorCode;
 use serde_json::{Value, json};
 
 use super::run::{Run, Symptom};
 use super::{FAULT_AT, Incident, Protocol};
-use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
 
 impl Run {
     /// Asserts the symptom, or its absence if this run does not show it.

@@ -1,7 +1,8 @@
 //! What is known about an incident.
 
+use orrery_scenario::Flavor;
+
 use super::ClientLibrary;
-use crate::scenario::Flavor;
 
 /// What logs and settings say about an incident. `None` and empty lists mean unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

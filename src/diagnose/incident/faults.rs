@@ -1,18 +1,20 @@
 //! The steps that produce each cause, and the symptom that they should lead to.
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
+use orrery_model::client::{Command, Pause};
+use orrery_model::protocol::Timer;
+use orrery_scenario::written::{
+    Assignors, BrokerOrNull, ClientStep, ClusterStep, Filter, Lose, Positive, ShortMs, saturate,
+};
+use orrery_scenario::{Flavor, Lost};
+
 use super::parameters::{CLIENT_ASSIGNORS, MINUTE, Setting};
 use super::run::Symptom;
 use super::script::{FAULT_AT, Script};
 use super::{Cause, Detail, Fix, Protocol};
-use crate::assignor::Assignor;
-use crate::base::messages::{Key, Message, keys};
-use crate::base::time::Millis;
-use crate::client::{Command, Pause};
-use crate::protocol::Timer;
-use crate::scenario::written::{
-    Assignors, BrokerOrNull, ClientStep, ClusterStep, Filter, Lose, Positive, ShortMs, saturate,
-};
-use crate::scenario::{Flavor, Lost};
+use crate::keys;
 
 /// A fault that has been added to a script.
 pub(super) struct Fault {

@@ -1,10 +1,12 @@
 //! Changes that may resolve an incident.
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
+
 use super::parameters::{MINUTE, Setting};
 use super::{Cause, Detail, Incident, Protocol};
-use crate::assignor::Assignor;
-use crate::base::messages::{Message, keys};
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// A change to settings, the application or operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
@@ -58,7 +60,7 @@ impl Fix {
 
 impl Incident {
     /// The fix to try first. `None` if nothing would reduce the impact.
-    pub(crate) fn proposed_fix(&self) -> Option<Fix> {
+    pub fn proposed_fix(&self) -> Option<Fix> {
         let is_eager = self.protocol() == Protocol::Classic
             && self.known_assignors() != [Assignor::CooperativeSticky];
         let is_kafka_crash = self.flavor() == Flavor::Kafka && !self.is(Detail::BrokerShutdown);
@@ -192,7 +194,7 @@ impl Incident {
     }
 
     /// The fix as an instruction for the simulated cluster.
-    pub(crate) fn describe(&self, fix: Fix) -> Message {
+    pub fn describe(&self, fix: Fix) -> Message {
         let key = match fix {
             Fix::SmallerBatches => keys::FIX_SMALLER_BATCHES,
             Fix::KeepRunning => keys::FIX_KEEP_RUNNING,

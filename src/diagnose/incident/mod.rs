@@ -3,6 +3,7 @@
 //! Diagnoses, the runbook and drills all use this catalogue. Its texts are in `causes.ftl`.
 //!
 //! ```
+//! # mod orrery { pub use {orrery_diagnose as diagnose}; }
 //! use orrery::diagnose::incident::{Cause, Facts, replay};
 //!
 //! let facts = Facts { max_poll_interval_ms: Some(30_000), ..Facts::default() };
@@ -23,14 +24,17 @@ mod replay;
 mod run;
 mod script;
 
-pub use crate::input::log::ClientLibrary;
+pub use orrery_input::log::ClientLibrary;
+
 pub use advice::{Remedy, advice, remedies};
 pub(crate) use catalogue::Severity;
 pub use cause::Cause;
 pub use facts::{Detail, Facts, Protocol};
 pub use fix::Fix;
-pub(crate) use parameters::Incident;
+#[doc(hidden)]
+pub use parameters::Incident;
 pub use replay::{FixedReplay, Replay, replay};
 pub use run::Measures;
-pub(crate) use run::{Run, timer};
+#[doc(hidden)]
+pub use run::{Run, timer};
 pub use script::FAULT_AT;

@@ -1,18 +1,21 @@
 //! Completes the facts of an incident with assumptions.
 
+use orrery_input::log::Client;
+use orrery_model::assignor::Assignor;
+use orrery_model::base::limits::TIME_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_scenario::Flavor;
+
 use super::{Cause, Detail, Facts, Fix, Protocol};
-use crate::assignor::Assignor;
-use crate::base::limits::TIME_MAX;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::input::log::Client;
-use crate::scenario::Flavor;
+use crate::keys;
 
 /// An incident to simulate, with or without a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Incident {
-    pub(crate) cause: Cause,
-    pub(crate) facts: Facts,
+#[doc(hidden)]
+pub struct Incident {
+    pub cause: Cause,
+    pub facts: Facts,
     pub(super) fix: Option<Fix>,
 }
 
@@ -29,7 +32,7 @@ pub(super) enum Setting {
 }
 
 impl Incident {
-    pub(crate) fn new(cause: Cause, facts: &Facts) -> Self {
+    pub fn new(cause: Cause, facts: &Facts) -> Self {
         Self {
             cause,
             facts: facts.clone(),
@@ -50,7 +53,7 @@ impl Incident {
         self.fix == Some(fix)
     }
 
-    pub(crate) fn flavor(&self) -> Flavor {
+    pub fn flavor(&self) -> Flavor {
         let needs_kaas =
             !self.cause.applies_to(Flavor::Kafka) || self.is(Detail::UnsupportedProtocol);
         let assumed = if needs_kaas {
@@ -61,7 +64,7 @@ impl Incident {
         self.facts.flavor.unwrap_or(assumed)
     }
 
-    pub(crate) fn protocol(&self) -> Protocol {
+    pub fn protocol(&self) -> Protocol {
         match self.facts.detail {
             _ if self.has(Fix::ClassicProtocol) => Protocol::Classic,
             Some(
@@ -73,12 +76,12 @@ impl Incident {
         }
     }
 
-    pub(crate) fn group(&self) -> &str {
+    pub fn group(&self) -> &str {
         let group = self.facts.group.as_deref();
         group.filter(|id| !id.is_empty()).unwrap_or("group")
     }
 
-    pub(crate) fn topic(&self) -> &str {
+    pub fn topic(&self) -> &str {
         let topic = self.facts.topic.as_deref();
         topic.filter(|name| is_plain_name(name)).unwrap_or("events")
     }
@@ -108,7 +111,7 @@ impl Incident {
         limit.or(self.facts.members).map(u64::from)
     }
 
-    pub(crate) fn partitions(&self) -> u64 {
+    pub fn partitions(&self) -> u64 {
         let known = self.facts.partitions.map(u64::from);
         known.unwrap_or(2 * self.members()).clamp(1, PARTITIONS_MAX)
     }
@@ -267,7 +270,7 @@ impl Incident {
     }
 
     /// Those settings with their values.
-    pub(crate) fn properties(&self) -> Vec<String> {
+    pub fn properties(&self) -> Vec<String> {
         self.settings()
             .map(|setting| self.property(setting, self.original(setting)))
             .collect()

@@ -1,11 +1,13 @@
 //! Replays an incident without and with a fix, and compares the result with the facts.
 
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::run::Run;
 use super::{Cause, Facts, Fix, Incident, Measures};
-use crate::base::messages::{Message, keys, localize_fields};
+use crate::keys;
 
 /// Simulates an incident with this cause, and again with the proposed fix.
 ///
@@ -109,7 +111,7 @@ impl FixedReplay {
 
 impl Incident {
     /// Simulates the incident with a fix. `original` is its impact without one.
-    pub(crate) fn try_fix(&self, fix: Fix, original: &Measures) -> Result<FixedReplay, Message> {
+    pub fn try_fix(&self, fix: Fix, original: &Measures) -> Result<FixedReplay, Message> {
         self.compare(fix, original, false)
     }
 

@@ -2,32 +2,34 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
+use orrery_model::client::State;
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::{Simulation, Uninterrupted, complete};
+use orrery_scenario::{self as scenario, ParseOptions};
 use serde::Serialize;
 use serde_json::Value;
 
 use super::parameters::{MINUTE, Setting};
 use super::script::{AUTO_COMMIT_MS, FAULT_AT, Script};
 use super::{Cause, Incident};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Key, Message, keys};
-use crate::base::time::Millis;
-use crate::client::State;
-use crate::protocol::Timer;
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::group::GroupState;
-use crate::scenario::{self, ParseOptions};
-use crate::sim::{Simulation, Uninterrupted, complete};
+use crate::keys;
 
 /// A simulated incident.
-pub(crate) struct Run {
-    pub(crate) scenario: Value,
+#[doc(hidden)]
+pub struct Run {
+    pub scenario: Value,
     /// The final state.
-    pub(crate) simulation: Simulation,
+    pub simulation: Simulation,
     /// The events from the beginning of the fault.
-    pub(crate) events: Vec<Event>,
+    pub events: Vec<Event>,
     /// What the fault was.
-    pub(crate) description: Message,
-    pub(crate) measures: Measures,
+    pub description: Message,
+    pub measures: Measures,
     pub(super) symptom: Symptom,
 }
 
@@ -68,13 +70,13 @@ pub(super) enum Symptom {
 
 impl Incident {
     /// Simulates the incident until the group has had time to recover.
-    pub(crate) fn run(&self) -> Result<Run, Message> {
+    pub fn run(&self) -> Result<Run, Message> {
         let recovery = 30_000 + 3 * self.original(Setting::Heartbeat);
         self.simulate(|length| length + recovery, true)
     }
 
     /// Simulates the incident for a time that is derived from the length of the fault.
-    pub(crate) fn run_for(&self, time: impl Fn(Millis) -> Millis) -> Result<Run, Message> {
+    pub fn run_for(&self, time: impl Fn(Millis) -> Millis) -> Result<Run, Message> {
         self.simulate(time, false)
     }
 
@@ -242,7 +244,8 @@ impl Measures {
 }
 
 /// The name of the timer that caused an event, or `none`.
-pub(crate) fn timer(event: &Event) -> &'static str {
+#[doc(hidden)]
+pub fn timer(event: &Event) -> &'static str {
     event.because.timer().map_or("none", Timer::as_str)
 }
 

@@ -1,22 +1,22 @@
 //! Builds the scenario of an incident: the cluster, its consumers and timed steps.
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::names::split_number;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::Command;
+use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+use orrery_model::sim::{Setup, Simulation};
+use orrery_scenario::Flavor;
+use orrery_scenario::value::{reordered, to_serde};
+use orrery_scenario::written::{
+    self, Assignors, ClientStep, ClusterStep, InstanceId, Positive, PositiveOrNull, ShortMs, Start,
+    TopicNames, Unsigned, WrittenStep, saturate,
+};
 use serde_json::{Map, Value, json};
 
 use super::parameters::Setting;
 use super::{Cause, Fix, Incident, Protocol};
-use crate::assignor::Assignor;
-use crate::base::names::split_number;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::Command;
-use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
-use crate::scenario::Flavor;
-use crate::scenario::value::{reordered, to_serde};
-use crate::scenario::written::{
-    self, Assignors, ClientStep, ClusterStep, InstanceId, Positive, PositiveOrNull, ShortMs, Start,
-    TopicNames, Unsigned, WrittenStep, saturate,
-};
-use crate::sim::{Setup, Simulation};
 
 /// When the fault begins: after the group has settled, and between two periodic requests.
 pub const FAULT_AT: Millis = 22_400;

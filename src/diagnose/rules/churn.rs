@@ -5,15 +5,16 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::log::Signal;
+use orrery_model::base::cast::u64_of;
+
 use super::MINUTE;
 
-use crate::base::cast::u64_of;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::Cause;
-use crate::diagnose::timeline::Entry;
-use crate::diagnose::{Confidence, keys};
-use crate::input::log::Signal;
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::Cause;
+use crate::timeline::Entry;
+use crate::{Confidence, keys};
 
 /// The longest membership in a chain, and the longest pause between two.
 /// It covers Kubernetes' longest restart delay and the default poll interval, both 5 minutes.

@@ -1,15 +1,16 @@
 //! Connections to brokers that need not be the coordinator.
 
+use orrery_input::log::Signal::{self, BrokerUnreachable, Disconnected, NoBrokers};
+use orrery_input::log::{Field, Program};
+
 use super::{MINUTE, RECOVERY, SECOND, STALL_MS, WORKING};
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::Role::{Harmless, Unexplained};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::keys;
-use crate::diagnose::timeline::{Entry, span};
-use crate::input::log::Signal::{self, BrokerUnreachable, Disconnected, NoBrokers};
-use crate::input::log::{Field, Program};
+use crate::Confidence::{High, Low, Medium};
+use crate::Role::{Harmless, Unexplained};
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::{Cause, Detail};
+use crate::keys;
+use crate::timeline::{Entry, span};
 
 /// A broker that is away for longer is not just restarting.
 const RESTART_MS: i64 = 2 * MINUTE;

@@ -4,20 +4,21 @@
 
 use std::collections::BTreeMap;
 
-use super::connections::is_loopback;
-use super::{MINUTE, RECOVERY, SECOND, WORKING};
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::timeline::{Entry, Index, span};
-use crate::diagnose::{Role, keys};
-use crate::input::log::Signal::{
+use orrery_input::log::Signal::{
     self, CoordinatorDown, CoordinatorFound, CoordinatorLost, GroupLoaded, GroupUnloaded, Loading,
     Moved, NotAvailable, NotCoordinator, PartitionLoaded, Redirected, WriteFailed,
 };
-use crate::input::log::{Field, Program};
+use orrery_input::log::{Field, Program};
+use orrery_model::base::sort::SharedSort as _;
+
+use super::connections::is_loopback;
+use super::{MINUTE, RECOVERY, SECOND, WORKING};
+use crate::Confidence::{High, Low, Medium};
+use crate::finding::Finding;
+use crate::group::{Cluster, Group};
+use crate::incident::{Cause, Detail};
+use crate::timeline::{Entry, Index, span};
+use crate::{Role, keys};
 
 /// Longer than two of the Java client's request timeouts.
 const PAUSE_MS: i64 = 65 * SECOND;
@@ -41,7 +42,7 @@ const ERRORS: &[Signal] = &[
 const MOVES: &[Signal] = &[Moved, GroupUnloaded, GroupLoaded, CoordinatorFound];
 
 /// Whether a broker's line reports trouble for all groups of an offsets partition.
-pub(in crate::diagnose) fn is_partition_fault(entry: &Entry<'_>) -> bool {
+pub(crate) fn is_partition_fault(entry: &Entry<'_>) -> bool {
     match entry.signal() {
         PartitionLoaded => entry.number(Field::Ms) >= Some(BRIEF_MS.unsigned_abs()),
         signal => {

@@ -1,14 +1,15 @@
 //! Generations that climb without a reason that another rule has found.
 
+use orrery_input::log::{Field, Signal};
+use orrery_model::base::cast::u64_of;
+
 use super::MINUTE;
-use crate::base::cast::u64_of;
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::keys;
-use crate::diagnose::timeline::{Entry, span};
-use crate::input::log::{Field, Signal};
+use crate::Confidence::{High, Low, Medium};
+use crate::finding::Finding;
+use crate::group::{Cluster, Group};
+use crate::incident::{Cause, Detail};
+use crate::keys;
+use crate::timeline::{Entry, span};
 
 /// A consumer sees as many generations in a rolling restart of ten others.
 const POSSIBLE_GENERATIONS: u64 = 20;

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::log::{Field, Program, Signal};
+
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::Cause;
-use crate::diagnose::keys;
-use crate::diagnose::timeline::Entry;
-use crate::input::log::{Field, Program, Signal};
+use crate::Confidence::{High, Low, Medium};
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::Cause;
+use crate::keys;
+use crate::timeline::Entry;
 
 /// How long after a coordinator's failure sessions may still expire.
 const FAILOVER_MS: i64 = 2 * MINUTE;

@@ -1,14 +1,15 @@
 //! Rebalances for changed topics or subscriptions.
 
+use orrery_input::log::Field;
+use orrery_input::log::Signal::{self, Added, EpochBumped, Left, Rejoined};
+
 use super::SECOND;
-use crate::diagnose::Confidence::{High, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::timeline::Entry;
-use crate::diagnose::{Role, keys};
-use crate::input::log::Field;
-use crate::input::log::Signal::{self, Added, EpochBumped, Left, Rejoined};
+use crate::Confidence::{High, Medium};
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::{Cause, Detail};
+use crate::timeline::Entry;
+use crate::{Role, keys};
 
 const MEMBERSHIP_CHANGES: &[Signal] = &[
     Added,

@@ -14,9 +14,10 @@ mod settings;
 mod stated;
 mod symptoms;
 
+use orrery_input::log::Signal;
+
 pub(super) use self::coordinator::is_partition_fault;
 use super::group::{Cluster, Group};
-use crate::input::log::Signal;
 
 const SECOND: i64 = 1_000;
 const MINUTE: i64 = 60 * SECOND;

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use super::{MINUTE, SECOND};
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::incident::Cause;
-use crate::diagnose::timeline::Entry;
-use crate::diagnose::{Role, keys};
-use crate::input::log::Field;
-use crate::input::log::Signal::{
+use orrery_input::log::Field;
+use orrery_input::log::Signal::{
     Added, DeletedOnRequest, Empty, EpochBumped, GroupDeleted, Joined, Left, NoOffset, OffsetFound,
     OffsetsExpired,
 };
+
+use super::{MINUTE, SECOND};
+use crate::Confidence::{High, Low, Medium};
+use crate::finding::Finding;
+use crate::group::{Cluster, Group};
+use crate::incident::Cause;
+use crate::timeline::Entry;
+use crate::{Role, keys};
 
 pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     if is_deleted_on_request(group) {

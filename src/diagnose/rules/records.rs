@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::log::{Field, Signal};
+use orrery_model::base::messages::Key;
+
 use super::members::removes_member;
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
-use crate::base::messages::Key;
-use crate::diagnose::Confidence::{High, Low, Medium};
-use crate::diagnose::Role::{Harmless, Unexplained};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::keys;
-use crate::diagnose::timeline::{Entry, span};
-use crate::input::log::{Field, Signal};
+use crate::Confidence::{High, Low, Medium};
+use crate::Role::{Harmless, Unexplained};
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::{Cause, Detail};
+use crate::keys;
+use crate::timeline::{Entry, span};
 
 /// Creating a topic, electing a leader or ending a transaction takes less than this.
 const PASSING_MS: i64 = 30 * SECOND;

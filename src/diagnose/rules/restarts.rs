@@ -1,14 +1,15 @@
 //! What the times and ids of joins show, where no line states a cause.
 
+use orrery_input::log::{ClientLibrary, Field, Program, Setting, Signal, client_of};
+
 use super::members::removes_member;
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
-use crate::diagnose::Confidence::{Low, Medium};
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::Group;
-use crate::diagnose::incident::Cause;
-use crate::diagnose::keys;
-use crate::diagnose::timeline::Entry;
-use crate::input::log::{ClientLibrary, Field, Program, Setting, Signal, client_of};
+use crate::Confidence::{Low, Medium};
+use crate::finding::Finding;
+use crate::group::Group;
+use crate::incident::Cause;
+use crate::keys;
+use crate::timeline::Entry;
 
 /// `group.min.session.timeout.ms` by default. No session expires sooner.
 const SESSION_MS_MIN: i64 = 6 * SECOND;

@@ -2,19 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use super::WORKING;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Key;
-use crate::diagnose::Confidence::{self, High, Low, Medium};
-use crate::diagnose::finding::{Finding, Quote};
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::keys;
-use crate::input::log::Setting::{
+use orrery_input::log::Setting::{
     self, Assignors, BrokerProtocols, HeartbeatInterval, Instance, MaxPollInterval,
     MaxSessionTimeout, MinSessionTimeout, Protocol, SessionTimeout,
 };
-use crate::input::log::{Settings, Signal};
+use orrery_input::log::{Settings, Signal};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Key;
+
+use super::WORKING;
+use crate::Confidence::{self, High, Low, Medium};
+use crate::finding::{Finding, Quote};
+use crate::group::{Cluster, Group};
+use crate::incident::{Cause, Detail};
+use crate::keys;
 
 // Apache Kafka's defaults since 3.0.
 const SESSION_MS: u32 = 45_000;

@@ -1,13 +1,14 @@
 //! Causes that a single line states.
 
+use orrery_input::log::{Field, Signal};
+use orrery_model::base::messages::Key;
+
 use super::MINUTE;
-use crate::base::messages::Key;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::incident::{Cause, Detail};
-use crate::diagnose::timeline::Entry;
-use crate::diagnose::{Confidence, keys};
-use crate::input::log::{Field, Signal};
+use crate::finding::Finding;
+use crate::group::{Cluster, Group};
+use crate::incident::{Cause, Detail};
+use crate::timeline::Entry;
+use crate::{Confidence, keys};
 
 #[rustfmt::skip]
 const STATED: &[(Signal, Cause, Option<Detail>, Key)] = &[

@@ -1,14 +1,15 @@
 //! Marks the remaining lines as consequences, harmless or unexplained.
 
+use orrery_input::log::{Field, Signal};
+use orrery_model::base::sort::SharedSort as _;
+
 use super::loops::at_high_generation;
 use super::members::removes_member;
 use super::{MINUTE, SECOND, STALL_MS};
-use crate::base::sort::SharedSort as _;
-use crate::diagnose::Role::{Harmless, Unexplained};
-use crate::diagnose::group::{Cluster, Group};
-use crate::diagnose::keys;
-use crate::diagnose::timeline::{Entry, span};
-use crate::input::log::{Field, Signal};
+use crate::Role::{Harmless, Unexplained};
+use crate::group::{Cluster, Group};
+use crate::keys;
+use crate::timeline::{Entry, span};
 
 const EVICTION: &[Signal] = &[
     Signal::UnknownMember,

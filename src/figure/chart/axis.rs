@@ -1,11 +1,13 @@
 //! The time axis, and the brackets that name timers.
 
-use crate::analysis::ownership::TimerWait;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::figure::draw::{Area, Colour, Shape, Text, scaled};
-use crate::figure::{Figure, Frame};
+use orrery_analysis::ownership::TimerWait;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+
+use crate::draw::{Area, Colour, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Frame};
 
 /// The distances between labels, in seconds.
 const STEPS: [u64; 13] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 21_600];

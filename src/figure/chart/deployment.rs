@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::deployment::{DeploymentComparison, Outcome};
+use orrery_analysis::ownership::Ownership;
+use orrery_model::base::messages::Message;
+
 use super::summary::{Measure, stalled};
 use super::{Chart, Track, rows};
-use crate::analysis::deployment::{DeploymentComparison, Outcome};
-use crate::analysis::ownership::Ownership;
-use crate::base::messages::{Message, keys};
-use crate::figure::draw::Text;
-use crate::figure::{Figure, Frame};
+use crate::draw::Text;
+use crate::keys;
+use crate::{Figure, Frame};
 
 const RESTARTS_HEIGHT: i32 = 26;
 

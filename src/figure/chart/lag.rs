@@ -2,11 +2,13 @@
 
 use std::fmt::Write as _;
 
+use orrery_analysis::ownership::{Backlog, Lag};
+use orrery_model::base::messages::grouped;
+
 use super::Axis;
-use crate::analysis::ownership::{Backlog, Lag};
-use crate::base::messages::{grouped, keys};
-use crate::figure::draw::{Area, Colour, Shape, Text, scaled};
-use crate::figure::{Figure, Frame};
+use crate::draw::{Area, Colour, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Frame};
 
 /// `peak` is at the top of the area.
 pub(super) fn draw(

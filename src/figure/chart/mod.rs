@@ -8,15 +8,17 @@ mod summary;
 
 use std::sync::Arc;
 
+use orrery_analysis::ownership::{Consumption, Lag, Ownership, Workload};
+use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::time::Millis;
+
 use self::axis::Axis;
 pub use self::deployment::draw as draw_deployment;
 use self::summary::Measure;
 use super::draw::{Area, Colour, Line, Shape, Text, px};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::analysis::ownership::{Consumption, Lag, Ownership, Workload};
-use crate::base::messages::{Message, grouped, keys};
-use crate::base::time::Millis;
+use crate::keys;
 
 /// The column with a compared run's name and totals.
 const SUMMARY_WIDTH: i32 = 250;

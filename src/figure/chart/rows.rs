@@ -3,12 +3,14 @@
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use orrery_analysis::ownership::{Consumption, Interval, Ownership};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+
 use super::{Axis, Track};
-use crate::analysis::ownership::{Consumption, Interval, Ownership};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::figure::draw::{Area, Colour, Shape, Text, px, scaled, slots};
-use crate::figure::{Figure, Frame, Mark};
+use crate::draw::{Area, Colour, Shape, Text, px, scaled, slots};
+use crate::keys;
+use crate::{Figure, Frame, Mark};
 
 const ROW_HEIGHT_MIN: i32 = 3;
 /// A lower row has no text.
@@ -26,7 +28,7 @@ pub(super) fn colour_order(tracks: &[Track]) -> Vec<Arc<str>> {
         .iter()
         .flat_map(|track| track.ownership.consumers.iter().cloned())
         .collect();
-    crate::figure::group::sort_for_colours(&mut all);
+    crate::group::sort_for_colours(&mut all);
     all
 }
 

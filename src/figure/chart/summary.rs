@@ -1,10 +1,12 @@
 //! A run's name and totals.
 
+use orrery_analysis::ownership::{Consumption, Lag, Ownership};
+use orrery_model::base::messages::{Key, Message};
+
 use super::{SUMMARY_WIDTH, Track};
-use crate::analysis::ownership::{Consumption, Lag, Ownership};
-use crate::base::messages::{Key, Message, keys};
-use crate::figure::draw::{Area, Colour, Shape, Text, scaled};
-use crate::figure::{Figure, Frame, Subject};
+use crate::draw::{Area, Colour, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Frame, Subject};
 
 const PADDING: i32 = 14;
 const LINK_WIDTH: i32 = 56;

@@ -2,18 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_model::kaas::assignment::Health;
+use orrery_session::SceneBroker;
+use orrery_session::view::inspect::is_isolated;
+
 use super::cells::CellBlock;
 use super::entries::{self, Entry};
 use super::layout::Layout;
 use super::{Context, Density};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::messages::{Key, Message, keys};
-use crate::base::names::shown;
-use crate::figure::draw::{Area, Colour, Pattern, Shape, Text, px};
-use crate::figure::{Figure, Mark, Subject};
-use crate::kaas::assignment::Health;
-use crate::session::SceneBroker;
-use crate::view::inspect::is_isolated;
+use crate::draw::{Area, Colour, Pattern, Shape, Text, px};
+use crate::keys;
+use crate::{Figure, Mark, Subject};
 
 pub(super) const PADDING: i32 = 10;
 

@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{ConsumerStatus, SceneBroker};
+
 use super::{Context, Density, entries};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Key, Message, keys};
-use crate::figure::draw::{Area, Colour, LINE_HEIGHT, Pattern, Point, Shape, Text, px, slots};
-use crate::figure::{Figure, Mark, Subject};
-use crate::kaas::assignment::Health;
-use crate::session::{ConsumerStatus, SceneBroker};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Pattern, Point, Shape, Text, px, slots};
+use crate::keys;
+use crate::{Figure, Mark, Subject};
 
 /// A taller block shows only its first groups.
 const HEIGHT_MAX: i32 = 400;

@@ -2,14 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::{natural_key, shown};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::protocol::group::GroupState;
+use orrery_session::{ConsumerStatus, SceneBroker, SceneGroup};
+
 use super::Context;
-use crate::base::messages::{Message, keys};
-use crate::base::names::{natural_key, shown};
-use crate::base::sort::SharedSort as _;
-use crate::figure::draw::{Area, Colour, Point, Shape, Text};
-use crate::figure::{Figure, Mark, Subject};
-use crate::protocol::group::GroupState;
-use crate::session::{ConsumerStatus, SceneBroker, SceneGroup};
+use crate::draw::{Area, Colour, Point, Shape, Text};
+use crate::keys;
+use crate::{Figure, Mark, Subject};
 
 /// In a longer list, the groups that the last action concerns come first.
 const SHORT_LIST_MAX: usize = 10;

@@ -2,8 +2,8 @@
 
 use super::Context;
 use super::card::Card;
-use crate::figure::draw::{Area, px, slots};
-use crate::figure::route::RouteLayout;
+use crate::draw::{Area, px, slots};
+use crate::route::RouteLayout;
 
 pub(super) const SLOT_HEIGHT: i32 = 24;
 /// The room for flows and arrows, below the cards or below the slots.

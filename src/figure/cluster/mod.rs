@@ -12,6 +12,11 @@ mod trails;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_session::Scene;
 use serde::{Deserialize, Serialize};
 
 use self::card::Card;
@@ -22,11 +27,7 @@ pub(super) use self::state::Source;
 use super::draw::{Area, Colour, Text};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys};
-use crate::base::names::shown;
-use crate::session::Scene;
+use crate::keys;
 
 /// The room for the link to the group figure.
 const LINK_WIDTH: i32 = 330;
@@ -213,7 +214,7 @@ impl<'a> Context<'a> {
     }
 
     /// Marks a group that has moved.
-    fn move_mark(&self, group: &crate::session::SceneGroup) -> Option<Mark> {
+    fn move_mark(&self, group: &orrery_session::SceneGroup) -> Option<Mark> {
         let is_needless = |baseline| state::is_needless(self.scene, baseline, group);
         group
             .moved
@@ -224,7 +225,7 @@ impl<'a> Context<'a> {
     }
 
     fn description(&self) -> String {
-        let share = |broker: &crate::session::SceneBroker| {
+        let share = |broker: &orrery_session::SceneBroker| {
             format!("{}: {}", shown(&broker.id), broker.groups.len())
         };
         let shares: Vec<_> = self.scene.brokers.iter().map(share).collect();

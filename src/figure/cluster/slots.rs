@@ -1,15 +1,17 @@
 //! The panel with the route and one slot per broker.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::{shown, split_number};
+use orrery_model::kaas::assignment::Health;
+use orrery_session::SceneBroker;
+
 use super::Context;
 use super::layout::Layout;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::base::names::{shown, split_number};
-use crate::figure::Figure;
-use crate::figure::draw::{Area, Colour, Line, Shape, Text};
-use crate::figure::route::Route;
-use crate::kaas::assignment::Health;
-use crate::session::SceneBroker;
+use crate::Figure;
+use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::keys;
+use crate::route::Route;
 
 pub(super) fn draw(
     context: &Context<'_>,

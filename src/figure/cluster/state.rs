@@ -3,29 +3,30 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::base::cast::u32_of;
-use crate::figure::route::Route;
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::View;
-use crate::protocol::event::{Event, EventKind};
-use crate::session::{ConsumerStatus, Run, Scene, SceneBroker, SceneGroup};
-use crate::sim::{Simulation, System};
+use orrery_model::base::cast::u32_of;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::sim::{Simulation, System};
+use orrery_session::{ConsumerStatus, Run, Scene, SceneBroker, SceneGroup};
+
+use crate::route::Route;
 
 static NO_CONSUMERS: BTreeMap<Arc<str>, Vec<ConsumerStatus>> = BTreeMap::new();
 
 /// A cluster at one time.
 #[derive(Clone, Copy, Debug)]
 pub struct ClusterState<'a> {
-    pub(in crate::figure) scene: &'a Scene,
-    pub(in crate::figure) source: Source<'a>,
-    pub(in crate::figure) consumers: &'a BTreeMap<Arc<str>, Vec<ConsumerStatus>>,
-    pub(in crate::figure) events: &'a [Event],
+    pub(crate) scene: &'a Scene,
+    pub(crate) source: Source<'a>,
+    pub(crate) consumers: &'a BTreeMap<Arc<str>, Vec<ConsumerStatus>>,
+    pub(crate) events: &'a [Event],
     /// The events since the state from which moves are counted.
-    pub(in crate::figure) recent: &'a [Event],
+    pub(crate) recent: &'a [Event],
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(in crate::figure) enum Source<'a> {
+pub(crate) enum Source<'a> {
     Simulation(&'a Simulation),
     /// A volume, which does not say what brokers have loaded or have in memory.
     Assignment(&'a View),
@@ -44,7 +45,7 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    pub(in crate::figure) fn of_assignment(scene: &'a Scene, view: &'a View) -> Self {
+    pub(crate) fn of_assignment(scene: &'a Scene, view: &'a View) -> Self {
         Self {
             scene,
             source: Source::Assignment(view),

@@ -1,16 +1,18 @@
 //! What the brokers share: kaas' volume, or Kafka's offsets topic.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::event::EventKind;
+use orrery_model::sim::System;
+use orrery_session::view::inspect::{FileStatus, file_status};
+
 use super::Context;
 use super::layout::{LANE_HEIGHT, Layout};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::base::names::shown;
-use crate::figure::draw::{Area, Colour, Line, Shape, Text, px};
-use crate::figure::{Figure, Mark};
-use crate::kaas::assignment::Health;
-use crate::protocol::event::EventKind;
-use crate::sim::System;
-use crate::view::inspect::{FileStatus, file_status};
+use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use crate::keys;
+use crate::{Figure, Mark};
 
 const HEIGHT: i32 = 42;
 

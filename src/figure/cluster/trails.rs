@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::grouped;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::Context;
 use super::layout::{LANE_HEIGHT, Layout};
-use crate::base::cast::u64_of;
-use crate::base::messages::grouped;
-use crate::base::sort::SharedSort as _;
-use crate::figure::draw::{Area, Colour, Line, Shape, Text, px};
-use crate::figure::{Figure, Mark, Subject};
+use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use crate::{Figure, Mark, Subject};
 
 /// More moves between two brokers merge into one flow.
 const ARROWS_MAX: usize = 12;

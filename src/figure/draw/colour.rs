@@ -15,7 +15,7 @@ pub enum Palette {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::figure) struct Colour(&'static [&'static str; 3]);
+pub(crate) struct Colour(&'static [&'static str; 3]);
 
 impl Colour {
     pub const BACKGROUND: Self = Self(&["bg", "#eef1f5", "#0b1017"]);

@@ -19,19 +19,19 @@ pub struct Element {
 }
 
 impl Element {
-    pub(in crate::figure) fn new(tag: &'static str) -> Self {
+    pub(crate) fn new(tag: &'static str) -> Self {
         Self {
             tag,
             ..Self::default()
         }
     }
 
-    pub(in crate::figure) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
+    pub(crate) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
         self.attributes.push((name, value.to_string()));
         self
     }
 
-    pub(in crate::figure) fn containing(self, children: Vec<Self>) -> Self {
+    pub(crate) fn containing(self, children: Vec<Self>) -> Self {
         Self { children, ..self }
     }
 

@@ -5,7 +5,7 @@ use super::{Colour, Point, Shape};
 const HEAD_LENGTH: i32 = 8;
 
 /// A line that knows its direction at the end.
-pub(in crate::figure) struct Line {
+pub(crate) struct Line {
     data: String,
     before_end: Point,
     end: Point,

@@ -34,7 +34,7 @@ pub(super) enum Fill {
 /// A texture, so that no meaning rests on colour alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub(in crate::figure) enum Pattern {
+pub(crate) enum Pattern {
     Unconsumed,
     Duplicate,
     Stalled,
@@ -53,70 +53,70 @@ impl Shape {
         }
     }
 
-    pub(in crate::figure) const fn rect(area: Area, radius: i32) -> Self {
+    pub(crate) const fn rect(area: Area, radius: i32) -> Self {
         Self::new(Geometry::Rect(area, radius))
     }
 
-    pub(in crate::figure) fn circle(centre: Point, radius: i32) -> Self {
+    pub(crate) fn circle(centre: Point, radius: i32) -> Self {
         Self::rect(Area::around(centre, radius), radius)
     }
 
-    pub(in crate::figure) fn path(data: impl Into<String>) -> Self {
+    pub(crate) fn path(data: impl Into<String>) -> Self {
         Self::icon((0, 0), data)
     }
 
     /// A path whose coordinates count from `origin`.
-    pub(in crate::figure) fn icon(origin: Point, data: impl Into<String>) -> Self {
+    pub(crate) fn icon(origin: Point, data: impl Into<String>) -> Self {
         Self::new(Geometry::Path(origin, data.into()))
     }
 
     /// The white box that a figure or a broker stands on.
-    pub(in crate::figure) fn panel(area: Area) -> Self {
+    pub(crate) fn panel(area: Area) -> Self {
         Self::rect(area, 10)
             .fill(Colour::SURFACE)
             .stroke(Colour::LINE, 1)
     }
 
-    pub(in crate::figure) fn fill(self, colour: Colour) -> Self {
+    pub(crate) fn fill(self, colour: Colour) -> Self {
         Self {
             fill: Fill::Solid(colour),
             ..self
         }
     }
 
-    pub(in crate::figure) fn pattern(self, pattern: Pattern) -> Self {
+    pub(crate) fn pattern(self, pattern: Pattern) -> Self {
         Self {
             fill: Fill::Pattern(pattern),
             ..self
         }
     }
 
-    pub(in crate::figure) fn stroke(self, colour: Colour, width: i32) -> Self {
+    pub(crate) fn stroke(self, colour: Colour, width: i32) -> Self {
         Self {
             stroke: Some((colour, width)),
             ..self
         }
     }
 
-    pub(in crate::figure) fn dashed(self) -> Self {
+    pub(crate) fn dashed(self) -> Self {
         self.dashes(5, 4)
     }
 
-    pub(in crate::figure) fn dashes(self, dash: i32, gap: i32) -> Self {
+    pub(crate) fn dashes(self, dash: i32, gap: i32) -> Self {
         Self {
             dashes: Some((dash, gap)),
             ..self
         }
     }
 
-    pub(in crate::figure) fn translucent(self) -> Self {
+    pub(crate) fn translucent(self) -> Self {
         Self {
             is_translucent: true,
             ..self
         }
     }
 
-    pub(in crate::figure) fn class(self, class: &'static str) -> Self {
+    pub(crate) fn class(self, class: &'static str) -> Self {
         Self { class, ..self }
     }
 }

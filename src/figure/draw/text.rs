@@ -1,15 +1,16 @@
 //! Text that fits its place. The core has no fonts, so widths are estimates that err on the wide side.
 
+use orrery_model::base::messages::needs_escaping;
+use orrery_model::base::names::shown;
+
 use super::shape::{Geometry, Shape};
 use super::{Colour, px};
-use crate::base::messages::needs_escaping;
-use crate::base::names::shown;
 
 /// The distance between lines of the smallest size.
-pub(in crate::figure) const LINE_HEIGHT: i32 = 17;
+pub(crate) const LINE_HEIGHT: i32 = 17;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::figure) struct Text {
+pub(crate) struct Text {
     pub(super) lines: Vec<String>,
     pub(super) size: i32,
     pub(super) is_bold: bool,

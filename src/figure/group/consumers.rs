@@ -1,13 +1,15 @@
 //! A card per consumer, with the time left in its session.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_session::view::inspect::Activity;
+
 use super::state::{Member, Source};
 use super::{GroupOptions, GroupState, requests, spread};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::base::names::shown;
-use crate::figure::draw::{Area, Colour, Point, Shape, Text, scaled};
-use crate::figure::{Figure, Mark, Subject};
-use crate::view::inspect::Activity;
+use crate::draw::{Area, Colour, Point, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Mark, Subject};
 
 pub(super) const ROW_HEIGHT: i32 = 50;
 const RING_RADIUS: i32 = 19;

@@ -1,16 +1,17 @@
 //! The coordinator: the group's state machine, and what it waits for.
 
-use super::state::{Member, Source};
-use super::{GroupOptions, GroupState};
-use crate::base::messages::{Message, keys};
-use crate::figure::draw::{Area, Colour, Line, Pattern, Point, Shape, Text, slots};
-use crate::figure::{Figure, Subject};
-use crate::protocol::api::consumer_group::GroupType;
-use crate::protocol::group::GroupState::{
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::group::GroupState::{
     self as State, Assigning, CompletingRebalance, Empty, PreparingRebalance, Reconciling, Stable,
 };
+use orrery_session::view::inspect::Activity;
 
-use crate::view::inspect::Activity;
+use super::state::{Member, Source};
+use super::{GroupOptions, GroupState};
+use crate::draw::{Area, Colour, Line, Pattern, Point, Shape, Text, slots};
+use crate::keys;
+use crate::{Figure, Subject};
 
 pub(super) const HEIGHT: i32 = 186;
 

@@ -2,21 +2,23 @@
 
 use std::cmp::Reverse;
 
-use super::state::{MEMBER_ROWS_MAX, Member, PARTITION_ROWS_MAX, PartitionState, Source};
-use super::{GroupOptions, GroupState};
-use crate::analysis::ownership::{Ownership, Workload};
-use crate::assignor::Partition;
-use crate::base::collect::grouped;
-use crate::base::messages::{Message, keys};
-use crate::base::names::natural_key;
-use crate::base::sort::SharedSort as _;
-use crate::figure::{Figure, Frame};
-use crate::input::tables::{Group, Tables};
-use crate::protocol::api::consumer_group::GroupType;
-use crate::protocol::group::GroupState::{
+use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_input::tables::{Group, Tables};
+use orrery_model::assignor::Partition;
+use orrery_model::base::collect::grouped;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::group::GroupState::{
     Assigning, CompletingRebalance, Empty, PreparingRebalance, Reconciling, Stable,
 };
-use crate::view::inspect::Activity;
+use orrery_session::view::inspect::Activity;
+
+use super::state::{MEMBER_ROWS_MAX, Member, PARTITION_ROWS_MAX, PartitionState, Source};
+use super::{GroupOptions, GroupState};
+use crate::keys;
+use crate::{Figure, Frame};
 
 /// Draws a group with its described lag. `None` if the tables do not name it.
 #[must_use]
@@ -117,7 +119,7 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
     lags.shared_sort_by(|one, other| one.0.cmp(other.0));
     let mut members = group.members();
     members.shared_sort_by_key(|member| natural_key(&member.id));
-    let card = |member: crate::input::tables::Member| {
+    let card = |member: orrery_input::tables::Member| {
         let own = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
         let lag = own.and_then(|own| lags.get(own)?.1.iter().copied().reduce(u64::saturating_add));
         let status = match lag {

@@ -10,16 +10,18 @@ mod state;
 
 use std::sync::Arc;
 
+use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+
 pub use self::described::draw_described;
 pub use self::state::GroupState;
 use super::draw::{Area, Shape, Text, px};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::analysis::ownership::{Ownership, Workload};
-use crate::base::messages::{Message, keys};
-use crate::base::names::natural_key;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
+use crate::keys;
 
 const PADDING: i32 = 14;
 const HEADING_HEIGHT: i32 = 34;

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_analysis::ownership::{Consumption, Observed};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_session::view::inspect::Activity;
+
 use super::state::{Member, PartitionState};
-use crate::analysis::ownership::{Consumption, Observed};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::view::inspect::Activity;
+use crate::keys;
 
 /// The lab has only the present lag of a partition, so it is not shown for an earlier time.
 const PRESENT_MS: Millis = 3_000;

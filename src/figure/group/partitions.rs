@@ -1,13 +1,15 @@
 //! A bar per partition with its latest records, and lines to its consumers.
 
+use orrery_analysis::ownership::Backlog;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::names::shown;
+
 use super::state::{Member, PartitionState, Source};
 use super::{GroupOptions, GroupState, spread};
-use crate::analysis::ownership::Backlog;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, grouped, keys};
-use crate::base::names::shown;
-use crate::figure::draw::{Area, Colour, Line, Point, Shape, Text, scaled};
-use crate::figure::{Figure, Frame, Mark, Subject};
+use crate::draw::{Area, Colour, Line, Point, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Frame, Mark, Subject};
 
 pub(super) const ROW_HEIGHT: i32 = 24;
 const LAG_WIDTH: i32 = 52;

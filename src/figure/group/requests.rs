@@ -1,14 +1,16 @@
 //! The requests between the consumers and their coordinator.
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::ApiKey;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_session::view::inspect::Activity;
+
 use super::state::Member;
 use super::{GroupOptions, GroupState};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::figure::draw::{Area, Colour, Line, Shape, Text, scaled};
-use crate::figure::{Figure, Subject};
-use crate::protocol::api::ApiKey;
-use crate::protocol::api::consumer_group::GroupType;
-use crate::view::inspect::Activity;
+use crate::draw::{Area, Colour, Line, Shape, Text, scaled};
+use crate::keys;
+use crate::{Figure, Subject};
 
 /// A request takes no time in the model. Its mark is shown for this long, so that it can be seen.
 const TRAVEL_MS: Millis = 1_200;

@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::analysis::ownership::Observed;
-use crate::assignor::Partition;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Message;
-use crate::base::names::natural_key;
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::{Consumer, Pause, partitions_of};
-use crate::protocol::api::consumer_group::{GroupType, TopicPartitions};
-use crate::protocol::api::{ApiKey, ErrorCode, is_failure};
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::group::{self as protocol, ResidentGroup};
-use crate::sim::{Simulation, System};
-use crate::view::inspect::{self, Activity, CoordinatorView};
+use orrery_analysis::ownership::Observed;
+use orrery_model::assignor::Partition;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::natural_key;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{Consumer, Pause, partitions_of};
+use orrery_model::protocol::api::consumer_group::{GroupType, TopicPartitions};
+use orrery_model::protocol::api::{ApiKey, ErrorCode, is_failure};
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::group::{self as protocol, ResidentGroup};
+use orrery_model::sim::{Simulation, System};
+use orrery_session::view::inspect::{self, Activity, CoordinatorView};
 
 /// More partitions or consumers collapse: those with a problem come first, and the rest is a count.
 pub(super) const PARTITION_ROWS_MAX: usize = 12;

@@ -2,17 +2,18 @@
 
 use std::io::Read;
 
+use orrery_model::base::cast::u64_of;
 use rawzip::MAX_CENTRAL_DIRECTORY_RECORD_SIZE;
 
 use super::zip;
-use crate::base::cast::u64_of;
-use crate::input::compression::Zstd;
+use crate::compression::Zstd;
 
 /// Receives a file's path and content. `None` stops the visit.
 type Visitor<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> Option<()>;
 
 #[derive(Clone, Copy)]
-pub(crate) enum Bundle {
+#[doc(hidden)]
+pub enum Bundle {
     Tar,
     Zip,
     /// One file without a path.

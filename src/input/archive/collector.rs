@@ -6,12 +6,13 @@
 use std::collections::BTreeMap;
 use std::io::Read;
 
+use orrery_model::base::cast::u64_of;
+
 use super::location::EntryLocation;
 use super::{Entry, Limits, Problem};
-use crate::base::cast::u64_of;
-use crate::input::policy::{Budget, may_open};
-use crate::input::volume::FileKind;
-use crate::input::{InputError, Repair};
+use crate::policy::{Budget, may_open};
+use crate::volume::FileKind;
+use crate::{InputError, Repair};
 
 /// What an archive declares about an entry.
 #[derive(Clone, Copy)]

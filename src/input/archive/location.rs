@@ -2,9 +2,10 @@
 
 use std::fmt::Write as _;
 
+use orrery_model::base::cast::u64_of;
+
 use super::Problem;
-use crate::base::cast::u64_of;
-use crate::input::policy::{PATH_BYTES_MAX, ROOT_DIR, is_at_top};
+use crate::policy::{PATH_BYTES_MAX, ROOT_DIR, is_at_top};
 
 /// The position of an archive entry in a volume.
 pub struct EntryLocation {

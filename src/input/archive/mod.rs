@@ -11,15 +11,17 @@ mod tarball;
 mod zip;
 
 /// A random-access byte source, such as a file or a slice.
+use orrery_model::base::messages::Locale;
+
 pub use rawzip::ReaderAt;
 
-pub(crate) use self::bundle::Bundle;
+#[doc(hidden)]
+pub use self::bundle::Bundle;
 use self::collector::Collector;
 pub(super) use self::tarball::is_tar;
 pub use super::policy::{Limits, Problem};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair};
-use crate::base::messages::Locale;
 
 /// A file or directory of the volume: a [`File`] with a typed problem.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,14 +5,14 @@
 
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Read};
 
+use orrery_model::base::cast::u64_of;
 use rawzip::{RangeReader, ReaderAt};
 use tar::{EntryType, Header};
 
 use super::Problem;
 use super::collector::{Collector, Metadata};
-use crate::base::cast::u64_of;
-use crate::input::steps::pause;
-use crate::input::volume::FileKind;
+use crate::steps::pause;
+use crate::volume::FileKind;
 
 /// A sequential reader that can skip bytes.
 pub trait Stream: Read {

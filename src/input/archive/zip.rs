@@ -13,8 +13,8 @@ use rawzip::{
 
 use super::Problem;
 use super::collector::{Collector, Metadata};
-use crate::input::steps::pause;
-use crate::input::volume::FileKind;
+use crate::steps::pause;
+use crate::volume::FileKind;
 
 /// Locates the central directory. Returns `None` if there is none.
 pub fn open<S: ReaderAt>(source: &S, length: u64) -> Option<ZipArchive<&S>> {

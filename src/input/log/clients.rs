@@ -38,7 +38,8 @@ pub enum ClientLibrary {
     SmallRye,
 }
 
-pub(crate) struct Client {
+#[doc(hidden)]
+pub struct Client {
     pub library: ClientLibrary,
     pub name: &'static str,
     pub is_java: bool,
@@ -344,7 +345,8 @@ const CLIENTS: &[Client] = &[
 ];
 
 impl ClientLibrary {
-    pub(crate) fn client(self) -> &'static Client {
+    #[doc(hidden)]
+    pub fn client(self) -> &'static Client {
         CLIENTS
             .iter()
             .find(|client| client.library == self)

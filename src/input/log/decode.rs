@@ -4,12 +4,13 @@ use std::io::Write;
 use std::mem;
 
 use flate2::write::MultiGzDecoder;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
 
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::input::archive::Bundle;
-use crate::input::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
-use crate::input::text::WideEncoding;
+use crate::archive::Bundle;
+use crate::keys;
+use crate::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
+use crate::text::WideEncoding;
 
 /// Tar, zip and zstd files are held in memory, up to this size.
 const ARCHIVE_BYTES_MAX: usize = 128 << 20;
@@ -17,7 +18,8 @@ const ARCHIVE_BYTES_MAX: usize = 128 << 20;
 type Sink<'a> = &'a mut dyn FnMut(&[u8]);
 
 /// What a file turned out to be.
-pub(crate) enum Ending {
+#[doc(hidden)]
+pub enum Ending {
     /// Text, and why a part of it is lost, if one is.
     Text(Option<Message>),
     Binary,
@@ -26,7 +28,8 @@ pub(crate) enum Ending {
     Unread(Message),
 }
 
-pub(crate) enum Decoder {
+#[doc(hidden)]
+pub enum Decoder {
     /// Not identified yet; inside this many layers of gzip.
     Head(Vec<u8>, u32),
     Utf8,
@@ -146,7 +149,8 @@ impl Ending {
 }
 
 /// Says that an archive is too large or nested too deeply.
-pub(crate) fn archive_limit() -> Message {
+#[doc(hidden)]
+pub fn archive_limit() -> Message {
     Message::new(keys::FILE_ARCHIVE_LIMIT).with("limit", u64_of(ARCHIVE_BYTES_MAX >> 20))
 }
 

@@ -5,7 +5,7 @@
 use strum::IntoEnumIterator as _;
 
 use super::template::VALUE_BYTES_MAX;
-use crate::input::settings::{Setting, Settings};
+use crate::settings::{Setting, Settings};
 
 /// Ends the first line of a dump, as in `ConsumerConfig values:`.
 pub(crate) const DUMP_HEADER: &str = "Config values:";

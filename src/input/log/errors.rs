@@ -2,8 +2,10 @@
 
 use std::sync::LazyLock;
 
+use orrery_model::base::messages::{Catalogue, Message};
+
 use super::{Program, Signal};
-use crate::base::messages::{Catalogue, Key, Message, keys};
+use crate::keys;
 
 /// A row of `errors.tsv`.
 #[derive(Debug)]
@@ -107,6 +109,6 @@ impl KafkaError {
     /// What it means, in one sentence.
     #[must_use]
     pub fn explanation(&'static self) -> Message {
-        Message::new(Key::new(Catalogue::Errors, &self.message_id))
+        Message::new(keys::key(Catalogue::Errors, &self.message_id))
     }
 }

@@ -7,7 +7,8 @@ use super::{ClientLibrary, KafkaError, Pattern, Program, Signal, Timestamp};
 /// A value in a message or in its logging context.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
-pub(crate) enum Field {
+#[doc(hidden)]
+pub enum Field {
     Group,
     Member,
     Instance,
@@ -45,7 +46,8 @@ impl Field {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Event {
+#[doc(hidden)]
+pub struct Event {
     pub pattern: &'static Pattern,
     pub(super) signal: Signal,
     pub program: Program,
@@ -132,7 +134,8 @@ impl Event {
 }
 
 /// The client id or instance id with which a classic member id starts.
-pub(crate) fn client_of(member: &str) -> Option<&str> {
+#[doc(hidden)]
+pub fn client_of(member: &str) -> Option<&str> {
     let (client, uuid) = member.split_at_checked(member.len().checked_sub(36)?)?;
     uuid::Uuid::try_parse(uuid).ok()?;
     client.strip_suffix('-')

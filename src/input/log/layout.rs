@@ -8,12 +8,12 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use memchr::memmem::Finder;
+use orrery_model::base::hash::xxh64;
 use regex::Regex;
 
 use super::template::{Captures, VALUE_BYTES_MAX, token};
 use super::wrapped::begins_record;
 use super::{ClientLibrary, Field, Level, Program};
-use crate::base::hash::xxh64;
 
 /// Removes JSON and logfmt escapes of any depth, CSV's doubled quotes and ANSI colours.
 pub(super) fn plain(line: &str) -> Cow<'_, str> {

@@ -23,22 +23,31 @@ mod timestamp;
 mod trace;
 mod wrapped;
 
-pub(crate) use self::clients::Client;
+#[doc(hidden)]
+pub use self::clients::Client;
 pub use self::clients::ClientLibrary;
-pub(crate) use self::decode::{Decoder, Ending, archive_limit};
+#[doc(hidden)]
+pub use self::decode::{Decoder, Ending, archive_limit};
 pub(crate) use self::dump::{DUMP_HEADER, is_dumped};
 pub use self::errors::{KafkaError, errors_named_in, kafka_errors};
-pub(crate) use self::event::{Event, Field, client_of};
+#[doc(hidden)]
+pub use self::event::{Event, Field, client_of};
 pub(crate) use self::level::Level;
 pub use self::pattern::{Pattern, Program, patterns};
 pub use self::scan::LINE_BYTES_MAX;
-pub(crate) use self::scan::Scanner;
-pub(crate) use self::signal::Signal;
+#[doc(hidden)]
+pub use self::scan::Scanner;
+#[doc(hidden)]
+pub use self::signal::Signal;
 pub use self::store::GROUPS_MAX;
-pub(crate) use self::store::Store;
+#[doc(hidden)]
+pub use self::store::Store;
 pub(crate) use self::template::{VALUE_BYTES_MAX, token};
-pub(crate) use self::timestamp::{DAY_MS, Timestamp};
-pub(crate) use super::settings::{Setting, Settings};
+#[doc(hidden)]
+pub use self::timestamp::DAY_MS;
+pub(crate) use self::timestamp::Timestamp;
+#[doc(hidden)]
+pub use super::settings::{Setting, Settings};
 
 /// Whether the first megabyte of a text has a known log message or a group setting.
 #[must_use]
@@ -53,6 +62,6 @@ pub fn is_diagnosable(text: &str) -> bool {
         .all(|(event, _)| event.pattern.program == Program::Other);
     let has_settings = || super::settings::read(text, "", false).is_recognized();
     counts.settings > 0
-        || (counts.events > 0 && !(is_unknown && crate::input::tables::is_table(text)))
+        || (counts.events > 0 && !(is_unknown && crate::tables::is_table(text)))
         || has_settings()
 }

@@ -54,7 +54,8 @@ pub struct Pattern {
     pub error: Option<&'static KafkaError>,
     pub(crate) signal: Signal,
     /// Whether only the consumer protocol (KIP-848) has the message.
-    pub(crate) is_consumer_protocol: bool,
+    #[doc(hidden)]
+    pub is_consumer_protocol: bool,
     pub(super) template: Template,
 }
 
@@ -185,7 +186,8 @@ impl Pattern {
     }
 
     /// Writes the message with the given values.
-    pub(crate) fn render(&self, value: impl FnMut(Field) -> String) -> String {
+    #[doc(hidden)]
+    pub fn render(&self, value: impl FnMut(Field) -> String) -> String {
         self.template.render(value)
     }
 

@@ -13,7 +13,8 @@ use super::{Event, Field, Settings, Signal, Store, layout};
 pub const LINE_BYTES_MAX: usize = 1 << 20;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Counts {
+#[doc(hidden)]
+pub struct Counts {
     pub lines: u64,
     pub events: u64,
     pub settings: u64,
@@ -24,7 +25,8 @@ pub(crate) struct Counts {
 
 /// Reads one file.
 #[derive(Default)]
-pub(crate) struct Scanner {
+#[doc(hidden)]
+pub struct Scanner {
     counts: Counts,
     /// The start of a line that the previous chunk did not complete.
     partial: Vec<u8>,

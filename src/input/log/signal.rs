@@ -5,7 +5,8 @@ use strum::EnumString;
 /// The first column of `patterns.tsv`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumString)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Signal {
+#[doc(hidden)]
+pub enum Signal {
     /// A line of a producer or another coordinator, which may quote the same errors.
     Unrelated,
     /// Normal operation that no rule needs.

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{Event, Field, Setting, Settings, Signal};
-use crate::input::settings::Doubt;
+use crate::settings::Doubt;
 
 /// The lines of further groups are skipped.
 pub const GROUPS_MAX: usize = 10_000;
@@ -17,7 +17,8 @@ const EXCERPT_BYTES_MAX: usize = 16 << 20;
 const FIRST_EXCERPTS: usize = 8;
 
 #[derive(Clone)]
-pub(crate) struct Store {
+#[doc(hidden)]
+pub struct Store {
     /// Events without a group are under the empty id.
     groups: BTreeMap<Box<str>, BTreeMap<Signal, Series>>,
     /// By file and content, because a log repeats its dump at each start.

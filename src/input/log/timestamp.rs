@@ -4,12 +4,14 @@ use std::fmt;
 
 use time::{Date, Duration, Month, UtcDateTime};
 
-pub(crate) const DAY_MS: i64 = 86_400_000;
+#[doc(hidden)]
+pub const DAY_MS: i64 = 86_400_000;
 
 /// Milliseconds since 1970, or since midnight if the line has no date. A time without a zone is
 /// taken as UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Timestamp {
+#[doc(hidden)]
+pub struct Timestamp {
     pub ms: i64,
     pub has_date: bool,
     /// Whether it has the name of a zone that several zones share, such as CST. It is then taken as UTC.

@@ -4,7 +4,7 @@ use strum::IntoEnumIterator as _;
 
 use super::place::Place;
 use super::{Doubt, Setting};
-use crate::input::log::VALUE_BYTES_MAX;
+use crate::log::VALUE_BYTES_MAX;
 
 /// A key that matters.
 #[derive(Clone)]

@@ -15,10 +15,12 @@ mod yaml;
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+
 use self::keys::Mention;
-pub(crate) use self::values::{Doubt, Setting, Settings};
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
+pub(crate) use self::values::Doubt;
+pub use self::values::{Setting, Settings};
 
 /// A larger text is not read as a settings file.
 const BYTES_MAX: usize = 1 << 20;
@@ -27,7 +29,7 @@ const MENTIONS_MAX: usize = 500;
 
 /// The settings in a file.
 #[derive(Default)]
-pub(crate) struct Reading {
+pub struct Reading {
     /// One for each consumer or broker.
     pub owners: Vec<Settings>,
     /// The number of keys that were recognized.
@@ -39,7 +41,7 @@ pub(crate) struct Reading {
 /// Why settings were not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Problem {
+pub enum Problem {
     Syntax,
     Size,
     Depth,
@@ -71,7 +73,7 @@ struct Found {
 }
 
 /// Reads a settings file or, with `is_log`, the settings that were pasted among the lines of a log.
-pub(crate) fn read(text: &str, name: &str, is_log: bool) -> Reading {
+pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     let start = text.get(..text.floor_char_boundary(BYTES_MAX));
     let start = start.unwrap_or_default().trim_start_matches('\u{feff}');
     if !keys::may_have_setting(start) {

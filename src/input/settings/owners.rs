@@ -2,10 +2,11 @@
 
 use std::collections::btree_map::Entry;
 
+use orrery_model::base::sort::SharedSort as _;
+
 use super::keys::{Fact, Mention};
 use super::place::{Place, SINK, WORKER};
 use super::{Doubt, Setting, Settings};
-use crate::base::sort::SharedSort as _;
 
 /// Each profile of a consumer counts.
 const CONSUMERS_MAX: usize = 500;

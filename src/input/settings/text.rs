@@ -1,8 +1,9 @@
 //! Reads properties, environment files, Dockerfiles and command lines, and finds the YAML among them.
 
+use orrery_model::base::cast::u64_of;
+
 use super::{Found, Problem, keys};
-use crate::base::cast::u64_of;
-use crate::input::log::{DUMP_HEADER, is_dumped};
+use crate::log::{DUMP_HEADER, is_dumped};
 
 impl Found {
     /// Reads a text that starts at line `first` of the file.

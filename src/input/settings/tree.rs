@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use orrery_model::base::cast::u64_of;
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
 use super::Problem;
-use crate::base::cast::u64_of;
 
 const DEPTH_MAX: usize = 64;
 /// The most bytes of all values with aliases expanded. Each value counts as [`NODE_BYTES`] more.

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
-use crate::input::log::token;
+use crate::log::token;
 
 /// The keys of consumers, then those of brokers.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumIter, EnumString, IntoStaticStr,
 )]
-pub(crate) enum Setting {
+pub enum Setting {
     #[strum(serialize = "group.id")]
     Group,
     #[strum(serialize = "client.id")]
@@ -83,7 +83,7 @@ impl Setting {
 /// Why the value of a key is not certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub(crate) enum Doubt {
+pub enum Doubt {
     /// A variable, a template or a reference.
     Placeholder,
     /// A variable with a fallback, which is taken as the value.
@@ -106,7 +106,7 @@ pub(crate) enum Doubt {
 
 /// The settings of one consumer or broker.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Settings {
+pub struct Settings {
     pub file: u32,
     /// A dump lists defaults too, so it does not show what the user set.
     pub is_dump: bool,

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u64_of;
+
 use super::template::without_actions;
 use super::tree::{self, Node, Value};
 use super::{Found, Problem, keys};
-use crate::base::cast::u64_of;
 
 /// A manifest can hold a file that holds a command line.
 const EMBEDDED_MAX: u32 = 3;

@@ -7,8 +7,9 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use orrery_model::base::sort::SharedSort as _;
+
 use super::header::{Column, Header, words};
-use crate::base::sort::SharedSort as _;
 
 /// The cells of a row, each with its column.
 #[derive(Clone, Default)]

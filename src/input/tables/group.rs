@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::sort::SharedSort as _;
+
 use super::Location;
 use super::columns::{Row, assignment, broker_id};
 use super::header::{Column, Header, Layout};
 use super::rpk::Summary;
-use crate::assignor::Assignor;
-use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::sort::SharedSort as _;
 
 /// The state of a group of which the tool says only that it is rebalancing.
 pub(super) const REBALANCING: &str = "Rebalancing";

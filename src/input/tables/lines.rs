@@ -10,10 +10,10 @@ use super::kcat::Metadata;
 use super::pasted::{self, is_jira_block, without_escapes};
 use super::rpk::{self, Summary};
 use super::topic::Fields;
-use crate::input::log::Timestamp;
-use crate::input::policy::is_secret;
-use crate::input::settings::is_settings;
-use crate::input::text::is_notice;
+use crate::log::Timestamp;
+use crate::policy::is_secret;
+use crate::settings::is_settings;
+use crate::text::is_notice;
 
 /// Whether the text contains output of Kafka's admin tools, rpk or kcat, valid or not.
 #[must_use]

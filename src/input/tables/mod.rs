@@ -3,6 +3,7 @@
 //! and `kcat -L`.
 //!
 //! ```
+//! # mod orrery { pub use {orrery_input as input}; }
 //! use orrery::input::tables::Tables;
 //!
 //! let text = "GROUP   COORDINATOR (ID)   ASSIGNMENT-STRATEGY  STATE   #MEMBERS\n\
@@ -26,14 +27,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+
 pub use self::group::{Group, Member, Offset};
 pub use self::lines::{is_group_list, is_table, may_hold_tables};
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
-use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys};
-use crate::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+use crate::keys;
 
 /// Stands for the id of a group that neither its table nor a pasted command names.
 pub const UNNAMED_GROUP: &str = "(unnamed)";

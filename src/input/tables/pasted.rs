@@ -10,7 +10,7 @@ use super::header::{Header, words};
 use super::kcat::Metadata;
 use super::topic::Fields;
 use super::{lines, rpk};
-use crate::input::list::cells;
+use crate::list::cells;
 
 /// A line as the tool printed it.
 pub(super) struct Line<'a> {

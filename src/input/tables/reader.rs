@@ -6,6 +6,10 @@ mod topics;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::limits::{TABLE_LINES_MAX, within};
+use orrery_model::base::messages::{Key, Message};
+
 use self::groups::Table;
 use super::header::Header;
 use super::kcat::Metadata;
@@ -13,10 +17,8 @@ use super::lines::{self, Command};
 use super::pasted::{self, Line};
 use super::topic::{self, Fields};
 use super::{Group, Location, OffsetsTopic, TableError, Tables};
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::limits::{TABLE_LINES_MAX, within};
-use crate::base::messages::{Key, Message, keys};
-use crate::input::volume::File;
+use crate::keys;
+use crate::volume::File;
 
 pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), TableError> {
     let start = Location::start_of(name);

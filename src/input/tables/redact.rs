@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::pseudonyms::Pseudonyms;
+
 use super::{Group, Location, Tables, UNNAMED_GROUP};
-use crate::assignor::Assignor;
-use crate::base::pseudonyms::Pseudonyms;
 
 /// Replaces the names of one set of tables.
 #[derive(Default)]
@@ -73,7 +74,8 @@ impl Redaction {
 
 impl Tables {
     /// Maps group ids to the pseudonyms that they have in [`Self::redacted`].
-    pub(crate) fn group_pseudonyms(&self) -> impl FnMut(&str) -> String {
+    #[doc(hidden)]
+    pub fn group_pseudonyms(&self) -> impl FnMut(&str) -> String {
         let mut names = Redaction::new(&[self]);
         move |id| names.of("group", id)
     }

@@ -2,10 +2,12 @@
 
 use std::num::NonZeroU32;
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::limits::{OFFSETS_PARTITIONS_MAX, within};
+use orrery_model::base::messages::Message;
+
 use super::{Location, TableError};
-use crate::base::cast::u32_of;
-use crate::base::limits::{OFFSETS_PARTITIONS_MAX, within};
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// The description of `__consumer_offsets`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,15 +1,17 @@
 //! Classifies the files of a volume by path and decodes them.
 
+use orrery_model::base::json::JsonError;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+
 use super::paths::components;
 use super::{
     BrokerFile, Content, File, FileKind, FileView, GroupFile, NOT_UTF8, SlotFile, Stray, StrayKind,
     Volume,
 };
-use crate::base::json::JsonError;
-use crate::base::messages::{Message, keys};
-use crate::input::policy::LAYOUT;
-use crate::kaas::offsets::OffsetsFile;
-use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+use crate::keys;
+use crate::policy::LAYOUT;
 
 impl Volume {
     /// Decodes a file other than the assignment or a top-level offsets file. `path` is relative.

@@ -1,11 +1,11 @@
 //! The undecoded files of a volume, as a front end supplies them.
 
+use orrery_model::base::messages::Locale;
 use serde::{Deserialize, Serialize};
 
 use super::paths::find_root;
-use crate::base::messages::Locale;
-use crate::input::Repair;
-use crate::input::archive::{Entry, Problem};
+use crate::Repair;
+use crate::archive::{Entry, Problem};
 
 /// A file or directory of a volume snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

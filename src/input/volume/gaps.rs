@@ -1,11 +1,13 @@
 //! What a copy of a volume lacks. A gap is a fact about the copy, not about the cluster.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::kaas::assignment::GroupEntry;
+use orrery_model::kaas::files::ASSIGNMENT;
+
 use super::{BrokerFile, Content, Volume};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Locale, Message, keys};
-use crate::input::policy::Problem;
-use crate::kaas::assignment::GroupEntry;
-use crate::kaas::files::ASSIGNMENT;
+use crate::keys;
+use crate::policy::Problem;
 
 /// A part of the volume that is missing from the copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,7 +99,8 @@ impl Volume {
     }
 
     /// Whether groups are pinned, but no group has an offsets file.
-    pub(crate) fn lacks_offsets_files(&self) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_offsets_files(&self) -> bool {
         let entries = self.accepted().map_or(&[][..], |all| &all.consumer_groups);
         let has_file = |entry: &GroupEntry| self.file_of(&entry.group_id).is_some();
         self.groups.is_empty() && !entries.is_empty() && !entries.iter().any(has_file)

@@ -14,15 +14,16 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::json::JsonError;
+use orrery_model::kaas::assignment::{Assignment, Decoder, JsonIndex};
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+
 pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
 pub use self::reader::Reader;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::json::JsonError;
-use crate::input::Repair;
-use crate::kaas::assignment::{Assignment, Decoder, JsonIndex};
-use crate::kaas::offsets::OffsetsFile;
-use crate::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
+use crate::Repair;
 
 /// A decoded volume. Paths are relative to `__cluster`.
 #[derive(Clone, Debug, Default)]
@@ -231,7 +232,8 @@ impl Volume {
     }
 
     /// The index of the group's file in [`Self::files_for`].
-    pub(crate) fn file_index(&self, group_id: &str) -> Option<u32> {
+    #[doc(hidden)]
+    pub fn file_index(&self, group_id: &str) -> Option<u32> {
         let files = self.files_for(group_id);
         let at = files.binary_search_by(|file| file.group_id.as_str().cmp(group_id));
         at.ok().map(u32_of)
@@ -239,7 +241,8 @@ impl Volume {
 
     /// The list that would hold the group's file: `nested_groups` if the id contains a slash,
     /// otherwise `groups`.
-    pub(crate) fn files_for(&self, group_id: &str) -> &[GroupFile] {
+    #[doc(hidden)]
+    pub fn files_for(&self, group_id: &str) -> &[GroupFile] {
         if group_id.contains('/') {
             &self.nested_groups
         } else {
@@ -249,7 +252,8 @@ impl Volume {
 }
 
 impl AssignmentFile {
-    pub(crate) fn parse(text: &str) -> Result<Self, JsonError> {
+    #[doc(hidden)]
+    pub fn parse(text: &str) -> Result<Self, JsonError> {
         Self::decode(Decoder::default(), text)
     }
 

@@ -1,6 +1,6 @@
 //! Finds the root of a volume among the paths that the user supplied.
 
-use crate::input::policy::{ROOT_DIR, is_at_top};
+use crate::policy::{ROOT_DIR, is_at_top};
 
 /// Finds the volume's root: the parent of a top-level kaas file or directory. Prefers one named
 /// `__cluster`, then the shallowest, then the first by name.

@@ -2,18 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::limits::VOLUME_OFFSETS_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Decoder;
+use orrery_model::kaas::files::ASSIGNMENT;
+
 use super::decode::{content, group_file};
 use super::paths::{components, find_root};
 use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
-use crate::base::cast::u64_of;
-use crate::base::limits::VOLUME_OFFSETS_MAX;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::input::Repair;
-use crate::input::policy::{LAYOUT, ROOT_DIR};
-use crate::input::text::without_notices;
-use crate::kaas::assignment::Decoder;
-use crate::kaas::files::ASSIGNMENT;
+use crate::Repair;
+use crate::keys;
+use crate::policy::{LAYOUT, ROOT_DIR};
+use crate::text::without_notices;
 
 /// Builds a [`Volume`] one file at a time, so that a caller need not hold every text in memory and
 /// can yield between files.

@@ -11,13 +11,14 @@ use kafka_protocol::messages::{
     incremental_alter_configs_response,
 };
 use kafka_protocol::protocol::StrBytes;
+use orrery_model::base::messages::Message;
 
 use super::{Handled, respond};
-use crate::base::messages::{Message, keys};
-use crate::lab::backend::Backend;
-use crate::lab::codec::{Frame, text};
-use crate::lab::limits::{self, CONFIG_RESOURCES};
-use crate::lab::settings::{self, Kind, Overrides, Settings, TOPIC_SETTINGS};
+use crate::backend::Backend;
+use crate::codec::{Frame, text};
+use crate::keys;
+use crate::limits::{self, CONFIG_RESOURCES};
+use crate::settings::{self, Kind, Overrides, Settings, TOPIC_SETTINGS};
 
 const TOPIC_RESOURCE: i8 = 2;
 const BROKER_RESOURCE: i8 = 4;

@@ -8,9 +8,9 @@ use kafka_protocol::messages::delete_records_response::{
 use kafka_protocol::messages::{DeleteRecordsRequest, DeleteRecordsResponse};
 
 use super::{Handled, respond};
-use crate::lab::backend::Backend;
-use crate::lab::codec::Frame;
-use crate::lab::settings::items;
+use crate::backend::Backend;
+use crate::codec::Frame;
+use crate::settings::items;
 
 const HIGH_WATERMARK: i64 = -1;
 

@@ -8,25 +8,25 @@ use kafka_protocol::messages::fetch_response::{
     AbortedTransaction, FetchableTopicResponse, PartitionData,
 };
 use kafka_protocol::messages::{FetchRequest, FetchResponse};
+use orrery_model::base::time::Millis;
 
 use super::{Handled, Pending, READ_COMMITTED, Reply, respond};
-use crate::base::time::Millis;
-use crate::lab::backend::Backend;
-use crate::lab::batch::empty_batch;
-use crate::lab::codec::{Frame, Header};
-use crate::lab::limits::FETCH_BYTES;
-use crate::lab::log::Log;
-use crate::lab::records::PartitionKey;
-use crate::lab::topology::Topology;
-use crate::lab::verdict::Delivery;
+use crate::backend::Backend;
+use crate::batch::empty_batch;
+use crate::codec::{Frame, Header};
+use crate::limits::FETCH_BYTES;
+use crate::log::Log;
+use crate::records::PartitionKey;
+use crate::topology::Topology;
+use crate::verdict::Delivery;
 
 const TOPIC_ID_VERSION: i16 = 13;
 
 /// A request that waits for `min_bytes` until its deadline.
-pub(in crate::lab) struct PendingFetch {
-    pub(in crate::lab) deadline: Millis,
+pub(crate) struct PendingFetch {
+    pub(crate) deadline: Millis,
     /// The partitions whose new records can end the wait.
-    pub(in crate::lab) partitions: Vec<PartitionKey>,
+    pub(crate) partitions: Vec<PartitionKey>,
     header: Header,
     broker: Arc<str>,
     error: Option<ResponseError>,
@@ -78,7 +78,7 @@ pub(super) fn fetch(backend: &mut Backend, frame: &Frame) -> Handled {
 
 impl PendingFetch {
     /// Responds, or keeps waiting.
-    pub(in crate::lab) fn attempt(self: Box<Self>, backend: &Backend) -> Handled {
+    pub(crate) fn attempt(self: Box<Self>, backend: &Backend) -> Handled {
         let mut budget = Budget {
             used: 0,
             limit: size(self.request.max_bytes).min(FETCH_BYTES),

@@ -4,37 +4,38 @@ use std::collections::BTreeSet;
 
 use kafka_protocol::messages::ApiKey;
 use kafka_protocol::protocol::{self as codec, Decodable, Encodable};
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::versions;
+use orrery_scenario::value::{NULL, array, number, object, string, text_of, with};
+use orrery_scenario::written::{ApiVersion, RequestStep, WrittenStep};
+use orrery_scenario::{self as scenario, Flavor, wire};
 
 use super::{Api, Handled, Pending, Reply, refusal, respond};
-use crate::base::json::{Json, Kind};
-use crate::base::messages::{Message, keys};
-use crate::kaas::versions;
-use crate::lab::backend::Backend;
-use crate::lab::codec::{Frame, FromJson, Header, ToJson, api_name};
-use crate::lab::limits::{self, GROUP_REQUEST_BYTES, REPETITIONS};
-use crate::lab::topology::{LOOPBACK, Topology};
-use crate::lab::usage::Stored;
-use crate::lab::verdict::Sender;
-use crate::scenario::value::{NULL, array, number, object, string, text_of, with};
-use crate::scenario::written::{ApiVersion, RequestStep, WrittenStep};
-use crate::scenario::{self, Flavor, wire};
+use crate::backend::Backend;
+use crate::codec::{Frame, FromJson, Header, ToJson, api_name};
+use crate::keys;
+use crate::limits::{self, GROUP_REQUEST_BYTES, REPETITIONS};
+use crate::topology::{LOOPBACK, Topology};
+use crate::usage::Stored;
+use crate::verdict::Sender;
 
 /// A request that the simulation has yet to answer.
-pub(in crate::lab) struct PendingRequest {
-    pub(in crate::lab) id: u64,
+pub(crate) struct PendingRequest {
+    pub(crate) id: u64,
     header: Header,
     encode: fn(Header, &Json) -> Handled,
 }
 
 impl PendingRequest {
     /// Whether it is a FindCoordinator request with an error for any of its keys.
-    pub(in crate::lab) fn is_failed_lookup(&self, response: &Json) -> bool {
+    pub(crate) fn is_failed_lookup(&self, response: &Json) -> bool {
         let mut results = items(response, "coordinators").iter().chain([response]);
         self.header.api == ApiKey::FindCoordinator
             && results.any(|result| text_of(result, "errorCode").is_some_and(|code| code != "NONE"))
     }
 
-    pub(in crate::lab) fn complete(self, response: &Json, topology: &Topology) -> Handled {
+    pub(crate) fn complete(self, response: &Json, topology: &Topology) -> Handled {
         if response.get("disconnected").is_some() {
             return Ok(Reply::Close);
         }

@@ -7,13 +7,13 @@ use kafka_protocol::messages::list_offsets_response::{
     ListOffsetsPartitionResponse, ListOffsetsTopicResponse,
 };
 use kafka_protocol::messages::{ListOffsetsRequest, ListOffsetsResponse};
+use orrery_scenario::Flavor;
 
 use super::{Handled, READ_COMMITTED, respond};
-use crate::lab::backend::Backend;
-use crate::lab::batch::Batch;
-use crate::lab::codec::Frame;
-use crate::lab::log::Log;
-use crate::scenario::Flavor;
+use crate::backend::Backend;
+use crate::batch::Batch;
+use crate::codec::Frame;
+use crate::log::Log;
 
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;

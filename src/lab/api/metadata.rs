@@ -15,13 +15,13 @@ use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, MetadataRequest, MetadataResponse,
 };
+use orrery_model::base::collect::CollectByInsertion as _;
 use uuid::Uuid;
 
 use super::{Handled, respond, topics};
-use crate::base::collect::CollectByInsertion as _;
-use crate::lab::backend::Backend;
-use crate::lab::codec::{Frame, text};
-use crate::lab::topology::{OFFSETS_TOPIC, Partition, Topology};
+use crate::backend::Backend;
+use crate::codec::{Frame, text};
+use crate::topology::{OFFSETS_TOPIC, Partition, Topology};
 
 const CLUSTER_ID: &str = "kaas-orrery-lab";
 /// DescribeCluster's endpoint type for brokers, as opposed to controllers.

@@ -14,6 +14,11 @@ mod transactions;
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_scenario::Flavor;
+
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::messages::{self, ApiKey, ApiVersionsRequest, ApiVersionsResponse};
@@ -23,10 +28,7 @@ pub(super) use topics::{check_topic_name, too_many};
 use super::backend::Backend;
 use super::codec::{Frame, Header};
 use super::verdict::Delivery;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::scenario::Flavor;
+use crate::keys;
 
 const READ_COMMITTED: i8 = 1;
 

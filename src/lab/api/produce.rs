@@ -6,13 +6,14 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::produce_request::PartitionProduceData;
 use kafka_protocol::messages::produce_response::{PartitionProduceResponse, TopicProduceResponse};
 use kafka_protocol::messages::{ProduceRequest, ProduceResponse};
+use orrery_model::base::messages::Message;
 
 use super::{Handled, Reply, respond};
-use crate::base::messages::{Message, keys};
-use crate::lab::backend::Backend;
-use crate::lab::batch::Batch;
-use crate::lab::codec::Frame;
-use crate::lab::topology::OFFSETS_TOPIC;
+use crate::backend::Backend;
+use crate::batch::Batch;
+use crate::codec::Frame;
+use crate::keys;
+use crate::topology::OFFSETS_TOPIC;
 
 /// Kafka 4 advertises the versions before this one, for librdkafka's sake, but does not serve them.
 const FIRST_VERSION: i16 = 3;

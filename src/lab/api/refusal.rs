@@ -1,8 +1,8 @@
 //! The response that fails all of a request to a coordinator, without asking the simulation.
 
-use crate::base::json::Json;
-use crate::scenario::literal;
-use crate::scenario::value::{array, number, object, string, text_of, with};
+use orrery_model::base::json::Json;
+use orrery_scenario::literal;
+use orrery_scenario::value::{array, number, object, string, text_of, with};
 
 /// Has the fields of every API and version. The caller removes those that do not apply.
 pub(super) fn response(request: &Json, error: i16) -> Json {

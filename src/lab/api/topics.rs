@@ -13,19 +13,20 @@ use kafka_protocol::messages::{
     CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse,
     DeleteTopicsRequest, DeleteTopicsResponse,
 };
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
+use orrery_scenario::value::brief_text;
+use orrery_scenario::written::{ClusterStep, WrittenStep};
 use uuid::Uuid;
 
 use super::{Handled, configs, respond};
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::lab::backend::{Backend, reason};
-use crate::lab::codec::{Frame, text};
-use crate::lab::limits;
-use crate::lab::settings::{self, Overrides};
-use crate::lab::topology::OFFSETS_TOPIC;
-use crate::scenario::Flavor;
-use crate::scenario::value::brief_text;
-use crate::scenario::written::{ClusterStep, WrittenStep};
+use crate::backend::{Backend, reason};
+use crate::codec::{Frame, text};
+use crate::keys;
+use crate::limits;
+use crate::settings::{self, Overrides};
+use crate::topology::OFFSETS_TOPIC;
 
 const NAME_MAX: usize = 249;
 /// A partition count or replication factor that leaves the choice to the broker.
@@ -35,7 +36,7 @@ const DEFAULT: i32 = -1;
 type Change = Result<ClusterStep, ResponseError>;
 
 /// Applies Kafka's rules for topic names.
-pub(in crate::lab) fn check_topic_name(name: &str) -> Result<(), Message> {
+pub(crate) fn check_topic_name(name: &str) -> Result<(), Message> {
     let is_legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     if matches!(name, "" | "." | "..") || name.len() > NAME_MAX || !name.chars().all(is_legal) {
         return Err(Message::new(keys::LAB_TOPIC_NAME).with("name", brief_text(name)));
@@ -234,7 +235,7 @@ fn commit(backend: &mut Backend, change: Change, validate_only: bool) -> i16 {
     error.code()
 }
 
-pub(in crate::lab) fn too_many() -> Message {
+pub(crate) fn too_many() -> Message {
     limits::exceeded(keys::LAB_TOPICS, limits::TOPICS)
         .with("partitions", u64_of(limits::PARTITIONS))
         .with("total", u64_of(limits::TOPIC_IDS))

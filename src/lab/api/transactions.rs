@@ -9,11 +9,11 @@ use kafka_protocol::messages::{
     AddPartitionsToTxnResponse, EndTxnRequest, EndTxnResponse, InitProducerIdRequest,
     InitProducerIdResponse, TxnOffsetCommitRequest, TxnOffsetCommitResponse,
 };
+use orrery_scenario::Flavor;
 
 use super::{Handled, groups, respond};
-use crate::lab::backend::Backend;
-use crate::lab::codec::Frame;
-use crate::scenario::Flavor;
+use crate::backend::Backend;
+use crate::codec::Frame;
 
 // The first versions that have PRODUCER_FENCED, and TRANSACTION_ABORTABLE.
 const FENCED_VERSION: i16 = 2;

@@ -1,20 +1,22 @@
 //! Checks and applies the steps that a user gives to a running lab.
 
-use super::Backend;
-use crate::analysis::arguments::ArgumentError;
-use crate::base::cast::usize_of;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::lab::api::too_many;
-use crate::lab::limits;
-use crate::lab::transcript::number_in_name;
-use crate::scenario::value::{brief, text_of};
-use crate::scenario::written::ClusterCommand::{
+use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::sim::Simulation;
+use orrery_scenario::value::{brief, text_of};
+use orrery_scenario::written::ClusterCommand::{
     self, Add, Cut, Delay, Drain, Fail, Isolate, Kill, Lose, Remove, Restart, Shutdown,
 };
-use crate::scenario::{Flavor, RECORDED_PREFIX};
-use crate::session::is_command;
-use crate::sim::Simulation;
+use orrery_scenario::{Flavor, RECORDED_PREFIX};
+use orrery_session::is_command;
+
+use super::Backend;
+use crate::api::too_many;
+use crate::keys;
+use crate::limits;
+use crate::transcript::number_in_name;
 
 /// The steps after which clients depend on the cluster's own failover.
 const BROKER_CHANGES: [ClusterCommand; 7] = [Kill, Shutdown, Restart, Drain, Isolate, Add, Remove];
@@ -22,7 +24,7 @@ const NETWORK_FAULTS: [ClusterCommand; 4] = [Cut, Lose, Delay, Fail];
 
 impl Backend {
     /// Whether a topic of this name can be created within the limit on topic ids.
-    pub(in crate::lab) fn has_id_for(&self, name: &str) -> bool {
+    pub(crate) fn has_id_for(&self, name: &str) -> bool {
         let ids = &self.topology.topic_ids;
         // In kaas, a topic that is created again has its old id.
         ids.len() < limits::TOPIC_IDS
@@ -30,7 +32,7 @@ impl Backend {
     }
 
     /// Applies a user's steps. A change of a broker first switches on automatic failover.
-    pub(in crate::lab) fn command(&mut self, steps: &[Json]) -> Result<(), ArgumentError> {
+    pub(crate) fn command(&mut self, steps: &[Json]) -> Result<(), ArgumentError> {
         let is_immediate = |step: &Json| {
             ["at", "response", "pending"]
                 .iter()
@@ -95,7 +97,7 @@ impl Backend {
 }
 
 /// The name of the steps as a fault, if they are one.
-pub(in crate::lab) fn fault_label(steps: &[Json]) -> Option<String> {
+pub(crate) fn fault_label(steps: &[Json]) -> Option<String> {
     let label = |step: &Json| {
         ClusterCommand::of(step).filter(|command| {
             BROKER_CHANGES.contains(command) || NETWORK_FAULTS.contains(command)

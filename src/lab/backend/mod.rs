@@ -6,6 +6,24 @@ mod commands;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::sim::Simulation;
+use orrery_scenario::value::{brief_text, text_of};
+use orrery_scenario::written::{RequestStep, WrittenStep};
+use orrery_scenario::{
+    self as scenario, Action, Flavor, RunError, ScenarioBuilder, is_successful_heartbeat, wire,
+};
+use orrery_session::view::inspect;
+use orrery_session::{Prelude, SessionError};
+
 pub(super) use self::commands::fault_label;
 use super::journal::Journal;
 use super::limits;
@@ -18,23 +36,7 @@ use super::transactions::{Coordinator, Markers};
 use super::transcript::Transcript;
 use super::usage::{GroupUsage, Stored};
 use super::verdict::{Observer, Sender, World};
-use crate::analysis::arguments::ArgumentError;
-use crate::base::cast::{u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Event, EventKind};
-use crate::scenario::value::{brief_text, text_of};
-use crate::scenario::written::{RequestStep, WrittenStep};
-use crate::scenario::{
-    self, Action, Flavor, RunError, ScenarioBuilder, is_successful_heartbeat, wire,
-};
-use crate::session::{Prelude, SessionError};
-use crate::sim::Simulation;
-use crate::view::inspect;
+use crate::keys;
 
 /// How often the simulation's request log is emptied.
 const CLEANUP_MS: Millis = 1_000;

@@ -15,11 +15,12 @@ use std::ops::Range;
 use bytes::{Buf, Bytes, TryGetError};
 use kafka_protocol::protocol::Decodable;
 use kafka_protocol::protocol::buf::{ByteBuf, NotEnoughBytesError};
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::messages::Message;
 
 use super::codec_error;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::messages::{Message, keys};
-use crate::lab::limits::{self, REQUEST_FIELDS};
+use crate::keys;
+use crate::limits::{self, REQUEST_FIELDS};
 
 /// Set in each byte of a varint but the last.
 const CONTINUES: u8 = 0x80;
@@ -49,7 +50,7 @@ pub(super) fn decode<T: Decodable>(bytes: &Bytes, version: i16) -> Result<(T, By
 }
 
 /// Reads an unsigned varint of at most ten bytes.
-pub(in crate::lab) fn read_varint(bytes: &mut impl Buf) -> Result<u64, TryGetError> {
+pub(crate) fn read_varint(bytes: &mut impl Buf) -> Result<u64, TryGetError> {
     let mut value = 0;
     for shift in (0..u64::BITS).step_by(7) {
         let byte = bytes.try_get_u8()?;

@@ -4,14 +4,14 @@
 use bytes::Bytes;
 use kafka_protocol::messages::{self, BrokerId, GroupId, ProducerId, TopicName};
 use kafka_protocol::protocol::StrBytes;
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::protocol::api::consumer_group::TopicId;
+use orrery_scenario::{error_code, wire};
 use uuid::Uuid;
 
 use super::{camel_case, text};
-use crate::base::json::{Json, Kind};
-use crate::protocol::api::consumer_group::TopicId;
-use crate::scenario::{error_code, wire};
 
-pub(in crate::lab) trait FromJson: Sized {
+pub(crate) trait FromJson: Sized {
     /// Omitted fields keep Kafka's defaults. `None` if a value has the wrong type.
     fn from_json(json: &Json) -> Option<Self>;
 }

@@ -7,6 +7,9 @@ mod to_json;
 use std::fmt::Display;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
 pub(super) use bounded::read_varint;
 use bytes::Bytes;
 pub(super) use from_json::FromJson;
@@ -17,8 +20,7 @@ pub(super) use to_json::ToJson;
 
 use super::ConnectionId;
 use super::connection::SIZE_BYTES;
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// A request whose header has been decoded.
 #[derive(Clone)]

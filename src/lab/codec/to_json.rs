@@ -4,15 +4,15 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use bytes::Bytes;
 use kafka_protocol::messages::{self, GroupId, ProducerId, TopicName, TransactionalId};
 use kafka_protocol::protocol::StrBytes;
+use orrery_model::base::json::Json;
+use orrery_scenario::value::{NULL, array, number, object, string, truth};
+use orrery_scenario::{escaped, for_javascript};
 use uuid::Uuid;
 
 use super::camel_case;
-use crate::base::json::Json;
-use crate::lab::topology::Topology;
-use crate::scenario::value::{NULL, array, number, object, string, truth};
-use crate::scenario::{escaped, for_javascript};
+use crate::topology::Topology;
 
-pub(in crate::lab) trait ToJson {
+pub(crate) trait ToJson {
     /// Writes the fields of all versions.
     fn to_json(&self, topology: &Topology) -> Json;
 }

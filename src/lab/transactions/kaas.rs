@@ -6,31 +6,31 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::kaas::transaction_files::{Slot, TransactionState};
+use orrery_model::protocol::event::{Event, EventKind};
 
-use crate::base::time::Millis;
-use crate::kaas::cluster::Cluster;
-use crate::kaas::transaction_files::{Slot, TransactionState};
-use crate::lab::batch::Producer;
-use crate::lab::records::{PartitionKey, Records};
-use crate::lab::topology::Topology;
-use crate::protocol::event::{Event, EventKind};
+use crate::batch::Producer;
+use crate::records::{PartitionKey, Records};
+use crate::topology::Topology;
 
 /// How often brokers read the fence files and marker files.
 const POLL_MS: Millis = 2_000;
 
 #[derive(Default)]
-pub(in crate::lab) struct Markers {
+pub(crate) struct Markers {
     /// The producer id and the partitions of each transactional id. A slot file no longer has the
     /// partitions when its transaction completes.
     pub(super) transactions: BTreeMap<Arc<str>, (i64, Vec<PartitionKey>)>,
     /// When the brokers next read their markers, if there are any.
-    pub(in crate::lab) due: Option<Millis>,
+    pub(crate) due: Option<Millis>,
     /// The marker files by broker and producer. As in kaas, a later one replaces one that has not been
     /// read. The simulation's own files cannot stand for them: it has none for a partition that
     /// `assignment.json` does not list.
     queued: BTreeMap<(Arc<str>, Producer), Marker>,
     /// Whether that has happened since this was last taken.
-    pub(in crate::lab) has_merged: bool,
+    pub(crate) has_merged: bool,
     fences: BTreeMap<i64, Fence>,
     /// The slot file that was written last.
     slot: Arc<str>,
@@ -69,7 +69,7 @@ impl Markers {
             .ok_or(ResponseError::InvalidProducerEpoch)
     }
 
-    pub(in crate::lab) fn observe(
+    pub(crate) fn observe(
         &mut self,
         event: &Event,
         cluster: &Cluster,
@@ -124,7 +124,7 @@ impl Markers {
     }
 
     /// Lets each running broker read its markers, if that is due.
-    pub(in crate::lab) fn poll(&mut self, topology: &Topology, records: &mut Records, now: Millis) {
+    pub(crate) fn poll(&mut self, topology: &Topology, records: &mut Records, now: Millis) {
         if self.due.is_none_or(|due| due > now) {
             return;
         }

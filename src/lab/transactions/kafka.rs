@@ -9,13 +9,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
+use orrery_model::base::time::Millis;
 use serde_json::json;
 
-use crate::base::time::Millis;
-use crate::lab::backend::Backend;
-use crate::lab::batch::Producer;
-use crate::lab::records::PartitionKey;
-use crate::lab::topology::OFFSETS_TOPIC;
+use crate::backend::Backend;
+use crate::batch::Producer;
+use crate::records::PartitionKey;
+use crate::topology::OFFSETS_TOPIC;
 
 /// `transaction.max.timeout.ms`.
 const TIMEOUT_MS_MAX: Millis = 900_000;
@@ -25,10 +25,10 @@ const CLEANUP_MS: Millis = 10_000;
 const RETRY_MS: Millis = 200;
 
 #[derive(Default)]
-pub(in crate::lab) struct Coordinator {
+pub(crate) struct Coordinator {
     pub(super) all: BTreeMap<Arc<str>, Transaction>,
     /// When a transaction may time out, or a marker is to be sent again.
-    pub(in crate::lab) due: Option<Millis>,
+    pub(crate) due: Option<Millis>,
 }
 
 pub(super) struct Transaction {
@@ -51,7 +51,7 @@ enum State {
 
 impl Coordinator {
     /// Checks that a partition is part of the producer's open transaction.
-    pub(in crate::lab) fn verify(
+    pub(crate) fn verify(
         &self,
         id: &str,
         producer: Producer,
@@ -106,11 +106,7 @@ impl Transaction {
 
 impl Backend {
     /// Each `__transaction_state` partition has the leader of the offsets partition with its index.
-    pub(in crate::lab) fn check_coordinator(
-        &self,
-        broker: &str,
-        id: &str,
-    ) -> Result<(), ResponseError> {
+    pub(crate) fn check_coordinator(&self, broker: &str, id: &str) -> Result<(), ResponseError> {
         match self.simulation().cluster().coordinator(id) {
             _ if id.is_empty() => Err(ResponseError::InvalidRequest),
             Some(coordinator) if coordinator == broker => Ok(()),
@@ -119,7 +115,7 @@ impl Backend {
     }
 
     /// The partition that holds a group's offsets.
-    pub(in crate::lab) fn offsets_partition(&self, group: &str) -> PartitionKey {
+    pub(crate) fn offsets_partition(&self, group: &str) -> PartitionKey {
         let partition = self.simulation().cluster().marker_partition(group);
         (
             OFFSETS_TOPIC.into(),
@@ -128,7 +124,7 @@ impl Backend {
     }
 
     /// `current` is the id and epoch of a producer that asks for a bump.
-    pub(in crate::lab) fn init_producer(
+    pub(crate) fn init_producer(
         &mut self,
         id: &str,
         timeout_ms: i32,
@@ -176,7 +172,7 @@ impl Backend {
         Ok(transaction.producer)
     }
 
-    pub(in crate::lab) fn add_to_transaction(
+    pub(crate) fn add_to_transaction(
         &mut self,
         id: &str,
         producer: Producer,
@@ -197,7 +193,7 @@ impl Backend {
         Ok(())
     }
 
-    pub(in crate::lab) fn end_transaction(
+    pub(crate) fn end_transaction(
         &mut self,
         id: &str,
         producer: Producer,
@@ -217,7 +213,7 @@ impl Backend {
     }
 
     /// Aborts the transactions that have timed out, and sends the markers that are still missing.
-    pub(in crate::lab) fn run_transactions(&mut self) {
+    pub(crate) fn run_transactions(&mut self) {
         let now = self.simulation().now();
         if self.transactions.due.take_if(|due| *due <= now).is_none() {
             return;

@@ -8,15 +8,16 @@ use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::BatchDecodeInfo;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
 
 pub(super) use self::kaas::Markers;
 pub(super) use self::kafka::Coordinator;
 use super::backend::Backend;
 use super::limits::{self, TRANSACTIONAL_ID_BYTES, TRANSACTIONAL_IDS};
 use super::records::PartitionKey;
-use crate::base::cast::u64_of;
-use crate::base::messages::{Message, keys};
-use crate::scenario::Flavor;
+use crate::keys;
 
 impl Backend {
     /// Checks that a batch's producer may write to a partition.

@@ -1,10 +1,11 @@
 //! Which problems make a report fail.
 
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
 use serde::Serialize;
 use strum::{EnumIter, EnumString, IntoEnumIterator as _, IntoStaticStr};
 
-use crate::base::json::quoted;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// A kind of problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, EnumIter, EnumString, IntoStaticStr)]

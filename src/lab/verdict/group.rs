@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::group::GroupState;
+
 use super::history::History;
 use super::progress::{Counts, Progress};
 use super::{Limits, World};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::time::Millis;
-use crate::lab::records::PartitionKey;
-use crate::protocol::group::GroupState;
+use crate::records::PartitionKey;
 
 /// Older faults are forgotten.
 const RECOVERIES_MAX: usize = 100;

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use orrery_analysis::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::time::Millis;
+
 use super::group::Group;
 use super::{Limits, World};
-use crate::analysis::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::time::Millis;
-use crate::lab::records::PartitionKey;
+use crate::records::PartitionKey;
 
 const KEPT_MS: Millis = 600_000;
 const SAMPLE_MS: Millis = 500;

@@ -12,6 +12,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_analysis::ownership::Observed;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::Simulation;
 use serde::Deserialize;
 
 pub use self::conditions::{Conditions, ProblemCode};
@@ -22,14 +30,6 @@ use super::codec::Frame;
 use super::log::Log;
 use super::records::{PartitionKey, Records};
 use super::topology::Topology;
-use crate::analysis::ownership::Observed;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::Message;
-use crate::base::time::Millis;
-use crate::protocol::api::consumer_group::GroupType;
-use crate::protocol::event::{Event, EventKind, PartitionOffset};
-use crate::protocol::group::GroupState;
-use crate::sim::Simulation;
 
 /// How often the groups are checked, and how often while one recovers.
 const CHECK_MS: Millis = 500;

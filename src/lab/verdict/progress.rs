@@ -4,11 +4,12 @@ use std::collections::VecDeque;
 use std::ops::{AddAssign, Range};
 use std::sync::Arc;
 
+use orrery_model::base::time::Millis;
+
 use super::offsets::Offsets;
-use crate::base::time::Millis;
-use crate::lab::ConnectionId;
-use crate::lab::codec::Frame;
-use crate::lab::log::Log;
+use crate::ConnectionId;
+use crate::codec::Frame;
+use crate::log::Log;
 
 /// How many of the latest connections that fetched the partition are remembered.
 const READERS_MAX: usize = 8;

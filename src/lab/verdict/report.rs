@@ -2,17 +2,18 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::{quoted, shortened};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
 use serde::Serialize;
 
 use super::conditions::{Conditions, ProblemCode};
 use super::group::{Group, Recovery, Wait};
 use super::text::seconds;
 use super::{Limits, Observer, World};
-use crate::base::cast::u32_of;
-use crate::base::json::{quoted, shortened};
-use crate::base::messages::{Key, Message, keys};
-use crate::base::time::Millis;
-use crate::lab::records::PartitionKey;
+use crate::keys;
+use crate::records::PartitionKey;
 
 /// A wait of this length may be the start of a stall.
 const DOUBTFUL_WAIT_MS: Millis = 10_000;
@@ -98,7 +99,7 @@ pub struct Problem {
 }
 
 impl Observer {
-    pub(in crate::lab) fn report(&self, conditions: &Conditions, world: &World<'_>) -> Report {
+    pub(crate) fn report(&self, conditions: &Conditions, world: &World<'_>) -> Report {
         let judged = self.groups.values().filter(|group| {
             conditions
                 .group

@@ -1,9 +1,11 @@
 //! A report as text for a terminal.
 
+use orrery_model::base::json::{quoted, shortened};
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::time::Millis;
+
 use super::report::{GroupReport, Problem, Report, Status};
-use crate::base::json::{quoted, shortened};
-use crate::base::messages::{Locale, Message, keys};
-use crate::base::time::Millis;
+use crate::keys;
 
 impl Report {
     /// The headline, a paragraph for each group, and the notes.

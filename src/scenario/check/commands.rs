@@ -1,21 +1,23 @@
 //! Checks of `cluster` and `client` steps.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::CLIENTS_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::client::{Command, GroupProtocol, numbered};
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::api::node_id;
+
 use super::context::{Checked, Context, field};
 use super::escapes_volume;
 use super::head::consumer_heartbeat;
 use super::messages::{name_taken, no_client, no_partition, same_node};
-use crate::base::cast::u64_of;
-use crate::base::json::Json;
-use crate::base::limits::CLIENTS_MAX;
-use crate::base::messages::{Message, keys};
-use crate::client::{Command, GroupProtocol, numbered};
-use crate::kafka::cluster as kafka;
-use crate::protocol::api::node_id;
-use crate::scenario::error::Path;
-use crate::scenario::fields::{need, out_of_range};
-use crate::scenario::syntax;
-use crate::scenario::value::{brief_text, integer, list, member, text, text_of};
-use crate::scenario::written::ClusterCommand::{
+use crate::error::Path;
+use crate::fields::{need, out_of_range};
+use crate::keys;
+use crate::syntax;
+use crate::value::{brief_text, integer, list, member, text, text_of};
+use crate::written::ClusterCommand::{
     self, Add, AddPartitions, CreateTopic, DeleteTopic, Leader, Restart,
 };
 

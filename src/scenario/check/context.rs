@@ -4,24 +4,26 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize, io};
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::client::GroupProtocol;
+use orrery_model::kafka::config::Config;
 
 use super::messages::{flavor_only, no_broker, other_flavor_command};
-use crate::base::json::{Json, Kind};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::client::GroupProtocol;
-use crate::kafka::config::Config;
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::fields::{Api, api, need};
-use crate::scenario::reference::reference;
-use crate::scenario::step::{Action, Request};
-use crate::scenario::syntax::{Content, StepSyntax};
-use crate::scenario::value::unsigned;
-use crate::scenario::{Flavor, Head};
+use crate::error::{Path, Problem};
+use crate::fields::{Api, api, need};
+use crate::keys;
+use crate::reference::reference;
+use crate::step::{Action, Request};
+use crate::syntax::{Content, StepSyntax};
+use crate::value::unsigned;
+use crate::{Flavor, Head};
 
 /// The brokers, topics, requests and clients that the next step may name.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-pub(crate) struct Context {
+#[doc(hidden)]
+pub struct Context {
     pub(crate) flavor: Flavor,
     /// Every broker so far, including removed ones. The first is the default receiver of requests.
     pub(crate) brokers: Vec<String>,

@@ -1,14 +1,14 @@
 //! Expectations about the state.
 
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+
 use super::context::{Checked, Context, each_reference};
 use super::messages::{ahead, flavor_only, no_client};
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::scenario::error::Path;
-use crate::scenario::fields::{error_name, is_error_name, need, pattern};
-use crate::scenario::value::{
-    brief_text, is_object, is_true, list, member, text, text_of, unsigned,
-};
+use crate::error::Path;
+use crate::fields::{error_name, is_error_name, need, pattern};
+use crate::keys;
+use crate::value::{brief_text, is_object, is_true, list, member, text, text_of, unsigned};
 
 impl Context {
     pub(super) fn expectation(&self, kind: &str, step: &Json, path: &Path<'_>) -> Checked {

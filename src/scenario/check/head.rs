@@ -2,20 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::{self, OFFSETS_PARTITIONS_MAX};
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::is_file_name_of;
+use orrery_model::base::time::WallTime;
+use orrery_model::kafka::config::Config;
+use orrery_model::protocol::api::node_id;
+
 use super::escapes_volume;
 use super::messages::{no_broker, no_partition, same_node};
-use crate::base::cast::u64_of;
-use crate::base::error::ModelError;
-use crate::base::json::Json;
-use crate::base::limits::{self, OFFSETS_PARTITIONS_MAX};
-use crate::base::messages::{Message, keys};
-use crate::base::names::is_file_name_of;
-use crate::base::time::WallTime;
-use crate::kafka::config::Config;
-use crate::protocol::api::node_id;
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::value::{brief, brief_text, member, members, text, text_of, unsigned};
-use crate::scenario::{Head, ParseOptions};
+use crate::error::{Path, Problem};
+use crate::keys;
+use crate::value::{brief, brief_text, member, members, text, text_of, unsigned};
+use crate::{Head, ParseOptions};
 
 /// Reports a problem with a field of the head.
 type Report<'f> = dyn FnMut(&str, &Json, Message) + 'f;

@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::node_id;
+
 use super::context::field;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::protocol::api::node_id;
-use crate::scenario::Flavor;
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::value::brief_text;
+use crate::Flavor;
+use crate::error::{Path, Problem};
+use crate::keys;
+use crate::value::brief_text;
 
 pub(super) fn no_broker(id: &str, known: &[String]) -> Message {
     let known: BTreeSet<_> = known.iter().map(String::as_str).collect_by_insertion();

@@ -12,7 +12,8 @@ mod placeholders;
 mod requests;
 
 pub(super) use commands::volume_path;
-pub(crate) use context::Context;
+#[doc(hidden)]
+pub use context::Context;
 pub(super) use head::head;
 pub(super) use messages::{name_taken, other_flavor_command};
 pub(crate) use placeholders::PLACEHOLDER_FIELDS;

@@ -1,9 +1,11 @@
 //! `"?"` placeholders require `--record`. docs/SCENARIO.md, Recording.
 
-use crate::base::json::{Json, Kind};
-use crate::base::messages::{Message, keys};
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::value::member;
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::messages::Message;
+
+use crate::error::{Path, Problem};
+use crate::keys;
+use crate::value::member;
 
 /// Reports each placeholder in a step.
 pub(crate) fn placeholders(step: &Json, path: &Path<'_>, out: &mut Vec<Problem>) {

@@ -2,17 +2,19 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::ErrorCode;
+
 use super::context::{Checked, Context, NamedRequest, ResponseState, each_reference, field};
 use super::messages::{flavor_only, name_taken};
-use crate::base::cast::u64_of;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::protocol::api::ErrorCode;
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::fields::{Api, Body, api, is_foreign, need, versions};
-use crate::scenario::step::{Action, Answer, ExpectedResponse, Request};
-use crate::scenario::value::{brief, brief_text, integer, is_true, list, member, members, text_of};
-use crate::scenario::written::RequestStep;
+use crate::error::{Path, Problem};
+use crate::fields::{Api, Body, api, is_foreign, need, versions};
+use crate::keys;
+use crate::step::{Action, Answer, ExpectedResponse, Request};
+use crate::value::{brief, brief_text, integer, is_true, list, member, members, text_of};
+use crate::written::RequestStep;
 
 impl Context {
     /// Checks a request of a file and its inline expectation, and remembers its name.

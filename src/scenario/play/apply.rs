@@ -2,22 +2,24 @@
 
 use std::sync::Arc;
 
-use super::resolve::{Usage, resolve};
-use crate::assignor::Assignor;
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::client::leader;
-use crate::kaas::versions;
-use crate::protocol::api::{self, Bytes, Response};
-use crate::protocol::handler;
-use crate::scenario::step::{Action, Lost, Request, Step};
-use crate::scenario::value::text_of;
-use crate::scenario::{Flavor, Head, Scenario, fields, wire};
-use crate::sim::{
+use orrery_model::assignor::Assignor;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::client::leader;
+use orrery_model::kaas::versions;
+use orrery_model::protocol::api::{self, Bytes, Response};
+use orrery_model::protocol::handler;
+use orrery_model::sim::{
     Command, Exchange, Observer, Progress, ScriptedRequest, Setup, Simulation, System,
 };
-use crate::{kaas, kafka};
+use orrery_model::{kaas, kafka};
+
+use super::resolve::{Usage, resolve};
+use crate::keys;
+use crate::step::{Action, Lost, Request, Step};
+use crate::value::text_of;
+use crate::{Flavor, Head, Scenario, fields, wire};
 
 /// The outcome of [`Scenario::apply_step`].
 pub(super) struct AppliedStep {
@@ -62,7 +64,8 @@ async fn play<P: Progress>(
 impl Scenario {
     /// Plays all steps. Returns the state at `time`, before the steps of that time, and the final
     /// state. Each holds the events of its own part of the run.
-    pub(crate) async fn play_across<P: Progress>(
+    #[doc(hidden)]
+    pub async fn play_across<P: Progress>(
         &self,
         time: Millis,
         progress: &P,
@@ -139,7 +142,8 @@ pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
 
 impl Action {
     /// Applies the action and returns its command. An expectation has none.
-    pub(crate) fn apply(
+    #[doc(hidden)]
+    pub fn apply(
         &self,
         simulation: &mut Simulation,
         observer: Option<&mut (dyn Observer + '_)>,

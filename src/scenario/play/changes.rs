@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::time::Millis;
+use orrery_model::sim::System;
+
 use super::query::Observed;
-use crate::base::json::{Json, Kind};
-use crate::base::time::Millis;
-use crate::scenario::pattern::escaped;
-use crate::scenario::step::StateQuery;
-use crate::scenario::value::{NULL, array, list, member, object};
-use crate::scenario::write::with_at;
-use crate::sim::System;
+use crate::pattern::escaped;
+use crate::step::StateQuery;
+use crate::value::{NULL, array, list, member, object};
+use crate::write::with_at;
 
 /// Remembers the last written value of each query.
 pub(crate) struct ChangeTracker {

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::rules::{RuleId, Verdict};
 use serde::Serialize;
 
 use super::interpreter::RunError;
 use super::playback::{Playback, SETTLE_MS};
 use super::translate::{Translation, translate};
-use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::rules::{RuleId, Verdict};
-use crate::scenario::Scenario;
+use crate::Scenario;
 
 /// One scenario run on both systems.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -1,10 +1,11 @@
 //! The fields that `expectGroup` has only for a group of type `consumer`.
 
-use crate::base::json::Json;
-use crate::protocol::api::consumer_group::{
+use orrery_model::base::json::Json;
+use orrery_model::protocol::api::consumer_group::{
     DescribedConsumer, DescribedConsumerGroup, GroupType, TopicPartitions,
 };
-use crate::scenario::value::{array, number, object, string, string_or_null};
+
+use crate::value::{array, number, object, string, string_or_null};
 
 pub(super) fn fields(group: &DescribedConsumerGroup) -> [(&'static str, Json); 4] {
     [

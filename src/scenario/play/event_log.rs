@@ -2,20 +2,21 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
+use orrery_model::client::positions::name;
+use orrery_model::client::{Clients, Consumer};
+use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::{SentRequest, Simulation, System};
+
 use super::query::Observed;
-use crate::base::cast::u64_of;
-use crate::base::json::Json;
-use crate::base::time::Millis;
-use crate::client::positions::name;
-use crate::client::{Clients, Consumer};
-use crate::protocol::Timer;
-use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Event, EventKind};
-use crate::protocol::group::GroupState;
-use crate::scenario::Scenario;
-use crate::scenario::step::{Action, CountQuery, RequestFilter, StateQuery, TimelineQuery};
-use crate::scenario::value::{NULL, array, member, number, string, string_or_null};
-use crate::sim::{SentRequest, Simulation, System};
+use crate::Scenario;
+use crate::step::{Action, CountQuery, RequestFilter, StateQuery, TimelineQuery};
+use crate::value::{NULL, array, member, number, string, string_or_null};
 
 /// All events so far, and the changes of each value that a timeline names.
 #[derive(Debug, Default)]
@@ -196,7 +197,7 @@ impl TimelineQuery {
     }
 }
 
-impl crate::scenario::step::EventFilter {
+impl crate::step::EventFilter {
     pub(crate) fn is(self, event: &Event) -> bool {
         let (what, timer) = (&event.what, event.because.timer());
         match self {

@@ -2,27 +2,28 @@
 
 use std::borrow::Cow;
 
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::cluster::Cluster;
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::Cluster as _;
+use orrery_model::protocol::event::{Event, Inputs};
+use orrery_model::protocol::handler::ResponseEnvelope;
+use orrery_model::protocol::rules::Verdict;
+use orrery_model::sim::{Simulation, System};
 use serde::Serialize;
 use serde_json::value::RawValue;
 
 use super::query::group_fields;
-use crate::base::error::ModelError;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::kaas::cluster::Cluster;
-use crate::kafka::cluster as kafka;
-use crate::protocol::Cluster as _;
-use crate::protocol::event::{Event, Inputs};
-use crate::protocol::handler::ResponseEnvelope;
-use crate::protocol::rules::Verdict;
-use crate::scenario::error::{Path, ScenarioError};
-use crate::scenario::step::Action;
-use crate::scenario::value::{
+use crate::error::{Path, ScenarioError};
+use crate::keys;
+use crate::step::Action;
+use crate::value::{
     array, brief, for_javascript, member, number, object, string, string_or_null, truth,
 };
-use crate::scenario::{StepParser, command_from_json, parse_head, read_json, wire};
-use crate::sim::{Simulation, System};
+use crate::{StepParser, command_from_json, parse_head, read_json, wire};
 
 /// A [`Simulation`] with input and output in the JSON of the scenario format.
 #[derive(Clone, Debug)]

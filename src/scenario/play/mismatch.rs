@@ -1,11 +1,12 @@
 //! Compares an observed value with an expectation. See docs/SCENARIO.md, Matching.
 
+use orrery_model::base::json::{Json, Kind};
+
 use super::query::Observed;
-use crate::base::json::{Json, Kind};
-use crate::scenario::fields::looks_like_matcher;
-use crate::scenario::pattern::{Difference, differences};
-use crate::scenario::step::{Expectation, Moment, StateQuery};
-use crate::scenario::value::{array, is_object, list, member, object};
+use crate::fields::looks_like_matcher;
+use crate::pattern::{Difference, differences};
+use crate::step::{Expectation, Moment, StateQuery};
+use crate::value::{array, is_object, list, member, object};
 
 /// How an observed value differs from its pattern.
 pub(super) struct Mismatch {

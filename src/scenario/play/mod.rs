@@ -22,10 +22,12 @@ mod translate;
 
 pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
 pub use interpreter::{Interpreter, RunError};
-pub(crate) use playback::is_successful_heartbeat;
+#[doc(hidden)]
+pub use playback::is_successful_heartbeat;
 pub use playback::{AssignmentChange, Divergence, Film, Frame, Playback, SETTLE_MS, Stride};
 pub use record::record;
 pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
-pub(crate) use translate::equivalent_step;
+#[doc(hidden)]
+pub use translate::equivalent_step;
 pub use translate::{ELECTED_AFTER_MS, Translation, translate};

@@ -5,20 +5,21 @@ use std::mem;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::base::cast::{u32_of, u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::limits::{EVENTS_MAX, within};
-use crate::base::messages::Message;
-use crate::base::time::Millis;
-use crate::client::Impact;
-use crate::kaas::ownership::View;
-use crate::protocol::api::{ApiKey, ErrorCode};
-use crate::protocol::event::{Cause, Event, EventKind};
-use crate::protocol::group::GroupState;
-use crate::scenario::Scenario;
-use crate::scenario::step::{Action, Step};
-use crate::sim::{Command, History, Replay, Simulation, Snapshot};
+use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::{EVENTS_MAX, within};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::client::Impact;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_model::protocol::event::{Cause, Event, EventKind};
+use orrery_model::protocol::group::GroupState;
+use orrery_model::sim::{Command, History, Replay, Simulation, Snapshot};
+
+use crate::Scenario;
+use crate::step::{Action, Step};
 
 /// How long to keep running after the last step, so that its consequences show.
 pub const SETTLE_MS: Millis = 60_000;
@@ -57,6 +58,7 @@ pub struct AssignmentChange {
 /// The name of [`Playback`] in version 0.1.0.
 ///
 /// ```
+/// # mod orrery { pub use {orrery_scenario as scenario}; }
 /// use orrery::scenario::{self, Film};
 ///
 /// let story = scenario::parse(r#"{"scenario":1,"name":"s","title":"s","flavor":"kafka",
@@ -147,7 +149,8 @@ impl Playback {
     }
 
     /// Like [`Playback::start`], with the simulation that the scenario's head starts.
-    pub(crate) fn start_from(scenario: Scenario, mut simulation: Simulation) -> Self {
+    #[doc(hidden)]
+    pub fn start_from(scenario: Scenario, mut simulation: Simulation) -> Self {
         simulation.stop_at_transitions();
         let mut playback = Self {
             history: History::new(simulation),
@@ -270,7 +273,8 @@ impl Playback {
     }
 
     /// Adds steps that are not before [`Playback::end`], and returns their indexes.
-    pub(crate) fn append(&mut self, steps: Vec<Step>) -> Range<usize> {
+    #[doc(hidden)]
+    pub fn append(&mut self, steps: Vec<Step>) -> Range<usize> {
         let all = &mut Arc::make_mut(&mut self.scenario).steps;
         let first = all.len();
         all.extend(steps);
@@ -279,7 +283,8 @@ impl Playback {
 
     /// Makes a position the start, and returns the number of steps that this removes.
     /// [`Playback::advance`] runs the rest again.
-    pub(crate) fn restart_at(&mut self, frames: u32) -> usize {
+    #[doc(hidden)]
+    pub fn restart_at(&mut self, frames: u32) -> usize {
         self.truncate(frames);
         let mut start = self.last_state().clone();
         start.forget_past(&|_| false);
@@ -290,7 +295,8 @@ impl Playback {
     }
 
     /// Discards whatever has run after a time.
-    pub(crate) fn truncate_after(&mut self, at: Millis) {
+    #[doc(hidden)]
+    pub fn truncate_after(&mut self, at: Millis) {
         if self.end() > at {
             self.truncate(self.frames_by(at));
         }
@@ -396,17 +402,20 @@ impl Playback {
 
     /// The simulation at the time of the frame before a position. The `known` state of an earlier
     /// position may shorten the replay.
-    pub(crate) fn frame_state(&self, frames: u32, known: Option<(u32, &Simulation)>) -> Simulation {
+    #[doc(hidden)]
+    pub fn frame_state(&self, frames: u32, known: Option<(u32, &Simulation)>) -> Simulation {
         let known = known.map(|(frames, state)| (usize_of(frames), state));
         self.history.restore(usize_of(frames), known)
     }
 
-    pub(crate) const fn last_state(&self) -> &Simulation {
+    #[doc(hidden)]
+    pub const fn last_state(&self) -> &Simulation {
         self.history.head()
     }
 
     /// The position just before a step with this time and index runs.
-    pub(crate) fn frames_before(&self, at: Millis, step: usize) -> u32 {
+    #[doc(hidden)]
+    pub fn frames_before(&self, at: Millis, step: usize) -> u32 {
         u32_of(
             self.frames()
                 .partition_point(|frame| (frame.at, frame.next_step) <= (at, step)),
@@ -432,7 +441,8 @@ impl Playback {
     }
 
     /// Whether the frame at this index is a stop for the stride.
-    pub(crate) fn shows(&self, frame: u32, stride: Stride) -> bool {
+    #[doc(hidden)]
+    pub fn shows(&self, frame: u32, stride: Stride) -> bool {
         let mut events = self.events_of(frame).iter();
         match stride {
             Stride::Frame => true,
@@ -499,7 +509,8 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
     });
 }
 
-pub(crate) fn is_successful_heartbeat(event: &Event) -> bool {
+#[doc(hidden)]
+pub fn is_successful_heartbeat(event: &Event) -> bool {
     matches!(
         event.what,
         EventKind::Answered {

@@ -1,12 +1,13 @@
 //! Feeds a whole scenario to a simulation. See docs/SCENARIO.md, Time.
 
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::{Observer, Simulation};
+
 use super::apply::AppliedStep;
-use crate::base::error::ModelError;
-use crate::base::messages::Message;
-use crate::base::time::Millis;
-use crate::scenario::Scenario;
-use crate::scenario::step::{Action, Step};
-use crate::sim::{Observer, Simulation};
+use crate::Scenario;
+use crate::step::{Action, Step};
 
 /// Observes a scenario step by step.
 pub(super) trait StepObserver<'s>: Observer {

@@ -3,27 +3,28 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::assignor::Partition;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::collect::grouped;
+use orrery_model::base::json::{self, Json};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::client::positions::name;
+use orrery_model::client::{Clients, Consumer, Positions};
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::cluster::{Cluster, CoordinatorLookup};
+use orrery_model::kaas::coordinator::MoveDirection;
+use orrery_model::kaas::ownership::Tier;
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::{Event, EventKind, PartitionOffset};
+use orrery_model::protocol::group::ResidentGroup;
+use orrery_model::sim::System;
+
 use super::consumer_group;
-use crate::assignor::Partition;
-use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::collect::grouped;
-use crate::base::json::{self, Json};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::client::positions::name;
-use crate::client::{Clients, Consumer, Positions};
-use crate::kaas::assignment::Assignment;
-use crate::kaas::cluster::{Cluster, CoordinatorLookup};
-use crate::kaas::coordinator::MoveDirection;
-use crate::kaas::ownership::Tier;
-use crate::kafka::cluster as kafka;
-use crate::protocol::api::ErrorCode;
-use crate::protocol::event::{Event, EventKind, PartitionOffset};
-use crate::protocol::group::ResidentGroup;
-use crate::scenario::step::{CountQuery, StateQuery, TimelineQuery};
-use crate::scenario::value::{NULL, array, members, number, object, string, string_or_null, truth};
-use crate::sim::System;
+use crate::step::{CountQuery, StateQuery, TimelineQuery};
+use crate::value::{NULL, array, members, number, object, string, string_or_null, truth};
 
 /// The result of a query.
 pub(crate) enum Observed {

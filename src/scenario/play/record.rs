@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+
 use super::recorder::record_steps;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::scenario::error::{Path, Problem, ScenarioError};
-use crate::scenario::value::without_duplicates;
-use crate::scenario::value::{list, members};
-use crate::scenario::{FileLimits, ParseOptions, Scenario, as_written, checked, to_text};
+use crate::error::{Path, Problem, ScenarioError};
+use crate::keys;
+use crate::value::without_duplicates;
+use crate::value::{list, members};
+use crate::{FileLimits, ParseOptions, Scenario, as_written, checked, to_text};
 
 /// Replaces the `"?"` placeholders of a scenario with the observed values.
 ///

@@ -3,25 +3,25 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery_model::base::json::{Json, Kind, Member};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::sim::{Observer, Output, Simulation};
+
 use super::apply::AppliedStep;
 use super::changes::ChangeTracker;
 use super::event_log::EventLog;
 use super::player::{Aborted, StepObserver, play};
 use super::query::Observed;
 use super::resolve::{Usage, resolve, response_json, response_json_for};
-use crate::base::json::{Json, Kind, Member};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::scenario::check::PLACEHOLDER_FIELDS;
-use crate::scenario::pattern::{escaped, filled, has_placeholder};
-use crate::scenario::step::{
+use crate::check::PLACEHOLDER_FIELDS;
+use crate::keys;
+use crate::pattern::{escaped, filled, has_placeholder};
+use crate::step::{
     Action, Answer, Expectation, ExpectedResponse, Moment, Request, StateQuery, Step,
 };
-use crate::scenario::value::{
-    NULL, for_javascript, members, number, object, string, text, text_of, truth,
-};
-use crate::scenario::{Flavor, Scenario};
-use crate::sim::{Exchange, Observer, Output, Simulation};
+use crate::value::{NULL, for_javascript, members, number, object, string, text, text_of, truth};
+use crate::{Flavor, Scenario};
 
 /// The scenario's steps with their placeholders filled or, with `all`, with new expectations.
 pub(super) fn record_steps(scenario: &Scenario, all: bool) -> Result<Vec<Json>, Aborted> {
@@ -75,7 +75,7 @@ impl Observer for Recorder<'_> {
             .iter()
             .filter_map(|response| network.request(response.request)?.name.as_ref());
         for name in names {
-            if let Some(response) = network.exchange(name).and_then(Exchange::json)
+            if let Some(response) = network.exchange(name).and_then(response_json)
                 && let Some(id) = text_of(response, "memberId").filter(|id| is_generated(id))
             {
                 let reference = format!("${name}.memberId");

@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use crate::base::json::Json;
-use crate::base::messages::{Locale, Message, keys};
-use crate::base::time::Millis;
-use crate::client::Impact;
-use crate::client::positions::name;
-use crate::protocol::event::Event;
-use crate::scenario::pattern::Difference;
-use crate::scenario::value::{
-    OneLine, array, for_javascript, number, object, string, string_or_null, truth,
-};
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::time::Millis;
+use orrery_model::client::Impact;
+use orrery_model::client::positions::name;
+use orrery_model::protocol::event::Event;
+
+use crate::keys;
+use crate::pattern::Difference;
+use crate::value::{OneLine, array, for_javascript, number, object, string, string_or_null, truth};
 
 /// The outcome of a run.
 ///

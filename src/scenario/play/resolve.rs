@@ -1,13 +1,15 @@
 //! Replaces references such as `$join.memberId` with values from responses and clients.
 
+use orrery_model::base::json::{Json, Kind, Member};
+use orrery_model::base::messages::Message;
+use orrery_model::sim::{Exchange, Simulation};
+
 use super::query::client_facts;
-use crate::base::json::{Json, Kind, Member};
-use crate::base::messages::{Message, keys};
-use crate::scenario::pattern::{escaped, literal};
-use crate::scenario::reference::{Part, path_parts, reference};
-use crate::scenario::value::{list, member};
-use crate::scenario::wire::{self, BYTES};
-use crate::sim::{Exchange, Simulation};
+use crate::keys;
+use crate::pattern::{escaped, literal};
+use crate::reference::{Part, path_parts, reference};
+use crate::value::{list, member};
+use crate::wire::{self, BYTES};
 
 /// What a resolved value is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,27 +2,27 @@
 
 use std::mem;
 
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::EVENTS_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::sim::{Exchange, Observer, Output, Simulation, System};
+
 use super::apply::AppliedStep;
 use super::event_log::EventLog;
 use super::mismatch::{Mismatch, check};
 use super::player::{StepObserver, play};
 use super::query::Observed;
 use super::report::{Failure, RunReport};
-use super::resolve::{Usage, resolve, response_json_for};
-use crate::base::cast::{u32_of, u64_of};
-use crate::base::json::Json;
-use crate::base::limits::EVENTS_MAX;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::protocol::event::{Event, EventKind};
-use crate::scenario::Scenario;
-use crate::scenario::pattern::differences;
-use crate::scenario::step::{
-    Action, Answer, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until,
-};
-use crate::scenario::value::{NULL, OneLine, number, string};
-use crate::sim::{Exchange, Observer, Output, Simulation, System};
+use super::resolve::{Usage, resolve, response_json, response_json_for};
+use crate::Scenario;
+use crate::keys;
+use crate::pattern::differences;
+use crate::step::{Action, Answer, Expectation, ExpectedResponse, Moment, StateQuery, Step, Until};
+use crate::value::{NULL, OneLine, number, string};
 
 /// How many related events a failure lists.
 const EVENTS_SHOWN: usize = 5;
@@ -331,7 +331,7 @@ fn check_response(
 /// The response if the sender has it, otherwise `"lost"` or `"pending"`.
 fn response_status(exchange: Option<&Exchange>, now: Millis) -> Json {
     let received = exchange.filter(|exchange| exchange.received(now).is_some());
-    match received.and_then(Exchange::json) {
+    match received.and_then(response_json) {
         Some(response) => response.clone(),
         None if exchange.is_some_and(Exchange::is_lost) => string("lost"),
         None => string("pending"),
@@ -362,6 +362,6 @@ impl Step {
     /// Kind of the step, e.g. `expectOwner`.
     #[must_use]
     pub fn kind(&self) -> &'static str {
-        crate::scenario::check::kind_of(&self.source).unwrap_or_default()
+        crate::check::kind_of(&self.source).unwrap_or_default()
     }
 }

@@ -2,27 +2,27 @@
 
 use std::borrow::Cow;
 
+use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::routing::OFFSETS_PARTITIONS;
+use orrery_model::protocol::Elections;
+
 use super::record::problem;
-use crate::base::cast::{u32_of, u64_of, usize_of};
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::base::sort::SharedSort as _;
-use crate::base::time::Millis;
-use crate::kaas::routing::OFFSETS_PARTITIONS;
-use crate::protocol::Elections;
-use crate::scenario::error::Path;
-use crate::scenario::fields::is_foreign;
-use crate::scenario::step::Action;
-use crate::scenario::syntax::{self, Content};
-use crate::scenario::value::{array, number, object, string, truth, without};
-use crate::scenario::write::with_at;
-use crate::scenario::written::{
+use crate::error::Path;
+use crate::fields::is_foreign;
+use crate::keys;
+use crate::step::Action;
+use crate::syntax::{self, Content};
+use crate::value::{array, number, object, string, truth, without};
+use crate::write::with_at;
+use crate::written::{
     BrokerOrNull, ClusterCommand, ClusterStep, OffsetsPartitions, OneOrMany, PartitionSelection,
     WrittenStep,
 };
-use crate::scenario::{
-    Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group,
-};
+use crate::{Flavor, ParseOptions, Scenario, ScenarioError, checked, is_touch_step, touched_group};
 
 /// A scenario translated to the other system.
 #[derive(Clone, Debug, PartialEq)]
@@ -117,11 +117,8 @@ fn sets_automatic_elections(step: &Json) -> bool {
 /// A step in the terms of a system, or `None` if that system needs none. A step without an
 /// equivalent stays as it is. `is_other` says that the scenario was written for the other system;
 /// the translation then always has automatic elections.
-pub(crate) fn equivalent_step(
-    step: &Json,
-    flavor: Flavor,
-    is_other: bool,
-) -> Option<Cow<'_, Json>> {
+#[doc(hidden)]
+pub fn equivalent_step(step: &Json, flavor: Flavor, is_other: bool) -> Option<Cow<'_, Json>> {
     use ClusterCommand::{Demote, Drain, Elections, Isolate, Leader, Restart};
     let written = |step| WrittenStep::Cluster(step).into_json();
     Some(Cow::Owned(match (flavor, ClusterCommand::of(step)) {

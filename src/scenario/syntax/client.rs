@@ -2,6 +2,11 @@
 
 use std::sync::Arc;
 
+use orrery_model::assignor::{Assignor, Partition};
+use orrery_model::base::json::de::{Entries, Envelope, Mismatch, Node};
+use orrery_model::client::positions::name;
+use orrery_model::client::{Command, GroupProtocol, Pause, Settings};
+use orrery_model::kaas::offsets::parse_key;
 use serde::{Deserialize, Serialize};
 
 use super::constraint::report_combination;
@@ -9,12 +14,7 @@ use super::types::{
     Assignors, BrokerId, ClientCount, GroupId, InstanceId, Name, NonEmpty, Offset, Offsets,
     Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
 };
-use crate::assignor::{Assignor, Partition};
-use crate::base::json::de::{Entries, Envelope, Mismatch, Node};
-use crate::client::positions::name;
-use crate::client::{Command, GroupProtocol, Pause, Settings};
-use crate::kaas::offsets::parse_key;
-use crate::scenario::step::Action;
+use crate::step::Action;
 
 /// A `client` step.
 #[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
@@ -24,7 +24,7 @@ use crate::scenario::step::Action;
     derive(strum::EnumString),
     strum(serialize_all = "camelCase")
 )]
-pub(crate) enum ClientStep {
+pub enum ClientStep {
     Start(Box<Start>),
     Stop {
         id: Name,
@@ -53,45 +53,45 @@ pub(crate) enum ClientStep {
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum Protocol {
+pub enum Protocol {
     Classic,
     Consumer,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) enum Paused {
+pub enum Paused {
     Process,
     Poll,
 }
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Start {
-    pub(crate) id: Name,
-    pub(crate) group: GroupId,
-    pub(crate) count: Option<ClientCount>,
-    pub(crate) topics: Option<TopicNames>,
-    pub(crate) assignor: Option<Assignors>,
-    pub(crate) group_instance_id: Option<InstanceId>,
-    pub(crate) session_timeout_ms: Option<ShortMs>,
-    pub(crate) heartbeat_interval_ms: Option<Positive>,
-    pub(crate) max_poll_interval_ms: Option<Positive>,
-    pub(crate) client_id: Option<Arc<str>>,
-    pub(crate) bootstrap: Option<BrokerId>,
-    pub(crate) poll_ms: Option<ShortMs>,
-    pub(crate) records_per_second: Option<Unsigned>,
-    pub(crate) auto_commit_interval_ms: Option<PositiveOrNull>,
-    pub(crate) metadata_max_age_ms: Option<Positive>,
-    pub(crate) transactional_id: Option<TransactionalId>,
-    pub(crate) transaction_ms: Option<Positive>,
-    pub(crate) transaction_timeout_ms: Option<Positive>,
-    pub(crate) group_protocol: Option<Protocol>,
-    pub(crate) remote_assignor: Option<NonEmpty>,
-    pub(crate) regex: Option<NonEmpty>,
-    pub(crate) polls_when_idle: Option<bool>,
-    pub(crate) assign_ms: Option<ShortMs>,
-    pub(crate) revoke_ms: Option<ShortMs>,
+pub struct Start {
+    pub id: Name,
+    pub group: GroupId,
+    pub count: Option<ClientCount>,
+    pub topics: Option<TopicNames>,
+    pub assignor: Option<Assignors>,
+    pub group_instance_id: Option<InstanceId>,
+    pub session_timeout_ms: Option<ShortMs>,
+    pub heartbeat_interval_ms: Option<Positive>,
+    pub max_poll_interval_ms: Option<Positive>,
+    pub client_id: Option<Arc<str>>,
+    pub bootstrap: Option<BrokerId>,
+    pub poll_ms: Option<ShortMs>,
+    pub records_per_second: Option<Unsigned>,
+    pub auto_commit_interval_ms: Option<PositiveOrNull>,
+    pub metadata_max_age_ms: Option<Positive>,
+    pub transactional_id: Option<TransactionalId>,
+    pub transaction_ms: Option<Positive>,
+    pub transaction_timeout_ms: Option<Positive>,
+    pub group_protocol: Option<Protocol>,
+    pub remote_assignor: Option<NonEmpty>,
+    pub regex: Option<NonEmpty>,
+    pub polls_when_idle: Option<bool>,
+    pub assign_ms: Option<ShortMs>,
+    pub revoke_ms: Option<ShortMs>,
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
@@ -127,7 +127,7 @@ pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
 
 impl ClientStep {
     /// The step that gives a consumer this command.
-    pub(crate) fn new(consumer: &str, command: &Command) -> Self {
+    pub fn new(consumer: &str, command: &Command) -> Self {
         let id = consumer.into();
         let start = |settings, count| {
             let start = Start::new(consumer, settings);
@@ -166,7 +166,7 @@ impl ClientStep {
 
 impl Start {
     /// Omits the settings that have their default.
-    pub(crate) fn new(id: &str, settings: &Settings) -> Self {
+    pub fn new(id: &str, settings: &Settings) -> Self {
         let defaults = Settings::new(settings.group.clone());
         let changed = |setting: fn(&Settings) -> u32| {
             Some(setting(settings)).filter(|value| *value != setting(&defaults))

@@ -1,5 +1,11 @@
 //! `cluster` steps: commands for either system, and network faults.
 
+use orrery_model::base::json::Json;
+use orrery_model::base::json::de::{Envelope, Node};
+use orrery_model::client::{Direction, Fault, NetworkFault, TrafficFilter};
+use orrery_model::kaas::command::{Clock, Command};
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::protocol::Elections;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -9,16 +15,10 @@ use super::types::{
     OffsetsPartitions, PartitionCount, PartitionSelection, Positive, Settings, ShortMs, TopicName,
     saturate,
 };
-use crate::base::json::Json;
-use crate::base::json::de::{Envelope, Node};
-use crate::client::{Direction, Fault, NetworkFault, TrafficFilter};
-use crate::kaas::command::{Clock, Command};
-use crate::kafka::cluster as kafka;
-use crate::protocol::Elections;
-use crate::scenario::error::{Path, Problem};
-use crate::scenario::step::{Action, Lost};
-use crate::scenario::value::text_of;
-use crate::scenario::{Flavor, failure_name};
+use crate::error::{Path, Problem};
+use crate::step::{Action, Lost};
+use crate::value::text_of;
+use crate::{Flavor, failure_name};
 
 /// A `cluster` step. Settings and JSON file contents can be read but not written.
 #[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
@@ -28,7 +28,7 @@ use crate::scenario::{Flavor, failure_name};
     derive(strum::EnumString, strum::IntoStaticStr),
     strum(serialize_all = "camelCase")
 )]
-pub(crate) enum ClusterStep {
+pub enum ClusterStep {
     Kill(OnBroker),
     Restart {
         broker: BrokerId,
@@ -146,29 +146,29 @@ pub(crate) enum ClusterStep {
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct OnBroker {
-    pub(crate) broker: BrokerId,
+pub struct OnBroker {
+    pub broker: BrokerId,
 }
 
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Filter {
-    pub(crate) id: Option<Name>,
-    pub(crate) broker: Option<BrokerId>,
-    pub(crate) rpc: Option<FaultApi>,
+pub struct Filter {
+    pub id: Option<Name>,
+    pub broker: Option<BrokerId>,
+    pub rpc: Option<FaultApi>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Lose {
-    pub(crate) what: Lost,
-    pub(crate) id: Option<Name>,
-    pub(crate) broker: Option<BrokerId>,
-    pub(crate) rpc: Option<FaultApi>,
-    pub(crate) times: Option<Positive>,
+pub struct Lose {
+    pub what: Lost,
+    pub id: Option<Name>,
+    pub broker: Option<BrokerId>,
+    pub rpc: Option<FaultApi>,
+    pub times: Option<Positive>,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Delay {
+pub struct Delay {
     what: Lost,
     by_ms: Ms,
     id: Option<Name>,
@@ -287,13 +287,13 @@ impl From<&Fault> for ClusterStep {
 }
 
 impl ClusterStep {
-    pub(crate) const AUTO_CLOCK: Self = Self::Clock { mode: Clock::Auto };
-    pub(crate) const AUTO_ELECTIONS: Self = Self::Elections {
+    pub const AUTO_CLOCK: Self = Self::Clock { mode: Clock::Auto };
+    pub const AUTO_ELECTIONS: Self = Self::Elections {
         mode: Elections::Auto,
     };
 
     /// Whether it makes the clock or the elections automatic.
-    pub(crate) const fn is_automatic(&self) -> bool {
+    pub const fn is_automatic(&self) -> bool {
         matches!(
             self,
             Self::Clock { mode: Clock::Auto }
@@ -304,7 +304,7 @@ impl ClusterStep {
     }
 
     /// A restart with the broker's own settings.
-    pub(crate) fn restart(broker: &str) -> Self {
+    pub fn restart(broker: &str) -> Self {
         Self::Restart {
             broker: broker.into(),
             load_ms: None,
@@ -313,21 +313,21 @@ impl ClusterStep {
     }
 
     /// Adds groups to their coordinators' memory.
-    pub(crate) fn add_groups(groups: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+    pub fn add_groups(groups: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         Self::AddGroups {
             groups: groups.into_iter().collect(),
             inactive: None,
         }
     }
 
-    pub(crate) fn create_topic(topic: &str, partitions: u32) -> Self {
+    pub fn create_topic(topic: &str, partitions: u32) -> Self {
         Self::CreateTopic {
             topic: topic.into(),
             partitions: Some(PartitionCount(partitions)),
         }
     }
 
-    pub(crate) fn add_partitions(topic: &str, partitions: u32) -> Self {
+    pub fn add_partitions(topic: &str, partitions: u32) -> Self {
         Self::AddPartitions {
             topic: topic.into(),
             partitions: PartitionCount(partitions),

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::de::{Mismatch, Node};
+use orrery_model::base::json::{Json, Kind};
+use orrery_model::base::messages::{Arg, Key, Message};
 use serde::de::DeserializeOwned;
 
-use crate::base::cast::u64_of;
-use crate::base::json::de::{Mismatch, Node};
-use crate::base::json::{Json, Kind};
-use crate::base::messages::{Arg, Key, Message, keys};
-use crate::scenario::value::{self, OneLine, brief};
+use crate::keys;
+use crate::value::{self, OneLine, brief};
 
 /// A function that reports the issues of a value.
 pub(super) type Check = fn(Node<'_>);
@@ -70,7 +71,7 @@ pub(super) fn is_bounded(node: Node<'_>, types: &[&str], range: RangeInclusive<i
     let Some((size, key)) = measure(node.json).filter(|(size, _)| !range.contains(size)) else {
         return true;
     };
-    node.report(crate::scenario::fields::out_of_range(key, size, &range));
+    node.report(crate::fields::out_of_range(key, size, &range));
     false
 }
 

@@ -1,5 +1,6 @@
 //! Steps that assert on state. docs/SCENARIO.md, Expectations.
 
+use orrery_model::base::json::de::{Envelope, Node};
 use serde::Deserialize;
 
 use super::pattern;
@@ -7,11 +8,10 @@ use super::types::{
     ApiName, BrokerId, Deadline, FilePath, GroupId, IntegerPattern, Ms, Name, Object,
     TimelinePattern,
 };
-use crate::base::json::de::{Envelope, Node};
-use crate::scenario::step::{
+use crate::step::{
     CountQuery, EventFilter, Expectation, Moment, RequestFilter, StateQuery, TimelineQuery, Until,
 };
-use crate::scenario::value::object;
+use crate::value::object;
 
 /// The expectations that take `is`, `always` or `never`, named without the prefix `expect`.
 #[derive(Deserialize)]

@@ -2,6 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::de::{Entries, Node};
+use orrery_model::base::json::{self, Json};
+use orrery_model::base::limits::OFFSETS_PARTITIONS_MAX;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::cluster::{ASSIGNMENT, topics_of};
+use orrery_model::kaas::command::{Clock, Setup, Start};
+use orrery_model::kafka::cluster as kafka;
+use orrery_model::kafka::config::SettingValue;
+use orrery_model::protocol::Elections;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
@@ -11,18 +21,9 @@ use super::types::{
     OffsetsReplicas, Paragraph, RuleVariants, ScenarioName, Seed, Tags, Timestamp, Title, Topics,
     True, Verified, Volume, Walkthrough, saturate,
 };
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::de::{Entries, Node};
-use crate::base::json::{self, Json};
-use crate::base::limits::OFFSETS_PARTITIONS_MAX;
-use crate::base::messages::{Message, keys};
-use crate::kaas::cluster::{ASSIGNMENT, topics_of};
-use crate::kaas::command::{Clock, Setup, Start};
-use crate::kafka::cluster as kafka;
-use crate::kafka::config::SettingValue;
-use crate::protocol::Elections;
-use crate::scenario::value::{brief, is_object, members, text_of, unsigned};
-use crate::scenario::{FileLimits, Flavor, Head};
+use crate::keys;
+use crate::value::{brief, is_object, members, text_of, unsigned};
+use crate::{FileLimits, Flavor, Head};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -14,12 +14,17 @@ mod pattern;
 mod request;
 mod types;
 mod walkthrough;
-pub(crate) mod written;
+pub mod written;
+
+use orrery_model::base::json::Json;
+use orrery_model::base::json::de::{Envelope, Mismatch, Node};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 
 pub(super) use cluster::session_command;
 
 pub(super) use pattern::MATCHERS;
-pub(crate) use types::setting_names;
+pub use types::setting_names;
 
 use self::constraint::{check, report_combination};
 use self::head::HeadSyntax;
@@ -28,10 +33,7 @@ use self::types::{DIALECT, Ms, Note};
 use super::error::{Path, Problem};
 use super::step::Action;
 use super::{Flavor, value};
-use crate::base::json::Json;
-use crate::base::json::de::{Envelope, Mismatch, Node};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
+use crate::keys;
 
 /// A well-formed step.
 pub(crate) struct StepSyntax {

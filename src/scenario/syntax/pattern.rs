@@ -1,5 +1,7 @@
 //! The patterns that each expectation accepts. docs/SCENARIO.md, Expectations.
 
+use orrery_model::base::json::de::Node;
+use orrery_model::client::MemberState;
 use strum::VariantNames as _;
 
 use super::constraint::{
@@ -7,10 +9,8 @@ use super::constraint::{
     of_type, record, set, word,
 };
 use super::types::{Ms, Object, True, Unsigned, topic_partition};
-use crate::base::json::de::Node;
-use crate::client::MemberState;
-use crate::scenario::fields::STRING_MAX;
-use crate::scenario::reference::{is_digits, is_reference};
+use crate::fields::STRING_MAX;
+use crate::reference::{is_digits, is_reference};
 
 /// Each matcher with the check of its operand.
 pub(crate) const MATCHERS: &[(&str, Check)] = &[

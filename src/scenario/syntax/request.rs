@@ -1,32 +1,32 @@
 //! `request` and `expect` steps.
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::json::Json;
+use orrery_model::base::json::de::{Envelope, Node};
 use serde::Deserialize;
 
 use super::types::{
     ApiName, ApiVersion, AssignorName, BrokerId, ClientId, Deadline, IntegerPattern, Ms, Name,
     Object, ResponsePattern, True,
 };
-use crate::assignor::Assignor;
-use crate::base::json::Json;
-use crate::base::json::de::{Envelope, Node};
-use crate::scenario::expand;
-use crate::scenario::fields::{Api, api};
-use crate::scenario::step::{Action, Answer, ExpectedResponse, Lost, Request};
-use crate::scenario::value::{NULL, number, object, string};
+use crate::expand;
+use crate::fields::{Api, api};
+use crate::step::{Action, Answer, ExpectedResponse, Lost, Request};
+use crate::value::{NULL, number, object, string};
 
 /// A `request` step. Its expectation and network faults can be read but not written.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[expect(dead_code, reason = "`response` is taken from the source")]
-pub(crate) struct RequestStep {
+pub struct RequestStep {
     pub(crate) request: RequestApi,
     #[serde(rename = "as")]
-    pub(crate) name: Option<Name>,
-    pub(crate) api_version: Option<ApiVersion>,
-    pub(crate) client_id: Option<ClientId>,
-    pub(crate) broker: Option<BrokerId>,
-    pub(crate) member: Option<Name>,
-    pub(crate) assignor: Option<AssignorName>,
+    pub name: Option<Name>,
+    pub api_version: Option<ApiVersion>,
+    pub client_id: Option<ClientId>,
+    pub broker: Option<BrokerId>,
+    pub member: Option<Name>,
+    pub assignor: Option<AssignorName>,
     body: Option<Body>,
     response: Option<ResponsePattern>,
     pending: Option<True>,
@@ -47,7 +47,7 @@ impl From<Object> for Body {
 }
 
 impl RequestStep {
-    pub(crate) fn new(api: &'static Api, body: Option<Json>) -> Self {
+    pub fn new(api: &'static Api, body: Option<Json>) -> Self {
         Self {
             request: RequestApi(api),
             name: None,

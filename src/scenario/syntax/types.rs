@@ -2,6 +2,16 @@
 
 use std::sync::Arc;
 
+use orrery_model::assignor::Assignor;
+use orrery_model::base::json::de::{Dialect, Entries, Mismatch, Node};
+use orrery_model::base::json::quoted;
+use orrery_model::base::limits::{BROKERS_MAX, CLIENTS_MAX, TIME_MAX};
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+use orrery_model::constrained;
+use orrery_model::kaas::command::{Apply, ApplyWord};
+use orrery_model::kafka::config::{ASSIGNOR_LISTS, MigrationPolicy, SettingValue};
+use orrery_model::protocol::rules::RULES;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize, Serializer};
 use strum::VariantNames as _;
@@ -11,19 +21,11 @@ use super::constraint::{
     map, null, of_type, record, report_not_one_of, set, string, word,
 };
 use super::pattern;
-use crate::assignor::Assignor;
-use crate::base::json::de::{Dialect, Entries, Mismatch, Node, constrained};
-use crate::base::json::quoted;
-use crate::base::limits::{BROKERS_MAX, CLIENTS_MAX, TIME_MAX};
-use crate::base::messages::{Message, keys};
-use crate::base::time::Millis;
-use crate::kaas::command::{Apply, ApplyWord};
-use crate::kafka::config::{ASSIGNOR_LISTS, MigrationPolicy, SettingValue};
-use crate::protocol::rules::RULES;
-use crate::scenario::fields::{self, STRING_MAX, wrong_type};
-use crate::scenario::reference::{consists_of, is_digits, is_name};
-use crate::scenario::step::Until;
-use crate::scenario::{Flavor, value};
+use crate::fields::{self, STRING_MAX, wrong_type};
+use crate::keys;
+use crate::reference::{consists_of, is_digits, is_name};
+use crate::step::Until;
+use crate::{Flavor, value};
 
 pub(super) const DIALECT: Dialect = Dialect {
     report,
@@ -163,11 +165,11 @@ impl<T: AsRef<str>> FromIterator<T> for Groups {
 
 impl ApplyTo {
     /// No broker loads the assignment.
-    pub(crate) const NONE: Self = Self(Apply::Word(ApplyWord::None));
+    pub const NONE: Self = Self(Apply::Word(ApplyWord::None));
 }
 
 impl Assignors {
-    pub(crate) fn list(assignors: &[Assignor]) -> Self {
+    pub fn list(assignors: &[Assignor]) -> Self {
         let names = assignors.iter().map(|each| each.as_str().to_owned());
         Self(OneOrMany::Many(names.collect()))
     }
@@ -192,7 +194,7 @@ impl Serialize for Offsets {
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum OneOrMany<T> {
+pub enum OneOrMany<T> {
     One(T),
     Many(Vec<T>),
 }
@@ -229,7 +231,7 @@ impl From<Deadline> for Until {
     }
 }
 
-pub(crate) fn saturate(value: u64) -> u32 {
+pub fn saturate(value: u64) -> u32 {
     u32::try_from(value).unwrap_or(u32::MAX)
 }
 
@@ -239,7 +241,7 @@ pub(super) fn settings(node: Node<'_>, flavor: Flavor) {
 }
 
 /// The keys that a system's `config` can have.
-pub(crate) fn setting_names(flavor: Flavor) -> impl Iterator<Item = &'static str> {
+pub fn setting_names(flavor: Flavor) -> impl Iterator<Item = &'static str> {
     setting_checks(flavor).into_iter().map(|(name, _)| name)
 }
 

@@ -1,12 +1,13 @@
 //! The syntax of a walkthrough. Whether its times and groups exist shows only in a run.
 
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::de::{Mismatch, Node};
+
 use super::constraint::{Check, any_of, check, integer, is_bounded, record, string, word};
 use super::types::{GroupId, Ms, Object, RuleVariants};
-use crate::base::cast::u64_of;
-use crate::base::json::de::{Mismatch, Node};
-use crate::scenario::Flavor;
-use crate::scenario::value::is_object;
-use crate::scenario::walkthrough::{ANSWERS_MAX, COMPARED_MAX, FigureKind, STEPS_MAX, TEXT_MAX};
+use crate::Flavor;
+use crate::value::is_object;
+use crate::walkthrough::{ANSWERS_MAX, COMPARED_MAX, FigureKind, STEPS_MAX, TEXT_MAX};
 
 pub(super) fn steps(node: Node<'_>) {
     list(node, STEPS_MAX, step);

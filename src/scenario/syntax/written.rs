@@ -3,27 +3,28 @@
 //! Code that generates steps builds a [`WrittenStep`]. Code that inspects stored steps matches on
 //! one, or on a [`ClusterCommand`] or [`ClientCommand`] if it needs no fields.
 
+use orrery_model::base::json::Json;
+use orrery_model::base::json::de::{Dialect, Envelope};
+use orrery_model::base::time::Millis;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-pub(crate) use super::client::{ClientCommand, ClientStep, Paused, Protocol, Start};
-pub(crate) use super::cluster::{ClusterCommand, ClusterStep, Filter, Lose, OnBroker};
-pub(crate) use super::request::RequestStep;
+pub use super::client::{ClientCommand, ClientStep, Paused, Protocol, Start};
+pub use super::cluster::{ClusterCommand, ClusterStep, Filter, Lose, OnBroker};
+pub use super::request::RequestStep;
 use super::types::DIALECT;
-pub(crate) use super::types::{
-    ApiVersion, ApplyTo, Assignors, BrokerOrNull, Groups, InstanceId, OffsetsPartitions, OneOrMany,
-    PartitionSelection, Positive, PositiveOrNull, ShortMs, TopicNames, Unsigned, saturate,
+pub use super::types::{
+    ApiVersion, ApplyTo, Assignors, BrokerOrNull, InstanceId, OneOrMany, Positive, PositiveOrNull,
+    ShortMs, TopicNames, Unsigned, saturate,
 };
-use crate::base::json::Json;
-use crate::base::json::de::{Dialect, Envelope};
-use crate::base::time::Millis;
-use crate::scenario::StateQuery;
-use crate::scenario::value::{NULL, object, reordered, string, text_of, with};
-use crate::scenario::write::with_at;
+pub(crate) use super::types::{Groups, OffsetsPartitions, PartitionSelection};
+use crate::StateQuery;
+use crate::value::{NULL, object, reordered, string, text_of, with};
+use crate::write::with_at;
 
 /// A step without its time and note. Its values are validated when its JSON is parsed.
-pub(crate) enum WrittenStep {
+pub enum WrittenStep {
     Cluster(ClusterStep),
     Client(ClientStep),
     Request(Box<RequestStep>),
@@ -33,7 +34,7 @@ pub(crate) enum WrittenStep {
 
 impl WrittenStep {
     /// Reads a request or a command without validating it.
-    pub(crate) fn read(step: &Json) -> Option<Self> {
+    pub fn read(step: &Json) -> Option<Self> {
         let request = || read(step, "request").map(Self::Request);
         let client = || ClientStep::read(step).map(Self::Client);
         let cluster = || ClusterStep::read(step).map(Self::Cluster);
@@ -41,7 +42,7 @@ impl WrittenStep {
     }
 
     /// The step as JSON, without the fields that are `None`.
-    pub(crate) fn into_json(self) -> Json {
+    pub fn into_json(self) -> Json {
         match self {
             Self::Cluster(step) => {
                 let json = tagged("cluster", &step);
@@ -61,28 +62,28 @@ impl WrittenStep {
     }
 
     /// The step as JSON, with a time.
-    pub(crate) fn at(self, at: Millis) -> Json {
+    pub fn at(self, at: Millis) -> Json {
         with_at(at, &self.into_json())
     }
 }
 
 impl ClusterStep {
     /// Reads a `cluster` step without validating it.
-    pub(crate) fn read(step: &Json) -> Option<Self> {
+    pub fn read(step: &Json) -> Option<Self> {
         read(step, "cluster")
     }
 }
 
 impl ClientStep {
     /// Reads a `client` step without validating it.
-    pub(crate) fn read(step: &Json) -> Option<Self> {
+    pub fn read(step: &Json) -> Option<Self> {
         read(step, "client")
     }
 }
 
 impl ClusterCommand {
     /// The command of a `cluster` step.
-    pub(crate) fn of(step: &Json) -> Option<Self> {
+    pub fn of(step: &Json) -> Option<Self> {
         text_of(step, "cluster")?.parse().ok()
     }
 
@@ -94,7 +95,7 @@ impl ClusterCommand {
 
 impl ClientCommand {
     /// The command of a `client` step.
-    pub(crate) fn of(step: &Json) -> Option<Self> {
+    pub fn of(step: &Json) -> Option<Self> {
         text_of(step, "client")?.parse().ok()
     }
 }
@@ -185,7 +186,7 @@ const CLIENT_ORDER: &[&str] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::json::parse;
+    use orrery_model::base::json::parse;
 
     #[test]
     fn a_command_is_written_as_it_was_read() {

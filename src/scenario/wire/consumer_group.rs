@@ -1,12 +1,13 @@
 //! The JSON of ConsumerGroupHeartbeat and ConsumerGroupDescribe. Topic ids are in their text form.
 
-use super::{Body, error_field};
-use crate::base::json::Json;
-use crate::protocol::api::consumer_group::{
+use orrery_model::base::json::Json;
+use orrery_model::protocol::api::consumer_group::{
     ConsumerGroupHeartbeat, ConsumerGroupHeartbeatResponse, DescribedConsumer,
     DescribedConsumerGroup, GroupType, TopicId, TopicPartitions,
 };
-use crate::scenario::value::{NULL, array, list, number, object, string, string_or_null};
+
+use super::{Body, error_field};
+use crate::value::{NULL, array, list, number, object, string, string_or_null};
 
 pub(super) fn heartbeat_request(body: &Body<'_>) -> ConsumerGroupHeartbeat {
     let has_list = |key| body.0.get(key).and_then(list).is_some();

@@ -10,20 +10,22 @@
 mod replay;
 mod walk;
 
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::error::ModelError;
+use orrery_model::base::lookup::Lookup;
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
+pub use orrery_model::protocol::rules::explored_variants as variants;
+use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_scenario::written::WrittenStep;
+use orrery_scenario::{self as scenario, Outcome, ParseOptions};
+
 use serde::Serialize;
 pub use walk::Walk;
 
 pub use super::model::{Event, Model, State};
 use super::model::{RuleTable, Transition};
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::error::ModelError;
-use crate::base::lookup::Lookup;
-use crate::base::messages::{Message, localize_fields};
-pub use crate::protocol::rules::explored_variants as variants;
-use crate::protocol::rules::{RULES, Rules};
-use crate::scenario::written::WrittenStep;
-use crate::scenario::{self, Outcome, ParseOptions};
-use crate::verify::invariant::{INVARIANTS, Invariant};
+use crate::invariant::{INVARIANTS, Invariant};
 
 /// The size of the model and the limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

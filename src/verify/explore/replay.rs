@@ -1,15 +1,16 @@
 //! Converts a trace of the abstract model into a scenario for the full simulation.
 
-use crate::base::json::Json;
-use crate::kaas::assignment::Health;
-use crate::kaas::command::Apply;
-use crate::scenario::value::{NULL, array, number, object, string, with};
-use crate::scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
-use crate::scenario::{StateQuery, api, rules_json};
-use crate::verify::invariant::{expected_list, expected_resident};
-use crate::verify::model::Event;
-use crate::verify::model::RuleTable;
-use crate::verify::model::State;
+use orrery_model::base::json::Json;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::command::Apply;
+use orrery_scenario::value::{NULL, array, number, object, string, with};
+use orrery_scenario::written::{ApplyTo, ClusterStep, OnBroker, RequestStep, WrittenStep};
+use orrery_scenario::{StateQuery, api, rules_json};
+
+use crate::invariant::{expected_list, expected_resident};
+use crate::model::Event;
+use crate::model::RuleTable;
+use crate::model::State;
 
 /// Builds a scenario that replays `trace` and ends with the `expected` assertions.
 pub(super) fn to_scenario(

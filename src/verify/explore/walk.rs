@@ -1,15 +1,16 @@
 //! Random walks through models too large to search, with shrinking of counterexamples.
 
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::rules::ListedBrokers;
+use orrery_scenario::written::WrittenStep;
+use orrery_scenario::{self as scenario, ParseOptions, Scenario, ScenarioError};
+
 use super::{Verdict, replay};
-use crate::base::cast::{u32_of, usize_of};
-use crate::kaas::assignment::Health;
-use crate::protocol::rules::ListedBrokers;
-use crate::scenario::written::WrittenStep;
-use crate::scenario::{self, ParseOptions, Scenario, ScenarioError};
-use crate::verify::invariant::{INVARIANTS, Invariant};
-use crate::verify::model::Event;
-use crate::verify::model::State;
-use crate::verify::model::{Model, Transition};
+use crate::invariant::{INVARIANTS, Invariant};
+use crate::model::Event;
+use crate::model::State;
+use crate::model::{Model, Transition};
 
 /// One trace through a model. The caller supplies the choices, so a walk is reproducible.
 ///

@@ -1,9 +1,10 @@
 //! Once all brokers have caught up, none lists a deleted group.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_list};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{BrokerState, Transition};
+use crate::keys;
+use crate::model::{BrokerState, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "deleted-stays-deleted",

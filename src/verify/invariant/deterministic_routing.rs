@@ -1,9 +1,10 @@
 //! Every broker computes the same coordinator from the same version.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, at_most_one_accepts};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::Transition;
+use crate::keys;
+use crate::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "one-answer-per-version",

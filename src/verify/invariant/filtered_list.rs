@@ -1,9 +1,10 @@
 //! ListGroups never returns a stale copy of a group.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_list};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::Transition;
+use crate::keys;
+use crate::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "lists-are-filtered",

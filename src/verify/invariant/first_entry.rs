@@ -1,9 +1,10 @@
 //! A group's first entry pins it to the broker that the hash selects.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_owner};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::Transition;
+use crate::keys;
+use crate::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "first-entry-confirms",

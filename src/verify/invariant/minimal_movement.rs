@@ -1,10 +1,11 @@
 //! The divisor is the full broker set, so that the loss of a broker moves its own groups only.
 
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_owner};
-use crate::base::messages::keys;
-use crate::kaas::assignment::Health;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{Event, RuleTable, Transition};
+use crate::keys;
+use crate::model::{Event, RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "narrow-moves",

@@ -17,12 +17,13 @@ mod stable_recompute;
 mod sweep_drops_stale;
 mod sweep_keeps_owned;
 
-use crate::base::json::Json;
-use crate::base::messages::{Key, Message};
-use crate::scenario::StateQuery;
-use crate::scenario::value::{NULL, array, number, object, string};
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{BrokerState, GroupSet, RuleTable, Transition};
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::{Key, Message};
+use orrery_scenario::StateQuery;
+use orrery_scenario::value::{NULL, array, number, object, string};
+use orrery_scenario::written::WrittenStep;
+
+use crate::model::{BrokerState, GroupSet, RuleTable, Transition};
 
 /// A property that should hold after every transition.
 pub struct Invariant {

@@ -1,10 +1,11 @@
 //! At most one broker accepts a group. kaas violates this until all brokers have loaded the latest
 //! assignment.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, at_most_one_accepts};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::Transition;
+use crate::keys;
+use crate::model::Transition;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "one-coordinator",

@@ -1,12 +1,13 @@
 //! An entry does not change while its broker is alive.
 
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::StateQuery;
+use orrery_scenario::value::{object, string};
+use orrery_scenario::written::WrittenStep;
+
 use super::Invariant;
-use crate::base::messages::keys;
-use crate::kaas::assignment::Health;
-use crate::scenario::StateQuery;
-use crate::scenario::value::{object, string};
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{RuleTable, Transition};
+use crate::keys;
+use crate::model::{RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "entries-outlive-silence",

@@ -1,10 +1,11 @@
 //! An active group leaves an alive coordinator only if an entry pins it elsewhere.
 
+use orrery_model::kaas::assignment::Health;
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_owner};
-use crate::base::messages::keys;
-use crate::kaas::assignment::Health;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{RuleTable, Transition};
+use crate::keys;
+use crate::model::{RuleTable, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "members-stay",

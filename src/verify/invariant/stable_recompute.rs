@@ -1,9 +1,10 @@
 //! A recompute alone moves no group, even if the group is unreported or gets its first entry.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_owner};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{Event, Transition};
+use crate::keys;
+use crate::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "no-move-without-cause",

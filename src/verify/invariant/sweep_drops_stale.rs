@@ -1,9 +1,10 @@
 //! After a sweep, a broker holds no stale copy of a group coordinated elsewhere.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_resident};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{Event, Transition};
+use crate::keys;
+use crate::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "no-ghosts-after-a-sweep",

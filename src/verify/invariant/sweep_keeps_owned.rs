@@ -1,9 +1,10 @@
 //! A sweep keeps every group that the broker coordinates, by entry or by hash.
 
+use orrery_scenario::written::WrittenStep;
+
 use super::{Invariant, expected_resident};
-use crate::base::messages::keys;
-use crate::scenario::written::WrittenStep;
-use crate::verify::model::{Event, Transition};
+use crate::keys;
+use crate::model::{Event, Transition};
 
 pub(super) const INVARIANT: Invariant = Invariant {
     id: "a-sweep-spares-its-own",

@@ -1,8 +1,10 @@
 //! The events of the abstract model.
 
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+
 use super::table::RuleTable;
-use crate::base::messages::{Message, keys};
-use crate::kaas::assignment::Health;
+use crate::keys;
 
 /// The label of a state transition. Brokers and groups are indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,16 +7,17 @@ mod event;
 mod state;
 mod table;
 
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::within;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::rules::{Rules, Sweep};
+
 pub use self::event::Event;
 pub(super) use self::state::BrokerState;
 pub use self::state::State;
 use self::table::{BrokerBehavior, GROUPS, GROUPS_MAX, GroupOwnership};
 pub(super) use self::table::{GroupSet, RuleTable};
-use crate::base::cast::usize_of;
-use crate::base::error::ModelError;
-use crate::base::limits::within;
-use crate::kaas::assignment::Health;
-use crate::protocol::rules::{Rules, Sweep};
 
 /// A step from one state to the next.
 pub(crate) struct Transition<'m> {
@@ -251,7 +252,7 @@ impl Model {
     }
 
     /// Runs a broker's sweep.
-    pub(in crate::verify) fn swept(&self, state: &State, broker: u32) -> State {
+    pub(crate) fn swept(&self, state: &State, broker: u32) -> State {
         let memory = state.memory(broker);
         let BrokerBehavior {
             drops,

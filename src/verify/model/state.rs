@@ -1,7 +1,8 @@
 //! The bit-packed state of the abstract model.
 
+use orrery_model::kaas::assignment::Health;
+
 use super::table::{BROKERS_MAX, GROUPS_MAX, GroupSet, RuleTable};
-use crate::kaas::assignment::Health;
 
 /// The state of a cluster, bit-packed because a search stores millions.
 ///
@@ -21,7 +22,7 @@ pub(crate) struct BrokerState {
     pub(crate) sweep_pending: bool,
     /// Groups pinned to the broker at its last sweep. Tracked only under the `sweep: owned`
     /// variant.
-    pub(in crate::verify) pinned: GroupSet,
+    pub(crate) pinned: GroupSet,
     pub(crate) resident: GroupSet,
     /// Resident groups that have members.
     pub(crate) joined: GroupSet,
@@ -76,7 +77,7 @@ impl State {
         })
     }
 
-    pub(in crate::verify) fn with(self, broker: u32, memory: BrokerState) -> Self {
+    pub(crate) fn with(self, broker: u32, memory: BrokerState) -> Self {
         let groups = [memory.joined, memory.resident, memory.pinned];
         let bits = groups
             .iter()
@@ -89,11 +90,11 @@ impl State {
         )
     }
 
-    pub(in crate::verify) fn with_file(self, file: u32) -> Self {
+    pub(crate) fn with_file(self, file: u32) -> Self {
         self.set(FILE_AT, ASSIGNMENT_BITS, file)
     }
 
-    pub(in crate::verify) fn with_existing(self, groups: GroupSet) -> Self {
+    pub(crate) fn with_existing(self, groups: GroupSet) -> Self {
         self.set(EXISTING_AT, GROUPS_MAX, groups.bits())
     }
 

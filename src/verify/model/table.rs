@@ -6,16 +6,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::base::cast::{u32_of, u64_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::limits::within;
-use crate::kaas::assignment::{Assignment, GroupEntry, Health};
-use crate::kaas::controller::{self, Inputs};
-use crate::kaas::coordinator::Broker;
-use crate::kaas::ownership::View;
-use crate::kaas::takeover;
-use crate::protocol::rules::Rules;
+use orrery_model::base::cast::{u32_of, u64_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::limits::within;
+use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
+use orrery_model::kaas::controller::{self, Inputs};
+use orrery_model::kaas::coordinator::Broker;
+use orrery_model::kaas::ownership::View;
+use orrery_model::kaas::takeover;
+use orrery_model::protocol::rules::Rules;
 
 /// Rule results, indexed by encoded assignment.
 ///
@@ -24,7 +24,7 @@ use crate::protocol::rules::Rules;
 pub(crate) struct RuleTable {
     brokers: Vec<Arc<str>>,
     groups: Vec<Arc<str>>,
-    pub(in crate::verify) rules: Rules,
+    pub(crate) rules: Rules,
     /// By assignment, then by group.
     ownerships: Vec<GroupOwnership>,
     /// By assignment, then by broker.

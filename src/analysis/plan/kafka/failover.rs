@@ -3,19 +3,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::time::Millis;
+use orrery_model::client::{self, Settings, State};
+use orrery_model::kafka::cluster::{Command, Setup};
+use orrery_model::kafka::config::Config;
+use orrery_model::protocol::Elections;
+use orrery_model::sim::Progress;
+use orrery_model::sim::{self, Simulation};
+
 use super::PlannedGroup;
 use super::leadership::Action;
-use crate::analysis::plan::failover::{Consumers, run_until_rejoined};
-use crate::analysis::plan::impact::{ErrorCount, Impact};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::time::Millis;
-use crate::client::{self, Settings, State};
-use crate::kafka::cluster::{Command, Setup};
-use crate::kafka::config::Config;
-use crate::protocol::Elections;
-use crate::sim::Progress;
-use crate::sim::{self, Simulation};
+use crate::plan::failover::{Consumers, run_until_rejoined};
+use crate::plan::impact::{ErrorCount, Impact};
 
 pub(super) struct Estimates(BTreeMap<Action, Estimate>);
 
@@ -134,7 +135,7 @@ fn has_recovered(simulation: &Simulation) -> bool {
 
 fn assignments_received(simulation: &Simulation) -> u32 {
     let consumer = simulation.clients().get(CONSUMER);
-    consumer.map_or(0, crate::client::Consumer::assignments_received)
+    consumer.map_or(0, orrery_model::client::Consumer::assignments_received)
 }
 
 /// In a controlled shutdown, a broker serves requests until its next heartbeat to the controller.

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::collect::CollectByInsertion as _;
-use crate::input::tables::{OffsetsPartition, Tables};
+use orrery_input::tables::{OffsetsPartition, Tables};
+use orrery_model::base::collect::CollectByInsertion as _;
 
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

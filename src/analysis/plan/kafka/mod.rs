@@ -8,6 +8,17 @@ mod verdict;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::tables::{Tables, UNNAMED_GROUP};
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::error::ModelError;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::movement::{Handover, Move};
+use orrery_model::kafka::rules;
+use orrery_model::protocol::rules::RuleId;
+use orrery_model::sim::{Progress, Uninterrupted, complete};
+
 use self::failover::Estimates;
 use self::leadership::Leadership;
 use self::steps::Step;
@@ -16,19 +27,10 @@ use super::decision::has_restart;
 use super::impact::Impact;
 use super::verdict::consumers_assumption;
 use super::{Active, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
-use crate::analysis::arguments::ArgumentError;
-use crate::analysis::redact::hide_names;
-use crate::analysis::tables::tally;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::error::ModelError;
-use crate::base::json::Json;
-use crate::base::messages::{Message, keys};
-use crate::input::tables::{Tables, UNNAMED_GROUP};
-use crate::kaas::movement::{Handover, Move};
-use crate::kafka::rules;
-use crate::protocol::rules::RuleId;
-use crate::sim::{Progress, Uninterrupted, complete};
+use crate::arguments::ArgumentError;
+use crate::keys;
+use crate::redact::hide_names;
+use crate::tables::tally;
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {

@@ -1,14 +1,16 @@
 //! Expands changes into steps on numbered brokers.
 
+use orrery_input::brokers::pod_name;
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::error::ModelError;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::split_number;
+
 use super::leadership::{Action, Leadership};
-use crate::analysis::plan::play::check_step_count;
-use crate::analysis::plan::{BrokerSelection, Change, ShutdownMode};
-use crate::analysis::tables::listed;
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::error::ModelError;
-use crate::base::messages::{Message, keys};
-use crate::base::names::split_number;
-use crate::input::brokers::pod_name;
+use crate::keys;
+use crate::plan::play::check_step_count;
+use crate::plan::{BrokerSelection, Change, ShutdownMode};
+use crate::tables::listed;
 
 pub(super) struct Step {
     pub action: Action,

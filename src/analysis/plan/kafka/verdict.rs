@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::tables::TableError;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+
 use super::leadership::Action;
 use super::{KafkaPlanner, Outcome};
-use crate::analysis::plan::decision::{self, Decision};
-use crate::analysis::plan::verdict::{counted, missing_partitions};
-use crate::analysis::plan::{Gate, Limit, Metric, PlanOptions, Verdict};
-use crate::analysis::tables::unread;
-use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys};
-use crate::input::tables::TableError;
+use crate::keys;
+use crate::plan::decision::{self, Decision};
+use crate::plan::verdict::{counted, missing_partitions};
+use crate::plan::{Gate, Limit, Metric, PlanOptions, Verdict};
+use crate::tables::unread;
 
 impl KafkaPlanner<'_> {
     pub(super) fn verdict(&self, outcome: &Outcome, options: &PlanOptions) -> Verdict {

@@ -5,14 +5,15 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::volume::{Content, Volume};
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+
 use super::Finding;
 use super::assignment::broker_finding;
 use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
-use crate::analysis::volume::clock::{Clock, SILENCE_MIN_MS};
-use crate::analysis::volume::report::view_of;
-use crate::input::volume::{Content, Volume};
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::View;
+use crate::volume::clock::{Clock, SILENCE_MIN_MS};
+use crate::volume::report::view_of;
 
 /// When a group last stored a commit.
 struct LastCommit<'a> {

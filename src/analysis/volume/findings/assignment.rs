@@ -2,20 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::volume::{AssignmentFile, Content, StrayKind, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::{Json, JsonError, Path};
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::files::ASSIGNMENT;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::rules::Rules;
+
 use super::Finding;
 use super::catalog::*;
 use super::entries::EntryIssue;
-use crate::analysis::volume::counts::{GroupCounts, ProjectedLoad, distinct_brokers};
-use crate::analysis::volume::groups::entries_by_group;
-use crate::base::cast::u32_of;
-use crate::base::json::{Json, JsonError, Path};
-use crate::base::messages::keys;
-use crate::base::sort::SharedSort as _;
-use crate::input::volume::{AssignmentFile, Content, StrayKind, Volume};
-use crate::kaas::assignment::Assignment;
-use crate::kaas::files::ASSIGNMENT;
-use crate::kaas::ownership::View;
-use crate::protocol::rules::Rules;
+use crate::keys;
+use crate::volume::counts::{GroupCounts, ProjectedLoad, distinct_brokers};
+use crate::volume::groups::entries_by_group;
 
 pub(super) fn findings(volume: &Volume, view: Option<&View>, counts: &GroupCounts) -> Vec<Finding> {
     let unread = volume.unread.iter().map(|(folder, reason)| {

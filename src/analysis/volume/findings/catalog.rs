@@ -1,9 +1,10 @@
 //! The catalog of finding kinds with their severities and message keys.
 
+use orrery_model::base::messages::Key;
 use serde::Serialize;
 
 use super::command::Action;
-use crate::base::messages::{Key, keys};
+use crate::keys;
 
 /// The severity of a finding, most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -67,7 +68,7 @@ macro_rules! kinds {
         #[allow(non_camel_case_types, reason = "named after the constants")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub(crate) enum Id { $($($name,)+)+ }
-        $($(pub(crate) const $name: &Kind = &Kind {
+        $($(pub const $name: &Kind = &Kind {
             severity: Severity::$severity,
             row: $row,
             message: keys::$message,

@@ -3,9 +3,11 @@
 //! No command deletes, overwrites or restarts anything: a snapshot may be out of date. Pod,
 //! container and variable names are those of kaas' Helm chart at 44f5471.
 
+use orrery_input::tables::UNNAMED_GROUP;
+use orrery_model::base::messages::{Arg, Message, needs_escaping};
+
 use super::{Finding, NO_BROKER};
-use crate::base::messages::{Arg, Message, keys, needs_escaping};
-use crate::input::tables::UNNAMED_GROUP;
+use crate::keys;
 
 /// What the command of a finding does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

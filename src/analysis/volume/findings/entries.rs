@@ -3,15 +3,16 @@
 //! Each of a million entries can have several findings, so a check only names a kind and an entry.
 //! The [`Finding`] is built when it is shown.
 
+use orrery_input::volume::AssignmentFile;
+use orrery_model::base::cast::usize_of;
+use orrery_model::base::json::Path;
+use orrery_model::kaas::assignment::{GroupEntry, Health};
+use orrery_model::kaas::files::ASSIGNMENT;
+use orrery_model::kaas::ownership::View;
+
 use super::Finding;
 use super::catalog::*;
-use crate::analysis::volume::groups::EntryIndexes;
-use crate::base::cast::usize_of;
-use crate::base::json::Path;
-use crate::input::volume::AssignmentFile;
-use crate::kaas::assignment::{GroupEntry, Health};
-use crate::kaas::files::ASSIGNMENT;
-use crate::kaas::ownership::View;
+use crate::volume::groups::EntryIndexes;
 
 /// A problem with an entry, ordered as the fields concerned are in a file that kaas wrote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::messages::Message;
+
 use super::{Finding, Kind, catalog};
-use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::messages::{Message, keys};
+use crate::keys;
 
 /// The variants of the message `verdict-worst` with their errors or warnings, worst first.
 ///
@@ -166,8 +168,8 @@ pub(crate) fn prepend_counts(summary: &mut [Message], errors: u32, warnings: u32
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::volume::Severity;
-    use crate::base::messages::Locale;
+    use crate::volume::Severity;
+    use orrery_model::base::messages::Locale;
 
     #[test]
     fn every_error_and_warning_has_one_problem_and_errors_come_first() {

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::messages::Message;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::files::ASSIGNMENT;
+use orrery_model::kaas::ownership::View;
+
 use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
 use super::entries::EntryIssue;
 use super::{Finding, Kind, worst_problem};
-use crate::analysis::volume::groups::{Group, GroupRef};
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::messages::Message;
-use crate::base::sort::SharedSort as _;
-use crate::input::volume::Volume;
-use crate::kaas::files::ASSIGNMENT;
-use crate::kaas::ownership::View;
+use crate::volume::groups::{Group, GroupRef};
 
 /// The findings of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,15 +5,16 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::volume::{BrokerFile, Content, Volume};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+use orrery_model::kaas::transaction_files::{Marker, Transaction};
+
 use super::Finding;
 use super::catalog::*;
 use super::transactions::{partitions, transactions};
-use crate::analysis::volume::slots::SlotCount;
-use crate::base::collect::CollectByInsertion as _;
-use crate::input::volume::{BrokerFile, Content, Volume};
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::View;
-use crate::kaas::transaction_files::{Marker, Transaction};
+use crate::volume::slots::SlotCount;
 
 pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Finding> {
     let states: BTreeMap<_, _> = transactions(volume, slots)

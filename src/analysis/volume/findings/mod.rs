@@ -3,7 +3,8 @@
 
 mod activity;
 mod assignment;
-pub(crate) mod catalog;
+#[doc(hidden)]
+pub mod catalog;
 mod command;
 mod entries;
 mod headline;
@@ -17,6 +18,13 @@ mod unicode;
 
 use std::cmp::Ordering;
 
+use orrery_input::tables::Location;
+use orrery_input::volume::AssignmentFile;
+use orrery_model::base::json::{JsonError, Path, Pos};
+use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::kaas::assignment::JsonIndex;
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::localize_fields;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub(crate) use self::activity::frozen_brokers;
@@ -28,12 +36,6 @@ pub(crate) use self::headline::{prepend_counts, worst_problem};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
-use crate::base::json::{JsonError, Path, Pos};
-use crate::base::messages::{Arg, Key, Message, localize_fields};
-use crate::input::tables::Location;
-use crate::input::volume::AssignmentFile;
-use crate::kaas::assignment::JsonIndex;
-use crate::kaas::offsets::OffsetsFile;
 
 /// One finding at one location.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,7 +127,8 @@ impl Finding {
     }
 
     /// The affected offsets partitions.
-    pub(crate) fn partitions(&self) -> &[u32] {
+    #[doc(hidden)]
+    pub fn partitions(&self) -> &[u32] {
         self.partitions.as_deref().unwrap_or_default()
     }
 
@@ -292,8 +295,8 @@ const ITEMS_MAX: usize = 20;
 
 #[cfg(test)]
 mod tests {
-    use crate::analysis::volume::report::analyze;
-    use crate::input::volume::{File, FileKind, Volume};
+    use crate::volume::report::analyze;
+    use orrery_input::volume::{File, FileKind, Volume};
 
     #[test]
     fn repairs_only_unambiguous_defects() {

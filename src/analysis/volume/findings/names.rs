@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_input::volume::{Content, Stray, StrayKind, Volume};
+use orrery_model::base::cast::{u32_of, usize_of};
+use orrery_model::base::hash::fnv1a_32;
+use orrery_model::kaas::files::{ASSIGNMENT, NAME_MAX};
+
 use super::Finding;
 use super::catalog::*;
 use super::entries::entry_finding;
 use super::unicode::{decomposed, folded};
-use crate::analysis::volume::groups::{Group, GroupRef};
-use crate::base::cast::{u32_of, usize_of};
-use crate::base::hash::fnv1a_32;
-use crate::input::volume::{Content, Stray, StrayKind, Volume};
-use crate::kaas::files::{ASSIGNMENT, NAME_MAX};
+use crate::volume::groups::{Group, GroupRef};
 
 /// Detects group ids that collide on case-insensitive or normalizing file systems.
 pub(super) struct NameChecker {

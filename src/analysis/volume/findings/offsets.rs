@@ -1,15 +1,16 @@
 //! Checks of group offsets files.
 
-use super::Finding;
-use super::catalog::*;
-use crate::base::json::Path;
-use crate::base::lookup::Lookup;
-use crate::base::messages::keys;
-use crate::input::volume::{Content, GroupFile, Volume};
-use crate::kaas::offsets::{
+use orrery_input::volume::{Content, GroupFile, Volume};
+use orrery_model::base::json::Path;
+use orrery_model::base::lookup::Lookup;
+use orrery_model::kaas::offsets::{
     Anomaly, AnomalyKind, Committed, Fence, OffsetsFile, is_valid_partition,
 };
-use crate::kaas::ownership::View;
+use orrery_model::kaas::ownership::View;
+
+use super::Finding;
+use super::catalog::*;
+use crate::keys;
 
 pub(super) fn check_file(
     found: &mut Vec<Finding>,
@@ -50,8 +51,11 @@ pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
     let fenced = || loaded.iter().filter(|fence| fence.is_set());
     let (low, high) = (fenced().min()?, fenced().max()?);
     let finding = Finding::new(FENCES_IN_ALL, "__consumer_offsets")
-        .with("stamped", crate::base::cast::u32_of(fenced().count()))
-        .with("files", crate::base::cast::u32_of(loaded.len()))
+        .with(
+            "stamped",
+            orrery_model::base::cast::u32_of(fenced().count()),
+        )
+        .with("files", orrery_model::base::cast::u32_of(loaded.len()))
         .with("low", format_fence(*low))
         .with("high", format_fence(*high))
         .with("assignment", format_fence(current_fence(view)));

@@ -1,13 +1,14 @@
 //! Runs all checks in batches and sorts their findings.
 
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::ownership::View;
+
 use super::list::{Deferred, FindingList, Source};
 use super::{Finding, activity, assignment, markers, names, offsets, transactions};
-use crate::analysis::volume::clock::Clock;
-use crate::analysis::volume::counts::GroupCounts;
-use crate::analysis::volume::groups::Group;
-use crate::analysis::volume::slots::SlotCount;
-use crate::base::sort::SharedSort as _;
-use crate::kaas::ownership::View;
+use crate::volume::clock::Clock;
+use crate::volume::counts::GroupCounts;
+use crate::volume::groups::Group;
+use crate::volume::slots::SlotCount;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
 pub(crate) struct Scanner {

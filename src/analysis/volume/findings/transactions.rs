@@ -2,22 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Finding;
-use super::catalog::*;
-use crate::analysis::volume::clock::Clock;
-use crate::analysis::volume::slots::SlotCount;
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::json::{Path, Pos};
-use crate::base::messages::keys;
-use crate::input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
-use crate::kaas::command::Config;
-use crate::kaas::ownership::View;
-use crate::kaas::routing::txn_slot;
-use crate::kaas::transaction_files::{
+use orrery_input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
+use orrery_model::base::collect::CollectByInsertion as _;
+use orrery_model::base::json::{Path, Pos};
+use orrery_model::kaas::command::Config;
+use orrery_model::kaas::ownership::View;
+use orrery_model::kaas::routing::txn_slot;
+use orrery_model::kaas::transaction_files::{
     Fences, ProducerIds, TopicPartitions, Transaction, TransactionState, slice_of,
 };
-use crate::kaas::transactions::BLOCK;
-use crate::protocol::api::node_id;
+use orrery_model::kaas::transactions::BLOCK;
+use orrery_model::protocol::api::node_id;
+
+use super::Finding;
+use super::catalog::*;
+use crate::keys;
+use crate::volume::clock::Clock;
+use crate::volume::slots::SlotCount;
 
 pub(super) fn findings(
     volume: &Volume,

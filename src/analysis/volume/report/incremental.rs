@@ -2,15 +2,16 @@
 
 use std::sync::Arc;
 
+use orrery_input::volume::Volume;
+use orrery_model::kaas::ownership::View;
+
 use super::sections::{broker_reports, totals, transaction_reports};
 use super::{LazyReport, Options, Report, Verdict, view_of};
-use crate::analysis::volume::clock::Clock;
-use crate::analysis::volume::counts::GroupCounts;
-use crate::analysis::volume::findings::{FindingList, Scanner, Source};
-use crate::analysis::volume::groups::GroupRef;
-use crate::analysis::volume::slots::SlotCount;
-use crate::input::volume::Volume;
-use crate::kaas::ownership::View;
+use crate::volume::clock::Clock;
+use crate::volume::counts::GroupCounts;
+use crate::volume::findings::{FindingList, Scanner, Source};
+use crate::volume::groups::GroupRef;
+use crate::volume::slots::SlotCount;
 
 /// An incremental [`analyze`](super::analyze). Between steps the caller can render progress or cancel.
 ///

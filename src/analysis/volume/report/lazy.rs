@@ -3,13 +3,14 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_input::volume::Volume;
+use orrery_model::kaas::ownership::View;
+
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
-use crate::analysis::volume::findings::{FindingList, Source};
-use crate::analysis::volume::groups::GroupRef;
-use crate::analysis::volume::{Finding, FindingKind, KindSummary};
-use crate::input::volume::Volume;
-use crate::kaas::ownership::View;
+use crate::volume::findings::{FindingList, Source};
+use crate::volume::groups::GroupRef;
+use crate::volume::{Finding, FindingKind, KindSummary};
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.

@@ -7,21 +7,21 @@ mod verdict;
 
 use std::num::NonZeroU32;
 
+use orrery_input::volume::Volume;
+use orrery_model::base::json;
+use orrery_model::base::time::WallTime;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::localize_fields;
+use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
 
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
 pub use self::verdict::{Status, Verdict};
-use crate::analysis::volume::findings::Finding;
-use crate::analysis::volume::groups::GroupRef;
-use crate::base::json;
-use crate::base::messages::localize_fields;
-use crate::base::time::WallTime;
-use crate::input::volume::Volume;
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::{Tier, View};
-use crate::protocol::rules::Rules;
+use crate::volume::findings::Finding;
+use crate::volume::groups::GroupRef;
 
 /// Facts that a volume does not store. Each is inferred if it is not given.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

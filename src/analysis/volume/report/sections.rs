@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::sort::SharedSort as _;
+use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::kaas::ownership::{Tier, View};
+use orrery_model::protocol::rules::Divisor;
+
 use super::{BrokerReport, FileReport, GroupReport, OffsetReport, Totals, TransactionReport};
-use crate::analysis::volume::counts::GroupCounts;
-use crate::analysis::volume::findings::{FindingList, Severity};
-use crate::analysis::volume::groups::Group;
-use crate::analysis::volume::slots::SlotCount;
-use crate::base::cast::u32_of;
-use crate::base::sort::SharedSort as _;
-use crate::input::volume::{GroupFile, Volume};
-use crate::kaas::offsets::OffsetsFile;
-use crate::kaas::ownership::{Tier, View};
-use crate::protocol::rules::Divisor;
+use crate::volume::counts::GroupCounts;
+use crate::volume::findings::{FindingList, Severity};
+use crate::volume::groups::Group;
+use crate::volume::slots::SlotCount;
 
 pub(super) fn group_report(
     view: Option<&View>,
@@ -55,7 +56,7 @@ fn offset_reports(file: &GroupFile) -> Vec<OffsetReport> {
         .loaded()
         .map(|offsets| offsets.offsets.as_slice())
         .unwrap_or_default();
-    let report = |committed: &crate::kaas::offsets::Committed| {
+    let report = |committed: &orrery_model::kaas::offsets::Committed| {
         let (topic, partition) = committed.place()?;
         Some(OffsetReport {
             topic: topic.to_owned(),

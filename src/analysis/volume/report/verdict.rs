@@ -1,18 +1,19 @@
 //! The few sentences that open a report.
 
+use orrery_input::volume::{Gap, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::api::node_id;
 use serde::Serialize;
 
 use super::Totals;
-use crate::analysis::volume::Severity;
-use crate::analysis::volume::clock::Clock;
-use crate::analysis::volume::counts::distinct_brokers;
-use crate::analysis::volume::findings::{FindingList, prepend_counts};
-use crate::base::cast::u32_of;
-use crate::base::messages::{Message, keys};
-use crate::input::volume::{Gap, Volume};
-use crate::kaas::assignment::Health;
-use crate::kaas::ownership::View;
-use crate::protocol::api::node_id;
+use crate::keys;
+use crate::volume::Severity;
+use crate::volume::clock::Clock;
+use crate::volume::counts::distinct_brokers;
+use crate::volume::findings::{FindingList, prepend_counts};
 
 /// The overall result for a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -6,11 +6,12 @@ mod records;
 mod settings;
 
 use Condition::{NoVariant, Not, Variant};
+use orrery_model::base::messages::Key;
+use orrery_scenario::Flavor;
 
 use super::advice::Condition;
 use super::{Cause, ClientLibrary, Detail, Protocol};
-use crate::base::messages::{Key, keys};
-use crate::scenario::Flavor;
+use crate::keys;
 
 pub(super) struct Entry {
     pub title: Key,

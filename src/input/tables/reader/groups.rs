@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::messages::Message;
+
 use super::{Reader, group};
-use crate::base::messages::{Message, keys};
-use crate::input::log::Timestamp;
-use crate::input::tables::header::{Column, Header, Layout};
-use crate::input::tables::pasted::Line;
-use crate::input::tables::rpk::{self, Summary};
-use crate::input::tables::{Location, UNNAMED_GROUP, lines};
+use crate::keys;
+use crate::log::Timestamp;
+use crate::tables::header::{Column, Header, Layout};
+use crate::tables::pasted::Line;
+use crate::tables::rpk::{self, Summary};
+use crate::tables::{Location, UNNAMED_GROUP, lines};
 
 /// The table that is being read.
 pub(super) struct Table {

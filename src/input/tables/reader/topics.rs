@@ -1,12 +1,14 @@
 //! Reads the descriptions of topics.
 
+use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
+
 use super::Reader;
-use crate::base::messages::{Message, keys};
-use crate::input::tables::kcat::{Metadata, as_described};
-use crate::input::tables::lines::Command;
-use crate::input::tables::topic::Fields;
-use crate::input::tables::{OffsetsTopic, TableError};
-use crate::protocol::api::offsets_topic::OFFSETS_TOPIC;
+use crate::keys;
+use crate::tables::kcat::{Metadata, as_described};
+use crate::tables::lines::Command;
+use crate::tables::topic::Fields;
+use crate::tables::{OffsetsTopic, TableError};
 
 impl Reader<'_, '_> {
     pub(super) fn read_topic(&mut self, fields: &Fields<'_>) -> Result<(), TableError> {

@@ -81,7 +81,7 @@ pub fn details(
                 }
             </div>
             <div class="stack">
-                if let Some(why) = Catalogue::Findings.format(finding.code(), locale(), &[]) {
+                if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.code(), locale(), &[]) {
                     <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ why }</p>
                 }
                 if let Some(text) = text { { Excerpt::new(text, finding.excerpt_start(), finding.at).figure(&location(finding)) } }

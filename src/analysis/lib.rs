@@ -1,0 +1,27 @@
+//! Questions about a cluster or a volume: explanations, findings, differences and plans.
+//!
+//! It does not read logs or keep a document, and draws nothing.
+
+pub mod arguments;
+pub mod assignors;
+pub mod comparison;
+pub mod deployment;
+pub mod explain;
+pub mod gate;
+#[doc(hidden)]
+pub mod offset_rows;
+pub mod ownership;
+pub mod plan;
+pub mod redact;
+pub mod tables;
+pub mod volume;
+
+/// The keys of the messages in `messages/`.
+#[doc(hidden)]
+pub mod keys {
+    pub(crate) use orrery_input::keys::*;
+    use orrery_model::base::messages::{Catalogue, Key, Translations};
+    pub(crate) use orrery_model::keys::*;
+
+    include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+}

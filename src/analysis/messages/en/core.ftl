@@ -1,0 +1,612 @@
+## Input files, lists and names
+
+assign-unknown-topic = Member "{ $member }" subscribes to the unknown topic "{ $topic }" and gets no partition of it.{ $hint }
+
+file-is-a-directory = It is a directory.
+file-is-no-directory = it is not a directory
+
+# Findings of a volume: a sentence and what to do.
+
+finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
+    [none] {""}
+   *[other] {" "}(version { $version })
+}. Brokers do not read it.
+finding-assignment-leftover-advice = No action is needed. The next write replaces it.
+finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
+finding-assignment-missing-advice = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. If it is missing there too, do not restart brokers: create a topic, which makes the controller write it.
+finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
+finding-assignment-refused-advice = Do not restart brokers. If a second copy shows the same error, have the file rewritten. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
+finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
+finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
+finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
+finding-broker-row-twice-advice = Wait for low traffic, because most groups placed by hash will move. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $age } s: { $items }.
+finding-broker-stopped-committing-advice = Check the pod. If it is not Ready and these groups should be consuming, delete the pod, without --force; they fail over when its process ends.
+finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $age } s of commits on other brokers. Last active: { $items }.
+finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
+finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
+finding-directory-named-like-group-advice = Rename the directory, and do not restart the coordinator until the group has committed again. Confirm it first:
+finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
+finding-dot-file-group-advice = Back up the whole directory with tar; a pattern such as *.json misses this file.
+finding-entry-away-from-home = Group "{ $group }" is pinned to { $broker }, the fallback for { $home }. It stays there when { $home } returns.
+finding-entry-away-from-home-advice = No action is needed. The group moves when { $broker } next restarts.
+finding-entry-differs-from-hash = Group "{ $group }" is pinned to { $broker }; the hash would select { $next }.
+finding-entry-differs-from-hash-advice = No action is needed. The group moves when { $broker } next restarts.
+finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
+finding-entry-for-empty-group-id-advice = Find the consumers with an empty group.id. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is dead. Other brokers answer NOT_COORDINATOR.
+finding-entry-names-dead-broker-advice = Bring { $broker } back, or have its groups reassigned. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
+finding-entry-names-draining-broker-advice = No action is needed if { $broker } is restarting. Otherwise have its groups reassigned. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
+finding-entry-names-unknown-broker-advice = Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
+finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
+finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
+finding-fence-in-camel-case-advice = Correct the tool that wrote the file. The group's next commit writes a valid fence.
+finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
+finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
+finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
+finding-fence-newer-than-assignment-advice = Take a second copy, in case the assignment changed during this one. If the error remains, remove only the "fence" field from the file; no restart is needed. Save the file first:
+finding-fences-in-all = Offsets files with a fence: { $stamped } of { $files }, from controller epoch/version { $low } to { $high }. The assignment is { $assignment }.
+finding-fences-in-all-advice = No action is needed.
+finding-fences-of-unknown-broker = This producer fence file belongs to "{ $broker }", which is not in the broker list.
+finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still apply its fences.
+finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
+finding-fences-refused-advice = Correct the JSON at this position. Brokers reread the file every 2 s. Save the file first:
+finding-file-unreadable = This tool could not read the file: { $reason }.
+finding-file-unreadable-advice = Copy the volume again. If that does not help, check this path's type and permissions on the volume.
+finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
+finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
+finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
+finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
+finding-group-has-two-entries-advice = Wait for low traffic, because the group may rebalance once. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
+finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
+finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
+finding-group-id-ends-in-blank-advice = Check that all its consumers spell group.id the same way.
+finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
+finding-group-id-ends-in-json-advice = No action is needed.
+finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas treats as a path. Its commits can be lost or overwrite another file.
+finding-group-id-is-a-path-advice = Use a group.id without a slash. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-group-id-too-long = Commits of this group are not stored, because its id has { $bytes } bytes and the limit is { $limit }: "{ $group }".
+finding-group-id-too-long-advice = Use a shorter group.id before the coordinator restarts. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-group-in-subdirectory = Group "{ $group }" stores its offsets in a subdirectory that kaas does not create or scan.
+finding-group-in-subdirectory-advice = Keep the directory, or use a group.id without a slash. A new id has no offsets, so commit the current positions under it before switching. List the members:
+finding-groups-by-hash = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} placed by hash, not pinned in assignment.json: { $items }.
+finding-groups-by-hash-advice = No action is needed. The next assignment pins the groups that are in a broker's memory.
+finding-groups-differ-in-case = Groups { $items } differ only in case. On a case-insensitive volume they share one offsets file.
+finding-groups-differ-in-case-advice = Check whether both ids are intended. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
+finding-groups-in-all = { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}: { $explicit } pinned in assignment.json ({ $unserved } to an unavailable broker), { $hash } placed by hash.
+finding-groups-in-all-advice = No action is needed.
+finding-groups-look-alike = Groups { $items } look the same but use different Unicode characters ({ $codes }).
+finding-groups-look-alike-advice = Find the consumers with the unintended spelling. Before changing a group.id, compare the offsets: its consumers continue from those of the new id.
+finding-groups-on-fallback = While { $home } is down, { $broker } is the fallback broker for { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}: { $items }.
+finding-groups-on-fallback-advice = Expect a rebalance when { $home } returns, and save the offsets files first: a move can lose offsets. Do not reset the offsets of an idle group: OffsetFetch answers -1 until a member joins, and a commit or reset before that join erases the offsets of all other partitions.
+finding-leftover-temporary-file = A temporary file of { $target } exists. Brokers do not read it.
+finding-leftover-temporary-file-advice = No action is needed. The next write replaces it.
+finding-load-by-broker = Groups per coordinator: { $items }.
+finding-load-by-broker-advice = No action is needed.
+finding-marker-empty = This transaction marker is empty, so { $broker } never applies or removes it.
+finding-marker-empty-advice = Check whether read_committed consumers are stuck. The file is named PRODUCER_ID-EPOCH, which identifies the transaction. Confirm that it is still empty:
+finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $broker } drops it unless it leads the partition when it reads the queue. { $state ->
+    [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
+   *[complete] The marker is not sent again.
+}
+finding-marker-for-down-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for "{ $broker }", which is not in the broker list. { $state ->
+    [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
+   *[complete] The marker is not sent again.
+}
+finding-marker-for-unknown-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-refused = { $broker } cannot parse this transaction marker and retries every 2 s: { $reason }
+finding-marker-refused-advice = Check whether read_committed consumers are stuck. Do not delete the file before that: it may be the only record of the transaction's outcome. Save it:
+finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
+finding-marker-superseded-advice = If a second copy still has the file, look for marker watcher errors in the log of { $broker }:
+finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
+finding-metadata-without-offset-advice = If the group reads these partitions, have a member seek to the right position and commit. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
+finding-nfs-tombstone-advice = No action is needed. NFS removes it when it is closed.
+finding-no-broker-alive = No broker is alive ({ $rows } listed). Transactions and groups placed by hash have no coordinator.
+finding-no-broker-alive-advice = Find out why the broker pods are not running:
+finding-not-a-group-file = kaas ignores this file, because its name does not end in ".json".
+finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
+finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
+finding-offset-below-zero-advice = If the group reads these partitions, have a member seek to the right position and commit. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
+finding-offset-beyond-53-bits = Group "{ $group }" has offsets of 2^53 or more: { $items }.
+finding-offset-beyond-53-bits-advice = Compare them with the partitions' end offsets. Do not rewrite the file with a tool that rounds large numbers, such as jq 1.6.
+finding-offset-key-twice = The offsets file of group "{ $group }" has duplicate keys. kaas uses the last value: { $items }.
+finding-offset-key-twice-advice = Check that the last value is the intended one. The next commit removes the duplicates.
+finding-offset-key-unlikely = Group "{ $group }" has offsets with an invalid topic name or partition number: { $items }.
+finding-offset-key-unlikely-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-key-unreachable = Group "{ $group }" has keys that OffsetFetch cannot return, because they are not TOPIC/PARTITION: { $items }.
+finding-offset-key-unreachable-advice = Correct the client or tool that wrote them. The keys themselves are harmless.
+finding-offset-of-unknown-partition = Group "{ $group }" has offsets for partitions that are not in assignment.json: { $items }.
+finding-offset-of-unknown-partition-advice = No action is needed while these partitions do not exist. If you create them, have the group's consumers seek to the beginning.
+finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
+finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
+finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
+finding-offsets-file-refused-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, repair or restore the file, and restart its coordinator, which caches offsets, before you start them. Save the file first:
+finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
+finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
+finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
+finding-offsets-in-old-shape-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, wrap the file's content in {"{"}"offsets":…{"}"}, and restart its coordinator, which caches offsets, before you start them. Save the file first:
+finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
+finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
+finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
+finding-offsets-white-space-advice = No action is needed. kaas can read the file.
+finding-offsets-without-fence = The offsets file of group "{ $group }" has no fence, so a stale coordinator could overwrite it.
+finding-offsets-without-fence-advice = Finish upgrading kaas on all brokers. A current broker adds the fence when the group next commits a new offset.
+finding-paths-outside = These paths are outside the volume at "{ $root }" and were ignored: { $items }.
+finding-paths-outside-advice = If they belong to another volume, analyze it separately.
+finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
+finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
+finding-producer-id-beyond-block = { $broker } may assign a producer id twice: "{ $transaction }" uses number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
+finding-producer-id-beyond-block-advice = Set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
+finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
+finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
+finding-producer-ids-missing-advice = If the volume lacks the file too, create it and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
+finding-producer-ids-refused-advice = Rewrite the file and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the file first:
+finding-producer-ids-uneven = The producer id block of { $broker } was edited: nextBlock is { $comes }, not a multiple of { $block }.
+finding-producer-ids-uneven-advice = No action is needed if the value was raised. If it was lowered, set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup.
+finding-returning-broker-stays-light = When { $broker } returns it will coordinate { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}, well below an even share, because others are pinned elsewhere.
+finding-returning-broker-stays-light-advice = No action is needed. kaas has no command that moves groups; they spread out as the other brokers restart.
+finding-slot-empty = The file of transaction slot { $slot } is empty. kaas reads it as having no transactions.
+finding-slot-empty-advice = No action is needed unless the slot was in use.
+finding-slot-never-read = kaas does not read this file if its transaction slots are slot-0.json to slot-{ $last }.json.
+finding-slot-never-read-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-slot-refused = kaas cannot parse transaction slot { $slot }: { $reason } Requests for its transactional ids fail with COORDINATOR_NOT_AVAILABLE.
+finding-slot-refused-advice = Correct the JSON at this position; no restart is needed. Do not empty the file, which would leave its transactions open. Save the file first:
+finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }" commits for group "{ $group }" will not be stored: the transaction is on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} and the group on { $owner ->
+    [nobody] no broker
+   *[other] { $owner }
+}.
+finding-transaction-group-elsewhere-advice = This is a kaas defect. Have the consumer call commitSync() after each commitTransaction(), and make processing tolerate duplicates.
+finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.
+finding-transaction-in-wrong-slot-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} { $age ->
+    [unknown] is open; its age cannot be determined from this copy
+   *[other] has been open for at least { $age } s
+}. Its timeout is { $timeout } s.
+finding-transaction-ongoing-advice = No action is needed. kaas aborts a transaction within 10 s after its timeout.
+finding-transaction-overdue = Transaction "{ $transaction }" on { $coordinator ->
+    [nobody] no broker
+   *[other] { $coordinator }
+} has been open for at least { $age } s. It should have been aborted within 10 s after its timeout of { $timeout } s.
+finding-transaction-overdue-advice = If a second copy shows the same, check that the coordinator is running and can write to the volume. In kaas, restarting the producer does not abort the transaction.
+finding-transaction-owes-markers = Transaction "{ $transaction }" is in { $state }, with markers pending for { $items }.
+finding-transaction-owes-markers-advice = The coordinator retries every 10 s. If a later copy shows the same, look for "txn marker" in its log.
+finding-transaction-stuck-prepared = Transaction "{ $transaction }" is in { $state } without partitions, a state that kaas does not complete by itself. Its producer gets CONCURRENT_TRANSACTIONS.
+finding-transaction-stuck-prepared-advice = If a second copy shows the same, stop the producer and start it with a new transactional.id. A restart with the same id does not clear the state.
+finding-transaction-without-timeout = Transaction "{ $transaction }" is open without a { $missing ->
+    [start] start time
+   *[other] timeout
+}, so it never times out.
+finding-transaction-without-timeout-advice = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction(). A commit would also commit the abandoned records.
+advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broker's host:port, and $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
+
+# The verdict on a volume.
+
+verdict-healthy = Healthy: no errors or warnings
+verdict-degraded = Degraded: not all brokers are alive, but every group has a coordinator
+verdict-inactive-broker = Inconclusive: a broker has no recent commits; its groups are idle or it is frozen
+verdict-unlisted-broker = Inconclusive: a broker is not listed; it is restarting or was removed
+verdict-incomplete = No errors or warnings, but some checks could not run
+verdict-damaged = Incomplete copy: { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}, which may be due to the copy
+verdict-worst = { $problem ->
+    [no-broker] No broker is alive{ $affected }
+    [no-assignment] assignment.json is missing
+    [bad-assignment] Brokers cannot parse assignment.json
+    [unread-assignment] assignment.json could not be read
+    [offline] Offsets partitions are offline{ $affected }
+    [below-min-isr] Offsets partitions are below min.insync.replicas{ $affected }
+    [no-coordinator] No coordinator for { $groups }
+    [fenced] Every commit fails for { $groups }
+    [bad-offsets] kaas cannot load the offsets of { $groups }
+    [conflicting-pins] assignment.json has conflicting pins for { $groups }
+    [bad-slot] kaas cannot parse a transaction slot
+    [stuck-transaction] A transaction is stuck{ $affected }
+    [wrong-slot] A transaction is stored in the wrong slot{ $affected }
+    [producer-ids] Producer ids may be assigned twice
+    [unread-folder] A folder of the volume could not be read
+    [frozen] A broker may be frozen{ $affected }
+    [unstored-commits] Commits may not be stored{ $affected }
+    [draining] A draining broker still coordinates { $groups }
+    [markers] Transaction markers have not been applied{ $affected }
+    [no-timeout] An open transaction cannot time out{ $affected }
+    [invalid-offsets] Committed offsets look wrong for { $groups }
+    [unfenced] A stale coordinator could overwrite the offsets of { $groups }
+    [broker-twice] assignment.json lists a broker more than once
+    [repeated-pins] assignment.json has duplicate pins for { $groups }
+    [empty-id] A pinned group has an empty id
+    [group-ids] Group ids are unsafe as file names{ $affected }
+    [producer-files] A producer fence or producer id file is damaged or was edited
+    [unread-slot] kaas may not read a transaction slot file
+    [unread-file] A file of the volume could not be read{ $affected }
+    [stopped] Lag is not being consumed in { $groups } without members
+    [lag-skewed] Lag is unevenly spread in { $groups }
+    [unassigned] Partitions have no consumer in { $groups }
+    [under-replicated] Offsets partitions are under-replicated{ $affected }
+    [no-redundancy] Offsets partitions cannot tolerate a broker failure{ $affected }
+    [mismatch] The tables disagree on the coordinator of { $groups }
+    [rebalancing] A rebalance is in progress in { $groups }
+    [skewed] Coordinators are unevenly spread over the brokers
+   *[idle] Members have no partitions in { $groups }
+}
+verdict-groups = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}
+verdict-affected = { $count ->
+    [0] {""}
+    [one] , affecting 1 group
+   *[other] , affecting { $count } groups
+}
+verdict-with-counts = { $counts }. { $rest }
+verdict-problems = { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+}, { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}
+verdict-outage = { $state ->
+    [dead] Dead
+    [draining] Draining
+   *[gone] Missing from the broker list
+}: { $items }.
+verdict-outage-advice = Unless a restart or scale-down explains this, find the pod with kubectl get pods and check it with kubectl describe pod.
+verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
+verdict-counts = { $alive } of { $brokers ->
+    [one] 1 broker
+   *[other] { $brokers } brokers
+} alive; { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}{ $unserved ->
+    [0] {""}
+   *[other] , { $unserved } without a coordinator
+}.
+verdict-assignment = Assignment v{ $version }, written by { $broker } at { $time }.
+verdict-no-assignment = Coordinators are unknown without a valid assignment.json.
+verdict-time = State as of { $time }. A failure in the minute before may not show yet.
+verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
+verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the copy is partial or the offsets are lost; list __consumer_offsets on a broker.
+verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $age } s before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; run tar on the broker to keep them.
+verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; run tar on the broker to keep them.
+
+# What many moves have in common. "state" is one of: draining, dead, gone.
+
+moved-left = { $count ->
+    [one] 1 group left
+   *[other] { $count } groups left
+} { $broker }, which is { $state ->
+    [draining] draining.
+    [dead] down.
+   *[gone] no longer listed.
+}
+moved-back = { $count ->
+    [one] 1 group returned
+   *[other] { $count } groups returned
+} to { $broker }, which is alive again.
+moved-alternates = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because slot { $slot } has a new fallback broker ({ $alive } alive, previously { $before }).
+moved-alternates-others = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because slot { $slot } has a new fallback broker.
+moved-rows = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because the number of listed brokers changed from { $before } to { $after }.
+moved-divisor = { $count ->
+    [one] 1 group moved
+   *[other] { $count } groups moved
+} because the hash divisor changed from { $before } to { $after }.
+moved-entry-changed = { $count ->
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned to another broker.
+moved-entry-lost = { $count ->
+    [one] 1 group was
+   *[other] { $count } groups were
+} unpinned from a running broker.
+moved-entry-differs = { $count ->
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned to a broker that the hash does not select.
+moved-entry-new = { $count ->
+    [one] 1 group was
+   *[other] { $count } groups were
+} pinned for the first time.
+moved-hash-not-asked = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: hash placement is off.
+moved-hash-asked = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} placed by hash again.
+moved-nobody-alive = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: no broker is alive.
+moved-first-alive = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} a coordinator again, now that a broker is alive.
+moved-readable = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} a coordinator, now that assignment.json is valid.
+moved-unreadable = { $count ->
+    [one] 1 group has
+   *[other] { $count } groups have
+} no coordinator: there is no valid assignment.json.
+
+# Why a group is coordinated where it is.
+
+explain-entry-none = Assignment v{ $version } does not pin the group.
+explain-entry = Assignment v{ $version } pins the group to { $broker } (epoch { $epoch }).
+explain-entry-several = Assignment v{ $version } has { $entries } entries for the group. Brokers use the first: { $broker } (epoch { $epoch }).
+explain-hash = The FNV-1a hash of the group id ({ $bytes ->
+    [one] 1 byte
+   *[other] { $bytes } bytes
+}) is { $hash } ({ $hex }).
+explain-slot = { $hash } mod { $divisor ->
+    [one] 1 broker
+   *[other] { $divisor } brokers
+} = slot { $slot }: the preferred broker is { $broker }.
+explain-no-rows = The assignment lists no brokers.
+explain-preferred-alive = { $broker } is alive, so the hash selects it.
+explain-preferred-down = { $broker } is { $state }.
+explain-alternate = Slot { $slot } mod { $alive ->
+    [one] 1 alive broker
+   *[other] { $alive } alive brokers
+} = { $index }: the fallback broker is { $broker }.
+explain-nobody-alive = No broker is alive, so the hash selects none.
+explain-answer-agrees = The coordinator is { $broker }; the pin and the hash agree.
+explain-answer-differs = The coordinator is { $broker }, because the pin overrides the hash ({ $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}).
+explain-answer-draining = The group is pinned to { $broker }, which is draining. The next assignment selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-dead = The group is pinned to { $broker }, which is dead. It has no coordinator until the next assignment, which selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-no-row = The group is pinned to { $broker }, which is not in the broker list. It has no coordinator until the next assignment, which selects { $hash ->
+    [nobody] no broker
+   *[other] { $hash }
+}.
+explain-answer-hash = The coordinator is { $broker }, placed by hash.
+explain-answer-nobody = The group has no coordinator.
+explain-not-stored = Commits of this group are confirmed but not stored: kaas uses the id as a file name, and { $reason ->
+    [nul] this id contains a NUL character
+    [long] this id is longer than { $limit } bytes
+   *[slash] the slash in this id names a directory that kaas does not create
+}. The offsets are lost when the coordinator restarts or changes. Use another group.id, and commit the current positions under it before switching.
+explain-stored-elsewhere = kaas uses the id as a path, so commits of this group are confirmed but either not stored or written over another file. Use a group.id without a slash, and commit the current positions under it before switching.
+explain-unknown-group = The volume has no pin and no offsets for this group. Check the spelling: any id has a coordinator.
+explain-transactional-offsets = The volume has transactions. If this group commits with sendOffsetsToTransaction(), kaas loses the commit without an error when the transaction has another coordinator, and the group only looks idle. Call commitSync() after each commitTransaction().
+explain-idle = The group last stored a commit under assignment v{ $version }; the current one is v{ $assignment }. It may be idle.
+explain-offsets-not-loaded = After a move or a coordinator restart, OffsetFetch answers -1 until a member joins. A commit or offset reset before that join erases the stored offsets of all other partitions. Auto-commit can cause this.
+
+# What would change the coordinator.
+
+change-health = { $broker } { $health }
+change-drop-entry = not pinned
+change-add-entry = pinned to { $broker }
+change-retarget-entry = pinned to { $broker } instead
+counterfactual = { $changes }: moves to { $coordinator }
+counterfactual-dead = { $changes }: no coordinator, because { $coordinator } is dead
+counterfactual-nobody = { $changes }: no coordinator
+
+# Steps of a plan and what it assumes.
+
+plan-down = { $broker } { $count ->
+    [one] stops
+   *[other] stop
+}
+plan-drain = { $broker } { $count ->
+    [one] drains
+   *[other] drain
+}
+plan-back = { $broker } { $count ->
+    [one] starts
+   *[other] start
+}
+plan-add = { $broker } is added
+plan-remove = { $broker } is removed
+plan-rule = Rule { $rule } becomes { $variant }
+plan-verdict = { $touched } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} { $touched ->
+    [one] changes
+   *[other] change
+} { $repeats ->
+    [0] coordinator
+   *[other] coordinator at least once
+}, in { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+}
+plan-go = Go: every group has a coordinator after each step.
+plan-go-with-moves = Go: every group has a coordinator after each step, but save the offsets first, because a move can lose them.
+plan-no-go-outage = No-go: { $count } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} cannot commit during step { $step }.
+plan-no-go-offsets = No-go: a restart can lose the offsets of { $count ->
+    [one] 1 group whose offsets file
+   *[other] { $count } groups whose offsets files
+} kaas cannot load.
+plan-no-go-old-offsets = No-go: a restart can lose offsets that are stored in an old format.
+plan-no-go-producer-ids = No-go: a restarted broker can assign producer ids that are in use.
+plan-no-go-limit = No-go: the plan exceeds a limit.
+plan-unknown-groups = Unknown: groups may be missing from the input.
+plan-unknown-frozen = Unknown: a broker may be frozen, and the plan counts it as running.
+plan-unknown-errors = Unknown: the volume has { $count ->
+    [one] 1 error
+   *[other] { $count } errors
+} that the plan does not simulate.
+plan-unknown-times = Unknown: this copy lacks the modification times that would show a frozen broker.
+plan-unknown-limit = Unknown: a limit cannot be checked.
+plan-verdict-none = No group changes coordinator
+plan-verdict-outage = Outage: no running coordinator for { $count } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}
+plan-verdict-unknown = No known group changes coordinator, but the input is incomplete
+plan-rebalances = { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+}. The slowest group is stable again after about { $seconds } s.
+plan-rebalances-at-least = { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+}. The slowest group needs at least { $seconds } s to become stable again.
+plan-unconsumed = About { $seconds } partition-seconds unconsumed.
+plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
+plan-controller-killed = The controller is killed. Its Lease must expire, so its groups cannot commit or move for about 17 s.
+plan-offsets-can-be-lost = Offsets can be lost: after a move or a coordinator restart, OffsetFetch answers -1 until a member joins, and a commit or offset reset before that join erases the offsets of the group's other partitions. Auto-commit can cause this. With auto.offset.reset=latest, consumers then skip records. Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip records.
+plan-ends-elsewhere = { $count ->
+    [one] 1 group ends
+   *[other] { $count } groups end
+} up on a different broker.
+plan-if-replaced = If each pod briefly leaves the broker list, expect { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+} (--how replace).
+plan-findings = The volume has { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}. Run kaas-orrery analyze first.
+plan-frozen-broker = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first; kaas-orrery analyze names it.
+plan-inactive-broker = A broker has no recent commits. The plan assumes that it is not frozen; kaas-orrery analyze names it.
+plan-corrupt-offsets = kaas cannot load the offsets file of { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}. After a move or a coordinator restart, such a group starts from auto.offset.reset.
+plan-missing-volume = The input is only assignment.json, without offsets files, so unpinned groups and all partitions are unknown. Use the whole volume.
+plan-missing-files = The copy of the volume is incomplete, so groups may be missing. Run kaas-orrery analyze for the cause, and copy it again.
+plan-missing-activity = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} counted as inactive, but may have consumers: kaas does not store a commit of unchanged offsets. Use --active all or --active FILE.
+plan-excluded-activity = --active leaves out { $count ->
+    [one] 1 group that may have consumers
+   *[other] { $count } groups that may have consumers
+}. Omit it, or list the active groups in a file.
+plan-missing-partitions = The unconsumed time of { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+} is unknown, because the group has no readable offsets to count its partitions from. Assume a number with --partitions N.
+plan-missing-outage = A step leaves groups without a coordinator for an unknown time. Keep at least one broker running.
+plan-active-inferred = Active groups ({ $count }) are those pinned in assignment.json or in use under its last two versions.
+plan-active-entries = Active groups ({ $count }) are those pinned in assignment.json.
+plan-active-all = All groups ({ $count }) are active.
+plan-active-these = Only the listed groups ({ $count }) are active.
+plan-consumers = Each active group has { $count ->
+    [one] 1 consumer
+   *[other] { $count } consumers
+} (heartbeat.interval.ms={ $heartbeat }, session.timeout.ms={ $session }, max.poll.interval.ms={ $poll }) and reads the partitions that it has offsets for.
+plan-assume-partitions = A group without offsets reads { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}.
+plan-assume-sigterm = Restarted brokers get SIGTERM, which kaas handles like a crash. They stay in the broker list.
+plan-assume-replaced = Restarted pods get SIGTERM and leave the broker list, which also moves unpinned groups of other brokers.
+plan-assume-down = Brokers that go down get SIGKILL and stay down.
+plan-assume-sigkill = Killed brokers get SIGKILL and stay down until their groups have moved.
+plan-assume-drain = Draining is hypothetical: kaas 44f5471 exits before it announces a drain.
+plan-assume-removed = A removed broker leaves the broker list at once. If kaas first lists it as dead, unpinned groups move again at the next assignment.
+plan-assume-settled = Consumers rejoin before the next step and can reach a broker as soon as it starts. The lowest running broker replaces a stopped controller. Brokers that are already down stay down.
+plan-consumers-range = { $field ->
+    [count] The number of consumers
+    [heartbeatIntervalMs] heartbeat.interval.ms
+    [sessionTimeoutMs] session.timeout.ms
+    [maxPollIntervalMs] max.poll.interval.ms
+   *[partitions] The number of partitions
+} must be an integer from { $low } to { $high }, found { $found }.
+plan-consumers-heartbeat = heartbeat.interval.ms must be lower than session.timeout.ms.
+plan-metric = { $metric ->
+    [moved] moves
+    [touched] groups that move
+    [unserved] groups without a coordinator
+    [unowned] partition-seconds unconsumed
+   *[recovery] seconds to recover
+}
+plan-limit-invalid = Invalid --fail-on limit "{ $value }"; expected { $known }. Quote it in a shell.
+gate-frozen-brokers = First check that these brokers respond: { $items }.
+gate-no-offsets = The volume has no offsets files, so groups may be missing. Check that the copy includes the files in __consumer_offsets.
+gate-no-listed-group = None of the groups listed as active is on the volume. Check the ids, and that the list is from this cluster.
+gate-unchecked = { $result } { $reason }
+plan-limit-passed = Within the limit on { $metric }: { $value }, at most { $limit } allowed.
+plan-limit-exceeded = Over the limit on { $metric }: { $value }, at most { $limit } allowed.
+plan-limit-unknown = Cannot check the limit on { $metric }. { $reason }
+plan-wrong = With { $rule }={ $variant }: { $than ->
+    [same] the same number of moves
+   *[other] { $moves } instead of { $instead } moves
+}{ $served ->
+    [all] .
+   *[other] ; groups without a coordinator: { $unserved }.
+}
+plan-wrong-unknown = With { $rule }={ $variant }: too many groups to simulate.
+plan-order-better = The order { $order } needs { $moves } instead of { $instead } moves, the fewest of { $which ->
+    [all] all { $orders } orders
+   *[other] { $orders } orders tried
+}.
+plan-order-best = No restart order needs fewer moves ({ $which ->
+    [all] all { $orders }
+   *[other] { $orders }
+} tried).
+
+# Invalid JSON arguments.
+
+request-field-unknown = Unknown field "{ $field }"; expected one of: { $known }.
+request-not-one-of = Invalid value { $found }; expected one of: { $known }.
+request-change-kind = A change needs exactly one of: { $known }.
+request-scale = Broker "{ $broker }" is not numbered like kaas-0, so the cluster cannot be scaled. Add or remove brokers by name.
+request-no-name = A new broker needs a name.
+request-assignment-missing = The volume has no assignment.json, so coordinators cannot be determined.
+request-assignment-unreadable = It cannot be read ({ $reason }).
+request-topic-id = { $found } is not a topic id; expected 22 base64 characters, as Kafka prints them.
+request-member-twice = The member "{ $member }" occurs twice.

@@ -1,0 +1,266 @@
+## Reading Kafka's admin tables
+
+tables-more-unread = Further lines that could not be read: { $count }.
+
+## The verdict
+
+tables-healthy = Healthy: no errors or warnings
+tables-incomplete = No problems found, but some checks need more tables
+tables-summary-groups = Apache Kafka, { $count ->
+    [0] no groups in the input
+    [one] 1 group
+   *[other] { $count } groups
+}
+tables-summary-topic = { $count ->
+    [one] 1 offsets partition
+   *[other] { $count } offsets partitions
+} on { $brokers ->
+    [one] 1 broker
+   *[other] { $brokers } brokers
+}, { $minimum }
+tables-min-isr = min.insync.replicas={ $minimum }
+tables-min-isr-unknown = min.insync.replicas unknown
+tables-summary-brokers = kcat -L lists { $count ->
+    [one] 1 broker
+   *[other] { $count } brokers
+}, but not __consumer_offsets
+tables-damaged = Incomplete: some lines could not be read
+tables-lagging = Group "{ $group }" has a lag { $unknown ->
+    [0] of
+   *[other] of at least
+} { $lag } records
+tables-no-trend = One table cannot show whether lag grows or shrinks. Describe the groups again in a minute, and compare the two with kaas-orrery diff.
+tables-lag-total = Lag: { $unknown ->
+    [0] {""}
+   *[other] {"at least "}
+}{ $lag ->
+    [one] 1 record
+   *[other] { $lag } records
+}
+tables-lag-most = { $total }; the most is { $lag } in partition { $partition } of group "{ $group }"{ $owner }
+tables-lag-owner = {" "}(member { $member })
+tables-needs-owners = The table ends before the owners of partitions, which were not checked for: { $items }. Redirect the output to a file.
+tables-skipped = skipped text outside the tables ({ $count ->
+    [one] 1 line
+   *[other] { $count } lines in all
+})
+tables-needs-topic = Leaders and in-sync replicas were not checked. Add the output of kafka-topics --describe --topic __consumer_offsets.
+tables-needs-list = The cluster may have groups that the input does not name. Add the output of kafka-consumer-groups --list --state.
+tables-needs-state = The state or size of { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} is unknown. Add the output of kafka-consumer-groups --describe --all-groups --state.
+tables-replaced-topic = __consumer_offsets is described more than once with different results, and only the last description was used. Give only the current one.
+tables-needs-members = The tables show members but no owned partition for: { $items }. Add the output of kafka-consumer-groups --describe --all-groups --members.
+tables-needs-offsets = The partitions of { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} were not checked. Add the output of kafka-consumer-groups --describe --all-groups.
+
+## Findings
+
+finding-offsets-partition-offline = { $count } of { $total } offsets partitions { $count ->
+    [one] is
+   *[other] are
+} offline ({ $items }), so { $count ->
+    [one] its
+   *[other] their
+} groups get COORDINATOR_NOT_AVAILABLE. Brokers with the replicas: { $brokers }.
+finding-offsets-partition-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
+finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
+    [one] has
+   *[other] have
+} fewer in-sync replicas than min.insync.replicas={ $minimum } ({ $items }), so { $count ->
+    [one] its
+   *[other] their
+} groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
+tables-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
+finding-offsets-below-min-isr-advice = Start or repair the brokers that are out of sync, or add replicas with kafka-reassign-partitions. Lowering min.insync.replicas of __consumer_offsets restores commits at once, but one more failure can then lose them.
+finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
+    [one] is
+   *[other] are
+} under-replicated ({ $items }). Commits still succeed. Brokers out of sync: { $brokers }.
+finding-offsets-under-replicated-advice = Wait until all replicas of __consumer_offsets are in sync before you stop another broker.
+finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cannot be written while any one replica is down: the replication factor is { $replicas } and min.insync.replicas={ $minimum }.
+finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
+finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
+tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
+tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
+finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred. Otherwise reorder the replicas with kafka-reassign-partitions.
+finding-coordinator-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
+finding-coordinator-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
+finding-group-rebalancing = Group "{ $group }" was rebalancing when it was described.
+finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, pass the logs of its coordinator and consumers to kaas-orrery diagnose.
+finding-partitions-unassigned = Group "{ $group }" has members, but no owner for { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+} of the topics that it consumes: { $items }.
+finding-partitions-unassigned-advice = A cooperative rebalance leaves partitions unassigned briefly. If it lasts, check that all members have the same subscription and assignor, then restart one to force a rebalance.
+finding-idle-members = { $count } of { $total } members of "{ $group }" { $count ->
+    [one] is
+   *[other] are
+} idle; the group consumes { $partitions ->
+    [one] 1 partition
+   *[other] { $partitions } partitions
+}{ $named ->
+    [0] .
+   *[other] . Idle: { $items }.
+}
+finding-idle-members-advice = A partition has one consumer per group. Unless the idle members are standbys, run fewer consumers. Adding partitions also works, but cannot be undone, moves keys to other partitions and, with auto.offset.reset=latest, can skip records. With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
+finding-empty-group-lag = Group "{ $group }" has no members and a lag { $unknown ->
+    [0] of
+   *[other] of at least
+} { $lag ->
+    [one] 1 record
+   *[other] { $lag } records
+}.
+finding-empty-group-lag-advice = This is normal for batch jobs and for consumers that assign partitions manually. Otherwise start the consumers before the topic's retention deletes the unread records, or offsets.retention.minutes (7 days by default) the offsets.
+tables-under-replicated = { $count } of { $total } offsets partitions { $count ->
+    [one] is
+   *[other] are
+} under-replicated ({ $items }). Commits fail where fewer than min.insync.replicas are in sync. Brokers out of sync: { $brokers }.
+tables-one-replica = { $count } of { $total } offsets partitions { $count ->
+    [one] has
+   *[other] have
+} a single replica, and cannot be written while its broker is down.
+finding-lag-skewed = In group "{ $group }", partition { $partition }{ $owner } has a lag of { $lag } records, against a median of { $median } in its topic. Partitions far above the median: { $count } of { $total }.
+tables-skewed-member = In group "{ $group }", member { $member } has a lag of { $lag } records, against a median of { $median } among the members. Members far above the median: { $count } of { $total }.
+finding-lag-skewed-advice = Describe the group again in a minute and run kaas-orrery diff on the two tables. If the committed offset stands still, look in that member's log for a record that it cannot process. If it advances, the partition gets more records than the others or its member is slower; more consumers help only if that member owns several partitions. Resetting the offset skips the unread records.
+
+## diff
+
+tables-diff-headline = { $total ->
+    [one] Group "{ $group }" is
+   *[other] { $count } of { $total } groups { $count ->
+        [one] is
+       *[other] are
+    }
+} { $trend ->
+    [stalled] stalled
+    [slow] too slow to catch up
+    [reset] at earlier offsets than before
+    [catching-up] catching up
+    [unknown] without comparable offsets
+   *[caught-up] caught up
+}
+tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the arguments
+tables-diff-no-offsets = No lag to compare: no group has offsets in both sets of tables
+tables-diff-interval = The tables are { $time } apart.
+tables-diff-no-interval = The tables have no times, so no time left is estimated, and the records that arrive between two commits can look like a slow group. Run date before each command, or give --interval (library: intervalMs).
+tables-diff-same = No offset has changed at all. Check that the two inputs are not the same output.
+tables-diff-commits = Tables show commits, not processing: a consumer that commits less often than they were taken looks stalled.
+tables-diff-coordinators = Groups that changed coordinator: { $count } of { $total }.
+tables-moved-leader = Its offsets partition has another leader.
+tables-moved-offline = Its offsets partition is offline.
+tables-trend-unknown = No partition has a committed offset in both tables.
+tables-trend-partial = The compared partitions have next to no lag, but others could not be compared.
+tables-trend-caught-up = The lag went from { $before } to { $after }.
+tables-trend-stalled = The group committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
+tables-trend-stopped = The group has no members and committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
+tables-trend-stuck = { $count } of { $total } partitions { $count ->
+    [one] has
+   *[other] have
+} a lag and no new commit: { $items }. The others advanced by { $consumed } records.
+tables-trend-slow = The group consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
+tables-trend-growing = The lag went from { $before } to { $after }, but does not shrink in { $items }.
+tables-trend-reset = The committed offset moved back in { $items }. The group's offsets were reset, and it reads those records again.
+tables-trend-catching-up = The group consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
+tables-trend-time-left = The group consumed { $consumed } records while { $produced } arrived. At these rates, the lag of { $after } is gone in about { $left }.
+tables-trend-waiting = { $trend } Partitions with a lag and no new commit: { $count }. Their members commit others, so they may only be waiting for their turn. Compare again later.
+tables-trend-not-compared = { $trend } Partitions that are left out because a table has no committed offset for them: { $count }.
+tables-trend-former-topics = { $trend } Partitions that were not judged because no member consumes their topic: { $count }.
+tables-duration = { $count } { $unit ->
+    [minutes] min
+    [hours] h
+    [days] days
+   *[seconds] s
+}
+
+## Conditions of analyze
+
+gate-invalid = { $value } is not a condition; expected error, warning, info, none or "lag>N"
+gate-lag-in-volume = A kaas volume has no log end offsets, so it shows no lag. "lag>N" needs the output of kafka-consumer-groups --describe.
+gate-findings = --fail-on { $severity }: findings at or above this severity: { $count }.
+gate-not-checked = --fail-on { $severity } cannot pass, because some checks could not run.
+gate-not-healthy = --require-healthy: { $verdict }
+gate-damaged = Part of the input is cut off or could not be read.
+gate-lag = --fail-on "lag>{ $limit }": { $count ->
+    [one] group { $items } has a lag of
+   *[other] { $count } groups ({ $items }) have a lag of up to
+} { $lag } records.
+gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no committed offset.
+gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
+
+## explain
+
+tables-explain-served = Kafka broker { $broker } coordinates "{ $group }" (partition { $partition } of __consumer_offsets)
+tables-explain-absent = The tables have no group "{ $group }"; Kafka broker { $broker } would coordinate it (partition { $partition } of __consumer_offsets)
+tables-explain-unwritable = Kafka broker { $broker } coordinates "{ $group }", but cannot write partition { $partition } of __consumer_offsets
+tables-explain-offline = "{ $group }" has no coordinator: partition { $partition } of __consumer_offsets is offline
+tables-explain-unknown = In Apache Kafka, the leader of partition { $partition } of __consumer_offsets coordinates "{ $group }"
+tables-step-hash = Java's String.hashCode of the group id is { $hash }. Kafka's Utils.abs of that is { $absolute }.
+tables-step-partition = { $absolute } mod { $count } offsets partitions = partition { $partition }.
+tables-step-leader = Broker { $broker } leads that partition (replicas { $replicas }; in sync { $isr }).
+tables-step-reported = The tables name broker { $broker } as the coordinator.
+tables-step-rpk = rpk names partition { $partition } of __consumer_offsets. Kafka's hash selects another of { $count }, so the cluster is Redpanda or has another number of partitions.
+tables-step-offline = That partition (replicas { $replicas }) has no leader, so FindCoordinator returns COORDINATOR_NOT_AVAILABLE.
+tables-step-unknown = The leader of that partition is the coordinator. It cannot be computed from a list of brokers.
+tables-assumed-partitions = The partition assumes the default offsets.topic.num.partitions={ $count }.
+tables-ignored-partitions = The given number of partitions was ignored, because the tables show { $count }.
+tables-unknown-group = The tables have no group "{ $group }".{ $hint }
+tables-failover = If broker { $broker } stops, broker { $next } takes over with the group's members and offsets.
+tables-failover-unwritable = If broker { $broker } stops, broker { $next } takes over, but has too few in-sync replicas to accept commits.
+tables-failover-none = If broker { $broker } stops, the group has no coordinator: no other replica is in sync.
+tables-preferred = A preferred leader election moves the group to broker { $broker }, provided that it is in sync.
+
+## assign
+
+tables-assign-topics = The tables do not show subscriptions. Every member is assumed to subscribe to: { $items }.
+tables-assign-members = --describe omits idle members and instance ids. Add the output of --describe --members to include them.
+tables-assign-custom = The group uses the assignor "{ $assignor }", which is not modelled.
+tables-assign-nothing = The tables show no member with its partitions. Pass the output of kafka-consumer-groups --describe, or --describe --members --verbose, for a stable group.
+tables-assign-several = Several groups have members: { $items }. Select one with --group (library: groupFromTables).
+
+## plan
+
+tables-brokers = { $count ->
+    [one] Broker
+   *[other] Brokers
+} { $items }
+tables-move-offline = Offsets partition { $partition } has no in-sync replica left.
+tables-move-preferred = Offsets partition { $partition } returns to its preferred leader.
+tables-move-elected = The first available in-sync replica leads offsets partition { $partition }.
+tables-plan-needs-topic = A plan needs the replicas of the offsets partitions. Add the output of kafka-topics --describe --topic __consumer_offsets.
+tables-plan-broker = Broker "{ $broker }" holds no replica of __consumer_offsets. The broker ids are { $items }.
+tables-plan-rule = Rule variants apply only to kaas.
+tables-plan-no-go = No-go: a step leaves { $count } of { $total } offsets partitions offline or below min.insync.replicas.
+tables-plan-unknown-input = Unknown: the input has a failed command, lines that could not be read, or conflicting descriptions of __consumer_offsets.
+tables-plan-unknown-min-isr = Unknown: every offsets partition keeps a leader, but the input does not show min.insync.replicas.
+tables-plan-unknown-groups = Unknown: every offsets partition stays writable, but groups may be missing from the input.
+tables-plan-outage = Outage: { $count } of { $total } { $total ->
+    [one] group
+   *[other] groups
+} cannot commit or rebalance
+tables-plan-unwritable = { $count } of { $total } offsets partitions will be offline or below min.insync.replicas
+tables-plan-leaders = { $count } of { $total } offsets partitions { $count ->
+    [one] changes
+   *[other] change
+} leader
+tables-plan-recovery = Consumers reach a new coordinator within about { $seconds } s. { $count ->
+    [0] The move itself causes no rebalance.
+   *[other] Rebalances: { $count }.
+}
+tables-plan-degraded = Before the first step, { $count } of { $total } offsets partitions already { $count ->
+    [one] lacks
+   *[other] lack
+} in-sync replicas. A replica stays out of sync unless the plan restarts its broker.
+tables-plan-outage-time = A step leaves offsets partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
+tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are those that the tables do not show as empty.
+tables-plan-consumers = Consumers behave like the classic Java consumer with heartbeat.interval.ms={ $heartbeat }. Consumers per group, where the tables do not say: { $count }.
+tables-plan-shutdown = SIGTERM starts a controlled shutdown, which moves leadership before the broker stops.
+tables-plan-kill = A killed broker stays leader until its session ends after broker.session.timeout.ms=9000.
+tables-plan-demote = A drained broker gives up leadership and stays in sync.
+tables-plan-start = A restarted broker catches up and regains its preferred partitions before the next step. Kafka checks for that every 300 s by default.
+tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
+tables-plan-remove = The replicas of a removed broker are not reassigned.
+tables-plan-scope = The controller quorum stays available and elects only in-sync replicas. Other topics and the time to load offsets are not included.

@@ -1,0 +1,463 @@
+request-field-unknown = 未知字段 "{ $field }"；可用字段：{ $known }。
+request-not-one-of = { $found } 无效；可用的值：{ $known }。
+request-change-kind = 一项变更必须恰好包含以下之一：{ $known }。
+request-scale = 扩缩容需要 kaas-0 这样带序号的 broker ID，但遇到了 "{ $broker }"。请按名称添加或移除 broker。
+request-no-name = 新 broker 需要名称。
+request-assignment-missing = 卷中没有 assignment.json，无法确定协调器。
+request-assignment-unreadable = 无法读取（{ $reason }）。
+request-topic-id = { $found } 不是主题 ID；需要 Kafka 所显示的 22 个 base64 字符。
+request-member-twice = 成员 "{ $member }" 出现了两次。
+assign-unknown-topic = 成员 "{ $member }" 订阅了未知主题 "{ $topic }"，不会分到它的任何分区。{ $hint }
+
+file-is-a-directory = 它是目录。
+file-is-no-directory = 它不是目录
+
+# Findings of a volume: a sentence and what to do.
+
+finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
+    [none] {""}
+   *[other] （版本 { $version }）
+}。broker 不会读取它。
+finding-assignment-leftover-advice = 无需处理。下次写入会替换它。
+finding-assignment-missing = 没有 assignment.json。缺少该文件时，新启动的 broker 不协调任何消费者组。
+finding-assignment-missing-advice = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。如果卷上也没有，不要重启 broker：创建一个主题，控制器就会写入该文件。
+finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
+finding-assignment-refused-advice = 不要重启 broker。如果再次复制仍有此错误，请让控制器重写该文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
+finding-assignment-unknown-field-advice = 检查该文件是否由更新版本的 kaas 写入。若是，本报告可能未涵盖其行为。
+finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
+finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
+finding-broker-row-twice-advice = 请选择低峰时段，因为大多数按哈希放置的组会迁移。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $age } 秒：{ $items }。
+finding-broker-stopped-committing-advice = 检查该 Pod。如果它未就绪，而这些组本应在消费，请删除该 Pod（不要加 --force）；进程结束后这些组会故障切换。
+finding-broker-without-recent-commits = 在其他 broker 最近 { $age } 秒的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
+finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
+finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
+finding-directory-named-like-group-advice = 重命名该目录，并且在该组再次提交之前不要重启协调器。请先确认：
+finding-dot-file-group = 消费者组 "{ $group }" 的 Offset 文件名以点开头，属于隐藏文件。
+finding-dot-file-group-advice = 请用 tar 备份整个目录；*.json 之类的通配符会漏掉该文件。
+finding-entry-away-from-home = 消费者组 "{ $group }" 固定在 { $broker }，即 { $home } 的后备 broker。{ $home } 恢复后该组仍留在原处。
+finding-entry-away-from-home-advice = 无需处理。{ $broker } 下次重启时该组会迁移。
+finding-entry-differs-from-hash = 消费者组 "{ $group }" 固定在 { $broker }；按哈希则会选择 { $next }。
+finding-entry-differs-from-hash-advice = 无需处理。{ $broker } 下次重启时该组会迁移。
+finding-entry-for-empty-group-id = assignment.json 固定了一个 id 为空的消费者组。
+finding-entry-for-empty-group-id-advice = 找出 group.id 为空的消费者。新 id 没有 Offset，切换前请先用它提交当前位置。列出成员：
+finding-entry-names-dead-broker = 消费者组 "{ $group }" 没有协调器：它固定在已宕机的 { $broker }。其他 broker 返回 NOT_COORDINATOR。
+finding-entry-names-dead-broker-advice = 恢复 { $broker }，或让其上的组重新分配。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-draining-broker = 消费者组 "{ $group }" 固定在正在排空的 { $broker }，该 broker 停止后便不再为其服务。
+finding-entry-names-draining-broker-advice = 如果 { $broker } 正在重启，则无需处理。否则请让其上的组重新分配。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-unknown-broker = 消费者组 "{ $group }" 没有协调器：它固定在不在 broker 列表中的 "{ $broker }"。FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
+finding-entry-names-unknown-broker-advice = 创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-without-offsets-file = 消费者组 "{ $group }" 已固定但没有 Offset 文件：它尚未保存过提交，或已被删除。
+finding-entry-without-offsets-file-advice = 除非该组本应有 Offset，否则无需处理。
+finding-fence-in-camel-case = 消费者组 "{ $group }" Offset 文件中的 fence 使用了 camelCase（{ $items }），因此被 kaas 忽略。
+finding-fence-in-camel-case-advice = 请修正写入该文件的工具。该组下次提交时会写入有效的 fence。
+finding-fence-key-not-a-number = 以下键不是生产者 id，broker 会跳过：{ $items }。
+finding-fence-key-not-a-number-advice = 无需处理。其他键仍然有效。
+finding-fence-newer-than-assignment = 消费者组 "{ $group }" 的每次提交都以 NOT_COORDINATOR 失败：其 Offset 文件的 fence（控制器 epoch/版本）为 { $stamp }，而分配仅为 { $assignment }。
+finding-fence-newer-than-assignment-advice = 分配可能在复制期间发生了变化，请再复制一次。如果错误仍在，只删除文件中的 "fence" 字段，无需重启。请先保存该文件：
+finding-fences-in-all = { $files } 个 Offset 文件中有 { $stamped } 个带 fence，控制器 epoch/版本从 { $low } 到 { $high }。当前分配为 { $assignment }。
+finding-fences-in-all-advice = 无需处理。
+finding-fences-of-unknown-broker = 该生产者 fence 文件属于不在 broker 列表中的 "{ $broker }"。
+finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍在应用其中的 fence。
+finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
+finding-fences-refused-advice = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。请先保存该文件：
+finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
+finding-file-unreadable-advice = 请重新复制卷。如果仍不行，检查该路径在卷上的类型和权限。
+finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
+finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
+finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
+finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
+finding-group-has-two-entries-advice = 请选择低峰时段，因为该组可能重平衡一次。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
+finding-group-id-at-length-limit-advice = 该组工作正常。不要再加长其 id。
+finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字符开头或结尾。
+finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写法是否一致。
+finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
+finding-group-id-ends-in-json-advice = 无需处理。
+finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 会将其当作路径。其提交可能丢失或覆盖其他文件。
+finding-group-id-is-a-path-advice = 改用不含斜杠的 group.id。新 id 没有 Offset，切换前请先用它提交当前位置。列出成员：
+finding-group-id-too-long = 该组的提交不会被保存，因为其 id 长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
+finding-group-id-too-long-advice = 在协调器重启之前改用更短的 group.id。新 id 没有 Offset，切换前请先用它提交当前位置。列出成员：
+finding-group-in-subdirectory = 消费者组 "{ $group }" 的 Offset 保存在子目录中，kaas 不会创建或扫描该目录。
+finding-group-in-subdirectory-advice = 保留该目录，或改用不含斜杠的 group.id。新 id 没有 Offset，切换前请先用它提交当前位置。列出成员：
+finding-groups-by-hash = { $count } 个消费者组按哈希放置，未在 assignment.json 中固定：{ $items }。
+finding-groups-by-hash-advice = 无需处理。下一份分配会固定 broker 内存中的组。
+finding-groups-differ-in-case = 消费者组 { $items } 仅大小写不同。在不区分大小写的卷上它们共用一个 Offset 文件。
+finding-groups-differ-in-case-advice = 检查这些 id 是否都是有意使用的。修改 group.id 之前请比较 Offset：消费者会从新 id 的 Offset 继续。
+finding-groups-in-all = 共 { $groups } 个消费者组：{ $explicit } 个在 assignment.json 中固定（其中 { $unserved } 个的 broker 不可用），{ $hash } 个按哈希放置。
+finding-groups-in-all-advice = 无需处理。
+finding-groups-look-alike = 消费者组 { $items } 看起来相同，但使用了不同的 Unicode 字符（{ $codes }）。
+finding-groups-look-alike-advice = 找出写法有误的消费者。修改 group.id 之前请比较 Offset：消费者会从新 id 的 Offset 继续。
+finding-groups-on-fallback = { $home } 不可用期间，{ $broker } 是 { $count } 个消费者组的后备 broker：{ $items }。
+finding-groups-on-fallback-advice = { $home } 恢复时会发生重平衡，请先保存 Offset 文件：迁移可能丢失 Offset。不要重置空闲组的 Offset：在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置会抹掉其他所有分区的 Offset。
+finding-leftover-temporary-file = 存在 { $target } 的临时文件。broker 不会读取它。
+finding-leftover-temporary-file-advice = 无需处理。下次写入会替换它。
+finding-load-by-broker = 各协调器的消费者组数：{ $items }。
+finding-load-by-broker-advice = 无需处理。
+finding-marker-empty = 该事务标记为空，{ $broker } 既不会应用也不会删除它。
+finding-marker-empty-advice = 检查 read_committed 消费者是否停滞。文件名为“生产者 id-epoch”，可据此找到事务。确认它是否仍为空：
+finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待 { $broker }（{ $health ->
+    [alive] 存活
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 不在列表中
+}）。{ $broker } 读取队列时若不是该分区的 leader，就会丢弃它。{ $state ->
+    [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
+   *[complete] 该标记不会重发。
+}
+finding-marker-for-down-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待不在 broker 列表中的 "{ $broker }"。{ $state ->
+    [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
+   *[complete] 该标记不会重发。
+}
+finding-marker-for-unknown-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-refused = { $broker } 无法解析该事务标记，每 2 秒重试一次：{ $reason }
+finding-marker-refused-advice = 检查 read_committed 消费者是否停滞。在此之前不要删除该文件：它可能是事务结果的唯一记录。保存该文件：
+finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
+finding-marker-superseded-advice = 如果再次复制时该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误：
+finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
+finding-metadata-without-offset-advice = 如果该组消费这些分区，请让一个成员 seek 到正确位置并提交。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
+finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
+finding-nfs-tombstone-advice = 无需处理。文件关闭后 NFS 会将其删除。
+finding-no-broker-alive = 没有存活的 broker（共列出 { $rows } 个）。事务和按哈希放置的组都没有协调器。
+finding-no-broker-alive-advice = 查明 broker Pod 未运行的原因：
+finding-not-a-group-file = 该文件名不以 ".json" 结尾，kaas 会忽略它。
+finding-not-a-group-file-advice = 除非它是某个组被重命名的 Offset 文件，否则无需处理。
+finding-offset-below-zero = 消费者组 "{ $group }" 有负的 Offset：{ $items }。
+finding-offset-below-zero-advice = 如果该组消费这些分区，请让一个成员 seek 到正确位置并提交。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
+finding-offset-beyond-53-bits = 消费者组 "{ $group }" 有不小于 2^53 的 Offset：{ $items }。
+finding-offset-beyond-53-bits-advice = 请与分区的末端 Offset 比较。不要用会舍入大整数的工具（如 jq 1.6）重写该文件。
+finding-offset-key-twice = 消费者组 "{ $group }" 的 Offset 文件有重复的键。kaas 使用最后一个值：{ $items }。
+finding-offset-key-twice-advice = 确认最后一个值符合预期。下次提交会去除重复。
+finding-offset-key-unlikely = 消费者组 "{ $group }" 的 Offset 中有无效的主题名或分区号：{ $items }。
+finding-offset-key-unlikely-advice = 请修正写入这些键的客户端或工具。这些键本身无害。
+finding-offset-key-unreachable = 消费者组 "{ $group }" 有不符合“主题/分区”格式的键，OffsetFetch 无法返回它们：{ $items }。
+finding-offset-key-unreachable-advice = 请修正写入这些键的客户端或工具。这些键本身无害。
+finding-offset-of-unknown-partition = 消费者组 "{ $group }" 的 Offset 涉及 assignment.json 中不存在的分区：{ $items }。
+finding-offset-of-unknown-partition-advice = 这些分区不存在时无需处理。如果要创建它们，请让该组的消费者 seek 到起始位置。
+finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSON 数组。kaas 依次将其读作 offsets、metadata 和 fence。
+finding-offsets-by-position-advice = 查明是什么写入了该文件。下次提交会恢复正常格式。
+finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }
+finding-offsets-file-refused-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，修复或恢复该文件，重启其协调器（它会缓存 Offset），再启动消费者。请先保存该文件：
+finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文件中没有 Offset。
+finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
+finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
+finding-offsets-in-old-shape-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，把文件内容包进 {"{"}"offsets":…{"}"}，重启其协调器（它会缓存 Offset），再启动消费者。请先保存该文件：
+finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
+finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
+finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
+finding-offsets-white-space-advice = 无需处理。kaas 可以读取该文件。
+finding-offsets-without-fence = 消费者组 "{ $group }" 的 Offset 文件没有 fence，可能被过期的协调器覆盖。
+finding-offsets-without-fence-advice = 完成所有 broker 的 kaas 升级。该组下次提交新 Offset 时，新版 broker 会加上 fence。
+finding-paths-outside = 以下路径位于卷 "{ $root }" 之外，已忽略：{ $items }。
+finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析。
+finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
+finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
+finding-producer-id-beyond-block = { $broker } 可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
+finding-producer-id-beyond-block-advice = 将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
+finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
+finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
+finding-producer-ids-missing-advice = 如果卷上也没有该文件，请创建它，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
+finding-producer-ids-refused-advice = 重写该文件，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。请先保存该文件：
+finding-producer-ids-uneven = { $broker } 的生产者 id 块被编辑过：nextBlock 为 { $comes }，不是 { $block } 的倍数。
+finding-producer-ids-uneven-advice = 如果该值是被调高的，则无需处理。如果被调低，请将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。
+finding-returning-broker-stays-light = { $broker } 恢复后将只协调 { $count } 个消费者组，远低于平均水平，因为其他组已固定在别处。
+finding-returning-broker-stays-light-advice = 无需处理。kaas 没有迁移消费者组的命令；随着其他 broker 重启，这些组会重新分散。
+finding-slot-empty = 事务槽位 { $slot } 的文件为空。kaas 将其视为没有事务。
+finding-slot-empty-advice = 除非该槽位曾被使用，否则无需处理。
+finding-slot-never-read = 如果事务槽位为 slot-0.json 到 slot-{ $last }.json，kaas 不会读取该文件。
+finding-slot-never-read-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-slot-refused = kaas 无法解析事务槽位 { $slot }：{ $reason }该槽位中事务 id 的请求均以 COORDINATOR_NOT_AVAILABLE 失败。
+finding-slot-refused-advice = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。请先保存该文件：
+finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 "{ $group }" 提交的 Offset 不会被保存：事务的协调器是 { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+}，而该组的协调器是 { $owner ->
+    [nobody] （无）
+   *[other] { $owner }
+}。
+finding-transaction-group-elsewhere-advice = 这是 kaas 的缺陷。请让消费者在每次 commitTransaction() 之后调用 commitSync()，并使处理逻辑能容忍重复。
+finding-transaction-in-wrong-slot = 事务 id "{ $transaction }" 保存在槽位 { $slot }，但在 { $slots } 个槽位下 kaas 会到槽位 { $right } 查找。
+finding-transaction-in-wrong-slot-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-transaction-ongoing = { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+} 上的事务 "{ $transaction }" { $age ->
+    [unknown] 尚未结束，无法根据此副本确定其持续时间
+   *[other] 已持续至少 { $age } 秒
+}。其超时为 { $timeout } 秒。
+finding-transaction-ongoing-advice = 无需处理。kaas 会在事务超时后 10 秒内将其中止。
+finding-transaction-overdue = { $coordinator ->
+    [nobody] （无）
+   *[other] { $coordinator }
+} 上的事务 "{ $transaction }" 已持续至少 { $age } 秒。它本应在 { $timeout } 秒超时后的 10 秒内被中止。
+finding-transaction-overdue-advice = 如果再次复制结果相同，请检查协调器是否在运行、能否写入卷。在 kaas 中，重启生产者不会中止该事务。
+finding-transaction-owes-markers = 事务 "{ $transaction }" 处于 { $state }，{ $items } 的标记尚待写入。
+finding-transaction-owes-markers-advice = 协调器每 10 秒重试一次。如果稍后复制结果相同，请在其日志中查找 "txn marker"。
+finding-transaction-stuck-prepared = 事务 "{ $transaction }" 处于 { $state } 且没有分区，kaas 不会自行完成这种事务。其生产者会收到 CONCURRENT_TRANSACTIONS。
+finding-transaction-stuck-prepared-advice = 如果再次复制结果相同，请停止该生产者，并用新的 transactional.id 启动。用原 id 重启不会清除该状态。
+finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且没有{ $missing ->
+    [start] 开始时间
+   *[other] 超时设置
+}，因此永远不会超时。
+finding-transaction-without-timeout-advice = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者，发送一条消息并 flush，然后调用 abortTransaction()。若改为提交，被遗弃的消息也会一并提交。
+advice-variables = 命令中的 $RELEASE 是 Helm release 名称，$BOOTSTRAP 是 broker 的 host:port，$STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
+
+# The verdict on a volume.
+
+verdict-healthy = 健康：没有错误或警告
+verdict-degraded = 降级：并非所有 broker 都存活，但每个消费者组都有协调器
+verdict-inactive-broker = 无法确定：有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
+verdict-unlisted-broker = 无法确定：有 broker 不在列表中，可能正在重启，也可能已被移除
+verdict-incomplete = 没有错误或警告，但部分检查无法进行
+verdict-damaged = 副本不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由副本本身造成
+verdict-worst = { $problem ->
+    [no-broker] 没有存活的 broker{ $affected }
+    [no-assignment] 缺少 assignment.json
+    [bad-assignment] broker 无法解析 assignment.json
+    [unread-assignment] 无法读取 assignment.json
+    [offline] Offset 分区离线{ $affected }
+    [below-min-isr] Offset 分区低于 min.insync.replicas{ $affected }
+    [no-coordinator] { $groups }没有协调器
+    [fenced] { $groups }的提交全部失败
+    [bad-offsets] kaas 无法加载 { $groups }的 Offset
+    [conflicting-pins] { $groups }在 assignment.json 中有相互冲突的条目
+    [bad-slot] kaas 无法解析事务槽位
+    [stuck-transaction] 有事务无法结束{ $affected }
+    [wrong-slot] 有事务保存在错误的槽位中{ $affected }
+    [producer-ids] 生产者 ID 可能被重复分配
+    [unread-folder] 无法读取卷中的某个目录
+    [frozen] 有 broker 可能已卡死{ $affected }
+    [unstored-commits] 提交可能不会被保存{ $affected }
+    [draining] { $groups }仍固定在正在排空的 broker 上
+    [markers] 有事务标记尚未应用{ $affected }
+    [no-timeout] 有未结束的事务不会超时{ $affected }
+    [invalid-offsets] { $groups }的已提交 Offset 异常
+    [unfenced] { $groups }的 Offset 可能被过期的协调器覆盖
+    [broker-twice] assignment.json 重复列出了 broker
+    [repeated-pins] { $groups }在 assignment.json 中有重复的条目
+    [empty-id] 有固定的消费者组 ID 为空
+    [group-ids] 消费者组 ID 不适合用作文件名{ $affected }
+    [producer-files] 生产者 fence 文件或生产者 ID 文件已损坏或被修改
+    [unread-slot] kaas 可能不会读取某个事务槽位文件
+    [unread-file] 无法读取卷中的某个文件{ $affected }
+    [stopped] { $groups }没有成员，积压无人消费
+    [lag-skewed] { $groups }的积压分布不均
+    [unassigned] { $groups }有分区未分配给消费者
+    [under-replicated] Offset 分区的同步副本不足{ $affected }
+    [no-redundancy] Offset 分区无法承受 broker 故障{ $affected }
+    [mismatch] { $groups }的协调器在各表格中不一致
+    [rebalancing] { $groups }正在重平衡
+    [skewed] 协调器在各 broker 间分布不均
+   *[idle] { $groups }有成员未分配到分区
+}
+verdict-groups = { $count } 个消费者组
+verdict-affected = { $count ->
+    [0] {""}
+   *[other] ，影响 { $count } 个消费者组
+}
+verdict-with-counts = { $counts }。{ $rest }
+verdict-problems = { $errors } 个错误，{ $warnings } 个警告
+verdict-outage = { $state ->
+    [draining] 正在排空
+    [dead] 已宕机
+   *[gone] 已不在列表中
+}：{ $items }。
+verdict-outage-advice = 如果不是重启或缩容所致，请用 kubectl get pods 找到该 Pod，再用 kubectl describe pod 检查。
+verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
+verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组{ $unserved ->
+    [0] {""}
+   *[other] ，其中 { $unserved } 个没有协调器
+}。
+verdict-assignment = 分配 v{ $version }，由 { $broker } 于 { $time } 写入。
+verdict-no-assignment = 没有有效的 assignment.json，无法确定协调器。
+verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未显现。
+verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
+verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是副本不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
+verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $age } 秒内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
+verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
+verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
+
+# The same for several groups.
+
+moved-left = { $count } 个消费者组离开 { $broker }，该 broker { $state ->
+    [draining] 正在排空。
+    [dead] 已宕机。
+   *[gone] 已不在列表中。
+}
+moved-back = { $count } 个消费者组回到已恢复的 { $broker }。
+moved-alternates = { $count } 个消费者组迁移，因为槽位 { $slot } 的后备 broker 改变（存活数从 { $before } 变为 { $alive }）。
+moved-alternates-others = { $count } 个消费者组迁移，因为槽位 { $slot } 的后备 broker 改变。
+moved-rows = { $count } 个消费者组迁移，因为列出的 broker 数从 { $before } 变为 { $after }。
+moved-divisor = { $count } 个消费者组迁移，因为哈希除数从 { $before } 变为 { $after }。
+moved-entry-changed = { $count } 个消费者组被固定到另一个 broker。
+moved-entry-lost = { $count } 个消费者组从运行中的 broker 上取消固定。
+moved-entry-differs = { $count } 个消费者组被固定到与哈希结果不同的 broker。
+moved-entry-new = { $count } 个消费者组首次被固定。
+moved-hash-not-asked = { $count } 个消费者组没有协调器：哈希放置已关闭。
+moved-hash-asked = { $count } 个消费者组恢复按哈希放置。
+moved-nobody-alive = { $count } 个消费者组没有协调器：没有存活的 broker。
+moved-first-alive = 有 broker 恢复，{ $count } 个消费者组重新有了协调器。
+moved-readable = assignment.json 已有效，{ $count } 个消费者组有了协调器。
+moved-unreadable = { $count } 个消费者组没有协调器：没有有效的 assignment.json。
+
+# Why a group is coordinated where it is.
+
+explain-entry-none = 分配 v{ $version } 未固定该组。
+explain-entry = 分配 v{ $version } 将该组固定在 { $broker }（epoch { $epoch }）。
+explain-entry-several = 分配 v{ $version } 中该组有 { $entries } 个条目。broker 使用第一个：{ $broker }（epoch { $epoch }）。
+explain-hash = 组 id（{ $bytes } 字节）的 FNV-1a 哈希为 { $hash }（{ $hex }）。
+explain-slot = { $hash } mod { $divisor } 个 broker = 槽位 { $slot }：首选 broker 是 { $broker }。
+explain-no-rows = 分配中没有列出 broker。
+explain-preferred-alive = { $broker } 存活，因此哈希选择它。
+explain-preferred-down = { $broker } { $state ->
+     [draining] 正在排空
+     [dead] 已宕机
+    *[gone] 已离开
+ }。
+explain-alternate = 槽位 { $slot } mod { $alive } 个存活 broker = { $index }：后备 broker 是 { $broker }。
+explain-nobody-alive = 没有存活的 broker，哈希无从选择。
+explain-answer-agrees = 协调器是 { $broker }；固定条目与哈希一致。
+explain-answer-differs = 协调器是 { $broker }，因为固定条目优先于哈希（{ $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}）。
+explain-answer-draining = 该组固定在正在排空的 { $broker }。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-dead = 该组固定在已宕机的 { $broker }，目前没有协调器。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-no-row = 该组固定在不在列表中的 { $broker }，目前没有协调器。下一份分配将选择 { $hash ->
+    [nobody] （无）
+   *[other] { $hash }
+}。
+explain-answer-hash = 协调器是 { $broker }，按哈希放置。
+explain-answer-nobody = 该组没有协调器。
+explain-not-stored = 该组的提交会得到确认，但不会被保存：kaas 把组 ID 用作文件名，而{ $reason ->
+    [nul] 此 ID 含有 NUL 字符
+    [long] 此 ID 超过 { $limit } 字节
+   *[slash] 此 ID 中的斜杠指向一个 kaas 不会创建的目录
+}。协调器重启或变更后 Offset 即丢失。请改用其他 group.id，并在切换前用新 ID 提交当前位置。
+explain-stored-elsewhere = kaas 把组 ID 用作路径，因此该组的提交会得到确认，但要么不被保存，要么覆盖其他文件。请改用不含斜杠的 group.id，并在切换前用新 ID 提交当前位置。
+explain-unknown-group = 卷中没有该组的固定条目或 Offset。请检查拼写：任何 id 都能算出协调器。
+explain-transactional-offsets = 卷中有事务。如果该组通过 sendOffsetsToTransaction() 提交，而事务的协调器是另一个 broker，kaas 会丢失该提交且不报错，该组只是看似空闲。请在每次 commitTransaction() 之后调用 commitSync()。
+explain-idle = 该组最后一次保存提交时的分配为 v{ $version }，当前为 v{ $assignment }。它可能处于空闲状态。
+explain-offsets-not-loaded = 迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1。在此之前提交或重置 Offset 会抹掉其他所有分区已保存的 Offset。自动提交就可能造成这种情况。
+
+# What would change the coordinator.
+
+change-health = { $broker } { $health ->
+     [alive] 存活
+     [draining] 排空
+    *[dead] 宕机
+ }
+change-drop-entry = 取消固定
+change-add-entry = 固定到 { $broker }
+change-retarget-entry = 改为固定到 { $broker }
+counterfactual = { $changes }：迁移到 { $coordinator }
+counterfactual-dead = { $changes }：没有协调器，因为 { $coordinator } 已宕机
+counterfactual-nobody = { $changes }：没有协调器
+
+# Steps of a plan and what it assumes.
+
+plan-down = { $broker } 停止
+plan-drain = { $broker } 排空
+plan-back = { $broker } 启动
+plan-add = 添加 { $broker }
+plan-remove = 移除 { $broker }
+plan-rule = 规则 { $rule } 改为 { $variant }
+plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
+    [0] 更换
+   *[other] 至少更换一次
+}协调器，共迁移 { $moves } 次
+plan-go = 可以执行：每一步之后，每个消费者组都有协调器。
+plan-go-with-moves = 可以执行：每一步之后，每个消费者组都有协调器，但迁移可能丢失 Offset，请先备份。
+plan-no-go-outage = 不可执行：第 { $step } 步期间，{ $groups } 个消费者组中有 { $count } 个无法提交。
+plan-no-go-offsets = 不可执行：kaas 无法加载 { $count } 个消费者组的 Offset 文件，重启可能丢失其 Offset。
+plan-no-go-old-offsets = 不可执行：重启可能丢失以旧格式保存的 Offset。
+plan-no-go-producer-ids = 不可执行：重启后的 broker 可能分配正在使用的生产者 ID。
+plan-no-go-limit = 不可执行：计划超过了上限。
+plan-unknown-groups = 无法判断：输入中可能缺少消费者组。
+plan-unknown-frozen = 无法判断：有 broker 可能已卡死，而计划仍按运行中计。
+plan-unknown-errors = 无法判断：该卷有 { $count } 个计划未模拟的错误。
+plan-unknown-times = 无法判断：此副本没有修改时间，无法发现卡死的 broker。
+plan-unknown-limit = 无法判断：有一项上限无法检查。
+plan-verdict-none = 没有消费者组更换协调器
+plan-verdict-outage = 服务中断：{ $groups } 个消费者组中有 { $count } 个没有运行中的协调器
+plan-verdict-unknown = 已知的消费者组都不更换协调器，但输入不完整
+plan-rebalances = { $count } 次重平衡。最慢的消费者组约 { $seconds } 秒后恢复稳定。
+plan-rebalances-at-least = { $count } 次重平衡。最慢的组至少需要 { $seconds } 秒才能恢复稳定。
+plan-unconsumed = 约 { $seconds } 分区·秒未被消费。
+plan-unconsumed-at-least = 至少 { $seconds } 分区·秒未被消费。
+plan-controller-killed = 控制器被强制终止。须等待其 Lease 过期，它的消费者组约 17 秒内无法提交 Offset 或迁移。
+plan-offsets-can-be-lost = Offset 可能丢失：迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置 Offset 会抹掉该组其他分区的 Offset。自动提交就可能造成这种情况。此后，使用 auto.offset.reset=latest 的消费者会跳过记录。发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过记录的消费者。
+plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
+plan-if-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次（--how replace）。
+plan-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。请先运行 kaas-orrery analyze。
+plan-frozen-broker = 有 broker 已停止保存提交，可能已卡死，但计划仍按运行中计。请先检查；kaas-orrery analyze 会指出该 broker。
+plan-inactive-broker = 有 broker 近期没有提交。计划假设它没有卡死；kaas-orrery analyze 会指出该 broker。
+plan-corrupt-offsets = kaas 无法加载 { $count } 个消费者组的 Offset 文件。迁移或协调器重启后，这些组将按 auto.offset.reset 开始消费。
+plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
+plan-missing-files = 卷的副本不完整，可能缺少消费者组。请运行 kaas-orrery analyze 查看原因，并重新复制。
+plan-missing-activity = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。请使用 --active all 或 --active FILE。
+plan-excluded-activity = --active 排除了 { $count } 个可能有消费者的组。请去掉该选项，或在文件中列出活跃的组。
+plan-missing-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。可用 --partitions N 指定分区数。
+plan-missing-outage = 某一步之后有消费者组没有协调器，持续时间未知。请至少保持一个 broker 运行。
+plan-active-inferred = 活跃的消费者组（{ $count } 个）是在 assignment.json 中固定的组，或在其最近两个版本期间使用过的组。
+plan-active-entries = 活跃的消费者组（{ $count } 个）是在 assignment.json 中固定的组。
+plan-active-all = 所有消费者组（{ $count } 个）都是活跃的。
+plan-active-these = 只有列出的消费者组（{ $count } 个）是活跃的。
+plan-consumers = 每个活跃的组有 { $count } 个消费者（heartbeat.interval.ms={ $heartbeat }，session.timeout.ms={ $session }，max.poll.interval.ms={ $poll }），消费其已有 Offset 的分区。
+plan-assume-partitions = 没有 Offset 的消费者组消费 { $count } 个分区。
+plan-assume-sigterm = 重启的 broker 收到 SIGTERM，kaas 的处理与崩溃相同。它们仍留在 broker 列表中。
+plan-assume-replaced = 重启的 Pod 收到 SIGTERM 并离开 broker 列表，其他 broker 上未固定的消费者组也会因此迁移。
+plan-assume-down = 停机的 broker 收到 SIGKILL，并保持停止。
+plan-assume-sigkill = 被终止的 broker 收到 SIGKILL，在其消费者组迁移完成前保持停止。
+plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就已退出。
+plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
+plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
+plan-consumers-range = { $field ->
+    [count] 消费者数
+    [heartbeatIntervalMs] heartbeat.interval.ms
+    [sessionTimeoutMs] session.timeout.ms
+    [maxPollIntervalMs] max.poll.interval.ms
+   *[partitions] 分区数
+} 必须是 { $low } 到 { $high } 之间的整数，实际为 { $found }。
+plan-consumers-heartbeat = heartbeat.interval.ms 必须小于 session.timeout.ms。
+plan-metric = { $metric ->
+    [moved] 迁移次数
+    [touched] 迁移的消费者组数
+    [unserved] 没有协调器的消费者组数
+    [unowned] 未消费的分区·秒
+   *[recovery] 恢复秒数
+}
+plan-limit-invalid = --fail-on 的上限 "{ $value }" 无效，应为 { $known }。在 shell 中请加引号。
+gate-frozen-brokers = 请先确认这些 broker 能够响应：{ $items }。
+gate-no-offsets = 卷中没有 Offset 文件，可能缺少消费者组。请确认副本包含 __consumer_offsets 中的文件。
+gate-no-listed-group = 列为活跃的消费者组都不在卷中。请检查组 ID，并确认列表来自此集群。
+gate-unchecked = { $result }{ $reason }
+plan-limit-passed = { $metric }未超过上限：{ $value }，上限为 { $limit }。
+plan-limit-exceeded = { $metric }超过上限：{ $value }，上限为 { $limit }。
+plan-limit-unknown = 无法检查{ $metric }的上限。{ $reason }
+plan-wrong = { $rule }={ $variant } 时：{ $than ->
+    [same] 迁移次数相同
+   *[other] 迁移 { $moves } 次，而不是 { $instead } 次
+}{ $served ->
+    [all] 。
+   *[other] ；{ $unserved } 个消费者组没有协调器。
+}
+plan-wrong-unknown = { $rule }={ $variant } 时：消费者组过多，未模拟。
+plan-order-better = 按 { $order } 的顺序只需迁移 { $moves } 次，而不是 { $instead } 次，在{ $which ->
+    [all] 全部
+   *[other] 已尝试的
+} { $orders } 种顺序中最少。
+plan-order-best = 没有迁移更少的重启顺序（已尝试{ $which ->
+    [all] 全部
+   *[other] 其中
+} { $orders } 种）。

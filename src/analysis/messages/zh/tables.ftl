@@ -1,0 +1,190 @@
+## Reading Kafka's admin tables
+
+tables-more-unread = 另有 { $count } 行无法读取。
+
+## The verdict
+
+tables-healthy = 健康：没有错误或警告
+tables-incomplete = 未发现问题，但部分检查需要更多表格
+tables-summary-groups = Apache Kafka，{ $count ->
+    [0] 输入中没有消费者组
+   *[other] { $count } 个消费者组
+}
+tables-summary-topic = { $count } 个 Offset 分区分布在 { $brokers } 个 broker 上，{ $minimum }
+tables-min-isr = min.insync.replicas={ $minimum }
+tables-min-isr-unknown = min.insync.replicas 未知
+tables-summary-brokers = kcat -L 列出了 { $count } 个 broker，但没有 __consumer_offsets
+tables-damaged = 不完整：部分行无法读取
+tables-lagging = 消费者组“{ $group }”{ $unknown ->
+    [0] 积压
+   *[other] 至少积压
+} { $lag } 条记录
+tables-no-trend = 单张表格看不出积压是在增长还是在减少。请一分钟后再次查看这些组，并用 kaas-orrery diff 比较两次结果。
+tables-lag-total = 积压：{ $unknown ->
+    [0] {""}
+   *[other] {"至少 "}
+}{ $lag } 条记录
+tables-lag-most = { $total }；最多的是消费者组“{ $group }”的分区 { $partition }{ $owner }，有 { $lag } 条
+tables-lag-owner = （成员 { $member }）
+tables-needs-owners = 表格在分区所有者之前就已结束，以下消费者组的所有者未检查：{ $items }。请将输出重定向到文件。
+tables-skipped = 已跳过表格之外的文本（共 { $count } 行）
+tables-needs-topic = 未检查 leader 和同步副本。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
+tables-needs-list = 集群中可能还有输入未列出的消费者组。请补充 kafka-consumer-groups --list --state 的输出。
+tables-needs-state = { $count } 个消费者组的状态或成员数未知。请补充 kafka-consumer-groups --describe --all-groups --state 的输出。
+tables-replaced-topic = __consumer_offsets 有多份内容不同的描述，只使用了最后一份。请只提供当前的那份。
+tables-needs-members = 以下消费者组有成员，但表格中没有其分区：{ $items }。请补充 kafka-consumer-groups --describe --all-groups --members 的输出。
+tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充 kafka-consumer-groups --describe --all-groups 的输出。
+
+## Findings
+
+finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
+finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
+finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
+tables-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
+finding-offsets-below-min-isr-advice = 启动或修复未同步的 broker，或用 kafka-reassign-partitions 增加副本。降低 __consumer_offsets 的 min.insync.replicas 可立即恢复提交，但再发生一次故障就可能丢失这些提交。
+finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
+finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。
+finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
+finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
+finding-coordinators-skewed = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
+tables-skewed-groups = 协调器分布不均：{ $total } 个消费者组中，broker { $broker } 协调 { $count } 个，broker { $other } 只协调 { $fewest } 个。
+tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
+finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred；否则用 kafka-reassign-partitions 调整副本顺序。
+finding-coordinator-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
+finding-coordinator-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
+finding-group-rebalancing = 消费者组“{ $group }”在查询时正在重平衡。
+finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请用 kaas-orrery diagnose 分析其协调器和消费者的日志。
+finding-partitions-unassigned = 消费者组“{ $group }”有成员，但所消费的主题中有 { $count } 个分区未分配：{ $items }。
+finding-partitions-unassigned-advice = 协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡。
+finding-idle-members = “{ $group }”的 { $total } 个成员中有 { $count } 个空闲；该组消费 { $partitions } 个分区{ $named ->
+    [0] 。
+   *[other] 。空闲成员：{ $items }。
+}
+finding-idle-members-advice = 一个分区在一个组内只有一个消费者。如果空闲成员不是备用实例，请减少消费者。增加分区也可以，但无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
+finding-empty-group-lag = 消费者组“{ $group }”没有成员，{ $unknown ->
+    [0] 积压
+   *[other] 至少积压
+} { $lag } 条记录。
+finding-empty-group-lag-advice = 对批处理任务和手动分配分区的消费者，这是正常的。否则请尽快启动消费者，以免未读记录因主题的保留期被删除，或 Offset 因 offsets.retention.minutes（默认 7 天）被删除。
+tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }）。同步副本少于 min.insync.replicas 的分区无法提交。未同步的 broker：{ $brokers }。
+tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一个副本，其 broker 停止期间无法写入。
+finding-lag-skewed = 消费者组“{ $group }”的分区 { $partition }{ $owner } 积压 { $lag } 条记录，而该主题的中位数为 { $median }。{ $total } 个分区中有 { $count } 个远高于中位数。
+tables-skewed-member = 消费者组“{ $group }”的成员 { $member } 积压 { $lag } 条记录，而各成员的中位数为 { $median }。{ $total } 个成员中有 { $count } 个远高于中位数。
+finding-lag-skewed-advice = 一分钟后再次查看该组，并对两张表格运行 kaas-orrery diff。如果已提交的 Offset 不变，请在该成员的日志中查找它无法处理的记录。如果在前进，说明该分区的记录比其他分区多，或其成员较慢；只有该成员拥有多个分区时，增加消费者才有用。重置 Offset 会跳过未读的记录。
+
+## diff
+
+tables-diff-headline = { $total ->
+    [1] 消费者组“{ $group }”
+   *[other] { $total } 个消费者组中有 { $count } 个
+}{ $trend ->
+    [stalled] 已停滞
+    [slow] 太慢，无法追上
+    [reset] 的 Offset 比之前更早
+    [catching-up] 正在追赶
+    [unknown] 没有可比较的 Offset
+   *[caught-up] 已追上
+}
+tables-diff-reversed = 第二份表格早于第一份，或其主题被重新创建过。请交换参数
+tables-diff-no-offsets = 没有可比较的积压：没有消费者组在两份表格中都有 Offset
+tables-diff-interval = 两份表格相隔 { $time }。
+tables-diff-no-interval = 表格中没有时间，因此未估算剩余时间，两次提交之间到达的记录也可能被当作消费缓慢。请在每条命令前运行 date，或指定 --interval（库：intervalMs）。
+tables-diff-same = 没有任何 Offset 发生变化。请确认两份输入不是同一份输出。
+tables-diff-commits = 表格显示的是提交而不是处理：提交间隔长于两份表格间隔的消费者看起来也像停滞。
+tables-diff-coordinators = { $total } 个消费者组中有 { $count } 个更换了协调器。
+tables-moved-leader = 其 Offset 分区更换了 leader。
+tables-moved-offline = 其 Offset 分区已离线。
+tables-trend-unknown = 没有分区在两份表格中都有已提交的 Offset。
+tables-trend-partial = 已比较的分区几乎没有积压，但其他分区无法比较。
+tables-trend-caught-up = 积压从 { $before } 变为 { $after }。
+tables-trend-stalled = 期间新增 { $produced } 条记录，该组没有任何提交。积压从 { $before } 变为 { $after }。
+tables-trend-stopped = 该组没有成员；期间新增 { $produced } 条记录，没有任何提交。积压从 { $before } 变为 { $after }。
+tables-trend-stuck = { $total } 个分区中有 { $count } 个有积压且没有新的提交：{ $items }。其他分区前进了 { $consumed } 条记录。
+tables-trend-slow = 期间新增 { $produced } 条记录，该组消费了 { $consumed } 条。积压从 { $before } 变为 { $after }。
+tables-trend-growing = 积压从 { $before } 变为 { $after }，但以下分区没有减少：{ $items }。
+tables-trend-reset = 以下分区已提交的 Offset 后退了：{ $items }。该组的 Offset 被重置，会再次读取这些记录。
+tables-trend-catching-up = 期间新增 { $produced } 条记录，该组消费了 { $consumed } 条。积压从 { $before } 变为 { $after }。
+tables-trend-time-left = 期间新增 { $produced } 条记录，该组消费了 { $consumed } 条。按此速率，{ $after } 条积压约在 { $left }后消除。
+tables-trend-waiting = { $trend }有 { $count } 个分区有积压且没有新的提交。其成员在提交其他分区，因此它们可能只是在排队。请稍后再比较一次。
+tables-trend-not-compared = { $trend }有 { $count } 个分区因某份表格中没有已提交的 Offset 而未计入。
+tables-trend-former-topics = { $trend }有 { $count } 个分区因其主题没有成员消费而未作判断。
+tables-duration = { $count } { $unit ->
+    [minutes] 分钟
+    [hours] 小时
+    [days] 天
+   *[seconds] 秒
+}
+
+## Conditions of analyze
+
+gate-invalid = { $value } 不是有效条件；应为 error、warning、info、none 或 "lag>N"
+gate-lag-in-volume = kaas 卷中没有日志末端 Offset，因此看不出积压。"lag>N" 需要 kafka-consumer-groups --describe 的输出。
+gate-findings = --fail-on { $severity }：有 { $count } 项发现达到或超过此级别。
+gate-not-checked = --fail-on { $severity } 无法通过，因为部分检查未能运行。
+gate-not-healthy = --require-healthy：{ $verdict }
+gate-damaged = 部分输入被截断或无法读取。
+gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }）积压最多达 { $lag } 条记录。
+gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有已提交的 Offset。
+gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
+
+## explain
+
+tables-explain-served = Kafka broker { $broker } 协调“{ $group }”（__consumer_offsets 的分区 { $partition }）
+tables-explain-absent = 表格中没有消费者组“{ $group }”；它将由 Kafka broker { $broker } 协调（__consumer_offsets 的分区 { $partition }）
+tables-explain-unwritable = Kafka broker { $broker } 协调“{ $group }”，但无法写入 __consumer_offsets 的分区 { $partition }
+tables-explain-offline = “{ $group }”没有协调器：__consumer_offsets 的分区 { $partition } 离线
+tables-explain-unknown = 在 Apache Kafka 中，“{ $group }”由 __consumer_offsets 分区 { $partition } 的 leader 协调
+tables-step-hash = 组 ID 的 Java String.hashCode 为 { $hash }，经 Kafka 的 Utils.abs 得到 { $absolute }。
+tables-step-partition = { $absolute } 对 Offset 分区数 { $count } 取模，得到分区 { $partition }。
+tables-step-leader = 该分区的 leader 是 broker { $broker }（副本 { $replicas }；同步副本 { $isr }）。
+tables-step-reported = 表格显示协调器是 broker { $broker }。
+tables-step-rpk = rpk 显示该组位于 __consumer_offsets 的分区 { $partition }。按 Kafka 的哈希和 { $count } 个分区会得到另一个分区，因此该集群是 Redpanda，或分区数不同。
+tables-step-offline = 该分区（副本 { $replicas }）没有 leader，因此 FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
+tables-step-unknown = 该分区的 leader 就是协调器，无法根据 broker 列表算出。
+tables-assumed-partitions = 分区按默认值 offsets.topic.num.partitions={ $count } 计算。
+tables-ignored-partitions = 已忽略指定的分区数，因为表格显示有 { $count } 个分区。
+tables-unknown-group = 表格中没有消费者组“{ $group }”。{ $hint }
+tables-failover = 如果 broker { $broker } 停止，broker { $next } 会接管该组，成员和 Offset 均保留。
+tables-failover-unwritable = 如果 broker { $broker } 停止，broker { $next } 会接管，但同步副本不足，无法接受提交。
+tables-failover-none = 如果 broker { $broker } 停止，该组将没有协调器：没有其他同步副本。
+tables-preferred = 只要 broker { $broker } 处于同步状态，首选 leader 选举就会把该组迁移过去。
+
+## assign
+
+tables-assign-topics = 表格不显示订阅。假定每个成员都订阅：{ $items }。
+tables-assign-members = --describe 不显示空闲成员和实例 ID。补充 --describe --members 的输出即可包含它们。
+tables-assign-custom = 该组使用的分配器“{ $assignor }”未建模。
+tables-assign-nothing = 表格中没有成员及其分区。请提供稳定消费者组的 kafka-consumer-groups --describe 或 --describe --members --verbose 输出。
+tables-assign-several = 多个消费者组有成员：{ $items }。请用 --group（在库中用 groupFromTables()）选择一个。
+
+## plan
+
+tables-brokers = Broker { $items }
+tables-move-offline = Offset 分区 { $partition } 已没有同步副本。
+tables-move-preferred = Offset 分区 { $partition } 回到首选 leader。
+tables-move-elected = 第一个可用的同步副本成为 Offset 分区 { $partition } 的 leader。
+tables-plan-needs-topic = 制定计划需要 Offset 分区的副本信息。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
+tables-plan-broker = Broker“{ $broker }”没有 __consumer_offsets 的副本。现有 broker ID：{ $items }。
+tables-plan-rule = 规则变体仅适用于 kaas。
+tables-plan-no-go = 不可执行：某一步会使 { $total } 个 Offset 分区中的 { $count } 个离线或低于 min.insync.replicas。
+tables-plan-unknown-input = 无法判断：输入中有失败的命令、无法读取的行，或相互矛盾的 __consumer_offsets 描述。
+tables-plan-unknown-min-isr = 无法判断：每个 Offset 分区都保有 leader，但输入未显示 min.insync.replicas。
+tables-plan-unknown-groups = 无法判断：所有 Offset 分区都保持可写，但输入中可能缺少消费者组。
+tables-plan-outage = 服务中断：{ $total } 个消费者组中有 { $count } 个无法提交或重平衡
+tables-plan-unwritable = { $total } 个 Offset 分区中有 { $count } 个将离线或低于 min.insync.replicas
+tables-plan-leaders = { $total } 个 Offset 分区中有 { $count } 个更换 leader
+tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器。{ $count ->
+    [0] 迁移本身不会引起重平衡。
+   *[other] 重平衡 { $count } 次。
+}
+tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。除非计划重启其 broker，否则副本保持未同步。
+tables-plan-outage-time = 某一步会使 Offset 分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
+tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，消费者组均视为活跃（{ $count } 个）。
+tables-plan-consumers = 消费者的行为与 heartbeat.interval.ms={ $heartbeat } 的 classic Java 消费者相同。成员数未知的组按 { $count } 个计算。
+tables-plan-shutdown = SIGTERM 触发受控关闭，broker 停止前先迁移 leader。
+tables-plan-kill = 被强制终止的 broker 在会话超时（broker.session.timeout.ms=9000）之前仍是 leader。
+tables-plan-demote = 排空的 broker 交出 leader 身份，并保持同步。
+tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其首选分区。Kafka 默认每 300 秒检查一次。
+tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
+tables-plan-remove = 被移除 broker 的副本不会重新分配。
+tables-plan-scope = 控制器仲裁保持可用，且只选举同步副本。不包括其他主题和加载 Offset 的时间。

@@ -1,0 +1,65 @@
+## Course and runbook
+
+course-basics = 基础
+course-incidents = 常见故障
+course-kaas = kaas 与 Kafka 的不同之处
+course-history = 历史：旧版本的问题
+runbook-both = Kafka 和 kaas
+runbook-kafka = 仅 Kafka
+runbook-protocol = Kafka 协议中的错误
+runbook-kaas = 仅 kaas
+runbook-old-kaas = 0.3 之前的 kaas
+runbook-scoped = { $scope }：{ $text }
+runbook-explanation = { $symptom }{ $cause }
+
+## Drills
+
+drill-briefing = 消费者组 `{ $group }` 在 { $system } 上消费 `{ $topic }`。{ $alert }
+drill-alert-duplicates = 负责人报告有些记录被处理了两次。
+drill-alert-lag = 流量没有变化，消费延迟却上升了。
+drill-alert-commits = 告警显示它已提交的 Offset 停止了增长。
+drill-alert-exit = 告警显示运行中的消费者少于已启动的数量。
+drill-lab-offsets = 批处理任务 `{ $group }` 上次读取 `{ $topic }` 是在十天前。它今晚将以 `auto.offset.reset=latest` 再次运行，可以重复处理记录，但不能跳过任何记录。请用 `kafka-consumer-groups` 检查该组并修复。
+drill-lab-offsets-skip = 这些 Offset 可能跳过记录，因为无法得知任务停在何处。请再试一次。
+drill-lab-offsets-cause = `{ $group }` 没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了该组及其 Offset，任务原本会从 topic 末尾开始。用 `--to-earliest` 重置不会跳过任何记录。为避免再次发生，请把保留时间调到大于两次运行的最长间隔。
+drill-lab-outage = 消费者组 `{ $group }` 不再提交 `{ $topic }` 的 Offset，新的消费者无法加入，`kafka-consumer-groups` 也会超时。请用 `kafka-topics --describe --topic __consumer_offsets` 找出原因，并在页面上修复集群。
+drill-lab-outage-cause = `__consumer_offsets` 的副本数为 1，而 `{ $group }` 所在分区的 broker 已宕机。其他 broker 无法成为该分区的 leader，因此在它恢复之前，该组没有协调器。为避免再次发生，请为该 topic 配置三个副本。
+drill-group = 消费者组
+drill-consumers = 消费者
+drill-brokers = Broker
+drill-settings = 设置
+drill-consumer-log = 消费者日志
+drill-broker-log = Broker 事件
+drill-log-started = 进程已启动
+drill-log-exited = 进程已退出
+drill-log-leaving = { $timer ->
+    [none] 离开组：消费者正在关闭
+   *[other] 离开组：consumer poll timeout has expired
+    }
+drill-log-found = 发现协调器 { $broker }
+drill-log-lost = 协调器 { $broker } 不可用或无效
+drill-log-failed = { $api } 失败：{ $error }
+drill-log-assigned = 分配到分区 [{ $partitions }]
+drill-log-revoked = 放弃分区 [{ $partitions }]
+drill-log-added = 成员 { $member } 已加入
+drill-log-removed = { $timer ->
+    [none] 成员 { $member } 已离开
+   *[other] 成员 { $member } 已失效并被移除
+    }
+drill-log-state = 该组进入 { $state }，generation 为 { $generation }
+drill-log-unloaded = 已卸载该组
+drill-log-loaded = 已加载该组
+drill-log-offsets = 已删除过期的 Offset
+
+built-in-title = { $name ->
+    [design-stable-divisor] 为什么哈希要对全部 broker 取模
+    [design-fallback] 宕机 broker 上的组去往何处
+    [design-two-tiers] 为什么丢失固定项会迁移健康的组
+    [design-first-pin] 为什么首个固定项必须与哈希一致
+    [design-sweep] 为什么清理要遍历内存中的组
+    [design-read-filter] 为什么列表只显示 broker 自己的组
+    [design-lazy-takeover] 惰性接管，以及过早提交丢失的 Offset
+    [design-transactions] 为什么事务 Offset 要等到事务提交
+    [design-apache-kafka] Apache Kafka 中的同一故障
+   *[tour] 两分钟导览
+}

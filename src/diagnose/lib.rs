@@ -1,0 +1,47 @@
+//! Finds why consumer groups fail, from logs, settings, admin tables and volumes.
+//!
+//! It does not parse files, which `orrery-input` does, and draws nothing.
+//!
+//! ```
+//! # mod orrery { pub use {orrery_diagnose as diagnose}; }
+//! use orrery::diagnose::{Inputs, Options};
+//!
+//! let mut inputs = Inputs::default();
+//! inputs.add("broker.log", b"Member m-1 in group billing has failed, removing it from the group");
+//! let report = inputs.report(Options::default());
+//! assert_eq!(report.diagnoses[0].cause.id(), "session-timeout");
+//! ```
+//!
+//! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
+//! causes in each group, and `assemble` writes the [`Report`].
+
+mod advised;
+mod assemble;
+mod facts;
+mod finding;
+mod group;
+pub mod incident;
+mod inputs;
+mod mask;
+mod names;
+mod report;
+mod rules;
+mod snapshots;
+mod timeline;
+mod verdict;
+
+/// The keys of the messages in `messages/`.
+#[doc(hidden)]
+pub mod keys {
+    pub(crate) use orrery_input::keys::*;
+    use orrery_model::base::messages::{Catalogue, Key, Translations};
+
+    include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+}
+
+pub use self::advised::AdvisedDiagnosis;
+pub use self::inputs::Inputs;
+pub use self::report::{
+    Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,
+    TimelineEntry,
+};

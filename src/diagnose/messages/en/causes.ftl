@@ -1,0 +1,281 @@
+# The catalogue of causes, the runbook and drills.
+
+poll-timeout-title = A consumer took too long between polls
+poll-timeout-explanation = The application did not call `poll()` within `max.poll.interval.ms`, so the consumer gave up its membership. Its partitions go to other members, its next commit fails, and the uncommitted records are processed again.
+poll-timeout-confirmation = The consumer logs `poll timeout has expired` (Java) or `MAXPOLL` (librdkafka), and the coordinator logs a LeaveGroup unless the member is static. The Java metric `time-between-poll-max` gives the longest gap.
+poll-timeout-advice-batch = Lower `{ $batch }`, or raise `{ $poll }` above the time of the slowest batch. A hung consumer then keeps its partitions longer.
+poll-timeout-advice-librdkafka = Raise `{ $poll }` above the longest processing time, or pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
+poll-timeout-advice-kafkajs = Call `heartbeat()` during long work in `eachMessage` or `eachBatch`, and raise `rebalanceTimeout` above the longest processing time.
+poll-timeout-advice-sarama = Return from `ConsumeClaim` as soon as `session.Context()` is done, and keep `{ $poll }` above the longest processing time.
+poll-timeout-advice-kafka-go = There is no poll interval. Functions passed to `Generation.Start` must return within `{ $poll }` after their context ends.
+poll-timeout-advice-franz-go = With `kgo.BlockRebalanceOnPoll`, limit each batch with `PollRecords` and call `AllowRebalance` within `{ $poll }`.
+poll-timeout-advice-aiokafka = `getmany()` returns any number of records unless you set `{ $batch }` or pass `max_records`.
+poll-timeout-advice-spring = The error handler's back-off also counts. For long delays use `ContainerPausingBackOffHandler`, which keeps polling.
+poll-timeout-advice-streams = Look for blocking calls in processors and punctuators; they run on the polling thread.
+poll-timeout-advice-worker = Take a thread dump to find the connector or task that blocks the herder thread while it starts or stops. If it is only slow, raise `{ $poll }` in the worker's configuration.
+poll-timeout-advice-task = Set these in the connector's configuration, and check the system that `put()` writes to.
+
+session-timeout-title = A consumer stopped sending heartbeats
+session-timeout-explanation = The coordinator received no heartbeat for a whole session timeout and removed the member. The process was killed, frozen or cut off from the network. Its partitions were not consumed until the session expired.
+session-timeout-confirmation = The coordinator's log shows `heartbeat expiration` or `session expired`; kaas logs neither. The consumer's log has a gap or connection errors just before that time.
+session-timeout-advice-kafkajs = The client sends no heartbeats while a handler runs. Call `heartbeat()` during long work, or raise `sessionTimeout` above the longest processing time.
+session-timeout-advice-aiokafka = Heartbeats share the event loop with your code. Set `enable_auto_commit=False`, move blocking calls to `run_in_executor`, await them, and then call `commit()`. Auto-commit would run during the work and cover all that `getmany()` returned, so a crash would lose the unprocessed records.
+session-timeout-advice-kafka-python = Heartbeats come from a Python thread. Look for native code that holds the GIL, and do not use a consumer across `fork()`.
+session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault. Close the consumer on shutdown; static members and, by default, Kafka Streams stay in the group even then.
+session-timeout-advice-classic = To tolerate pauses, raise `{ $session }`. A crash then takes longer to detect.
+session-timeout-advice-consumer = To tolerate pauses, run `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`. For more than 60 s, first raise `group.consumer.max.session.timeout.ms` on the brokers.
+
+member-churn-title = Consumers keep joining and leaving
+member-churn-explanation = Every join and every leave starts a rebalance. Typical sources are a restart loop, an autoscaler, and a health check or script that uses the same `group.id`. A few rebalances during a deployment are normal.
+member-churn-confirmation = The coordinator's log shows which client id joins repeatedly, and that client's log shows why it closes. On kaas, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members` several times.
+member-churn-advice-source = Keep the consumer running instead of recreating it. Give health checks and scripts their own group id; a new group starts without offsets.
+member-churn-advice-worker = Find out why the workers restart. The tasks of a departed worker stay unassigned for up to `scheduled.rebalance.max.delay.ms`, 5 min by default.
+member-churn-advice-kafkajs = An error thrown by a handler restarts the consumer once the retries are used up. Look for `Crash` in its log.
+member-churn-advice-sarama = When one `ConsumeClaim` returns, the whole session ends and the group rebalances. Retry a failed record, or save it to a dead-letter topic, before you continue: marking a later record commits past the failed one and loses it. If neither succeeds, return without marking it.
+member-churn-advice-static = With its own consumer property `group.instance.id`, a consumer that returns within the session timeout, with the same topics, causes no rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-sarama = With its own `Consumer.Group.InstanceId`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-franz-go = With its own `kgo.InstanceID`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+member-churn-advice-static-python = In recent releases, a consumer with its own `group_instance_id` can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance, and a consumer that then starts at the end skips its records. After changing topics, stop one member for longer than the session timeout to force a rebalance.
+
+coordinator-moved-title = The coordinator moved to another broker
+coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can erase the offsets of the other partitions.
+coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. The consumer's log names both brokers in `Discovered group coordinator`; librdkafka needs `debug=cgrp`.
+coordinator-moved-advice-offsets = Check for lost offsets: look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where `{ $reset }` says, and skips or repeats records. To reset it, stop the consumers and list every partition with `--from-file`: kaas can drop those left out.
+coordinator-moved-advice-wait = Consumers reconnect without a restart. If the move was unplanned, find out why the previous coordinator stopped.
+coordinator-moved-advice-kafka = Stop brokers with SIGTERM and allow time for a controlled shutdown. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
+coordinator-moved-advice-kaas = Before restarting the next broker, copy the offsets files and check that the group is Stable with one member per consumer: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`.
+coordinator-moved-advice-if-kaas = This assumes Apache Kafka. On kaas a move can lose committed offsets: see `kaas-orrery runbook coordinator-moved`.
+
+coordinator-unavailable-title = The group has no working coordinator
+coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
+coordinator-unavailable-confirmation = To confirm on Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`. On kaas, run `kaas-orrery analyze /data/__cluster`.
+coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition; `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` lists them. Restarting consumers does not help.
+coordinator-unavailable-advice-replication = If the topic has one replica, add two with `kafka-reassign-partitions.sh`. If it does not exist, check `offsets.topic.replication.factor`.
+coordinator-unavailable-advice-min-isr = Writes need `min.insync.replicas` replicas in sync. Keep that setting below the replication factor of `__consumer_offsets`. Lowering it to 1 can lose commits in the next failure.
+coordinator-unavailable-advice-topic = If `__consumer_offsets` cannot be created, start more brokers or set `offsets.topic.replication.factor` to at most their number. A single broker needs `offsets.topic.replication.factor=1`.
+coordinator-unavailable-advice-size = If the assignment cannot be stored, read the exception in the coordinator's log. For `RecordTooLargeException`, raise `max.message.bytes` of `__consumer_offsets`, or use fewer members or topics.
+coordinator-unavailable-advice-network = If the coordinator does not respond, check that the consumer can reach the address in its `advertised.listeners`. Restart the broker if it is frozen.
+coordinator-unavailable-advice-refuses = If the broker that FindCoordinator names keeps answering `NOT_COORDINATOR`, check that each address in `advertised.listeners` leads to that one broker, not to a shared load balancer. Then look for a failed load of `__consumer_offsets` in its log, and restart it.
+coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log. If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
+coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Run `kaas-orrery analyze /data/__cluster`.
+coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl delete pod POD` for a coordinator that does not respond. Save the offsets files first, because a failover can lose offsets. Check that `kubectl get lease kaas-controller` names a running broker.
+
+rebalance-timeout-title = A consumer held up a rebalance
+rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
+rebalance-timeout-confirmation = The coordinator's log names the removed member. That consumer's log shows what it was doing, as does a thread dump while it is still stuck.
+rebalance-timeout-advice-work = Process smaller batches and keep rebalance callbacks short. Stop a consumer that is stuck.
+rebalance-timeout-advice-limit = The rebalance timeout is `{ $poll }`. Raising it keeps the member, but the others wait longer.
+rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_ms`, by default equal to `{ $session }`. Raising it keeps the member, but the others wait longer.
+
+coordinator-loading-title = The coordinator is still loading the group
+coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
+coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
+coordinator-loading-advice-wait = Wait; a broker restart begins the load again. Then check the partition sizes with `kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe --topic-list __consumer_offsets`, and repair the log cleaner if they keep growing.
+
+metadata-changed-title = Topics, partitions or subscriptions changed
+metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
+metadata-changed-confirmation = The group leader's log lists the old and new partition counts in `cached metadata has changed`. With `group.protocol=consumer`, the coordinator's log shows the change.
+metadata-changed-advice-expected = One rebalance per change needs no action. If it repeats, narrow the subscription pattern and give all members the same topics.
+metadata-changed-advice-new-partitions = A new partition has no offset: if `{ $reset }` starts at the end, its first records are skipped.
+metadata-changed-advice-cooperative = With `CooperativeStickyAssignor` in `{ $assignor }`, members keep consuming the partitions that do not move. To change to it, deploy twice, first with both assignors. Unlike `range`, it does not keep co-partitioned topics together.
+metadata-changed-advice-librdkafka = With `cooperative-sticky` in `{ $assignor }`, members keep consuming the partitions that do not move. Stop all members to change to it; rebalance callbacks must then use `incremental_assign` and `incremental_unassign`. Unlike `range`, it does not keep co-partitioned topics together.
+metadata-changed-advice-kafka-go = Added partitions trigger a rebalance only with `WatchPartitionChanges`.
+
+offsets-expired-title = The committed offsets expired
+offsets-expired-explanation = The group had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. Its consumers now start at `auto.offset.reset` and skip or repeat records. A new group has no offsets either, and since Kafka 4.0 describing any unknown group gives `GROUP_ID_NOT_FOUND`. Older releases could also delete an empty group during its first transactional commit (KAFKA-19163).
+offsets-expired-confirmation = One retention period after the last consumer stopped, the coordinator's log shows `expired offsets` (Kafka 3) or `tombstone records while cleaning up group metadata` (Kafka 4).
+offsets-expired-advice-reset = Stop the consumers and preview a reset to a UTC time before the oldest unprocessed record of any partition: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-datetime YYYY-MM-DDTHH:mm:SS.sss --dry-run`. A later time skips records; an earlier one repeats them. If the offsets are right, repeat it with `--execute` in place of `--dry-run`.
+offsets-expired-advice-retention = Raise `offsets.retention.minutes` on the brokers above the longest time between runs. It applies to every group.
+
+duplicate-instance-id-title = Two consumers use the same group.instance.id
+duplicate-instance-id-explanation = Only one member can hold an instance id. The classic protocol fences the older consumer. The consumer protocol rejects the newer one, also when the older one has crashed and its session has not expired yet. Both errors are fatal.
+duplicate-instance-id-confirmation = The logs of two consumers show the same instance id. `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members` shows which host holds it.
+duplicate-instance-id-advice-unique = Give each consumer its own instance id, such as the pod name of a StatefulSet, and stop the old process before its replacement starts.
+duplicate-instance-id-advice-task = Remove `consumer.override.group.instance.id` from the connector and `consumer.group.instance.id` from the workers: several tasks get the same value.
+duplicate-instance-id-advice-crash = After a crash, restart the consumer once the old session has expired (45 s by default), or remove its instance id.
+
+protocol-mismatch-title = A consumer's assignor or protocol is not supported
+protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
+protocol-mismatch-confirmation = To confirm, compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
+protocol-mismatch-advice-java = Add the group's current assignor to `{ $assignor }`. To change assignors, deploy twice: first with both, then with only the new one.
+protocol-mismatch-advice-librdkafka = Set `partition.assignment.strategy` to the group's current assignor. librdkafka cannot combine eager and cooperative assignors, so stop all members to change between them.
+protocol-mismatch-advice-kafkajs = Give all members the same `partitionAssigners`. Other client libraries do not have the default one, `RoundRobinAssigner`.
+protocol-mismatch-advice-other = With the Go and Python clients, add the group's current assignor to the consumer's list. If the library lacks it, give all members one that they have in common, such as range.
+protocol-mismatch-advice-sarama = The list is `{ $assignor }`; the default is range only.
+protocol-mismatch-advice-kafka-go = The list is `{ $assignor }`; there is no cooperative assignor.
+protocol-mismatch-advice-franz-go = The list is `{ $assignor }`; the default is cooperative-sticky only.
+protocol-mismatch-advice-kafka-python = The list is `{ $assignor }`; cooperative-sticky needs release 3.0.
+protocol-mismatch-advice-aiokafka = The list is `{ $assignor }`; the default is roundrobin only.
+protocol-mismatch-advice-streams = No plain consumer may use the `application.id` as its group id.
+protocol-mismatch-advice-worker = No consumer may use the workers' `group.id`, including a sink connector's group `connect-NAME`.
+protocol-mismatch-advice-group = If a different application uses the same group id, give it its own. The new group starts without offsets, so set them before its first run.
+protocol-mismatch-advice-assignor = For `UNSUPPORTED_ASSIGNOR`, the consumer must request no server-side assignor, or one of the broker's `group.consumer.assignors`.
+protocol-mismatch-advice-remote = Remove or correct the consumer property `group.remote.assignor`. The default, `uniform`, does not co-partition topics; `range` does.
+protocol-mismatch-advice-classic = For `UNSUPPORTED_VERSION`, set the consumer property `group.protocol=classic`.
+protocol-mismatch-advice-version = Use the classic protocol unless the cluster runs Kafka 4.0 or later with the feature `group.version=1`. kaas does not have the consumer protocol.
+protocol-mismatch-advice-migration = If the broker refuses to convert the group, its log gives the reason: `group.consumer.migration.policy`, the group's size, or a custom assignor's data. Correct that, or stop all members and start them with the same protocol. An empty group converts and keeps its offsets.
+protocol-mismatch-advice-malformed = If the broker is kaas, use the Java client: librdkafka and kafkajs cannot parse its responses to older request versions. With other brokers, check the port, the TLS and SASL settings, and any proxy.
+
+not-authorized-title = The consumer is not authorized for the group
+not-authorized-explanation = The consumer's principal lacks the Read permission on the group. A permission on the topic is not enough.
+not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `kafka-acls.sh --bootstrap-server HOST:9092 --list --group GROUP --resource-pattern-type match`.
+not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
+not-authorized-advice-streams = The group id is the `application.id`.
+
+invalid-session-timeout-title = The session timeout is outside the broker's range
+invalid-session-timeout-explanation = The broker rejects a consumer whose session timeout is below `group.min.session.timeout.ms` or above `group.max.session.timeout.ms`. The defaults are 6 s and 30 min.
+invalid-session-timeout-confirmation = To confirm, compare the consumer's session timeout with these two settings in the broker's `server.properties`. `kaas-orrery diagnose` does so when given both configurations.
+invalid-session-timeout-advice-range = Set `{ $session }` between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
+invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
+
+conflicting-settings-title = The consumer's settings contradict each other
+conflicting-settings-explanation = The client either refuses to start with this combination of settings or keeps losing its membership.
+conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. `kaas-orrery diagnose` checks it.
+conflicting-settings-advice-heartbeat = Set `{ $heartbeat }` to at most a third of `{ $session }`.
+conflicting-settings-advice-classic = With the consumer protocol, remove `{ $session }` and `{ $heartbeat }`. The broker controls them.
+conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove `{ $assignor }`.
+conflicting-settings-advice-poll = Set `{ $poll }` to at least `{ $session }`; librdkafka does not start otherwise.
+
+sync-timeout-title = A consumer joined but never sent SyncGroup
+sync-timeout-explanation = A member completed JoinGroup but sent no SyncGroup within the rebalance timeout, and was removed. If it was the group leader, no member received an assignment during that time.
+sync-timeout-confirmation = The coordinator's log names the member in `pending sync request expiration`. That consumer's log and a thread dump show where it stopped.
+sync-timeout-advice-restart = Restart that consumer; restarting the others does not help. If it was the leader, look for a slow custom assignor or a blocked metadata request.
+
+group-full-title = The group has reached its maximum size
+group-full-explanation = The broker limits the number of members and rejects further consumers. A crashed member counts until its session expires.
+group-full-confirmation = To confirm, compare the limit in the broker's `server.properties` with #MEMBERS in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
+group-full-advice-classic = Run fewer consumers, or raise `group.max.size` on the brokers.
+group-full-advice-consumer = Run fewer consumers, or raise `group.consumer.max.size` on the brokers.
+group-full-advice-idle = Members beyond the number of partitions are idle.
+group-full-advice-spring = Each listener adds as many members as its `concurrency`.
+group-full-advice-streams = Each instance adds `num.stream.threads` members.
+group-full-advice-task = Each task is a member; `tasks.max` limits their number.
+
+duplicate-member-id-title = Two consumers share one member id
+duplicate-member-id-explanation = Each kaas process numbers member ids from 0. After a failover, the new coordinator gave one consumer the id that another still held. It treats both as one member, so they consume the same partitions.
+duplicate-member-id-confirmation = The logs of two consumers have the same `memberId` in their last `Successfully joined group` line.
+duplicate-member-id-advice-restart = Restart one of the two consumers, which gives it a new member id. The group does not recover by itself.
+
+offset-out-of-range-title = A consumer's offset is no longer in the log
+offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
+offset-out-of-range-confirmation = To confirm, compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest`, and again with `--time latest`.
+offset-out-of-range-advice-retention = Deleted records can only be produced again from their source. Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog.
+offset-out-of-range-advice-reset = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records read since the jump are repeated.
+offset-out-of-range-advice-backlog = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
+offset-out-of-range-advice-kafka-go = The reader ignores `{ $reset }` here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, stop the readers and reset the group to the topic's first offsets. Records already read from the new topic are repeated.
+offset-out-of-range-advice-truncated = After a truncation, new records reuse the offsets of the lost ones. Reconcile what was processed with the source. If the group is past the truncation point, stop it and reset it to that offset.
+offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
+
+offsets-deleted-title = The group or its offsets were deleted
+offsets-deleted-explanation = An admin request deleted the group or its offsets, or a topic was deleted together with the offsets for it. The consumers now start where their reset policy says, and skip or repeat records.
+offsets-deleted-confirmation = On Kafka, the coordinator's log shows `The following groups were deleted` for a deleted group. At its next start, a Java consumer logs `Found no committed offset`.
+offsets-deleted-advice-kaas = Stop the consumers and set the last known offsets with `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`, then `--execute`. List every partition of the group as `TOPIC,PARTITION,OFFSET`; kaas can drop those left out. Higher offsets skip records; lower ones repeat them.
+offsets-deleted-advice-source = Find the script, operator or person that deleted it. On Kafka, restrict the Delete permission on groups and topics.
+
+unstable-offsets-title = An open transaction blocks the committed offsets
+unstable-offsets-explanation = A producer added offsets of this group to a transaction that has not ended. The partition's next owner cannot fetch its committed offset, and consumes nothing from it, until the transaction commits, aborts or times out.
+unstable-offsets-confirmation = The consumer's log repeats `still have unstable offsets` or `UNSTABLE_OFFSET_COMMIT`. To find the transaction, run `kafka-transactions.sh --bootstrap-server HOST:9092 list` and look for `Ongoing`.
+unstable-offsets-advice-wait = Wait for the producer's transaction timeout, or restart it with the same transactional id, which aborts the transaction. A shorter timeout shortens the wait but aborts slow transactions.
+unstable-offsets-advice-hanging = If it outlasts the timeout, run `kafka-transactions.sh --bootstrap-server HOST:9092 find-hanging --broker-id ID` for the coordinator. Abort only a transaction that it lists; this discards the offsets in it, so records are processed again.
+
+unclean-shutdown-title = A consumer restarted without leaving the group
+unclean-shutdown-explanation = The old process ended without a LeaveGroup request, so its member stays in the group until the session expires. Its partitions are not consumed meanwhile, and under the classic protocol the rebalance that the new process starts waits for it.
+unclean-shutdown-confirmation = The coordinator's log shows a new member joining shortly before the old one's session expires. In the consumer's log, a startup follows no orderly close, and the join takes up to a session timeout.
+unclean-shutdown-advice-close = Close the client on SIGTERM, and allow it time before the kill. If the process crashed or ran out of memory, fix that first.
+unclean-shutdown-advice-java = Call `wakeup()` from the shutdown hook, and wait until the polling thread has called `close()`.
+unclean-shutdown-advice-kafkajs = Await `consumer.disconnect()` in the signal handler.
+unclean-shutdown-advice-python = Python skips `finally` blocks on SIGTERM unless you install a signal handler.
+unclean-shutdown-advice-streams = By default, `close()` does not leave the group. Request it through `CloseOptions`; the tasks then move and may have to restore their state.
+
+commit-during-rebalance-title = A commit failed because a rebalance was in progress
+commit-during-rebalance-explanation = The consumer committed while the group was moving to a new generation, and the commit was rejected. The consumer is usually still a member. If its partitions move, the new owners process the records since the last successful commit again.
+commit-during-rebalance-confirmation = The consumer's log shows the failed commit and then a successful join. The coordinator's log gives the reason in `Preparing to rebalance group` and removes no member.
+commit-during-rebalance-advice-repeat = An occasional failure needs no action if processing tolerates repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
+commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before you commit again, or commit explicit offsets of processed records for the partitions that are still assigned. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them. Also commit the processed offsets in `onPartitionsRevoked`.
+commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
+commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within `{ $poll }`.
+commit-during-rebalance-advice-python = Commit processed records in the listener's `on_partitions_revoked`.
+
+rebalance-loop-title = The group rebalances again and again
+rebalance-loop-explanation = Each rebalance is followed by another, although no member times out. Usually one member keeps asking for it, because its subscription or its view of the topics differs from the assignment. The group makes little progress.
+rebalance-loop-confirmation = The coordinator's log gives the member and the reason in each `Preparing to rebalance group`. A Java consumer logs its reason in `Request joining group due to`.
+rebalance-loop-advice-member = Find the member that starts each rebalance, and stop it to see whether the group settles. Give all members the same version and configuration.
+rebalance-loop-advice-subscribe = Subscribe once, and to the same topics in every member.
+rebalance-loop-advice-streams = One rebalance per `probing.rebalance.interval.ms`, 10 min by default, is normal until the warm-up replicas have caught up.
+rebalance-loop-advice-config-topic = If a Connect worker cannot catch up with the config topic, check that all workers of the group have the same `config.storage.topic`, compacted and with one partition. If it was recreated, stop all workers before starting any. Do not delete it: it holds every connector's configuration.
+
+poison-record-title = One record fails again and again
+poison-record-explanation = The application fails on one record and does not commit past it. Every retry, restart or rebalance delivers it again, so the rest of its partition waits.
+poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` shows that the partition's CURRENT-OFFSET does not advance.
+poison-record-advice-handler = Fix the handler, or limit its retries and send the record to a dead-letter topic.
+poison-record-advice-format = If the record cannot be deserialized, first check the deserializer and the schema registry: skipping would then drop every record.
+poison-record-advice-java = Catch `RecordDeserializationException`, save the record, and `seek()` to its offset plus one.
+poison-record-advice-spring = Use `DefaultErrorHandler` with a finite back-off and a `DeadLetterPublishingRecoverer`. Without a recoverer, the record is only logged.
+poison-record-advice-spring-format = Wrap the deserializer in `ErrorHandlingDeserializer`. Add a `DeadLetterPublishingRecoverer`, or the record is only logged. A batch listener receives the record with a null key or value instead. It must check the deserialization exception header and throw `BatchListenerFailedException` for that record, or the offset is committed and the record is lost.
+poison-record-advice-streams = Since Kafka 3.9, `processing.exception.handler` can continue, which drops the record.
+poison-record-advice-streams-format = `LogAndContinueExceptionHandler` in `deserialization.exception.handler` (prefixed with `default.` before Kafka 4.0) drops such records.
+poison-record-advice-task = `errors.tolerance=all` skips records that fail in converters or transforms. They are lost unless you set `errors.deadletterqueue.topic.name`.
+poison-record-advice-smallrye = Set the channel's `failure-strategy=dead-letter-queue`; `ignore` drops the record.
+poison-record-advice-smallrye-format = Give the channel a `DeserializationFailureHandler` that saves the record.
+poison-record-advice-kafkajs = A thrown error makes the client fetch the record again. Catch it for each record, save the record to a dead-letter topic, and throw if that fails. If the handler only catches the error, the offset is committed and the record is lost; an early return from `eachBatch` by default loses the rest of the batch too.
+poison-record-advice-skip = To skip it unprocessed, copy it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-offset NEXT --dry-run`, then use `--execute`. Uncommitted records before it are skipped too.
+poison-record-advice-skip-kaas = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
+
+processing-stalled-title = The application does not keep up or has stopped processing
+processing-stalled-explanation = The client has fetched records, but the application does not take, acknowledge or flush them in time. The member can stay in the group while its committed offsets fall behind.
+processing-stalled-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` twice and compare CURRENT-OFFSET; on kaas, compare the group's offsets file. A thread or goroutine dump shows what the handler waits for.
+processing-stalled-advice-handler = Find what the handler waits for, usually a database or a remote call, and give that call a timeout. A restart repeats the uncommitted records.
+processing-stalled-advice-sarama = The client pauses a partition whose records are not taken within `Consumer.MaxProcessingTime`, 100 ms by default, and resumes it without loss. Raise that value if slow processing is expected.
+processing-stalled-advice-smallrye = Ack or nack every message on every path; one open message blocks its partition's commits. Raise the channel's `throttled.unprocessed-record-max-age.ms`, 60 s by default, only for slow processing. Disabling the check can exhaust memory.
+processing-stalled-advice-task = Check the system that the sink writes to. Lower `{ $batch }`, or raise the worker's `offset.flush.timeout.ms`, 5 s by default.
+
+topic-missing-title = A subscribed topic does not exist
+topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
+topic-missing-confirmation = To confirm, run `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
+topic-missing-advice-create = Check the topic name and the bootstrap address. If both are right, create the topic explicitly; automatic creation uses the broker's default partition count.
+topic-missing-advice-reset = If `{ $reset }` starts at the end, records produced before the first assignment are skipped.
+topic-missing-advice-streams = Create all source topics first, then restart the application.
+topic-missing-advice-kafka-go = Restart the readers afterwards; they can keep an empty assignment.
+topic-missing-advice-smallrye = Without the `topic` attribute, the channel's name is the topic.
+
+broker-unreachable-title = The consumer cannot connect to the brokers
+broker-unreachable-explanation = The consumer cannot open or authenticate a connection. It first connects to a bootstrap address and then to the address that each broker advertises; either step can fail. Without them it cannot join, fetch or commit.
+broker-unreachable-confirmation = To confirm, run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
+broker-unreachable-advice-network = Check that the brokers run, and that the consumer's host can resolve and reach both the bootstrap address and every advertised address. Check that the port's listener matches the client's TLS and SASL settings.
+broker-unreachable-advice-loopback = If a broker advertises `localhost` or `127.0.0.1`, a consumer in another container or host connects to itself. Set `advertised.listeners` to an address that it can reach, and restart the broker. Add a second listener if other clients need the old address.
+broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach.
+broker-unreachable-advice-authentication = If authentication fails, compare the client's TLS setting, SASL mechanism and credentials with the listener's. The broker's certificate must be unexpired, trusted by the client and valid for the advertised host. Do not turn off verification: that exposes the credentials.
+broker-unreachable-advice-task = Sink tasks do not inherit the worker's security settings. Repeat them with the prefix `consumer.` in the worker's configuration.
+
+assignor-failed-title = The group leader's assignor failed
+assignor-failed-explanation = The assignor failed while it computed the assignment, so no member receives a new one. Under the classic protocol it runs in the group leader, and the next leader usually fails in the same way. Under the consumer protocol it runs in the coordinator.
+assignor-failed-confirmation = The group leader's log has the assignor's exception, just after it joined. With `group.protocol=consumer`, the coordinator's log shows `Failed to compute a new target assignment`.
+assignor-failed-advice-exception = Read the assignor's exception. If it began when a member with another library, version or subscription joined, stop that member.
+assignor-failed-advice-replace = Otherwise upgrade the client, or set `{ $assignor }` to another built-in assignor. Stop all members for that change; partitions will move.
+assignor-failed-advice-consumer = Check any custom class in the broker's `group.consumer.assignors`.
+assignor-failed-advice-streams = Joined topics need equal partition counts; use `repartition()` to match them. Adding partitions is irreversible, remaps keys and invalidates existing state.
+
+group-id-shared-title = Different applications use the same group.id
+group-id-shared-explanation = Consumers of different applications are members of one group. Each one's restarts rebalance the others. If they subscribe to the same topic, each receives only some partitions and they share one set of offsets.
+group-id-shared-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose` and compare the members' client ids, hosts and topics. kaas reports neither hosts nor topics.
+group-id-shared-advice-separate = Give each application its own group id. A new group starts without offsets, where `{ $reset }` says, and skips or repeats records: set them with `kafka-consumer-groups.sh --reset-offsets` before its first run. On a shared topic, each application has missed the records that the other consumed.
+group-id-shared-advice-worker = Give each Connect cluster its own `group.id` and its own config, offset and status topics. With new topics, it starts without connectors and without source offsets.
+group-id-shared-advice-streams = The group id is the `application.id`. A new one also starts with empty state stores.
+group-id-shared-advice-task = Connectors with the same name in two Connect clusters share `connect-NAME`. Set `consumer.override.group.id` in one.
+group-id-shared-advice-spring = Listeners share `spring.kafka.consumer.group-id` unless `@KafkaListener` sets `groupId` or `id`.
+group-id-shared-advice-smallrye = Set `group.id` for each channel; Quarkus defaults to the application's name.
+
+producer-fenced-title = A transactional producer was fenced
+producer-fenced-explanation = The producer's epoch is no longer current: another producer started with the same transactional id, or its transaction timed out. The open transaction is aborted together with its offsets, and its records are processed again.
+producer-fenced-confirmation = On Kafka, the transaction coordinator's log shows `Completed rollback of ongoing transaction` after a timeout, or `Initialized transactionalId` when another producer took the id.
+producer-fenced-advice-unique = Give each running producer its own transactional id. Close a fenced producer, and resume from the committed offsets with a new one.
+producer-fenced-advice-timeout = If the transaction timed out, put fewer records in each, or raise the producer's transaction timeout. After a crash, `read_committed` consumers then wait longer.
+producer-fenced-advice-streams = The thread rejoins by itself. The timeout is `producer.transaction.timeout.ms`, 10 s by default.
+producer-fenced-advice-spring = `spring.kafka.producer.transaction-id-prefix` must differ between instances.
+producer-fenced-advice-worker = With exactly-once source support, Connect fences old tasks and leaders on purpose. Act only if it repeats.
+
+advice-unknown-client = This assumes the Java client; `kaas-orrery runbook` also covers other libraries, Spring, Streams, Connect and SmallRye.
+advice-reset-on-kaas = A reset on kaas can erase the offsets of the partitions that it leaves out. Save the group's offsets file, stop the consumers, list every partition as `TOPIC,PARTITION,OFFSET` and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`, then use `--execute`.
+advice-reset-if-kaas = This assumes Apache Kafka. On kaas a reset can erase the offsets of the partitions that it leaves out: save the offsets file, and list them all with `--from-file`.
+advice-suggestion = Suggested value: `{ $setting }`.

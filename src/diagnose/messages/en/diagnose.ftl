@@ -1,0 +1,213 @@
+## Verdicts
+
+headline-cause = Diagnosed: { $cause }
+headline-cause-in-group = Diagnosed in group { $group }: { $cause }
+headline-causes = { $count } diagnoses in { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}. Most important: { $cause }
+headline-possible = Possible cause: { $cause }
+headline-healthy = Healthy: the input shows normal operation, and no unexplained warning or error of a Kafka client
+headline-harmless = Harmless so far: these lines are normal, but too few to show that the group works
+headline-settings = No conflict in these settings. Add logs to check the running group
+headline-unexplained = Inconclusive: there are signs of trouble, but not of their cause
+headline-incomplete = Inconclusive: no fault was found, but part of the input was not checked
+headline-too-little = Inconclusive: the input does not show whether a group works
+headline-unrecognized = Nothing recognized: the input has no known message or setting of a consumer group
+confidence = { $level ->
+    [high] high
+    [medium] medium
+   *[low] low
+} confidence
+role = { $role }
+
+## What the evidence shows
+
+poll-timeout = The consumer did not poll within max.poll.interval.ms and gave up its partitions.
+commit-rejected = A commit was rejected because the group had rebalanced without this consumer. The exception blames the poll interval, but a session timeout gives the same text.
+left-and-returned = A consumer left and joined again without restarting. It polled too late, or the application unsubscribed.
+session-expired = The coordinator received no heartbeat for a session timeout and removed the member.
+heartbeat-timeout = The consumer had no heartbeat response for a session timeout. Its process was paused, or the network or the coordinator was silent.
+evicted = The coordinator no longer knew the member, and the log shows neither a poll timeout nor a change of coordinator.
+sync-timeout = The member joined, but sent no SyncGroup request within the rebalance timeout.
+rejoin-timeout = The member did not rejoin or release its partitions within the rebalance timeout.
+instance-fenced = Another consumer joined with the same group.instance.id and fenced this one.
+instance-unreleased = The consumer could not join because another member still holds its group.instance.id.
+shared-id = Two consumers joined the same generation with the same member id, so both consume the same partitions.
+kept-id = The new kaas coordinator accepted a member id from the previous one, so it has given that id to another consumer.
+inconsistent-protocol = The coordinator rejected a consumer whose protocol or assignors do not match those of the members.
+unsupported-protocol = The consumer has group.protocol=consumer, which these brokers do not offer.
+unsupported-assignor = The brokers do not have the assignor that group.remote.assignor names.
+malformed-response = The client could not parse a broker's response.
+group-full = The group has reached its maximum size, so the coordinator rejects further consumers.
+session-rejected = The coordinator rejected the consumer's session.timeout.ms.
+not-authorized = The broker denied the consumer access to the group.
+moved = The group's coordinator changed.
+moved-to = The group's coordinator changed to broker { $broker }{ $seconds ->
+    [0] {""}
+   *[other] , { $seconds } s after the first sign
+}.
+probably-moved = The coordinator's broker went away. Usually another takes over, but this client does not log that.
+loading = The coordinator was loading offsets and served no requests{ $seconds ->
+    [0] {""}
+   *[other] {" "}for { $seconds } s
+}.
+not-available = No coordinator was available{ $seconds ->
+    [0] {""}
+   *[other] {" "}for at least { $seconds } s
+}.
+missing-offsets-topic = __consumer_offsets could not be created, because there are fewer brokers than offsets.topic.replication.factor.
+assignment-not-stored = The coordinator could not store the group's assignment.
+writes-failed = The coordinator could not write to __consumer_offsets{ $seconds ->
+    [0] {""}
+   *[other] {" "}for at least { $seconds } s
+}.
+unreachable = The coordinator did not respond{ $seconds ->
+    [0] {""}
+   *[other] {" "}for at least { $seconds } s
+}, and the log shows no other broker taking over.
+churn = A member joined and soon left { $count } times in a row{ $seconds ->
+    [0] {""}
+   *[other] , about every { $seconds } s
+}.
+churn-or-stalls = A member left about 5 minutes after joining, { $count } times in a row. That is the default max.poll.interval.ms, so check its log for poll timeouts first.
+metadata-changed = The group rebalanced because its leader saw changed metadata. The line does not say whether topics, partitions or only the racks of replicas changed.
+partitions-changed = The group rebalanced because its topics or their partition counts changed.
+migration-refused = The broker refused to convert the group between the classic and the consumer protocol.
+foreign-topics = A member was assigned topics that it does not subscribe to, so another member of the group has a different subscription.
+out-of-range = The consumer's position is not in the partition's log. A reset then skips or repeats records.
+log-truncated = The partition's log was truncated below the consumer's position.
+topic-missing = The client reports that a topic which it needs does not exist.
+topic-unknown = The brokers did not know a topic{ $seconds ->
+    [0] {""}
+   *[other] {" "}for { $seconds } s
+}, and the log does not show that it appeared soon.
+unstable-offsets = The consumer could not read its committed offsets{ $seconds ->
+    [0] {""}
+   *[other] {" "}for at least { $seconds } s
+}, because a commit is still pending.
+authentication-failed = The TLS handshake or the authentication with a broker failed.
+no-connection = The consumer could not connect{ $seconds ->
+    [0] {""}
+   *[other] {" "}for at least { $seconds } s
+}, and the log shows no quick recovery.
+broker-went-away = A broker went away and the consumer carried on. If it was the coordinator, another took over; this client does not log which broker coordinates.
+not-coordinator-alone = A broker answered that it is not the coordinator. The log does not show another one taking over.
+same-broker-refuses = FindCoordinator named the same broker again, and the answer was NOT_COORDINATOR again.
+load-failed = The coordinator failed to load its partition of __consumer_offsets.
+deleted-on-request = A client or an admin tool deleted the group with its offsets.
+assignor-failed = The group leader could not compute an assignment.
+producer-fenced = The broker fenced a transactional producer: a newer one has its id, or its transaction timed out.
+commit-in-rebalance = The application committed during a rebalance and got RebalanceInProgressException, which can be retried.
+processing-stalled = The client or its framework reports that records or commits waited too long for the application.
+undeserializable = A record cannot be deserialized.
+schema-unavailable = The schema of a record could not be fetched. If the registry is down, valid records fail too: restore it, and do not skip or dead-letter them.
+same-seek = The consumer went back to offset { $offset } { $count } times, as it does to retry a record.
+same-offset = The record at offset { $offset } was tried { $count } times and failed.
+forced-rebalances = The worker's config topic ends before the offset in the leader's assignment, so it forces a rebalance.
+joins-without-leaves = A new member joined { $count } times in a row, each time into an otherwise empty group, although no member left.
+high-generation = The group rebalances repeatedly, and its generation shows at least 1,000 earlier rebalances.
+generations-climb = The generation rose by { $count } in { $seconds } s, and no leaves or growth of the group explain that.
+waited-for-predecessor = A new member's join waited { $seconds } s, until the session of a member that had not left expired.
+join-took-a-session = The consumer's first join took { $seconds } s, about one session timeout. That is how long a coordinator waits for a previous process that did not leave.
+unknown-after-join = The member was unknown again seconds after each join, sooner than a session can expire. Its id is that of a static member, so another process keeps taking its place.
+new-member-id = The consumer rejoined under a new member id without restarting, so the coordinator had removed it.
+subscription-changed = A member's subscription or assignors changed, or differ from those of the others.
+same-members = The group rebalanced although no member joined or left, which points to changed topics or subscriptions.
+offsets-expired = The group was deleted with its offsets while it was empty, and a consumer returned later.
+offsets-removed = The broker deleted the empty group and expired offsets. This matters only if the group is still needed.
+offsets-lost = A partition had a committed offset and later had none.
+volume-frozen = On the volume, all groups of this group's coordinator stopped committing at the same time.
+volume-unserved = assignment.json gives the group no coordinator that is alive.
+table-offline = The partition of __consumer_offsets has no leader.
+table-below-min-isr = The partition of __consumer_offsets has fewer in-sync replicas than min.insync.replicas.
+
+## Settings
+
+settings-rejected = The client refused to start with its timeouts.
+classic-settings = group.protocol=consumer is combined with settings that only the classic protocol allows.
+heartbeat-above-session = heartbeat.interval.ms ({ $heartbeat }) is not below session.timeout.ms ({ $session }).
+heartbeat-near-session = heartbeat.interval.ms ({ $heartbeat }) is over half of session.timeout.ms ({ $session }), so one lost heartbeat can end the session.
+poll-below-session = max.poll.interval.ms ({ $poll }) is below session.timeout.ms ({ $session }). librdkafka refuses this; the Java client allows it.
+session-out-of-range = session.timeout.ms is { $session }, but the broker allows { $min } to { $max }. Joining fails with INVALID_SESSION_TIMEOUT.
+session-out-of-default-range = session.timeout.ms is { $session }, but by default a Kafka broker allows { $min } to { $max }. Joining then fails with INVALID_SESSION_TIMEOUT.
+same-instance = Two configurations of the group have the same group.instance.id.
+replicated-instance = Several replicas run with one fixed group.instance.id.
+disjoint-assignors = Two configurations of the group have no assignor in common.
+
+## Harmless lines
+
+harmless-startup = Brief coordinator errors before the first join are normal while the offsets topic is created or loaded.
+harmless-other-broker = A broker other than the coordinator was unreachable. That delays its partitions, but does not affect the group.
+harmless-reconnect = A connection or request failed, and the consumer recovered. It is worrying if it repeats every few minutes.
+harmless-member-id = MEMBER_ID_REQUIRED is the first step of every new member's join. It is worrying only if no completed join follows.
+harmless-rebalance = "The group is rebalancing" is how members learn that another has joined or left. It is worrying if it repeats outside a deployment.
+harmless-no-offset = "No committed offset" is normal if the group is new to the partition. It is worrying if the group has committed there before.
+harmless-in-progress = The log ends during a join or rebalance whose messages are normal so far. It is worrying if no completed join follows within a minute, or if these lines keep repeating.
+harmless-idle = The connection closed at the idle limit of the broker or a load balancer, and the client reconnects. It is worrying if lag grows or connections close at other ages too.
+harmless-fetch = A fetch lost its connection, and the client sends it again. It is worrying if that goes on for over 30 s or lag grows.
+harmless-empty-fetch = kafka-go logs this when a partition has no new records. It is worrying only if the partition has lag.
+harmless-topic = A topic was unknown for a moment, as it is while it is created. It is worrying if the consumer gets no partitions.
+harmless-unstable = The consumer briefly waited for a pending commit. It is worrying if that lasts for a transaction timeout.
+harmless-leader-change = A partition's leader changed or was being elected, and the client retries. It is worrying if it lasts over 30 s.
+harmless-metadata = The metadata changed, but not the application's partitions: only racks or the topics of Kafka Streams. It is worrying if it causes repeated rebalances.
+harmless-deleted = Brokers delete groups that have no members and no offsets.
+harmless-stale-assignment = kaas rejects the old assignment.json until a new controller has written its own.
+
+## Symptoms without a cause
+
+unexplained-eviction = { $error }A consumer lost its membership or a commit. The reason is in the 10 minutes before this line, in the log of the consumer or of its coordinator.
+unexplained-error = { $error }No rule explains this line, so the result cannot be healthy.
+unexplained-connection = { $error }A consumer could not use a broker, and the log shows no quick recovery. Check that broker, and whether the consumer recovered later.
+unexplained-unfinished = { $error }A rebalance took over a minute, or the log does not show its end. Look for a member that did not rejoin.
+unexplained-flapping = { $error }The coordinator or the connection to it failed briefly, again and again. Check its broker, and the idle timeouts of proxies.
+unexplained-storm = The group rebalanced many times. In the log of the coordinator, "Preparing to rebalance" gives each reason.
+unexplained-generation = The generation shows at least 1,000 rebalances, and the log is too short to show how often they occur. Compare it with the generation of an hour earlier.
+unexplained-broker-lost = kaas lost a broker, and may not log which groups moved. Fetch the consumers' logs.
+unexplained-stale-assignment = kaas rejected assignment.json for longer than a failover takes. Fetch the controller's log and the volume.
+unexplained-kaas-offsets = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and run kaas-orrery analyze on it.
+
+## Inputs
+
+file-secret = Not read: it has the name of a credentials file.
+file-binary = Not read: it is neither text nor a gzip, zstd, tar or zip file. Convert it to text, or leave it out.
+file-document-limit = Read only as a log: tables and assignment.json can have at most { $limit } MiB. Run kaas-orrery analyze on it.
+file-settings = { $problem ->
+    [size] Not read: a settings file can have at most 1 MiB. Give only the part with the consumer's settings.
+    [depth] Not read: line { $line } is nested more than 64 levels deep.
+    [aliases] Not read: by line { $line } its YAML aliases expand to more than 16 MiB.
+    [keys] Not read: it has more than 500 group settings or consumers. Give only the part with the consumer's settings.
+   *[syntax] Line { $line } is not valid YAML or JSON, so the settings around it were not read.
+}
+file-long-line = Line { $line } is longer than { $limit } bytes. Only the start of such a line is read.
+file-unknown-errors = It has errors, but no known message of a consumer group.
+file-bad-volume = The volume cannot be read. kaas-orrery analyze gives the reason.
+note-fetch = Fetch a consumer's log at INFO, or the coordinator's server.log, from 10 minutes before the trouble began. librdkafka needs debug=cgrp; Sarama, kafka-go and franz-go log nothing until they are given a logger.
+note-longer = These lines show no join. A longer part of this log would, at INFO (librdkafka: debug=cgrp).
+note-no-times = { $file }: no time was read, so its lines are taken in their order and no duration is judged.
+note-zone = { $file }: several time zones share the abbreviation in its times, so they count as UTC and may not line up with other lines.
+note-kaas-only = kaas does not log joins, leaves or session timeouts. Add the consumers' logs to check those.
+note-brokers-only = Kafka brokers do not log most rejected joins, nor why some clients leave. Add the consumers' logs to check those.
+note-mention = { $file }:{ $line } names { $error } without a time or a consumer. Fetch the log that has this error.
+note-shared-expiry = Sessions in { $count } groups expired together at { $time }. Look for a process, host, network or broker that they share.
+note-skipped = Lines skipped at the limit of { $limit } groups or of memory: { $count }. Filter the log by group.
+note-thinned = Of the most frequent messages only the first and last were checked, and { $count } were only counted. Filter the log by group or time to check all.
+note-timeline = The timeline has the { $limit } most important of { $count } events.
+note-not-a-number = { $file }:{ $line }: { $key } is not a whole number, so it was not checked.
+note-unresolved = { $file }:{ $line }: { $key } { $doubt ->
+    [placeholder] was not resolved: its value comes from a variable, a template or a reference.
+    [fallback] was not resolved: only the fallback of its placeholder was checked, and the environment may set another value.
+    [unit] was not resolved: the key has no unit, and the value may be in seconds.
+    [unbound] was not resolved: the framework does not pass this key to the consumer. In Spring Boot it belongs under spring.kafka.consumer.properties, and in a connector after consumer.override.
+    [ambiguous] was not resolved: it has two different values, and the file does not show which one wins.
+    [inherited] was not resolved for the consumers below this level, which may or may not inherit it.
+    [elsewhere] was not resolved: it is not set here, and a file that this one builds on may set it.
+    [owner] was not checked: nothing shows that this key belongs to a Kafka consumer.
+   *[syntax] was not read: the line is not in a known format.
+}
+note-volume = { $file }: { $verdict }. kaas-orrery analyze has the details.
+note-table = { $file }:{ $line }: { $code }: { $finding }
+note-table-error = { $file }:{ $line }: not read: { $reason }
+note-table-lag = A group in the tables lags. kaas-orrery analyze shows where, and kaas-orrery diff on two tables whether it catches up.
+hidden = kaas-orrery analyze --redact describes this without names.
+replay-limit = Only the first { $limit } diagnoses are replayed.

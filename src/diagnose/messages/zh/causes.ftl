@@ -1,0 +1,281 @@
+# The catalogue of causes, the runbook and drills.
+
+poll-timeout-title = 消费者两次 poll 的间隔过长
+poll-timeout-explanation = 应用未在 `max.poll.interval.ms` 之内调用 `poll()`，消费者因此放弃了成员身份。它的分区转给其他成员，下一次提交失败，未提交的记录会被再次处理。
+poll-timeout-confirmation = 消费者会记录 `poll timeout has expired`（Java）或 `MAXPOLL`（librdkafka）；除静态成员外，协调器会记录一次 LeaveGroup。Java 指标 `time-between-poll-max` 给出最长间隔。
+poll-timeout-advice-batch = 调低 `{ $batch }`，或把 `{ $poll }` 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
+poll-timeout-advice-librdkafka = 把 `{ $poll }` 调到高于最长处理时间，或暂停分区并继续 poll，由另一个线程处理记录。后一种做法须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
+poll-timeout-advice-kafkajs = 在 `eachMessage` 或 `eachBatch` 的耗时处理中调用 `heartbeat()`，并把 `rebalanceTimeout` 调到高于最长处理时间。
+poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 `{ $poll }` 高于最长处理时间。
+poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 `{ $poll }` 之内返回。
+poll-timeout-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll` 时，请用 `PollRecords` 限制每批的大小，并在 `{ $poll }` 之内调用 `AllowRebalance`。
+poll-timeout-advice-aiokafka = 除非设置 `{ $batch }` 或传入 `max_records`，否则 `getmany()` 返回的记录数没有上限。
+poll-timeout-advice-spring = 错误处理器的退避时间也计算在内。延迟较长时请使用 `ContainerPausingBackOffHandler`，它会继续 poll。
+poll-timeout-advice-streams = 检查 processor 和 punctuator 中的阻塞调用；它们在执行 poll 的线程上运行。
+poll-timeout-advice-worker = 通过线程转储找出在启动或停止时阻塞 herder 线程的 connector 或任务。如果只是较慢，请在 worker 配置中调高 `{ $poll }`。
+poll-timeout-advice-task = 请在 connector 配置中设置这些项，并检查 `put()` 写入的目标系统。
+
+session-timeout-title = 消费者停止发送心跳
+session-timeout-explanation = 协调器在整个会话超时内没有收到心跳，于是移除了该成员。进程可能被终止、冻结或与网络断开。会话过期之前，它的分区无人消费。
+session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` 或 `session expired`；kaas 不记录这两者。在此之前，消费者日志会有一段空白或连接错误。
+session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`，或把 `sessionTimeout` 调到高于最长处理时间。
+session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
+session-timeout-advice-kafka-python = 心跳由 Python 线程发送。请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
+session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。退出时请关闭消费者；即便如此，静态成员以及默认配置的 Kafka Streams 仍会留在组内。
+session-timeout-advice-classic = 如需容忍停顿，请调高 `{ $session }`。发现崩溃所需的时间也会随之变长。
+session-timeout-advice-consumer = 如需容忍停顿，请运行 `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.consumer.max.session.timeout.ms`。
+
+member-churn-title = 消费者反复加入和离开
+member-churn-explanation = 每次加入和离开都会触发重平衡。常见来源是反复重启、自动扩缩容，以及使用相同 `group.id` 的健康检查或脚本。发布期间出现几次重平衡是正常的。
+member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加入，该客户端的日志会显示它关闭的原因。在 kaas 上，请多次运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members`。
+member-churn-advice-source = 让消费者持续运行，不要反复创建。健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
+member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
+member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
+member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
+member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+
+coordinator-moved-title = 协调器迁移到了另一个 broker
+coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能抹掉其他分区的 Offset。
+coordinator-moved-confirmation = 原协调器的日志会显示它为何停止。消费者日志中的 `Discovered group coordinator` 会给出两个 broker；librdkafka 需要设置 `debug=cgrp`。
+coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的副本比较。受影响的分区会从 `{ $reset }` 指定的位置重新开始，跳过或重复处理记录。如需重置，请停止消费者，并用 `--from-file` 列出每个分区：kaas 可能丢弃未列出的分区。
+coordinator-moved-advice-wait = 消费者无需重启即可重新连接。如果这次迁移不在计划之内，请查明原协调器停止的原因。
+coordinator-moved-advice-kafka = 用 SIGTERM 停止 broker，并留出受控关闭的时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
+coordinator-moved-advice-kaas = 重启下一个 broker 之前，请备份 Offset 文件，并确认该组为 Stable 且每个消费者对应一个成员：`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`。
+coordinator-moved-advice-if-kaas = 以上假定使用 Apache Kafka。在 kaas 上，协调器迁移可能丢失已提交的 Offset：见 `kaas-orrery runbook coordinator-moved`。
+
+coordinator-unavailable-title = 消费者组没有可用的协调器
+coordinator-unavailable-explanation = 消费者既无法加入，也无法提交。在 Kafka 中，该组所在的 `__consumer_offsets` 分区没有 leader，或同步副本不足。在两种系统中，协调器也可能被冻结或无法连接。
+coordinator-unavailable-confirmation = 如需确认，在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。在 kaas 上，运行 `kaas-orrery analyze /data/__cluster`。
+coordinator-unavailable-advice-replicas = 启动持有该组 Offset 分区副本的 broker；`kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 会列出它们。重启消费者没有作用。
+coordinator-unavailable-advice-replication = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。如果它不存在，请检查 `offsets.topic.replication.factor`。
+coordinator-unavailable-advice-min-isr = 写入需要 `min.insync.replicas` 个同步副本。请让该设置小于 `__consumer_offsets` 的副本数。把它降到 1 可能在下次故障时丢失提交。
+coordinator-unavailable-advice-topic = 如果无法创建 `__consumer_offsets`，请启动更多 broker，或把 `offsets.topic.replication.factor` 设为不超过 broker 的数量。单个 broker 需要 `offsets.topic.replication.factor=1`。
+coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看协调器日志中的异常。若为 `RecordTooLargeException`，请调高 `__consumer_offsets` 的 `max.message.bytes`，或减少成员或主题。
+coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。如果 broker 被冻结，请重启它。
+coordinator-unavailable-advice-refuses = 如果 FindCoordinator 给出的 broker 持续返回 `NOT_COORDINATOR`，请确认 `advertised.listeners` 中的每个地址只指向对应的 broker，而不是共用的负载均衡器。然后在其日志中查找 `__consumer_offsets` 加载失败的记录，并重启它。
+coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
+coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请运行 `kaas-orrery analyze /data/__cluster`。
+coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：请对没有响应的协调器运行 `kubectl delete pod POD`。故障切换可能丢失 Offset，请先备份 Offset 文件。确认 `kubectl get lease kaas-controller` 给出的是运行中的 broker。
+
+rebalance-timeout-title = 某个消费者拖延了重平衡
+rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
+rebalance-timeout-confirmation = 协调器日志会给出被移除的成员。该消费者的日志会显示它当时在做什么；如果它仍然卡住，也可以查看线程转储。
+rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。请停止卡住的消费者。
+rebalance-timeout-advice-limit = 重平衡超时即 `{ $poll }`。调高它可以保留该成员，但其他成员要等得更久。
+rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 `{ $session }`。调高它可以保留该成员，但其他成员要等得更久。
+
+coordinator-loading-title = 协调器仍在加载消费者组
+coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
+coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
+coordinator-loading-advice-wait = 请等待；重启 broker 会使加载从头开始。之后用 `kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe --topic-list __consumer_offsets` 检查分区大小；如果持续增长，请修复 log cleaner。
+
+metadata-changed-title = 主题、分区或订阅发生了变化
+metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。
+metadata-changed-confirmation = 组 leader 日志中的 `cached metadata has changed` 会列出变化前后的分区数。使用 `group.protocol=consumer` 时，协调器日志会显示该变化。
+metadata-changed-advice-expected = 每次变化引起一次重平衡，无需处理。如果反复发生，请收窄订阅模式，并让所有成员订阅相同的主题。
+metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 `{ $reset }` 从末尾开始，它最初的记录会被跳过。
+metadata-changed-advice-cooperative = 在 `{ $assignor }` 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-librdkafka = 在 `{ $assignor }` 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-kafka-go = 只有设置了 `WatchPartitionChanges`，新增分区才会触发重平衡。
+
+offsets-expired-title = 已提交的 Offset 已过期
+offsets-expired-explanation = 该组没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了它及其 Offset。消费者现在从 `auto.offset.reset` 开始，会跳过或重复处理记录。新建的组同样没有 Offset；自 Kafka 4.0 起，查询任何不存在的组都会得到 `GROUP_ID_NOT_FOUND`。较早的版本还可能在空组的首次事务提交期间将其删除（KAFKA-19163）。
+offsets-expired-confirmation = 最后一个消费者停止并经过一个保留期后，协调器日志会显示 `expired offsets`（Kafka 3）或 `tombstone records while cleaning up group metadata`（Kafka 4）。
+offsets-expired-advice-reset = 停止消费者，选一个早于所有分区中最旧的未处理记录的 UTC 时间，预览重置结果：`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-datetime YYYY-MM-DDTHH:mm:SS.sss --dry-run`。时间偏晚会跳过记录，偏早会重复处理。确认 Offset 无误后，把 `--dry-run` 换成 `--execute` 再运行一次。
+offsets-expired-advice-retention = 把 broker 的 `offsets.retention.minutes` 调到高于两次运行之间的最长间隔。该设置对所有组生效。
+
+duplicate-instance-id-title = 两个消费者使用了相同的 group.instance.id
+duplicate-instance-id-explanation = 一个实例 ID 只能由一个成员持有。classic 协议会隔离较早的消费者。consumer 协议会拒绝较新的消费者，即使较早的那个已经崩溃、只是会话尚未过期。两种错误都是致命的。
+duplicate-instance-id-confirmation = 两个消费者的日志会显示相同的实例 ID。`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members` 会显示哪台主机持有该 ID。
+duplicate-instance-id-advice-unique = 为每个消费者设置各自的实例 ID，例如 StatefulSet 的 pod 名称，并在启动新进程之前停止旧进程。
+duplicate-instance-id-advice-task = 去掉 connector 的 `consumer.override.group.instance.id` 和 worker 的 `consumer.group.instance.id`：多个任务会得到相同的值。
+duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 45 秒）再重启消费者，或去掉它的实例 ID。
+
+protocol-mismatch-title = 消费者的分配器或协议不受支持
+protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
+protocol-mismatch-confirmation = 如需确认，请将消费者的配置与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 给出的分配器比较。
+protocol-mismatch-advice-java = 把该组当前的分配器加入 `{ $assignor }`。更换分配器需要发布两次：先同时配置两者，再只保留新的。
+protocol-mismatch-advice-librdkafka = 把 `partition.assignment.strategy` 设为该组当前的分配器。librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。
+protocol-mismatch-advice-kafkajs = 让所有成员使用相同的 `partitionAssigners`。其他客户端库没有默认的 `RoundRobinAssigner`。
+protocol-mismatch-advice-other = 使用 Go 或 Python 客户端时，请把该组当前的分配器加入消费者的分配器列表。如果客户端库没有该分配器，请让所有成员使用一种共有的分配器，例如 range。
+protocol-mismatch-advice-sarama = 该列表即 `{ $assignor }`，默认只有 range。
+protocol-mismatch-advice-kafka-go = 该列表即 `{ $assignor }`；没有 cooperative 分配器。
+protocol-mismatch-advice-franz-go = 该列表即 `{ $assignor }`，默认只有 cooperative-sticky。
+protocol-mismatch-advice-kafka-python = 该列表即 `{ $assignor }`；cooperative-sticky 需要 3.0 版本。
+protocol-mismatch-advice-aiokafka = 该列表即 `{ $assignor }`，默认只有 roundrobin。
+protocol-mismatch-advice-streams = 普通消费者不能把 `application.id` 用作自己的组 ID。
+protocol-mismatch-advice-worker = 任何消费者都不能使用 worker 的 `group.id`，包括 sink connector 的组 `connect-NAME`。
+protocol-mismatch-advice-group = 如果另一个应用使用了相同的组 ID，请为它单独设置一个。新的组没有 Offset，请在首次运行前设置好。
+protocol-mismatch-advice-assignor = 遇到 `UNSUPPORTED_ASSIGNOR` 时，消费者应不指定服务端分配器，或指定 broker 的 `group.consumer.assignors` 之一。
+protocol-mismatch-advice-remote = 去掉或改正消费者属性 `group.remote.assignor`。默认的 `uniform` 不保证多个主题的同号分区分给同一成员，`range` 可以。
+protocol-mismatch-advice-classic = 遇到 `UNSUPPORTED_VERSION` 时，请设置消费者属性 `group.protocol=classic`。
+protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本并启用了特性 `group.version=1`，否则请使用 classic 协议。kaas 不支持 consumer 协议。
+protocol-mismatch-advice-migration = 如果 broker 拒绝转换该组，其日志会给出原因：`group.consumer.migration.policy`、组的大小或自定义分配器的数据。请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
+protocol-mismatch-advice-malformed = 如果 broker 是 kaas，请使用 Java 客户端：librdkafka 和 kafkajs 无法解析它对较旧请求版本的响应。对于其他 broker，请检查端口、TLS 与 SASL 设置以及代理。
+
+not-authorized-title = 消费者没有该组的权限
+not-authorized-explanation = 消费者的 principal 没有该组的 Read 权限。只有主题的权限是不够的。
+not-authorized-confirmation = broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `kafka-acls.sh --bootstrap-server HOST:9092 --list --group GROUP --resource-pattern-type match`。
+not-authorized-advice-acl = 检查组 ID 是否拼写有误。如果无误，请授权：`kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
+not-authorized-advice-streams = 组 ID 即 `application.id`。
+
+invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
+invalid-session-timeout-explanation = 会话超时低于 `group.min.session.timeout.ms` 或高于 `group.max.session.timeout.ms` 的消费者会被 broker 拒绝。默认值分别为 6 秒和 30 分钟。
+invalid-session-timeout-confirmation = 如需确认，请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较。同时传入两份配置时，`kaas-orrery diagnose` 会进行该比较。
+invalid-session-timeout-advice-range = 把 `{ $session }` 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
+invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
+
+conflicting-settings-title = 消费者的设置相互矛盾
+conflicting-settings-explanation = 在这种设置组合下，客户端会拒绝启动，或反复失去成员身份。
+conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。`kaas-orrery diagnose` 可以检查该配置。
+conflicting-settings-advice-heartbeat = 把 `{ $heartbeat }` 设为不超过 `{ $session }` 的三分之一。
+conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 `{ $session }` 和 `{ $heartbeat }`。它们由 broker 控制。
+conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 `{ $assignor }`。
+conflicting-settings-advice-poll = 把 `{ $poll }` 设为不小于 `{ $session }`；否则 librdkafka 无法启动。
+
+sync-timeout-title = 消费者已加入但没有发送 SyncGroup
+sync-timeout-explanation = 某个成员完成了 JoinGroup，却没有在重平衡超时内发送 SyncGroup，因此被移除。如果它是组 leader，这段时间内所有成员都得不到分配方案。
+sync-timeout-confirmation = 协调器日志中的 `pending sync request expiration` 一行给出了该成员。该消费者的日志和线程转储会显示它停在何处。
+sync-timeout-advice-restart = 重启该消费者；重启其他消费者没有作用。如果它是 leader，请检查自定义分配器是否过慢，或元数据请求是否被阻塞。
+
+group-full-title = 消费者组已达到成员数上限
+group-full-explanation = broker 限制了成员数量，并拒绝更多的消费者。已崩溃的成员在会话过期前仍计入总数。
+group-full-confirmation = 如需确认，请将 broker 的 `server.properties` 中的上限与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 中的 #MEMBERS 比较。
+group-full-advice-classic = 减少消费者，或调高 broker 的 `group.max.size`。
+group-full-advice-consumer = 减少消费者，或调高 broker 的 `group.consumer.max.size`。
+group-full-advice-idle = 超出分区数的成员处于空闲状态。
+group-full-advice-spring = 每个监听器增加的成员数等于其 `concurrency`。
+group-full-advice-streams = 每个实例会增加 `num.stream.threads` 个成员。
+group-full-advice-task = 每个任务都是一个成员；`tasks.max` 限制任务的数量。
+
+duplicate-member-id-title = 两个消费者共用一个成员 ID
+duplicate-member-id-explanation = 每个 kaas 进程都从 0 开始为成员 ID 编号。故障切换后，新协调器把另一个消费者仍持有的 ID 分配了出去。它把两者当作同一个成员，于是它们消费相同的分区。
+duplicate-member-id-confirmation = 两个消费者日志的最后一条 `Successfully joined group` 具有相同的 `memberId`。
+duplicate-member-id-advice-restart = 重启其中一个消费者，使它获得新的成员 ID。该组不会自行恢复。
+
+offset-out-of-range-title = 消费者的 Offset 已不在日志中
+offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
+offset-out-of-range-confirmation = 如需确认，请将消费者报错中的 Offset 与 `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest` 及 `--time latest` 的结果比较。
+offset-out-of-range-advice-retention = 已删除的记录只能从数据源重新写入。请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。
+offset-out-of-range-advice-reset = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
+offset-out-of-range-advice-backlog = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
+offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并把消费者组重置到该主题最早的 Offset。已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset。请将已处理的数据与数据源核对。如果该组已越过截断点，请停止该组并重置到该 Offset。
+offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
+
+offsets-deleted-title = 消费者组或其 Offset 被删除
+offsets-deleted-explanation = 管理请求删除了该组或其 Offset，或者主题被删除时其 Offset 也被一并删除。消费者现在按重置策略确定起点，会跳过或重复处理记录。
+offsets-deleted-confirmation = 在 Kafka 上，组被删除时协调器日志会显示 `The following groups were deleted`。Java 消费者下次启动时会记录 `Found no committed offset`。
+offsets-deleted-advice-kaas = 停止消费者，用 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run` 预览最后已知的 Offset，再改用 `--execute`。请以 `TOPIC,PARTITION,OFFSET` 的格式列出该组的所有分区；kaas 可能丢弃未列出的分区。Offset 偏大会跳过记录，偏小会重复处理。
+offsets-deleted-advice-source = 找出执行删除的脚本、operator 或人员。在 Kafka 上，请限制对组和主题的 Delete 权限。
+
+unstable-offsets-title = 未结束的事务阻塞了已提交的 Offset
+unstable-offsets-explanation = 某个生产者把该组的 Offset 加入了尚未结束的事务。在事务提交、中止或超时之前，分区的下一个持有者无法获取已提交的 Offset，也就无法消费该分区。
+unstable-offsets-confirmation = 消费者日志会反复出现 `still have unstable offsets` 或 `UNSTABLE_OFFSET_COMMIT`。如需找出该事务，请运行 `kafka-transactions.sh --bootstrap-server HOST:9092 list` 并查找 `Ongoing`。
+unstable-offsets-advice-wait = 等待生产者的事务超时，或以相同的事务 ID 重启生产者以中止该事务。缩短超时可以减少等待，但较慢的事务会被中止。
+unstable-offsets-advice-hanging = 如果超时后仍未结束，请对协调器运行 `kafka-transactions.sh --bootstrap-server HOST:9092 find-hanging --broker-id ID`。只中止它列出的事务；其中的 Offset 会被丢弃，记录会被再次处理。
+
+unclean-shutdown-title = 消费者未离开消费者组就重启了
+unclean-shutdown-explanation = 旧进程结束时没有发送 LeaveGroup，因此其成员会留在组内直到会话过期。在此期间它的分区无人消费；在 classic 协议下，新进程触发的重平衡也要等待它。
+unclean-shutdown-confirmation = 协调器日志会显示新成员加入后不久，旧成员的会话过期。在消费者日志中，启动之前没有正常关闭的记录，且加入耗时最长可达一个会话超时。
+unclean-shutdown-advice-close = 收到 SIGTERM 时应关闭客户端，并在强制终止前留出足够的时间。如果进程是崩溃或内存不足，请先解决该问题。
+unclean-shutdown-advice-java = 在关闭钩子中调用 `wakeup()`，并等待执行 poll 的线程调用完 `close()`。
+unclean-shutdown-advice-kafkajs = 在信号处理函数中 await `consumer.disconnect()`。
+unclean-shutdown-advice-python = 除非安装了信号处理函数，否则 Python 收到 SIGTERM 时不会执行 `finally` 块。
+unclean-shutdown-advice-streams = 默认情况下 `close()` 不会离开组。可以通过 `CloseOptions` 要求离开；任务会随之迁移，并可能需要恢复状态。
+
+commit-during-rebalance-title = 重平衡进行中导致提交失败
+commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
+commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
+commit-during-rebalance-advice-repeat = 如果处理逻辑能容忍重复的记录，偶尔失败无需处理。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
+commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录再重新提交，或为仍然持有的分区显式提交已处理记录的 Offset。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset。
+commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
+commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 `{ $poll }` 之内处理完。
+commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中提交已处理的记录。
+
+rebalance-loop-title = 消费者组反复重平衡
+rebalance-loop-explanation = 每次重平衡之后又发生下一次，却没有成员超时。通常是某个成员的订阅或它看到的主题与分配方案不一致，因而不断请求重平衡。该组几乎没有进展。
+rebalance-loop-confirmation = 协调器日志中的每条 `Preparing to rebalance group` 都会给出成员和原因。Java 消费者会在 `Request joining group due to` 中记录原因。
+rebalance-loop-advice-member = 找出每次触发重平衡的成员，将其停止并观察该组是否恢复稳定。让所有成员使用相同的版本和配置。
+rebalance-loop-advice-subscribe = 只订阅一次，并让每个成员订阅相同的主题。
+rebalance-loop-advice-streams = 在预热副本追上之前，每隔 `probing.rebalance.interval.ms`（默认 10 分钟）发生一次重平衡是正常的。
+rebalance-loop-advice-config-topic = 如果 Connect worker 无法追上配置主题，请确认该组所有 worker 使用相同的 `config.storage.topic`，且该主题启用压缩、只有一个分区。如果它被重建过，请先停止所有 worker 再启动。不要删除该主题：它保存着所有 connector 的配置。
+
+poison-record-title = 同一条记录反复处理失败
+poison-record-explanation = 应用处理某条记录时失败，提交无法越过它。每次重试、重启或重平衡都会再次投递该记录，分区中其余的记录只能等待。
+poison-record-confirmation = 消费者日志会针对同一分区和 Offset 反复出现同一个错误。在 Kafka 上，`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` 会显示该分区的 CURRENT-OFFSET 不再增长。
+poison-record-advice-handler = 修复处理逻辑，或限制重试次数并把该记录发送到死信主题。
+poison-record-advice-format = 如果记录无法反序列化，请先检查反序列化器和 schema registry：若问题出在它们，跳过会丢弃所有记录。
+poison-record-advice-java = 捕获 `RecordDeserializationException`，保存该记录，再 `seek()` 到其 Offset 加一的位置。
+poison-record-advice-spring = 使用 `DefaultErrorHandler`，并配置有限的退避和 `DeadLetterPublishingRecoverer`。没有 recoverer 时，该记录只会写入日志。
+poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
+poison-record-advice-streams = 自 Kafka 3.9 起，`processing.exception.handler` 可以选择继续，该记录会被丢弃。
+poison-record-advice-streams-format = 把 `deserialization.exception.handler`（Kafka 4.0 之前带 `default.` 前缀）设为 `LogAndContinueExceptionHandler` 会丢弃这类记录。
+poison-record-advice-task = `errors.tolerance=all` 会跳过在 converter 或 transform 中失败的记录。除非设置 `errors.deadletterqueue.topic.name`，否则这些记录会丢失。
+poison-record-advice-smallrye = 为该 channel 设置 `failure-strategy=dead-letter-queue`；`ignore` 会丢弃该记录。
+poison-record-advice-smallrye-format = 为该 channel 配置一个保存该记录的 `DeserializationFailureHandler`。
+poison-record-advice-kafkajs = 抛出错误会使客户端重新拉取该记录。请逐条捕获错误，把记录存入死信主题，保存失败时再抛出。如果处理函数只捕获错误，Offset 会被提交，该记录随之丢失；默认情况下，从 `eachBatch` 提前返回还会丢失该批次的其余记录。
+poison-record-advice-skip = 如需不处理而直接跳过，请先复制该记录，停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-offset NEXT --dry-run`，再改用 `--execute`。它之前未提交的记录也会被跳过。
+poison-record-advice-skip-kaas = 如需不经处理直接跳过，请先复制该记录，再将其分区重置到下一个 Offset。它之前未提交的记录也会被跳过。
+
+processing-stalled-title = 应用处理过慢或已停止处理
+processing-stalled-explanation = 客户端已拉取记录，但应用没有及时取走、确认或刷写它们。该成员可能仍留在组内，而已提交的 Offset 不断落后。
+processing-stalled-confirmation = 如需确认，请运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`，比较 CURRENT-OFFSET；在 kaas 上请比较该组的 Offset 文件。线程或 goroutine 转储会显示处理函数在等待什么。
+processing-stalled-advice-handler = 查明处理函数在等待什么（通常是数据库或远程调用），并为该调用设置超时。重启会重复处理未提交的记录。
+processing-stalled-advice-sarama = 记录未在 `Consumer.MaxProcessingTime`（默认 100 毫秒）内被取走时，客户端会暂停该分区，之后恢复，不会丢失记录。如果处理本来就慢，请调高该值。
+processing-stalled-advice-smallrye = 在每条代码路径上对每条消息执行 ack 或 nack；一条未确认的消息就会阻塞其分区的提交。仅在处理较慢时才调高该 channel 的 `throttled.unprocessed-record-max-age.ms`（默认 60 秒）。关闭该检查可能耗尽内存。
+processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 `{ $batch }`，或调高 worker 的 `offset.flush.timeout.ms`（默认 5 秒）。
+
+topic-missing-title = 订阅的主题不存在
+topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
+topic-missing-confirmation = 如需确认，请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC`。主题刚创建时出现少量错误是正常的。
+topic-missing-advice-create = 检查主题名称和引导地址。如果两者无误，请显式创建该主题；自动创建会使用 broker 默认的分区数。
+topic-missing-advice-reset = 如果 `{ $reset }` 从末尾开始，首次分配之前写入的记录会被跳过。
+topic-missing-advice-streams = 先创建所有源主题，再重启应用。
+topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保持空的分配方案。
+topic-missing-advice-smallrye = 未设置 `topic` 属性时，channel 的名称即主题名称。
+
+broker-unreachable-title = 消费者无法连接 broker
+broker-unreachable-explanation = 消费者无法建立连接或通过认证。它先连接引导地址，再连接各 broker 公布的地址；两步都可能失败。没有这些连接，它就无法加入、拉取或提交。
+broker-unreachable-confirmation = 如需确认，请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server HOST:9092`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
+broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
+broker-unreachable-advice-loopback = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。请把 `advertised.listeners` 设为它能连接的地址并重启 broker。如果其他客户端仍需要原地址，请增加一个监听器。
+broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。
+broker-unreachable-advice-authentication = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。不要关闭证书校验：那会暴露凭据。
+broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
+
+assignor-failed-title = 组 leader 的分配器执行失败
+assignor-failed-explanation = 分配器在计算分配方案时出错，因此所有成员都得不到新的方案。在 classic 协议下，它在组 leader 中运行，下一个 leader 通常也会以同样的方式失败。在 consumer 协议下，它在协调器中运行。
+assignor-failed-confirmation = 组 leader 的日志在其加入之后会有分配器的异常。使用 `group.protocol=consumer` 时，协调器日志会显示 `Failed to compute a new target assignment`。
+assignor-failed-advice-exception = 查看分配器的异常。如果问题始于某个使用其他客户端库、版本或订阅的成员加入，请停止该成员。
+assignor-failed-advice-replace = 否则请升级客户端，或把 `{ $assignor }` 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
+assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` 中的自定义类。
+assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
+
+group-id-shared-title = 不同的应用使用了同一个 group.id
+group-id-shared-explanation = 不同应用的消费者成了同一个组的成员。任何一方重启都会使其他方重平衡。如果它们订阅同一个主题，每一方只能收到部分分区，并且共用一套 Offset。
+group-id-shared-confirmation = 如需确认，请运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose`，比较各成员的客户端 ID、主机和主题。kaas 不报告主机和主题。
+group-id-shared-advice-separate = 为每个应用设置各自的组 ID。新的组没有 Offset，会从 `{ $reset }` 指定的位置开始，跳过或重复处理记录：请在首次运行前用 `kafka-consumer-groups.sh --reset-offsets` 设置好。对于共用的主题，每个应用都漏掉了被对方消费的记录。
+group-id-shared-advice-worker = 为每个 Connect 集群设置各自的 `group.id` 以及各自的配置、Offset 和状态主题。使用新主题时，集群启动后没有 connector，也没有 source Offset。
+group-id-shared-advice-streams = 组 ID 即 `application.id`。更换后，状态存储也是空的。
+group-id-shared-advice-task = 两个 Connect 集群中同名的 connector 会共用 `connect-NAME`。请为其中一个设置 `consumer.override.group.id`。
+group-id-shared-advice-spring = 除非 `@KafkaListener` 设置了 `groupId` 或 `id`，否则各监听器共用 `spring.kafka.consumer.group-id`。
+group-id-shared-advice-smallrye = 为每个 channel 设置 `group.id`；Quarkus 默认使用应用名称。
+
+producer-fenced-title = 事务生产者被隔离
+producer-fenced-explanation = 生产者的 epoch 已失效：另一个生产者以相同的事务 ID 启动，或它的事务已超时。未结束的事务连同其中的 Offset 一起被中止，相应的记录会被再次处理。
+producer-fenced-confirmation = 在 Kafka 上，事务超时后，事务协调器的日志会显示 `Completed rollback of ongoing transaction`；另一个生产者取得该 ID 时则显示 `Initialized transactionalId`。
+producer-fenced-advice-unique = 为每个运行中的生产者设置各自的事务 ID。关闭被隔离的生产者，用新的生产者从已提交的 Offset 继续。
+producer-fenced-advice-timeout = 如果是事务超时，请减少每个事务的记录数，或调高生产者的事务超时。崩溃后，`read_committed` 消费者的等待时间也会随之变长。
+producer-fenced-advice-streams = 线程会自行重新加入。该超时即 `producer.transaction.timeout.ms`，默认为 10 秒。
+producer-fenced-advice-spring = 各实例的 `spring.kafka.producer.transaction-id-prefix` 必须不同。
+producer-fenced-advice-worker = 启用 exactly-once source 支持后，Connect 会有意隔离旧的任务和 leader。仅在反复发生时才需处理。
+
+advice-unknown-client = 以上假定使用 Java 客户端；其他客户端库以及 Spring、Streams、Connect 和 SmallRye 的处理方法见 `kaas-orrery runbook`。
+advice-reset-on-kaas = 在 kaas 上，重置可能清除未列出分区的 Offset。请先保存该组的 Offset 文件，停止消费者，按 `TOPIC,PARTITION,OFFSET` 列出每个分区，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`，再改用 `--execute`。
+advice-reset-if-kaas = 以上假定使用 Apache Kafka。在 kaas 上，重置可能清除未列出分区的 Offset：请先保存 Offset 文件，并用 `--from-file` 列出所有分区。
+advice-suggestion = 建议值：`{ $setting }`。

@@ -1,0 +1,216 @@
+## Verdicts
+
+headline-cause = 已诊断：{ $cause }
+headline-cause-in-group = 已诊断消费者组 { $group }：{ $cause }
+headline-causes = { $groups } 个消费者组共有 { $count } 项诊断。最重要的是：{ $cause }
+headline-possible = 可能的原因：{ $cause }
+headline-healthy = 健康：输入显示运行正常，且没有 Kafka 客户端的未解释警告或错误
+headline-harmless = 目前无害：这些日志行是正常的，但不足以表明消费者组在工作
+headline-settings = 这些配置没有冲突。如需检查运行中的消费者组，请添加日志
+headline-unexplained = 无法判断：有异常迹象，但看不出原因
+headline-incomplete = 无法判断：未发现故障，但部分输入未经检查
+headline-too-little = 无法判断：输入未显示消费者组是否正常工作
+headline-unrecognized = 未识别任何内容：输入中没有已知的消费者组日志或配置
+confidence = 置信度{ $level ->
+    [high] 高
+    [medium] 中
+   *[low] 低
+}
+role = { $role ->
+    [cause] 原因
+    [consequence] 后果
+    [unexplained] 原因不明
+    [harmless] 无害
+   *[context] 背景
+}
+
+## What the evidence shows
+
+poll-timeout = 消费者未在 max.poll.interval.ms 内调用 poll，因此放弃了分区。
+commit-rejected = 消费者组已在没有该消费者的情况下完成重平衡，因此提交被拒绝。异常信息归咎于 poll 间隔，但会话超时也会产生同样的信息。
+left-and-returned = 某个消费者未重启却离开后又加入。可能是 poll 太迟，也可能是应用取消了订阅。
+session-expired = 协调器在会话超时时间内未收到心跳，因此移除了该成员。
+heartbeat-timeout = 消费者在会话超时时间内未收到心跳响应。可能是进程暂停，也可能是网络或协调器没有响应。
+evicted = 协调器已不认识该成员，而日志中既没有 poll 超时，也没有协调器变更。
+sync-timeout = 该成员已加入，但未在重平衡超时时间内发送 SyncGroup 请求。
+rejoin-timeout = 该成员未在重平衡超时时间内重新加入或释放分区。
+instance-fenced = 另一个消费者使用相同的 group.instance.id 加入，并隔离了该消费者。
+instance-unreleased = 另一个成员仍占用该 group.instance.id，因此消费者无法加入。
+shared-id = 两个消费者以相同的成员 ID 加入了同一代，因此消费相同的分区。
+kept-id = 新的 kaas 协调器接受了前一个协调器分配的成员 ID，说明它已把该 ID 分配给另一个消费者。
+inconsistent-protocol = 消费者的协议或分配器与现有成员不匹配，协调器拒绝了它。
+unsupported-protocol = 消费者设置了 group.protocol=consumer，但这些 broker 不支持该协议。
+unsupported-assignor = broker 没有 group.remote.assignor 指定的分配器。
+malformed-response = 客户端无法解析 broker 的响应。
+group-full = 消费者组已达到成员数上限，协调器拒绝更多消费者加入。
+session-rejected = 协调器拒绝了消费者的 session.timeout.ms。
+not-authorized = broker 拒绝该消费者访问消费者组。
+moved = 消费者组的协调器已变更。
+moved-to = 消费者组的协调器已变更为 broker { $broker }{ $seconds ->
+    [0] {""}
+   *[other] ，距最初迹象 { $seconds } 秒
+}。
+probably-moved = 协调器所在的 broker 已断开。通常会有另一个 broker 接管，但该客户端不记录这一点。
+loading = 协调器正在加载 Offset，无法处理请求{ $seconds ->
+    [0] {""}
+   *[other] ，持续 { $seconds } 秒
+}。
+not-available = 没有可用的协调器{ $seconds ->
+    [0] {""}
+   *[other] ，至少持续 { $seconds } 秒
+}。
+missing-offsets-topic = broker 数量少于 offsets.topic.replication.factor，因此无法创建 __consumer_offsets。
+assignment-not-stored = 协调器无法保存消费者组的分配方案。
+writes-failed = 协调器无法写入 __consumer_offsets{ $seconds ->
+    [0] {""}
+   *[other] ，至少持续 { $seconds } 秒
+}。
+unreachable = 协调器没有响应{ $seconds ->
+    [0] {""}
+   *[other] ，至少持续 { $seconds } 秒
+}，日志中也没有其他 broker 接管。
+churn = 连续 { $count } 次有成员加入后很快离开{ $seconds ->
+    [0] {""}
+   *[other] ，约每 { $seconds } 秒一次
+}。
+churn-or-stalls = 连续 { $count } 次有成员在加入约 5 分钟后离开。这正是 max.poll.interval.ms 的默认值，请先检查其日志中是否有 poll 超时。
+metadata-changed = 组 leader 发现元数据变化，消费者组因此重平衡。该行未说明变化的是主题、分区，还是仅副本所在的机架。
+partitions-changed = 主题或其分区数发生变化，消费者组因此重平衡。
+migration-refused = broker 拒绝在 classic 协议和 consumer 协议之间转换该消费者组。
+foreign-topics = 某成员被分配了它未订阅的主题，说明组内有其他成员的订阅不同。
+out-of-range = 消费者的位置不在分区日志的范围内。重置后会跳过或重复记录。
+log-truncated = 分区日志被截断到消费者的位置之前。
+topic-missing = 客户端报告它需要的主题不存在。
+topic-unknown = broker 不知道某个主题{ $seconds ->
+    [0] {""}
+   *[other] （持续 { $seconds } 秒）
+}，且日志未显示它很快出现。
+unstable-offsets = 有提交尚未完成，消费者无法读取已提交的 offset{ $seconds ->
+    [0] {""}
+   *[other] （至少 { $seconds } 秒）
+}。
+authentication-failed = 与 broker 的 TLS 握手或身份验证失败。
+no-connection = 消费者无法建立连接{ $seconds ->
+    [0] {""}
+   *[other] （至少 { $seconds } 秒）
+}，且日志未显示很快恢复。
+broker-went-away = 一个 broker 停止响应，消费者继续工作。如果它是协调器，则已由其他 broker 接替；此客户端不记录协调器是哪个 broker。
+not-coordinator-alone = 某 broker 答复它不是协调器。日志未显示有其他 broker 接替。
+same-broker-refuses = FindCoordinator 再次返回同一个 broker，而它再次答复 NOT_COORDINATOR。
+load-failed = 协调器加载其 __consumer_offsets 分区失败。
+deleted-on-request = 客户端或管理工具删除了该消费者组及其 offset。
+assignor-failed = 组 leader 无法计算分配方案。
+producer-fenced = broker 隔离了一个事务生产者：有更新的生产者使用了它的 id，或其事务已超时。
+commit-in-rebalance = 应用在重平衡期间提交，收到了可重试的 RebalanceInProgressException。
+processing-stalled = 客户端或其框架报告记录或提交等待应用的时间过长。
+undeserializable = 有一条记录无法反序列化。
+schema-unavailable = 无法获取某条记录的 schema。如果 schema registry 不可用，正常的记录也会失败：请先恢复它，不要跳过这些记录或将其转入死信主题。
+same-seek = 消费者 { $count } 次回到 offset { $offset }，这通常表示它在重试一条记录。
+same-offset = offset { $offset } 处的记录尝试了 { $count } 次，均告失败。
+forced-rebalances = worker 的配置主题末尾早于 leader 分配方案中的 offset，因此它强制重平衡。
+joins-without-leaves = 新成员连续加入了 { $count } 次，每次组内都没有其他成员，但并没有成员离开。
+high-generation = 消费者组反复重平衡，其 generation 表明此前至少发生过 1,000 次重平衡。
+generations-climb = generation 在 { $seconds } 秒内增加了 { $count }，且无法用成员离开或组的扩大来解释。
+waited-for-predecessor = 新成员的加入等待了 { $seconds } 秒，直到一个未离开的成员会话过期。
+join-took-a-session = 消费者的首次加入用了 { $seconds } 秒，约为一个会话超时。协调器等待未离开的旧进程正需要这么久。
+unknown-after-join = 该成员每次加入后数秒就不再被识别，早于会话可能过期的时间。它的 id 属于静态成员，说明另一个进程在不断取代它。
+new-member-id = 消费者未重启却以新的成员 id 重新加入，说明协调器已将其移除。
+subscription-changed = 某个成员的订阅或分配器发生了变化，或与其他成员不同。
+same-members = 没有成员加入或离开，消费者组却发生了重平衡，说明主题或订阅可能有变化。
+offsets-expired = 消费者组在没有成员期间连同 Offset 一起被删除，之后又有消费者加入。
+offsets-removed = broker 删除了没有成员的消费者组和过期的 Offset。只有仍需要该消费者组时才有影响。
+offsets-lost = 某个分区曾有已提交的 Offset，之后却没有了。
+volume-frozen = 卷上显示，该协调器的所有消费者组同时停止了提交。
+volume-unserved = assignment.json 没有为该消费者组指定存活的协调器。
+table-offline = __consumer_offsets 的对应分区没有 leader。
+table-below-min-isr = __consumer_offsets 对应分区的同步副本数少于 min.insync.replicas。
+
+## Settings
+
+settings-rejected = 客户端因超时配置冲突而拒绝启动。
+classic-settings = group.protocol=consumer 与仅适用于经典协议的配置同时使用。
+heartbeat-above-session = heartbeat.interval.ms（{ $heartbeat }）不小于 session.timeout.ms（{ $session }）。
+heartbeat-near-session = heartbeat.interval.ms（{ $heartbeat }）超过 session.timeout.ms（{ $session }）的一半，丢失一次心跳就可能导致会话结束。
+poll-below-session = max.poll.interval.ms（{ $poll }）小于 session.timeout.ms（{ $session }）。librdkafka 会拒绝该配置，Java 客户端则允许。
+session-out-of-range = session.timeout.ms 为 { $session }，但 broker 只允许 { $min } 到 { $max }。加入时会返回 INVALID_SESSION_TIMEOUT。
+session-out-of-default-range = session.timeout.ms 为 { $session }，但 Kafka broker 默认只允许 { $min } 到 { $max }。此时加入会返回 INVALID_SESSION_TIMEOUT。
+same-instance = 该消费者组的两份配置使用了相同的 group.instance.id。
+replicated-instance = 多个副本使用同一个固定的 group.instance.id。
+disjoint-assignors = 该消费者组的两份配置没有共同的分配器。
+
+## Harmless lines
+
+harmless-startup = 创建或加载 Offset 主题期间，首次加入前出现短暂的协调器错误是正常的。
+harmless-other-broker = 某个非协调器的 broker 无法连接。这会延迟其分区的消费，但不影响消费者组。
+harmless-reconnect = 连接或请求失败，消费者随后恢复。如果每隔几分钟就重复一次，则需要关注。
+harmless-member-id = MEMBER_ID_REQUIRED 是每个新成员加入的第一步。只有随后没有完成加入时才需要关注。
+harmless-rebalance = “消费者组正在重平衡”是成员得知其他成员加入或离开的方式。如果在部署之外反复出现，则需要关注。
+harmless-no-offset = 如果消费者组首次消费该分区，“没有已提交的 offset”是正常的。如果此前提交过，则需要关注。
+harmless-in-progress = 日志在一次加入或重平衡期间结束，目前的消息都是正常的。如果一分钟内没有完成加入，或这些行不断重复，则需要关注。
+harmless-idle = 连接在 broker 或负载均衡器的空闲时限到达时关闭，客户端会重新连接。如果积压增长，或连接在其他时长也会关闭，则需要关注。
+harmless-fetch = 一次拉取的连接断开，客户端会重新发送。如果持续超过 30 秒或积压增长，则需要关注。
+harmless-empty-fetch = 分区没有新记录时 kafka-go 会输出此消息。只有该分区存在积压时才需要关注。
+harmless-topic = 某主题短暂未知，创建主题时即是如此。如果消费者没有分到分区，则需要关注。
+harmless-unstable = 消费者短暂等待了一次未完成的提交。如果持续达一个事务超时，则需要关注。
+harmless-leader-change = 分区 leader 发生变更或正在选举，客户端会重试。如果持续超过 30 秒，则需要关注。
+harmless-metadata = 元数据有变化，但应用的分区未变：变化的只是机架或 Kafka Streams 的内部主题。如果因此反复重平衡，则需要关注。
+harmless-deleted = broker 会删除没有成员也没有 Offset 的消费者组。
+harmless-stale-assignment = 在新控制器写入之前，kaas 会拒绝旧的 assignment.json。
+
+## Symptoms without a cause
+
+unexplained-eviction = { $error }消费者失去了成员身份或一次提交。原因在此行之前 10 分钟内的消费者日志或其协调器日志中。
+unexplained-error = { $error }没有规则能解释此行，因此结果不能判为健康。
+unexplained-connection = { $error }消费者无法使用某个 broker，且日志未显示很快恢复。请检查该 broker，以及消费者之后是否恢复。
+unexplained-unfinished = { $error }重平衡超过一分钟，或日志未显示其结束。请查找没有重新加入的成员。
+unexplained-flapping = { $error }协调器或与它的连接反复短暂失败。请检查其 broker 以及代理的空闲超时。
+unexplained-storm = 消费者组多次重平衡。协调器日志中的“Preparing to rebalance”给出了每次的原因。
+unexplained-generation = generation 表明至少发生过 1,000 次重平衡，而日志太短，无法显示其频率。请与一小时前的 generation 比较。
+unexplained-broker-lost = kaas 失去了一个 broker，且不一定记录哪些消费者组已迁移。请获取消费者日志。
+unexplained-stale-assignment = kaas 拒绝 assignment.json 的时间超过了故障切换所需的时间。请获取控制器日志和卷。
+unexplained-kaas-offsets = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并对其运行 kaas-orrery analyze。
+
+## Inputs
+
+file-secret = 未读取：文件名表明它是凭据文件。
+file-binary = 未读取：它既不是文本，也不是 gzip、zstd、tar 或 zip 文件。请将其转换为文本，或不要提供该文件。
+file-document-limit = 仅作为日志读取：表格和 assignment.json 最大为 { $limit } MiB。请对其运行 kaas-orrery analyze。
+file-settings = { $problem ->
+    [size] 未读取：配置文件最大为 1 MiB。请只提供含消费者配置的部分。
+    [depth] 未读取：第 { $line } 行的嵌套超过 64 层。
+    [aliases] 未读取：到第 { $line } 行时，YAML 别名展开后已超过 16 MiB。
+    [keys] 未读取：其中的消费者组配置项或消费者超过 500 个。请只提供含消费者配置的部分。
+   *[syntax] 第 { $line } 行不是有效的 YAML 或 JSON，其附近的配置未被读取。
+}
+file-long-line = 第 { $line } 行超过 { $limit } 字节，这样的行只读取开头部分。
+file-unknown-errors = 其中有错误，但没有已知的消费者组日志。
+file-bad-volume = 无法读取该卷。kaas-orrery analyze 会给出原因。
+note-fetch = 请获取故障开始前 10 分钟起的消费者 INFO 日志或协调器的 server.log。librdkafka 需要 debug=cgrp；Sarama、kafka-go 和 franz-go 需要先设置 logger 才会输出日志。
+note-longer = 这些行中没有加入消费者组的记录。更长的一段 INFO 日志（librdkafka：debug=cgrp）会包含它。
+note-no-times = { $file }：未读到时间，因此按行的顺序处理，且不判断任何时长。
+note-zone = { $file }：其时间中的时区缩写对应多个时区，因此按 UTC 处理，可能与其他行对不齐。
+note-kaas-only = kaas 不记录加入、离开和会话超时。如需检查这些，请添加消费者日志。
+note-brokers-only = Kafka broker 不记录大多数被拒绝的加入，也不记录某些客户端离开的原因。如需检查这些，请添加消费者日志。
+note-mention = { $file }:{ $line } 提到了 { $error }，但没有时间和消费者。请获取包含该错误的日志。
+note-shared-expiry = { $count } 个消费者组的会话在 { $time } 同时过期。请检查它们共用的进程、主机、网络或 broker。
+note-skipped = 因达到 { $limit } 个消费者组或内存上限而跳过的行数：{ $count }。请按消费者组过滤日志。
+note-thinned = 最频繁的消息只检查了开头和结尾，另有 { $count } 条仅作计数。如需全部检查，请按消费者组或时间过滤日志。
+note-timeline = 时间线包含 { $count } 个事件中最重要的 { $limit } 个。
+note-not-a-number = { $file }:{ $line }：{ $key } 不是整数，因此未作检查。
+note-unresolved = { $file }:{ $line }：{ $key } { $doubt ->
+    [placeholder] 未解析：其值来自变量、模板或引用。
+    [fallback] 未解析：只检查了占位符的后备值，环境中可能设置了其他值。
+    [unit] 未解析：该键没有单位，其值可能以秒计。
+    [unbound] 未解析：框架不会把该键传给消费者。在 Spring Boot 中应放在 spring.kafka.consumer.properties 下，在连接器中应加前缀 consumer.override。
+    [ambiguous] 未解析：它有两个不同的值，文件中看不出哪个生效。
+    [inherited] 对此层级之下的消费者未解析：它们不一定继承该值。
+    [elsewhere] 未解析：此处没有设置，而本文件所依赖的其他文件可能设置了它。
+    [owner] 未检查：没有迹象表明该键属于 Kafka 消费者。
+   *[syntax] 未读取：该行不是已知的格式。
+}
+note-volume = { $file }：{ $verdict }。详情请运行 kaas-orrery analyze。
+note-table = { $file }:{ $line }：{ $code }：{ $finding }
+note-table-error = { $file }:{ $line }：未读取：{ $reason }
+note-table-lag = 表格中有消费者组存在积压。kaas-orrery analyze 可显示积压所在，对两份表格运行 kaas-orrery diff 可看出它是否在追赶。
+hidden = kaas-orrery analyze --redact 可给出不含名称的说明。
+replay-limit = 只重放前 { $limit } 项诊断。

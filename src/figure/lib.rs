@@ -1,0 +1,153 @@
+//! Lays out figures as shapes. The page renders the shapes, and [`Sheet`] writes them as SVG.
+//!
+//! It only lays out and words what the other crates compute. It has no fonts and no DOM.
+//!
+//! ```
+//! # mod orrery { pub use {orrery_figure as figure, orrery_scenario as scenario}; }
+//! use orrery::figure::{Options, of_scenario};
+//!
+//! let scenario = orrery::scenario::parse(r#"{"scenario":1,"name":"s","title":"A crash","flavor":"kafka",
+//!     "steps":[{"client":"start","id":"c1","group":"g"},{"at":20000,"client":"crash","id":"c1"}]}"#)?;
+//! let svg = of_scenario(scenario, &Options::default()).map_err(|error| error.text())?;
+//! assert!(svg.contains("not consumed"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+pub mod chart;
+pub mod cluster;
+mod draw;
+pub mod group;
+pub mod incident;
+mod legend;
+mod marks;
+pub mod offsets;
+mod options;
+pub mod plan;
+mod route;
+mod sheet;
+mod standalone;
+pub mod walkthrough;
+
+/// The keys of the messages in `messages/`.
+#[doc(hidden)]
+pub mod keys {
+    pub(crate) use orrery_analysis::keys::*;
+    use orrery_model::base::messages::{Catalogue, Key, Translations};
+
+    include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+}
+
+use std::sync::Arc;
+
+use orrery_model::base::messages::{Locale, Message};
+
+pub use self::draw::{Area, Element, Palette, Shape, patterns};
+pub use self::marks::Mark;
+pub use self::options::{Options, parse_options};
+pub use self::sheet::Sheet;
+pub use self::standalone::{of_deployment, of_kafka_lookup, of_plan, of_scenario, of_volume};
+
+/// A figure, or a part of one. All coordinates are pixels from the top left of the whole figure.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Figure {
+    /// What it shows, so that a page can make it interactive.
+    pub subject: Subject,
+    /// Its place.
+    pub area: Area,
+    /// What it shows, in words. Empty if its shapes or parts say so.
+    pub description: String,
+    /// Its own shapes, back to front.
+    pub shapes: Vec<Shape>,
+    /// Its parts, which are drawn over its shapes.
+    pub parts: Vec<Figure>,
+}
+
+/// What a [`Figure`] shows. Brokers and groups are indexes into the scene.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Subject {
+    /// Nothing that a user can act on.
+    #[default]
+    Picture,
+    /// A broker's card.
+    Broker(usize),
+    /// The card of the groups without a coordinator.
+    Unplaced,
+    /// A broker's name.
+    BrokerName(usize),
+    /// Room for a broker's buttons.
+    BrokerActions(usize),
+    /// A group at its coordinator.
+    Group(usize),
+    /// A group on a broker that is not its coordinator.
+    GroupCopy(usize),
+    /// Groups as cells.
+    Cells(cluster::Cells),
+    /// Room for a link to the group whose route is drawn.
+    OpenGroup(Arc<str>),
+    /// A consumer's card.
+    Consumer(Arc<str>),
+    /// Room for a simulated consumer's menu.
+    ConsumerActions(Arc<str>),
+    /// Room for the button that kills or starts the coordinator.
+    CoordinatorActions(Arc<str>),
+    /// The plot of an ownership chart, whose width spans this virtual time.
+    Plot(u64, u64),
+    /// Room for a link to the run with this index.
+    OpenRun(usize),
+    /// The legend.
+    Legend,
+    /// One entry of the legend.
+    LegendItem,
+}
+
+/// The room for a figure, and its language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Frame {
+    /// The width, which the figure fills.
+    pub width: i32,
+    /// The height that the figure tries to stay within.
+    pub height: i32,
+    /// The language.
+    pub locale: Locale,
+}
+
+impl Figure {
+    fn new(subject: Subject, area: Area) -> Self {
+        Self {
+            subject,
+            area,
+            ..Self::default()
+        }
+    }
+
+    /// The name of a run, above a figure that has no room for it.
+    #[must_use]
+    pub fn heading(text: &str, width: i32) -> Self {
+        let mut heading = Self::new(Subject::Picture, Area::new(0, 0, width, 26));
+        heading.add(
+            draw::Text::new(text)
+                .size(15)
+                .bold()
+                .wrap(width, 1)
+                .at(0, 12),
+        );
+        heading
+    }
+
+    fn add(&mut self, shape: Shape) {
+        self.shapes.push(shape);
+    }
+
+    /// The shapes of the figure and of all its parts, back to front.
+    #[must_use]
+    pub fn all_shapes(&self) -> Vec<&Shape> {
+        let parts = self.parts.iter().flat_map(Self::all_shapes);
+        self.shapes.iter().chain(parts).collect()
+    }
+}
+
+impl Frame {
+    fn say(self, message: impl Into<Message>) -> String {
+        message.into().text_in(self.locale)
+    }
+}

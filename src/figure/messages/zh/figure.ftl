@@ -1,0 +1,243 @@
+### The labels of figures.
+
+## Legends
+
+figure-mark-consumer = 消费者{ $activity }
+figure-mark-hashed = 按哈希放置
+figure-mark-pinned = 固定在 assignment.json 中
+figure-mark-off-hash = 已固定，与哈希结果不同
+figure-mark-moved = 已迁移
+figure-mark-needless = 不必要的迁移：原 broker 正常
+figure-mark-left = 原位置
+figure-mark-stale = 过期副本
+figure-mark-two-owners = 被两个 broker 接受
+figure-mark-unconsumed = 未被消费
+figure-mark-not-processed = 已分配但未处理
+figure-mark-duplicate = 两个消费者
+figure-mark-revoked = 撤销
+figure-mark-unprocessed = 尚未处理的积压
+figure-mark-committed = 假定的提交
+
+## Route
+
+figure-route = { $group } 的路由。
+figure-route-end = 协调器：{ $broker }。
+figure-no-route = 添加消费者组后，这里会显示它如何找到协调器。
+figure-pin-title = 是否已在文件中固定？
+figure-pinned = 是，固定到 { $broker }
+figure-not-pinned = assignment.json 中没有条目
+figure-pin-removed = 否：到 { $broker } 的固定已被移除
+figure-no-assignment = 未加载分配
+figure-hash-title = 哈希对全部 broker 取模
+figure-hash-alive-title = 哈希对存活 broker 取模
+figure-hash-unused = 错误规则不使用哈希
+figure-none-alive = 没有存活的 broker
+figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-fallback-title = { $broker } { $health ->
+    [draining] 排空中
+    [dead] 已宕机
+   *[alive] 存活
+}
+figure-fallback = 后备：{ $slot } mod { $alive } 个存活 = { $index }，即 { $broker }
+figure-override-title = 固定优先
+figure-override = 哈希选择的是 { $broker }
+figure-hash-code-title = 组 ID 的哈希
+figure-hash-code = hashCode 为 { $hash }
+figure-partition-title = Offset 分区
+figure-leader-title = 分区 { $partition } 的 leader
+figure-leader = Broker { $broker }
+figure-leader-replaces = { $broker }，接替 { $preferred }
+figure-no-leader = 没有 leader
+figure-leader-unknown = 缺少主题描述，无法确定
+figure-slot = 槽位 { $slot }
+figure-slot-of = { $slot }：{ $broker }
+figure-no-slot = 无槽位
+figure-partition-count = { $count } 个分区
+
+## Brokers and their groups
+
+figure-cluster = 各 broker 的组数：{ $shares }。已迁移：{ $moved }。
+figure-health = { $health ->
+    [draining] 排空中
+    [dead] 已宕机
+   *[alive] 存活
+}
+figure-listed = 标记为{ $health ->
+    [draining] 排空中
+    [dead] 已宕机
+   *[alive] 存活
+}
+figure-isolated = 已隔离
+figure-controller = 控制器
+figure-no-coordinator = 无协调器
+figure-no-groups = 未协调任何组。
+figure-not-listed = 不在各 broker 已加载的分配中。
+figure-keeps-slot = 保留哈希槽位 { $slot }。后备：{ $broker }。
+figure-keeps-sorted-slot = 保留哈希槽位 { $slot }（ID 按字符串排序）。后备：{ $broker }。
+figure-loaded = 已加载 v{ $version }
+figure-behind = 仍在使用 v{ $version }
+figure-placements = 固定 { $count } 个，哈希 { $hashed } 个，内存中 { $resident } 个
+figure-still-leads = { $count } 个 __consumer_offsets 分区等待选出新 leader
+figure-group-count = { $count } 个组
+figure-gained = 迁入 { $count } 个
+figure-lost = 迁出 { $count } 个
+figure-stale-count = 内存中有 { $count } 个过期副本
+figure-first-drawn = 仅绘制前 { $count } 个
+figure-copy = { $group }，现位于 { $broker }，{ $kind }
+figure-two-owners = 两个归属
+figure-needless = 不必要
+figure-lost-pin = 固定已丢失
+figure-swept = 已清理
+figure-from = 来自 { $broker }
+figure-partition = 分区 { $partition }
+figure-state = { $state ->
+    [none] 不在内存中
+   *[other] { $state }
+}
+figure-volume = 共享卷
+figure-file = assignment.json v{ $version }，{ $count } 个固定
+figure-file-ignored = assignment.json v{ $version }，broker 不会采用
+figure-file-unreadable = assignment.json 缺失或无效
+figure-offsets-file = { $group }.json：已提交的 offset
+figure-no-offsets-file = { $group }.json：本次运行中未写入
+figure-writes = 写入
+figure-wrote = 已写入 v{ $version }
+figure-offsets-topic = __consumer_offsets：{ $count } 个分区，按 leader 排列
+
+## One group
+
+figure-partitions = 分区
+figure-consumers = 消费者
+figure-coordinator = 协调器
+figure-ring = 圆环：会话剩余时间
+figure-not-shown = 表格中未显示
+figure-no-members = 该组没有成员。
+figure-committed = 已提交
+figure-no-commit = 未知，没有已提交的 Offset
+figure-member-partitions = { $count ->
+    [0] 没有分区
+   *[other] { $count } 个分区
+}
+figure-member-lag = { $count } 个分区，积压 { $lag }
+figure-described = { $state ->
+    [none] 表格未显示该组的状态。
+   *[other] 查询时该组处于 { $state } 状态。
+}表格显示的是提交，而不是成员是否在处理。
+figure-described-unwritable = Offset 分区 { $partition } 无法写入，该组无法提交。
+figure-no-consumers = 该组没有消费者。
+figure-no-partitions = 没有订阅的分区。
+figure-more-consumers = 另有 { $count } 个{ $troubled ->
+    [0] ，均无异常
+   *[other] ，其中 { $troubled } 个未在消费
+}
+figure-more-partitions = 另有 { $count } 个{ $troubled ->
+    [0] ，均在消费
+   *[other] ，其中 { $troubled } 个受影响
+}
+figure-group-leader = leader
+figure-static = 静态
+figure-poll-left = 须在 { $seconds } 秒内 poll
+figure-still-member = 仍是成员
+figure-not-member = 已不是成员
+figure-cut-off = 网络已断开
+figure-session-left = 会话剩余 { $seconds } 秒
+figure-held = { $api } 等待中
+figure-generation = 第 { $number } 代
+figure-epoch = epoch { $number }
+figure-diagram = 状态图，当前状态：{ $state }
+
+## Ownership chart
+
+figure-lag = 积压
+figure-lag-now = 积压 { $lag }
+figure-wait = { $setting ->
+    [coordinator-moved] 向新协调器重新加入用时 { $seconds } 秒
+   *[other] 等待 { $setting } { $seconds } 秒
+}
+figure-why-skipped = 新的所有者找不到已提交的 offset 时会跳过记录（此处为 auto.offset.reset=latest）。这取决于首次提交的时间，与协议无关。
+figure-why-repeated = 重复处理的记录数取决于距上次提交的时间。
+figure-truncated = 为节省内存，更早的历史已丢弃。积压和历史从该处开始计算。
+figure-count-plot = 受影响的分区：最多 { $peak } 个，共 { $count } 个
+figure-unconsumed = { $count } 分区·秒未被消费
+figure-stalled = { $count } 分区·秒未被处理
+figure-repeated = { $count } 条记录被重复处理
+figure-skipped = { $count } 条记录被跳过
+figure-observed = 实验集群观察到的情况。所有者发送心跳却不提交的分区记为停滞。已拉取不等于已处理。
+figure-fetched-again = { $count } 条记录被重复拉取
+figure-recovered = 用 { $count } 秒从上次故障中恢复
+figure-recovering = 尚未从上次故障中恢复
+figure-no-progress = { $seconds } 秒没有进展
+figure-revoked = 运行中的消费者撤销分区 { $count } 次
+figure-range = { $total }（范围 { $low } 至 { $high }）
+figure-not-recovered = 消费者组未能恢复。
+figure-restarts = 停止
+
+## Plans
+
+figure-plan = 每一步之后各 broker 的组数。步骤：{ $steps }。迁移：{ $count }。
+figure-plan-start = 开始前
+figure-moves = { $count } 次迁移
+figure-plan-cost = { $moves }，{ $seconds } 分区·秒
+figure-plan-cost-at-least = { $moves }，≥ { $seconds } 分区·秒
+figure-plan-legend = 条形表示 broker 的组数，箭头表示最大的几股迁移。斜线表示 broker 已宕机或正在排空。分区·秒指未被消费的时间。
+figure-plan-more = 未绘制：后续 { $steps } 个步骤和 { $brokers } 个 broker。
+
+## Images for scripts
+
+figure-coordinates = { $group } 由 { $broker } 协调
+figure-unserved = { $group } 没有运行中的协调器
+figure-as-listed = Broker 按分配中记录的状态绘制，各自实际加载的版本未知。
+figure-simulated-at = 模拟结果，时刻 { $seconds } 秒。迁移从起始状态算起。
+figure-rejected-step = 第 { $step } 步未执行：{ $reason }
+figure-faulty-rule = 错误的规则变体，kaas 并非如此：{ $rule }={ $variant }
+figure-more-warnings = 另有 { $count } 条警告，请查看文本格式的输出。
+figure-unknown-group = 场景中没有消费者组 { $group }。
+
+## An incident in logs
+
+figure-log = 日志中的事件经过。泳道：{ $lanes }。事件：{ $count }。时间线列出了这些事件。
+figure-log-brokers = broker
+figure-log-consumer = 消费者
+figure-log-legend = 色条表示一个 generation，数字表示一行证据，三角形表示其他症状。
+figure-log-untimed = 这些行没有不同的时间，因此等距排列。
+figure-log-more = 未绘制的泳道：{ $count }。
+
+figure-run-moves = { $count } 次迁移{ $needless ->
+    [0] {""}
+   *[other] ，其中 { $needless } 次不必要
+}{ $stale ->
+    [0] {""}
+   *[other] ，{ $stale } 个过期副本
+}
+figure-chart = 每个分区由谁消费
+
+## Offsets
+
+offsets-figure = { $group } 各分区的 Offset：消费者的位置、协调器中的 Offset 和已存储的 Offset。
+offsets-figure-position = 消费者的位置
+offsets-figure-memory = { $broker } 的内存
+offsets-figure-no-coordinator = 没有协调器
+offsets-figure-file = 卷上的文件
+offsets-figure-log = __consumer_offsets-{ $partition } 中的记录
+offsets-figure-pending = { $committed }，待定 { $pending }
+offsets-figure-lost = 已丢失，原为 { $offset }
+offsets-figure-none = 还没有 Offset。
+offsets-figure-compaction = 虚线记录已被取代，日志压缩可以删除它们。
+offsets-figure-more = 其他分区：{ $count } 个。
+
+## Walkthroughs
+
+walkthrough-problem = 第 { $number } 步（{ $path }）：{ $reason }
+walkthrough-no-time = 运行在 { $end } 毫秒结束，早于 { $time } 毫秒。
+walkthrough-no-group = { $time } 毫秒时不存在消费者组 { $group }。
+walkthrough-needs-group = 此图需要一个消费者组，但此时没有。
+walkthrough-none = 场景中没有 "walkthrough"。请在页面中打开它，选择“演示”，再下载场景。
+walkthrough-simulated = 图中内容均为模拟结果。
+walkthrough-run = 运行 { $number }
+walkthrough-names = { $count ->
+    [1] { $last }
+   *[other] { $first } { $more ->
+        [1] 和 { $last }
+       *[other] 及另外 { $more } 个
+    }
+}

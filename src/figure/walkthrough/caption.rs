@@ -1,0 +1,257 @@
+//! Fills a caption's placeholders: `{NAME}`, `{NAME ARGUMENT}`, and `{NAME@2}` for the second run.
+//!
+//! Braces with any other content, or with a value that the run does not have, stay as they are.
+
+use std::sync::Arc;
+
+use orrery_analysis::ownership::{Consumption, Workload};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message, grouped};
+use orrery_model::base::names::{shown, visible};
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::assignment::Health;
+use orrery_session::view::activity::Listing;
+use orrery_session::view::inspect::{self, Activity};
+use orrery_session::{SceneBroker, SceneGroup};
+
+use super::{ShownRun, ShownStep};
+use crate::cluster::needless_moves;
+use crate::keys;
+use crate::offsets;
+
+const NAMES_MAX: usize = 4;
+
+enum Value {
+    Count(u64),
+    Seconds(Millis),
+    Name(String),
+    Names(Vec<Arc<str>>),
+}
+
+pub(super) fn filled(step: &ShownStep, text: &str, run: usize, locale: Locale) -> String {
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let mut pieces = text.split('{');
+    let mut filled = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let known = piece
+            .split_once('}')
+            .and_then(|(inner, rest)| Some((value(step, inner, run)?.text(locale)?, rest)));
+        match known {
+            Some((value, rest)) => filled.extend([&value, rest]),
+            None => filled.extend(["{", piece]),
+        }
+    }
+    visible(&filled).into_owned()
+}
+
+fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
+    let (name, argument) = placeholder
+        .split_once(' ')
+        .map_or((placeholder, None), |(name, argument)| {
+            (name, Some(argument))
+        });
+    let (name, run) = match name.split_once('@') {
+        Some((name, number)) => (name, number.parse::<usize>().ok()?.checked_sub(1)?),
+        None => (name, run),
+    };
+    let run = step.runs.get(run)?;
+    let group = step.group.as_deref();
+    of_cluster(step, run, name)
+        .or_else(|| of_placement(run, name, argument.or(group)?))
+        .or_else(|| of_consumers(run, name, group?, argument))
+        .or_else(|| of_offsets(run, name, group?, argument))
+        .or_else(|| of_history(step, run, name))
+}
+
+fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
+    let scene = run.run().scene();
+    let brokers = |is: fn(&SceneBroker) -> bool| {
+        scene
+            .brokers
+            .iter()
+            .filter(move |broker| is(broker))
+            .map(|broker| broker.id.clone())
+    };
+    let groups = |is: fn(&SceneGroup) -> bool| {
+        Value::Names(
+            scene
+                .groups
+                .iter()
+                .filter(|group| is(group))
+                .map(|group| group.id.clone())
+                .collect(),
+        )
+    };
+    let count = |count: usize| Value::Count(u64_of(count));
+    Some(match name {
+        "seconds" => Value::Seconds(run.session.now()),
+        "brokers" => count(scene.brokers.len()),
+        "alive" => count(brokers(|broker| broker.health == Health::Alive).count()),
+        "down" => Value::Names(brokers(|broker| broker.health != Health::Alive).collect()),
+        "controller" => Value::Names(brokers(|broker| broker.controller).collect()),
+        "newest" => Value::Name(shown(&scene.brokers.last()?.id)),
+        "groups" => count(scene.groups.len()),
+        "pinned" => count(scene.pinned),
+        "moved" => count(scene.moved),
+        "movedGroups" => groups(|group| group.moved),
+        "needless" => count(needless_moves(scene, step.baseline(run)?)),
+        "unavailable" => count(scene.unavailable().count()),
+        "stale" => count(scene.stale_copies),
+        "staleOn" => Value::Names(brokers(|broker| !broker.stale.is_empty()).collect()),
+        _ => return None,
+    })
+}
+
+fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
+    let (run, broker) = (run.run(), |id: &Option<Arc<str>>| {
+        Some(Value::Name(shown(id.as_deref()?)))
+    });
+    let group = || run.scene().group(id);
+    match name {
+        "group" => Some(Value::Name(shown(id)))
+            .filter(|_| group().is_some() || !run.consumers(id).is_empty()),
+        "coordinator" => broker(&group()?.coordinator),
+        "previous" => broker(&group()?.moved_from),
+        "hashBroker" => broker(&group()?.hash_broker),
+        "slot" => Some(Value::Name(group()?.slot?.to_string())),
+        "state" => Some(Value::Name(run.group_state(id)?.to_owned())),
+        "generation" => Some(Value::Name(
+            run.simulation()
+                .cluster()
+                .resident_group(id)?
+                .generation()
+                .to_string(),
+        )),
+        "listedBy" => Some(Value::Names(
+            Listing::of(run.simulation()).groups.remove(id)?,
+        )),
+        _ => None,
+    }
+}
+
+/// The argument names a consumer.
+fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -> Option<Value> {
+    let consumers = inspect::consumers(run.run().simulation(), group);
+    let with = |is: &dyn Fn(Activity) -> bool| {
+        consumers
+            .iter()
+            .filter(|consumer| is(consumer.activity))
+            .map(|consumer| consumer.id.clone())
+            .collect::<Vec<_>>()
+    };
+    let one = consumers
+        .iter()
+        .find(|consumer| argument.is_none_or(|id| *consumer.id == *id))?;
+    let topics = run.run().simulation().cluster().partition_counts();
+    let subscribed = || {
+        topics.iter().filter(|(topic, _)| {
+            one.settings
+                .topics
+                .as_ref()
+                .is_none_or(|own| own.contains(topic))
+        })
+    };
+    Some(match name {
+        "consumer" => Value::Name(shown(&one.id)),
+        "consumers" => Value::Count(u64_of(with(&|activity| activity < Activity::Fenced).len())),
+        "idle" => Value::Names(with(&|activity| activity == Activity::Idle)),
+        "stalled" => Value::Names(with(&|activity| {
+            matches!(activity, Activity::Stalled | Activity::Frozen)
+        })),
+        "stopped" => Value::Names(with(&|activity| activity >= Activity::Fenced)),
+        "owned" => Value::Count(u64_of(one.partitions.values().map(Vec::len).sum())),
+        "topic" => Value::Names(subscribed().map(|(topic, _)| topic.clone()).collect()),
+        "partitions" => Value::Count(subscribed().map(|(_, count)| u64::from(*count)).sum()),
+        "unconsumed" => Value::Count(u64_of(run.run().unconsumed_partitions(group))),
+        "session" => Value::Seconds(one.settings.session_timeout_ms.into()),
+        "heartbeat" => Value::Seconds(one.settings.heartbeat_interval_ms.into()),
+        "poll" => Value::Seconds(one.settings.max_poll_interval_ms.into()),
+        _ => return None,
+    })
+}
+
+/// The argument is a partition's number.
+fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -> Option<Value> {
+    let rows = offsets::of_group(run.run(), group);
+    let row = || {
+        rows.iter()
+            .find(|((_, partition), _)| argument.is_none_or(|own| own == partition.to_string()))
+            .map(|(_, row)| row)
+    };
+    let offset = match name {
+        "lost" => {
+            return Some(Value::Count(u64_of(
+                rows.values().filter(|row| row.is_lost()).count(),
+            )));
+        }
+        "commits" => return Some(Value::Count(u64_of(row()?.history.len()))),
+        "position" => row()?.position,
+        "committed" => row()?.committed,
+        "pending" => row()?.pending,
+        "stored" => row()?.stored,
+        _ => None,
+    };
+    offset?.try_into().ok().map(Value::Count)
+}
+
+/// The lag now, and the totals of the whole run, as the ownership chart has them.
+fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
+    let (history, workload) = (step.ownership(run), Workload::default());
+    let rows = history.rows.iter();
+    let seconds = |counts| Value::Count((history.total_ms(counts) + 500) / 1000);
+    Some(match name {
+        "lag" => Value::Count(
+            rows.map(|row| history.backlog(row, workload, run.session.now()).lag)
+                .sum(),
+        ),
+        "unconsumedSeconds" => seconds(|what| what == Consumption::Unconsumed),
+        "stalledSeconds" => seconds(|what| matches!(what, Consumption::Stalled(_))),
+        "duplicateSeconds" => seconds(|what| matches!(what, Consumption::Duplicate(..))),
+        "longestGap" => {
+            let gaps = rows
+                .flat_map(|row| history.intervals(row))
+                .filter(|interval| interval.consumption == Consumption::Unconsumed);
+            Value::Seconds(gaps.map(|gap| gap.end - gap.start).max().unwrap_or(0))
+        }
+        "revoked" => Value::Count(u64_of(
+            rows.flat_map(|row| history.revocations(row)).count(),
+        )),
+        "repeated" => Value::Count(history.lag(workload).repeated),
+        _ => return None,
+    })
+}
+
+impl Value {
+    /// `None` for an empty list.
+    fn text(self, locale: Locale) -> Option<String> {
+        Some(match self {
+            Self::Count(count) => grouped(count),
+            Self::Seconds(ms) => match (ms + 50) / 100 {
+                tenths if tenths % 10 == 0 => grouped(tenths / 10),
+                tenths => format!("{}.{}", grouped(tenths / 10), tenths % 10),
+            },
+            Self::Name(name) => name,
+            Self::Names(names) => {
+                let (last, others) = names.split_last()?;
+                let first: Vec<_> = others
+                    .iter()
+                    .take(NAMES_MAX - 1)
+                    .map(|name| shown(name))
+                    .collect();
+                Message::new(keys::WALKTHROUGH_NAMES)
+                    .with("count", u64_of(names.len()))
+                    .with(
+                        "first",
+                        first.join(if locale == Locale::Chinese {
+                            "、"
+                        } else {
+                            ", "
+                        }),
+                    )
+                    .with("last", shown(last))
+                    .with("more", u64_of(names.len() - first.len()))
+                    .text_in(locale)
+            }
+        })
+    }
+}

@@ -1,0 +1,146 @@
+//! A walkthrough as a Markdown document with one SVG file per step.
+
+use std::io::Write as _;
+
+use orrery_model::base::markdown::escape;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names::visible;
+use orrery_scenario::Scenario;
+use orrery_session::{Job, Session};
+
+use super::{ShownStep, show_all};
+use crate::keys;
+use crate::{Frame, Palette, Sheet};
+
+/// The document's file.
+pub const DOCUMENT: &str = "walkthrough.md";
+/// The room for a figure on paper and in a document.
+pub const SIZE: (i32, i32) = (1160, 480);
+
+/// The [`files`] of a scenario's walkthrough.
+///
+/// # Errors
+/// It has none, it exceeds a limit, or a step cannot be shown.
+pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, String)>, Message> {
+    if scenario.walkthrough().is_empty() {
+        return Err(keys::WALKTHROUGH_NONE.into());
+    }
+    let session = Session::open(scenario, None)
+        .and_then(Job::finish)
+        .map_err(|error| error.0)?;
+    Ok(files(&scenario.head.title, &show_all(&session)?, locale))
+}
+
+/// The name and text of the document, and then of each figure.
+#[must_use]
+pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, String)> {
+    let mut document = format!(
+        "# {}\n\n{}\n",
+        escape(title),
+        Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale)
+    );
+    let mut files = Vec::new();
+    for (number, step) in (1..).zip(steps) {
+        let name = step
+            .step
+            .code
+            .is_empty()
+            .then(|| format!("step-{number:02}.svg"));
+        document += &format!(
+            "\n## {number}. {}\n{}",
+            escape(&step.title(locale)),
+            step.markdown(name.as_deref(), locale)
+        );
+        files.extend(name.map(|name| (name, step.svg(locale))));
+    }
+    files.insert(0, (DOCUMENT.to_owned(), document));
+    files
+}
+
+/// The files as a zip archive.
+#[must_use]
+pub fn zip(files: &[(String, String)]) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let mut archive = rawzip::ZipArchiveWriter::new(&mut bytes);
+    for (name, text) in files {
+        let (mut entry, config) = archive.new_file(name.as_str()).start().ok()?;
+        let mut writer = config.wrap(&mut entry);
+        writer.write_all(text.as_bytes()).ok()?;
+        let (_, descriptor) = writer.finish().ok()?;
+        entry.finish(descriptor).ok()?;
+    }
+    archive.finish().ok()?;
+    Some(bytes)
+}
+
+impl ShownStep {
+    /// What follows the step's heading: its text, its answers, and its code or the link to its figure.
+    #[must_use]
+    pub fn markdown(&self, figure: Option<&str>, locale: Locale) -> String {
+        let text = self.text(locale);
+        let answers = self
+            .step
+            .answers
+            .iter()
+            .map(|answer| format!("- {}", paragraph(&self.say(&answer.text, locale))));
+        let code = self
+            .step
+            .code
+            .iter()
+            .map(|line| format!("    {}", visible(line)));
+        let blocks = [
+            paragraph(&text),
+            figure
+                .map(|path| format!("![{}]({path})", escape(&self.title(locale))))
+                .unwrap_or_default(),
+            code.collect::<Vec<_>>().join("\n"),
+            answers.collect::<Vec<_>>().join("\n"),
+        ];
+        blocks
+            .iter()
+            .filter(|block| !block.is_empty())
+            .flat_map(|block| ["\n", block, "\n"])
+            .collect()
+    }
+
+    /// The figures of all its runs.
+    #[must_use]
+    pub fn svg(&self, locale: Locale) -> String {
+        let (width, height) = SIZE;
+        let drawn = self.draw(
+            Frame {
+                width,
+                height,
+                locale,
+            },
+            &Vec::from_iter(0..self.run_count()),
+        );
+        let mut sheet = Sheet::without_heading(&self.title(locale), width, Palette::Light);
+        self.warning(locale)
+            .iter()
+            .for_each(|warning| sheet.warning(warning));
+        sheet.figures(&Vec::from_iter(
+            drawn
+                .figures
+                .iter()
+                .map(|(corner, figure)| (*corner, figure)),
+        ));
+        sheet.finish()
+    }
+}
+
+/// Also escapes what would start a list, a quotation or a rule.
+fn paragraph(text: &str) -> String {
+    let text = escape(text);
+    let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    let (digits, _) = text.split_at(text.len() - rest.len());
+    let marks: &[char] = if digits.is_empty() {
+        &['-', '+', '>', '=']
+    } else {
+        &['.', ')']
+    };
+    format!(
+        "{digits}{}{rest}",
+        if rest.starts_with(marks) { "\\" } else { "" }
+    )
+}

@@ -1,0 +1,90 @@
+//! The name and the summary of each run of a step.
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::protocol::rules::{RULES, Rules};
+use orrery_scenario::faulty_title;
+use orrery_scenario::walkthrough::Comparison;
+use orrery_session::Variation;
+
+use super::{ShownRun, ShownStep, caption};
+use crate::cluster::run_summary;
+use crate::keys;
+
+impl ShownStep {
+    /// The name of a run: its label, or else what sets it apart.
+    #[must_use]
+    pub fn label(&self, index: usize, locale: Locale) -> String {
+        let Some(run) = self.runs.get(index) else {
+            return String::new();
+        };
+        let other = index
+            .checked_sub(1)
+            .and_then(|index| self.step.compare.get(index));
+        if let Some(label) = other.map_or(self.step.label.as_ref(), |other| other.label.as_ref()) {
+            return caption::filled(self, label.get(locale), index, locale);
+        }
+        let differs = |has: fn(&Comparison) -> bool| self.step.compare.iter().any(has);
+        let group = self.group.as_deref();
+        let first =
+            |variations: Vec<Variation>| variations.first().map(|own| own.title().text_in(locale));
+        let settings = other
+            .into_iter()
+            .flat_map(|other| &other.consumers)
+            .map(|(name, value)| format!("{name}={value}"));
+        let parts = [
+            differs(|other| other.flavor.is_some()).then(|| run.run().flavor().name().to_owned()),
+            differs(|other| other.rules.is_some()).then(|| rules(run, locale)),
+            differs(|other| other.protocol.is_some())
+                .then(|| first(run.session.protocol_variations(group)))
+                .flatten(),
+            differs(|other| other.is_static.is_some())
+                .then(|| first(run.session.membership_variations(group)))
+                .flatten(),
+        ];
+        let parts: Vec<_> = parts.into_iter().flatten().chain(settings).collect();
+        match parts.is_empty() {
+            true => Message::new(keys::WALKTHROUGH_RUN)
+                .with("number", u64_of(index + 1))
+                .text_in(locale),
+            false => parts.join(", "),
+        }
+    }
+
+    /// The step's summary with the run's values, or else its number of moves.
+    pub(super) fn summary(&self, index: usize, run: &ShownRun, locale: Locale) -> String {
+        match &self.step.summary {
+            Some(summary) => caption::filled(self, summary.get(locale), index, locale),
+            None => run_summary(run.run().scene(), self.baseline(run)).text_in(locale),
+        }
+    }
+
+    /// Says that the only run follows a rule that kaas does not have.
+    #[must_use]
+    pub fn warning(&self, locale: Locale) -> Option<String> {
+        let own = self
+            .runs
+            .first()
+            .filter(|own| own.session.rules() != Rules::default())?;
+        self.step
+            .compare
+            .iter()
+            .all(|other| other.rules.is_none())
+            .then(|| rules(own, locale))
+    }
+}
+
+fn rules(run: &ShownRun, locale: Locale) -> String {
+    let own = run.session.rules();
+    let changed = RULES
+        .iter()
+        .filter(|rule| own.get(rule.id) != Rules::default().get(rule.id));
+    let changed: Vec<_> = changed
+        .map(|rule| format!("{}={}", rule.id, own.get(rule.id).unwrap_or_default()))
+        .collect();
+    match changed.is_empty() {
+        true => Variation::RealRules.title(),
+        false => faulty_title(&changed.join(", ")),
+    }
+    .text_in(locale)
+}

@@ -1,0 +1,257 @@
+//! Shows the captioned steps of a session. A caption's numbers and names come from the run.
+//!
+//! ```
+//! # mod orrery { pub use {orrery_figure::walkthrough, orrery_model::base, orrery_scenario as scenario, orrery_session as session}; }
+//! use orrery::base::messages::Locale;
+//! use orrery::session::Session;
+//!
+//! let scenario = orrery::scenario::parse(r#"{"scenario":1,"name":"s","title":"A join","flavor":"kafka",
+//!     "walkthrough":[{"title":"{coordinator} coordinates {group}","group":"g"}],
+//!     "steps":[{"client":"start","id":"c1","group":"g"}]}"#)?;
+//! let session = Session::open(&scenario, None)?.finish()?;
+//! let steps = orrery::walkthrough::show_all(&session).map_err(|error| error.text())?;
+//! assert_eq!(steps[0].title(Locale::English), "b0 coordinates g");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod caption;
+mod draw;
+pub mod export;
+mod labels;
+
+use std::sync::{Arc, OnceLock};
+
+use orrery_analysis::ownership::Ownership;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
+use orrery_session::{Job, Run, Scene, Session};
+
+pub use self::draw::Drawn;
+use crate::cluster::ClusterState;
+use crate::keys;
+
+/// A larger cluster is not redrawn for each frame.
+const PLAYED_GROUPS_MAX: usize = 250;
+
+/// A step with its runs at its time.
+#[derive(Clone, Debug)]
+pub struct ShownStep {
+    /// The step as written.
+    pub step: Step,
+    /// The session's own run, then the compared ones.
+    runs: Vec<ShownRun>,
+    /// The selected group, or else the one whose route says most.
+    group: Option<Arc<str>>,
+}
+
+#[derive(Clone, Debug)]
+struct ShownRun {
+    session: Session,
+    ownership: Arc<OnceLock<Arc<Ownership>>>,
+}
+
+/// Simulates the compared runs and shows every step.
+///
+/// # Errors
+/// The first error of [`ShownStep::new`].
+pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
+    let mut known = Vec::<(Comparison, Session)>::new();
+    let mut all = Vec::new();
+    for (index, step) in session.walkthrough().iter().enumerate() {
+        all.push(ShownStep::new(session, index, step, &mut |other| {
+            if let Some((_, run)) = known.iter().find(|(same, _)| same == other) {
+                return Ok(run.clone());
+            }
+            let run = session
+                .compared(other)
+                .and_then(Job::finish)
+                .map_err(|error| error.0)?;
+            known.push((other.clone(), run.clone()));
+            Ok(run)
+        })?);
+    }
+    Ok(all)
+}
+
+impl ShownStep {
+    /// `compared` returns the finished [`Session::compared`].
+    ///
+    /// # Errors
+    /// The run lacks the step's time or group, or a compared run has failed. The message names the field.
+    pub fn new(
+        session: &Session,
+        index: usize,
+        step: &Step,
+        compared: &mut dyn FnMut(&Comparison) -> Result<Session, Message>,
+    ) -> Result<Self, Message> {
+        let problem = |field: &str, reason: Message| {
+            Message::new(keys::WALKTHROUGH_PROBLEM)
+                .with("number", u64_of(index + 1))
+                .with("path", format!("$.walkthrough[{index}].{field}"))
+                .with("reason", vec![reason])
+        };
+        for (field, time) in [("at", step.at), ("from", step.from)] {
+            if let Some(time) = time.filter(|time| *time > session.end()) {
+                return Err(problem(
+                    field,
+                    Message::new(keys::WALKTHROUGH_NO_TIME)
+                        .with("time", time)
+                        .with("end", session.end()),
+                ));
+            }
+        }
+        let own = positioned(session, step);
+        let run = own.primary();
+        let has_group = |id: &str| run.scene().group(id).is_some() || !run.consumers(id).is_empty();
+        let group = match step.group.as_deref() {
+            Some(id) if has_group(id) => Some(id.into()),
+            Some(id) => {
+                return Err(problem(
+                    "group",
+                    Message::new(keys::WALKTHROUGH_NO_GROUP)
+                        .with("group", shown(id))
+                        .with("time", own.now()),
+                ));
+            }
+            None => ClusterState::of_run(run).notable_group().cloned(),
+        };
+        if group.is_none() && step.figure != FigureKind::Cluster {
+            return Err(problem("figure", keys::WALKTHROUGH_NEEDS_GROUP.into()));
+        }
+        let mut sessions = vec![own.clone()];
+        for (number, other) in step.compare.iter().enumerate() {
+            let mut other =
+                compared(other).map_err(|reason| problem(&format!("compare[{number}]"), reason))?;
+            other.follow(&own);
+            sessions.push(other);
+        }
+        let runs = sessions.into_iter().map(|session| ShownRun {
+            session,
+            ownership: Arc::default(),
+        });
+        let shown = Self {
+            step: step.clone(),
+            runs: runs.collect(),
+            group,
+        };
+        for (number, answer) in step.answers.iter().enumerate() {
+            session
+                .with_answer(answer)
+                .map_err(|error| problem(&format!("answers[{number}]"), error.0))?;
+        }
+        Ok(shown)
+    }
+
+    /// The title with its values.
+    #[must_use]
+    pub fn title(&self, locale: Locale) -> String {
+        self.say(&self.step.title, locale)
+    }
+
+    /// The text with its values.
+    #[must_use]
+    pub fn text(&self, locale: Locale) -> String {
+        self.say(&self.step.text, locale)
+    }
+
+    /// Any text with its values.
+    #[must_use]
+    pub fn say(&self, text: &Text, locale: Locale) -> String {
+        caption::filled(self, text.get(locale), 0, locale)
+    }
+
+    /// The group whose route or figure is drawn.
+    #[must_use]
+    pub const fn group(&self) -> Option<&Arc<str>> {
+        self.group.as_ref()
+    }
+
+    /// The number of runs.
+    #[must_use]
+    pub const fn run_count(&self) -> usize {
+        self.runs.len()
+    }
+
+    /// Goes back to the step's start, from where [`Self::tick`] plays to its time.
+    pub fn replay(&mut self, previous: Option<&Step>) {
+        let Some(own) = self.runs.first_mut().map(|run| &mut run.session) else {
+            return;
+        };
+        let start = match (self.step.from, previous) {
+            _ if own.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
+            _ if self.step.figure == FigureKind::Chart || !self.step.code.is_empty() => return,
+            (Some(from), _) => &Step {
+                at: Some(from),
+                ..Step::default()
+            },
+            (None, Some(previous)) => previous,
+            (None, None) => return,
+        };
+        let earlier = positioned(own, start);
+        own.replay_from(&earlier);
+        self.tick(0);
+    }
+
+    /// Whether it has yet to reach its time.
+    #[must_use]
+    pub fn is_playing(&self) -> bool {
+        self.runs.iter().any(|run| run.session.is_playing())
+    }
+
+    /// Plays for this many ms of the viewer's time.
+    pub fn tick(&mut self, ms: u32) {
+        if let Some((own, others)) = self.runs.split_first_mut() {
+            own.session.tick(ms);
+            others
+                .iter_mut()
+                .for_each(|other| other.session.follow(&own.session));
+        }
+    }
+
+    fn ownership(&self, run: &ShownRun) -> Arc<Ownership> {
+        let (playback, group) = (
+            run.run().playback(),
+            self.group.as_deref().unwrap_or_default(),
+        );
+        // Runs side by side end together.
+        let history = || {
+            Arc::new(if self.runs.len() > 1 {
+                Ownership::of(playback, group)
+            } else {
+                Ownership::with_recovery(playback, group)
+            })
+        };
+        run.ownership.get_or_init(history).clone()
+    }
+
+    /// The run under kaas' own rules, against which a faulty variant's moves are judged.
+    fn baseline(&self, run: &ShownRun) -> Option<&Scene> {
+        let is_real = |run: &ShownRun| run.session.rules() == Rules::default();
+        let mut real = self
+            .runs
+            .iter()
+            .filter(|other| is_real(other) && other.run().flavor() == run.run().flavor());
+        real.next()
+            .filter(|_| !is_real(run))
+            .map(|real| &**real.run().scene())
+    }
+}
+
+impl ShownRun {
+    const fn run(&self) -> &Run {
+        self.session.primary()
+    }
+}
+
+fn positioned(session: &Session, step: &Step) -> Session {
+    let mut session = session.clone();
+    session.seek_within(
+        step.at.unwrap_or(Millis::MAX),
+        step.actions.filter(|_| step.at.is_some()),
+    );
+    session
+}

@@ -1,0 +1,67 @@
+## Input files, lists and names
+
+volume-nothing = { $path }: the input is empty. Check that the command that produced it succeeded.
+volume-secret = { $path }: credentials and ACLs are never read.
+volume-no-archive = { $path }: not a readable archive. { $reason }
+volume-no-volume = { $path }: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.
+volume-unread = { $path }: cannot be read: { $reason }.
+volume-several = { $path }: the archive has several volumes ({ $folders }). Pack only one.
+volume-pipe = { $path }: a piped zip archive must fit into memory and have at most { $limit } bytes. Save it as a file, or use tar.
+volume-foreign = { $path }: not a kaas volume. { $reason } Expected the __cluster directory, an archive of it, or assignment.json. For Apache Kafka, pass the output of kafka-topics or kafka-consumer-groups.
+input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
+input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
+input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Copy it again in cmd.exe or PowerShell 7.4 or newer.
+input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.
+input-not-text = { $path }: expected a text file, found binary data such as an archive or a spreadsheet.
+input-is-scenario = It is a scenario, which "kaas-orrery run" plays.
+input-is-offsets = It is the offsets file of one group.
+input-is-log = It looks like a log or settings, which kaas-orrery diagnose reads.
+input-is-text = It is text that starts with { $line }.
+input-is-other-json = It is not a JSON object with controllerEpoch and assignmentVersion.
+repair-encoding = The file is { $encoding }, as PowerShell saves text, and was converted. On the volume, kaas accepts only UTF-8.
+repair-byte-order-mark = A byte order mark was ignored. If the file on the volume has it too, kaas rejects that file.
+repair-notice = Messages from kubectl, tar or the shell around the data were ignored.
+repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
+gap-assignment-only = Only assignment.json was given, so offsets, transactions and unpinned groups are unknown. Use the whole volume to check them.
+gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
+gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the copy lacks it.
+gap-incomplete = The copy of { $path } is incomplete: { $reason }.
+gap-unread-files = { $count ->
+        [one] { $path } was not read: { $reason }
+       *[other] { $count } files were not read. The first is { $path }: { $reason }
+    }
+problem-link = links are not followed, because they may lead out of the volume
+problem-special = not a regular file or directory
+problem-size = the file has { $bytes } bytes; the limit is { $limit }
+problem-total = the input exceeds the limit of { $limit } bytes
+problem-count = only the first { $limit } files and directories are listed
+problem-offsets = the volume exceeds the limit of { $limit } committed offsets
+problem-sparse = sparse files are not unpacked
+problem-encrypted = the file is encrypted
+problem-method = zip compression method { $method } is not supported; use deflate
+problem-absolute = its path in the archive is absolute; pack it with a relative path
+problem-leads-out = its path in the archive contains ".."
+problem-long-name = its path in the archive is longer than { $limit } bytes
+problem-twice = several entries of the archive have this path
+problem-damaged = the archive entry is cut off or damaged
+problem-unpacked = the archive unpacks to more than the limit of { $limit } bytes
+problem-broken = the archive is cut off or damaged{ $at ->
+    [0] {""}
+   *[other] {" "}after byte { $at }
+}; copy it again, without kubectl's -t option
+problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with tar
+problem-name = the name is not UTF-8; it is shown with replacement characters
+list-header = The list has a header; group ids were read from the column { $column }.
+list-first-column = The list is a table; group ids were read from its first column.
+list-separated = Lines were split into several group ids. For ids that contain separators, use a JSON array.
+list-empty = The list has no group ids.
+list-command-failed = This is an error message, not a list of groups: { $line }
+list-unclosed-quote = The line { $line } has an unclosed quote. For ids with quotes or line breaks, use a JSON array.
+list-settings = This is a settings file, not a list of groups. It may hold passwords, so none of it is shown. For ids that look like key=value, use a JSON array.
+list-no-column = The header { $line } has no column named GROUP.
+list-json = Expected a JSON array of strings. Line { $line }: { $reason }
+list-too-long = The list has more than the limit of { $limit } items.
+broker-is-a-number = "{ $number }" is a number, not a broker id. Name the new broker, or set the number of brokers with --scale.
+
+file-not-utf8 = It is not UTF-8.
+file-without-text = its content was not provided

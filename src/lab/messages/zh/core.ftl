@@ -1,0 +1,94 @@
+## The lab
+
+lab-closed = { $broker } 关闭了一个连接：{ $reason }
+lab-closed-client = { $broker } 关闭了客户端 { $client } 的连接：{ $reason }
+lab-connections = 实验集群最多接受 { $limit } 个连接
+lab-frame-size = 帧大小为 { $size } 字节，超过上限 { $limit }；请确认客户端使用 Kafka 协议，而不是 TLS 或 HTTP
+lab-stalled = 帧在 { $seconds } 秒后仍不完整（已收到 { $bytes } 字节）
+lab-buffered = 未处理的请求超过 { $limit } 字节，其中此连接占用最多
+lab-header = 请求头：{ $reason }
+lab-api-key = 未知的 API key { $key }
+lab-request = { $api } v{ $version }：{ $reason }
+lab-not-served = 实验集群不支持此 API 或版本
+lab-fields = 请求的字段超过 { $limit } 个
+lab-request-size = 消费者组请求最多 { $limit } 字节
+lab-repeated = 请求中重复的组或分区超过 { $limit } 个
+lab-unacknowledged = acks=0 的 Produce 请求失败：{ $error }
+lab-kaas-all-offsets = 客户端请求了某个组的全部 Offset。与真实的 kaas 一样，实验集群不返回任何 Offset，因此 kafka-consumer-groups --describe 不会输出任何行。请加上 --state 或 --members，或用 --flavor kafka 启动实验集群。
+lab-offsets-overwritten = 消费者组 { $group } 尚未通过 JoinGroup 加载 Offset 就进行了提交。与真实的 kaas 一样，实验集群重写了 Offset 文件，丢失了 { $count } 个分区的 Offset，例如 { $example }。在消费者读取这些 Offset 之前再次提交即可恢复。
+lab-groups-full = 组、成员和 Offset 占用超过 { $limit } 字节；请停止消费者或删除组
+lab-kaas-marker-replaced = 一个生产者在 2 秒内结束了两个事务。与 kaas 一样，实验集群用第二个事务的标记文件替换了第一个的。在由其他 broker 领导的分区上，两个事务都将采用第二个的结果，或者第一个事务一直未结束。
+lab-topics = 实验集群最多容纳 { $limit } 个 topic 和 { $partitions } 个分区；包括已删除的在内，最多 { $total } 个 topic。
+lab-topic-name = { $name } 不是有效的 topic 名称；请使用 1 至 249 个字母、数字、“.”、“_”或“-”
+lab-brokers-given = 场景或卷已定义 broker，不能再设置 broker 数量
+lab-rules-kafka = 规则变体只适用于 flavor kaas
+lab-setting-flavor = 配置 { $name } 只适用于 flavor { $flavor }；请改用该 flavor 或删除此配置
+lab-setting-unknown = 实验集群没有配置 { $name }；此 flavor 支持 { $known }
+lab-step-kind = 需要不含时间和预期的 cluster、client 或 request 步骤，实际为 { $step }
+lab-name-reserved = 名称 { $name } 保留给真实客户端的请求；请换一个名称
+lab-step-skipped = 已跳过 { $at } ms 处的步骤：{ $reason }
+lab-scenario-full = 记录已达到场景文件的大小上限。实验集群继续运行，但保存的场景将在 { $seconds } 秒处结束。
+lab-records-dropped = 实验集群已达到记录存储上限，正在丢弃最旧的记录。落后的消费者会因此漏掉记录，这不计为它们的问题。
+lab-resources = 请求包含的资源超过 { $limit } 个
+lab-transactional-ids = 实验集群最多保存 { $limit } 个事务 ID，每个不超过 { $bytes } 字节
+lab-setting-number = 设置 { $name } 必须是 1 到 { $limit } 的整数，实际为 { $value }
+lab-setting-flag = 设置 { $name } 必须是 true 或 false，实际为 { $value }
+lab-topic-setting-unknown = 未知的主题设置 { $name }
+lab-topic-setting-value = 主题设置 { $name } 的值 { $value } 无效
+lab-topic-setting-operation = 主题设置 { $name } 不支持此操作
+lab-only-topic-settings = 实验集群只能修改主题的设置
+lab-no-topic = 实验集群没有可写入的主题 { $name }；请在启动时创建它
+lab-rate = 实验集群每秒最多向一个主题写入 { $limit } 条记录
+lab-record-value = 记录的值最多 { $limit } 字节，且 { $placeholder } 只能出现一次
+lab-fault =
+    { $fault } 不是故障。可用的故障如下，多数可加 "for 20s"：
+      kill coordinator [of GROUP]; kill leader of TOPIC-0; kill controller; kill BROKER；也可用 shutdown 或 silence
+      lose API; delay API by 2s; fail API with ERROR
+      crash instance [N]; pause instance [N]; roll instances; wait 5s
+lab-fault-time = 故障 { $fault } 需要不超过一小时的时间，例如 500ms、20s 或 2m
+lab-fault-api = 故障 { $fault } 必须指定以下 API 之一：{ $known }
+lab-fault-error = 故障 { $fault } 必须指定 Kafka 的错误名，例如 NOT_COORDINATOR
+lab-fault-group = 故障 { $fault } 必须指定有成员的消费者组，形如 "coordinator of GROUP"。有成员的组：[{ $known }]
+lab-fault-target = 故障 { $fault } 没有目标：没有运行中的 broker 具有该 ID 或角色。请检查 broker ID，或主题和分区。只有 kaas 的 controller 可以发生故障
+lab-fault-last-broker = 故障 { $fault } 会停止最后一个 broker，任何组都无法恢复；请指定时长，例如 "for 5s"
+lab-fault-running = 上一个故障尚未结束；请等待它结束
+lab-fault-unused = 没有请求遇到故障 { $fault }，因此它没有起到测试作用。
+lab-condition = { $value } 不是条件；应为 stalled、unrecovered、unconsumed、skipped、lost、exited、repeated、two-owners、"lag>N"、default 或 none
+lab-verdict-passed = 通过：实验集群没有发现所检查的任何问题。
+lab-verdict-unchecked = 没有检查任何条件。
+lab-verdict-failed = 失败：{ $reason }
+lab-verdict-unknown = 未知：{ $reason }
+lab-verdict-group = 消费者组 { $group }：{ $reason }
+lab-problem-stalled = { $partition } 有 { $seconds } 秒没有进展，而其所有者 { $member } 一直在发送心跳。
+lab-problem-unrecovered = 它未在时限内从 { $fault } 中恢复。
+lab-problem-slow-recovery = 它用了 { $seconds } 秒才从 { $fault } 中恢复，超过时限。
+lab-problem-unconsumed = { $partition } 中的记录等待了 { $seconds } 秒而没有进展。
+lab-problem-skipped = 它越过了从未拉取的记录：{ $count } 条。原因可能是提前提交、没有已提交的 Offset 且 auto.offset.reset=latest，或协调器丢失了 Offset。
+lab-problem-lost = 它提交了从未报告为已处理的记录：{ $count } 条。请在处理之后再提交。
+lab-problem-exited = 实例 { $instance } 自行退出（{ $status }）。
+lab-problem-processed-again = 有记录被重复处理：{ $count } 条。
+lab-problem-fetched-again = 有记录被重复拉取：{ $count } 条。客户端可能未处理就丢弃了它们。
+lab-problem-two-owners = 两个消费者交替拉取了 { $partition }。有两个所有者的分区数：{ $count }。
+lab-problem-lag = 其积压 { $lag } 超过 { $limit }。
+lab-unknown-no-records = 没有消费者组拉取过记录。
+lab-unknown-recovering = 它尚未从故障中恢复，但仍在时限之内。
+lab-unknown-waiting = 有记录在等待且没有进展，但尚未达到时限。
+lab-unknown-only-fetches = 它既没有提交，也没有报告已处理的记录，因此可能已经挂起而客户端仍在拉取。
+lab-unknown-transaction = 一个未结束的事务已将它的后续记录阻塞 10 秒以上。
+lab-fault-omitted = 服务已经停止工作，因此未注入故障 { $fault }。
+lab-unknown-counts = 无法统计它的记录。
+lab-unknown-processing = 它没有报告任何已处理的记录。命令必须将每条记录的值无缓冲地打印到 stdout。
+lab-note-fetched = 已拉取不等于已处理：实验集群看不到已拉取的记录是否在服务中丢失。如需检查，请打印每条记录的值并加上 --prints-records，或调用 lab.processed()。
+lab-note-chance = 过早提交的服务，只有当崩溃恰好发生在提交与处理之间时才会丢失记录。多次崩溃更容易暴露该问题。
+lab-note-shared-client = 多个消费者组以同一个 client.id 拉取同一分区，而拉取请求不包含组名。请为每个组设置各自的 client.id，以便统计其记录。
+lab-note-no-commits = 对于没有已提交 Offset 的消费者组，积压和进展按其报告为已处理的记录计算，否则按拉取位置计算。
+lab-text-group = 消费者组 { $group }。积压：{ $lag }。
+lab-text-fetched = 已拉取记录：{ $count }。重复拉取：{ $again }。跳过：{ $skipped }。
+lab-text-processed = 重复处理：{ $again }。已提交但未处理：{ $lost }。
+lab-text-dropped = 拉取前因实验集群存储上限而丢弃：{ $count }。
+lab-text-wait = 最长无进展时间：{ $seconds } 秒。
+lab-text-recovered = { $at } 秒时 { $fault }：{ $seconds } 秒后恢复。
+lab-text-not-recovered = { $at } 秒时 { $fault }：未恢复。
+lab-text-fails = 失败（{ $code }）：{ $reason }
+lab-text-allowed = 允许（{ $code }）：{ $reason }
+lab-drill-solved = 演练已完成。

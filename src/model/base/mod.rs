@@ -1,0 +1,21 @@
+//! Building blocks with no knowledge of consumer groups: virtual time, hashes, limits, JSON positions, messages.
+
+pub mod cast;
+pub mod collect;
+pub mod error;
+pub mod hash;
+pub mod json;
+pub mod limits;
+#[doc(hidden)]
+pub mod lookup;
+pub mod markdown;
+pub mod messages;
+pub mod names;
+#[doc(hidden)]
+pub mod pseudonyms;
+pub(crate) mod re2;
+pub(crate) mod restore;
+pub mod sort;
+pub mod time;
+#[doc(hidden)]
+pub mod undo;

@@ -1,0 +1,54 @@
+//! Changes of the owned partitions, under either protocol.
+
+use super::events::{EventContext, event_partitions};
+use super::{Consumer, interval};
+use crate::assignor::Partition;
+use crate::client::ownership_log::OwnerStatus;
+use crate::protocol::event::EventKind;
+
+impl Consumer {
+    /// Replaces the owned partitions. Returns whether any was revoked.
+    pub(super) fn apply_assignment(
+        &mut self,
+        assigned: &[Partition],
+        context: EventContext,
+    ) -> bool {
+        self.assignments_received += 1;
+        self.commit_at =
+            context.now + interval(self.settings.auto_commit_interval_ms.unwrap_or_default());
+        if self.is_idle() {
+            self.polls_since = context.now;
+        }
+        let is_added = |partition: &&Partition| !self.held.contains(partition);
+        let added = assigned.iter().filter(is_added).cloned().collect();
+        let revoked = self.held.replace(assigned);
+        self.call_listener(context.now, revoked.len(), added);
+        let revokes = !revoked.is_empty();
+        self.emit_revoked(context, revoked);
+        let partitions = event_partitions(assigned);
+        self.emit(context, EventKind::ClientAssigned { partitions });
+        revokes
+    }
+
+    /// Returns whether the application gets to process records: it is neither paused nor in its listener.
+    #[doc(hidden)]
+    pub const fn is_processing(&self) -> bool {
+        self.pause.is_none() && self.listener.is_none()
+    }
+
+    /// Returns what the consumer can do with its partitions.
+    pub(in crate::client) fn owner_status(&self, is_cut_off: bool) -> OwnerStatus {
+        let is_member = self.end.is_none() && self.generation > 0;
+        OwnerStatus {
+            is_processing: self.is_processing(),
+            can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
+            revokes_cleanly: self.is_closed || is_member,
+            auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
+        }
+    }
+
+    pub(super) fn revoke_all(&mut self, context: EventContext) {
+        let revoked = self.held.keep(|_| false);
+        self.emit_revoked(context, revoked);
+    }
+}

@@ -1,0 +1,133 @@
+//! The consumer's subscription and cached topic metadata.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::events::{EventContext, Trigger};
+use super::{Consumer, RebalanceStep, interval};
+use crate::assignor::Partition;
+use crate::base::collect::CollectByInsertion as _;
+use crate::base::re2::Pattern;
+use crate::base::time::Millis;
+use crate::client::{ClusterMetadata, Topics, partitions_of, rules};
+use crate::protocol::Timer;
+use crate::protocol::event::EventKind;
+
+impl Consumer {
+    /// Sets the subscription. If it changed, a classic consumer rejoins at its next poll.
+    pub(in crate::client) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
+        if !is_same_set(&self.subscription(), &topics) {
+            self.next = RebalanceStep::Join;
+            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
+        }
+        self.settings.topics = Some(topics);
+        self.settings.regex = None;
+    }
+
+    /// Subscribes to a pattern with the next heartbeat. Does nothing under the classic protocol.
+    pub(in crate::client) fn subscribe_regex(
+        &mut self,
+        regex: &Arc<str>,
+        compiled: Option<Arc<Pattern>>,
+        now: Millis,
+    ) {
+        if !self.is_classic() && self.settings.regex.as_ref() != Some(regex) {
+            (self.settings.topics, self.settings.regex) = (None, Some(regex.clone()));
+            self.set_compiled_regex(compiled);
+            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
+        }
+    }
+
+    /// The matches serve only to measure unconsumed partitions. The coordinator finds its own.
+    pub(in crate::client) fn set_compiled_regex(&mut self, compiled: Option<Arc<Pattern>>) {
+        self.compiled_regex = compiled;
+        self.match_regex();
+    }
+
+    fn match_regex(&mut self) {
+        let topics = self.topics.keys().filter(|topic| {
+            self.compiled_regex
+                .as_ref()
+                .is_some_and(|regex| regex.is_match(topic))
+        });
+        self.regex_matches = topics.cloned().collect();
+    }
+
+    /// Returns the subscribed topics.
+    #[must_use]
+    pub fn subscription(&self) -> Vec<Arc<str>> {
+        match &self.settings.topics {
+            _ if self.settings.regex.is_some() && !self.is_classic() => self.regex_matches.clone(),
+            Some(topics) => topics.clone(),
+            None => self.topics.keys().cloned().collect(),
+        }
+    }
+
+    /// Returns all partitions of the subscribed topics, or none if the consumer has terminated.
+    #[doc(hidden)]
+    pub fn subscribed_partitions(&self) -> Vec<Partition> {
+        let topics = self
+            .subscription()
+            .into_iter()
+            .filter(|_| self.end.is_none());
+        let partitions = topics.flat_map(|topic| partitions_of(&topic, &self.topics));
+        partitions.collect()
+    }
+
+    /// Refreshes topic metadata once it is older than `metadata.max.age.ms`.
+    pub(super) fn refresh(&mut self, cluster: &ClusterMetadata<'_>) {
+        if cluster.now < self.refresh_at {
+            return;
+        }
+        self.refresh_at = cluster.now + interval(self.settings.metadata_max_age_ms);
+        self.update_metadata(cluster, Trigger::Timer(Timer::Metadata));
+        if matches!(self.next, RebalanceStep::Idle) && self.is_outdated() {
+            self.next = RebalanceStep::Join;
+        }
+    }
+
+    /// Returns whether the subscription or, on the leader, the partition counts have changed since
+    /// the last join.
+    pub(super) fn is_outdated(&self) -> bool {
+        let assigned_partition_counts = self.assigned_partition_counts.as_ref();
+        let differs = assigned_partition_counts.is_some_and(|assigned_partition_counts| {
+            *assigned_partition_counts != self.count(assigned_partition_counts.keys())
+        });
+        differs || !is_same_set(&self.subscription(), &self.subscribed)
+    }
+
+    pub(super) fn count<'t>(&self, topics: impl Iterator<Item = &'t Arc<str>>) -> Topics {
+        let count = |topic: &Arc<str>| self.topics.get(topic).copied().unwrap_or_default();
+        topics
+            .map(|topic| (topic.clone(), count(topic)))
+            .collect_by_insertion()
+    }
+
+    /// Refreshes topic metadata immediately if any of `topics` is unknown.
+    pub(super) fn refresh_if_unknown<'t>(
+        &mut self,
+        mut topics: impl Iterator<Item = &'t str>,
+        cluster: &ClusterMetadata<'_>,
+    ) {
+        if topics.any(|topic| !self.topics.contains_key(topic)) {
+            self.update_metadata(cluster, Trigger::Join);
+        }
+    }
+
+    fn update_metadata(&mut self, cluster: &ClusterMetadata<'_>, because: Trigger) {
+        if self.topics != *cluster.topics {
+            self.topics = cluster.topics.clone();
+            self.match_regex();
+            let context = EventContext::new(cluster.now, because, rules::SEES_TOPICS);
+            self.emit(context, EventKind::TopicsSeen);
+        }
+    }
+}
+
+/// Returns whether two subscriptions have the same topics, ignoring order.
+fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
+    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> {
+        topics.iter().cloned().collect_by_insertion()
+    };
+    set(one) == set(other)
+}

@@ -1,0 +1,88 @@
+//! Queries and commands for the files on the shared volume.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::kaas::files::{AssignmentFile, Content};
+use crate::kaas::lost_offsets::LostOffsets;
+use crate::kaas::ownership::View;
+use crate::protocol::event::{Cause, EventKind};
+use crate::protocol::rules::RuleId;
+
+impl Cluster {
+    /// Returns the assignment on the volume, or `None` if it is missing or invalid.
+    #[must_use]
+    pub fn file_view(&self) -> Option<&Arc<View>> {
+        match &self.files.assignment {
+            AssignmentFile::Read(view) => Some(view),
+            AssignmentFile::Missing | AssignmentFile::Unreadable => None,
+        }
+    }
+
+    /// Returns the content of a file under `__cluster`.
+    #[must_use]
+    pub fn file_text(&self, path: &str) -> Option<Arc<str>> {
+        self.files.text(path)
+    }
+
+    /// Returns the committed offsets that writes of offsets files have lost.
+    #[doc(hidden)]
+    pub const fn lost_offsets(&self) -> &LostOffsets {
+        &self.files.lost_offsets
+    }
+
+    /// Returns the paths of all files under `__cluster`, sorted.
+    #[must_use]
+    pub fn file_paths(&self) -> Vec<Arc<str>> {
+        self.files.paths().cloned().collect()
+    }
+
+    /// Writes a file as a broker, subject to isolation and write faults.
+    pub(super) fn write(&mut self, by: &Arc<str>, path: &str, content: Content, because: &Cause) {
+        let isolated = self.brokers.get(by).is_some_and(|b| b.volume_lost());
+        if isolated || self.files.fails(by, path) {
+            let path = Arc::from(path);
+            let what = EventKind::FileWriteFailed { path };
+            self.emit(Some(by), None, what, because, RuleId::Outside);
+            return;
+        }
+        self.put(path, content, because);
+    }
+
+    /// Writes a file from outside the cluster. This cannot fail.
+    pub(super) fn put_text(&mut self, path: &str, text: &str) {
+        self.put(path, Content::Text(Arc::from(text)), &Cause::Command);
+    }
+
+    pub(super) fn put(&mut self, path: &str, content: Content, because: &Cause) {
+        let path: Arc<str> = Arc::from(path);
+        self.files.put(&path, content, &self.rules);
+        self.emit(
+            None,
+            None,
+            EventKind::FileWritten { path },
+            because,
+            RuleId::Outside,
+        );
+    }
+
+    pub(super) fn remove_file(&mut self, path: &str) {
+        if !self.files.remove(path, &self.rules) {
+            return;
+        }
+        let path = Arc::from(path);
+        self.emit_external(None, EventKind::FileRemoved { path });
+    }
+
+    pub(super) fn fail_writes(&mut self, path: &str, broker: Option<&str>, times: Option<u32>) {
+        let path: Arc<str> = Arc::from(path);
+        self.files.fail_writes(&path, broker, times);
+        self.emit_external(broker, EventKind::WritesFail { path });
+    }
+
+    pub(super) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
+        self.files.clear_write_fault(path, broker);
+        let path = Arc::from(path);
+        self.emit_external(broker, EventKind::WritesWork { path });
+    }
+}

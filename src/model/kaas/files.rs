@@ -1,0 +1,298 @@
+//! The simulated shared volume: file contents, write faults, and the mapping from group ids to
+//! paths.
+//!
+//! Source: kaas-rs/kaas 44f5471, offset_store.rs, assignment.rs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use borsh::{BorshDeserialize, BorshSerialize};
+
+use crate::kaas::assignment::Assignment;
+use crate::kaas::lost_offsets::LostOffsets;
+use crate::kaas::ownership::View;
+use crate::protocol::rules::Rules;
+
+/// Path of the assignment below `__cluster`.
+pub const ASSIGNMENT: &str = "assignment.json";
+
+/// The files under `__cluster`.
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+pub(crate) struct Files {
+    contents: Arc<BTreeMap<Arc<str>, Content>>,
+    /// Every directory that has held a file. kaas never removes directories.
+    directories: Arc<BTreeSet<Arc<str>>>,
+    pub(crate) assignment: AssignmentFile,
+    pub(crate) lost_offsets: LostOffsets,
+    write_faults: Vec<WriteFault>,
+}
+
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+pub(crate) enum Content {
+    Text(Arc<str>),
+    /// An assignment written by the controller, serialized only on demand.
+    Assignment(Arc<Assignment>),
+}
+
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+pub(crate) enum AssignmentFile {
+    Missing,
+    Unreadable,
+    Read(Arc<View>),
+}
+
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+struct WriteFault {
+    path: Arc<str>,
+    broker: Option<Arc<str>>,
+    times: Option<u32>,
+}
+
+impl Files {
+    pub(crate) fn new(texts: &BTreeMap<String, String>, rules: &Rules) -> Self {
+        let contents = texts.iter().map(|(path, text)| {
+            let content = Content::Text(Arc::from(text.as_str()));
+            (Arc::from(path.as_str()), content)
+        });
+        let mut files = Self {
+            contents: Arc::new(contents.collect()),
+            directories: Arc::new(DIRECTORIES.iter().map(|name| Arc::from(*name)).collect()),
+            assignment: AssignmentFile::Missing,
+            lost_offsets: LostOffsets::default(),
+            write_faults: Vec::new(),
+        };
+        for path in texts.keys() {
+            files.make_directories(path);
+        }
+        files.parse_assignment(rules);
+        files
+    }
+
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &Arc<str>> {
+        self.contents.keys()
+    }
+
+    /// Returns the content of a file.
+    pub(crate) fn text(&self, path: &str) -> Option<Arc<str>> {
+        Some(match self.contents.get(path)? {
+            Content::Text(text) => text.clone(),
+            Content::Assignment(assignment) => Arc::from(assignment.to_text()),
+        })
+    }
+
+    pub(crate) fn put_text(&mut self, path: &Arc<str>, text: &str, rules: &Rules) {
+        self.put(path, Content::Text(Arc::from(text)), rules);
+    }
+
+    pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, rules: &Rules) {
+        self.make_directories(path);
+        Arc::make_mut(&mut self.contents).insert(path.clone(), content);
+        if **path == *ASSIGNMENT {
+            self.parse_assignment(rules);
+        }
+    }
+
+    /// Removes a file. Returns whether it existed.
+    pub(crate) fn remove(&mut self, path: &str, rules: &Rules) -> bool {
+        if !self.contents.contains_key(path) {
+            return false;
+        }
+        Arc::make_mut(&mut self.contents).remove(path);
+        if path == ASSIGNMENT {
+            self.parse_assignment(rules);
+        }
+        true
+    }
+
+    /// Returns whether a write by this broker fails, and counts it against the matching fault.
+    pub(crate) fn fails(&mut self, by: &Arc<str>, path: &str) -> bool {
+        let hit = self.write_faults.iter_mut().find(|fault| {
+            fault.times != Some(0)
+                && fault.broker.as_ref().is_none_or(|broker| broker == by)
+                && matches_path(&fault.path, path)
+        });
+        match hit {
+            // A write also fails if the path is a directory.
+            None => self.directories.contains(path),
+            Some(fault) => {
+                fault.times = fault.times.map(|times| times.saturating_sub(1));
+                true
+            }
+        }
+    }
+
+    pub(crate) fn fail_writes(
+        &mut self,
+        path: &Arc<str>,
+        broker: Option<&str>,
+        times: Option<u32>,
+    ) {
+        self.write_faults.push(WriteFault {
+            path: path.clone(),
+            broker: broker.map(Arc::from),
+            times,
+        });
+    }
+
+    pub(crate) fn clear_write_fault(&mut self, path: &str, broker: Option<&str>) {
+        self.write_faults
+            .retain(|fault| *fault.path != *path || fault.broker.as_deref() != broker);
+    }
+
+    /// Returns the groups that have an offsets file.
+    pub(crate) fn offsets_groups(&self) -> impl Iterator<Item = Arc<str>> {
+        self.paths()
+            .filter_map(|path| offsets_group(path))
+            .map(Arc::from)
+    }
+
+    /// Returns the paths of the transaction slot files.
+    pub(crate) fn slots(&self) -> Vec<Arc<str>> {
+        let slots = self
+            .paths()
+            .filter(|path| path.starts_with("txn_state/slot-") && path.ends_with(".json"));
+        slots.cloned().collect()
+    }
+
+    /// Returns the paths of the transaction markers queued for a broker.
+    pub(crate) fn markers(&self, broker: &str) -> Vec<Arc<str>> {
+        let directory = format!("marker_queue/to-{broker}");
+        if !self.directories.contains(directory.as_str()) {
+            return Vec::new();
+        }
+        let is_marker = |path: &&Arc<str>| {
+            path.strip_prefix(&*directory)
+                .is_some_and(|name| name.starts_with('/'))
+        };
+        self.paths().filter(is_marker).cloned().collect()
+    }
+
+    /// Resolves `__consumer_offsets/<group>.json`. Like kaas, it does not escape the group id.
+    ///
+    /// Returns `None` if the path has a missing directory, leaves the volume or has an invalid or
+    /// overlong file name.
+    pub(crate) fn offsets_path(&self, group: &str) -> Option<String> {
+        let (directories, name) = match group.rsplit_once('/') {
+            None => ("", group),
+            Some((directories, name)) => (directories, name),
+        };
+        if group.starts_with('/') || group.contains('\0') || name.len() > NAME_MAX {
+            return None;
+        }
+        let mut path = vec![OFFSETS];
+        for directory in directories
+            .split('/')
+            .filter(|part| !part.is_empty() && *part != ".")
+        {
+            if directory == ".." {
+                path.pop()?;
+            } else {
+                path.push(directory);
+            }
+            if !path.is_empty() && !self.directories.contains(path.join("/").as_str()) {
+                return None;
+            }
+        }
+        let name = format!("{name}.json");
+        path.push(&name);
+        Some(path.join("/"))
+    }
+
+    fn make_directories(&mut self, path: &str) {
+        let ends = path.match_indices('/').map(|(end, _)| end);
+        for directory in ends.filter_map(|end| path.get(..end)) {
+            if !self.directories.contains(directory) {
+                Arc::make_mut(&mut self.directories).insert(Arc::from(directory));
+            }
+        }
+    }
+
+    fn parse_assignment(&mut self, rules: &Rules) {
+        let assignment = match self.contents.get(ASSIGNMENT) {
+            None => {
+                self.assignment = AssignmentFile::Missing;
+                return;
+            }
+            Some(Content::Text(text)) => Assignment::parse(text).ok().map(Arc::new),
+            Some(Content::Assignment(assignment)) => Some(assignment.clone()),
+        };
+        self.assignment = match assignment {
+            None => AssignmentFile::Unreadable,
+            Some(assignment) => AssignmentFile::Read(Arc::new(View::new(assignment, rules))),
+        };
+    }
+}
+
+/// Returns the group id of an offsets file. Like kaas' directory scan, it accepts names ending in
+/// `.json` and ignores subdirectories.
+#[must_use]
+pub fn offsets_group(path: &str) -> Option<&str> {
+    let name = path
+        .strip_prefix("__consumer_offsets/")?
+        .strip_suffix(".json")?;
+    (!name.contains('/')).then_some(name)
+}
+
+/// Returns the path of a group's offsets file, or `None` if the id contains `/` or NUL.
+#[must_use]
+pub fn offsets_path(group: &str) -> Option<String> {
+    let path = format!("{OFFSETS}/{group}.json");
+    (offsets_group(&path).is_some() && !group.contains('\0')).then_some(path)
+}
+
+fn matches_path(pattern: &str, path: &str) -> bool {
+    match pattern.strip_suffix('*') {
+        Some(prefix) => path.starts_with(prefix),
+        None => pattern == path,
+    }
+}
+
+const OFFSETS: &str = "__consumer_offsets";
+const DIRECTORIES: [&str; 5] = [
+    OFFSETS,
+    "txn_state",
+    "producer_ids",
+    "producer_fences",
+    "marker_queue",
+];
+/// The longest storable group id in bytes: the file name limit minus the temporary suffix
+/// `.json.tmp`.
+#[doc(hidden)]
+pub const NAME_MAX: usize = 255 - 9;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn group_ids_are_paths() {
+        let mut texts = BTreeMap::new();
+        texts.insert("__consumer_offsets/team/x.json".to_owned(), String::new());
+        let files = Files::new(&texts, &Rules::default());
+        let longest = "x".repeat(246);
+        let cases = [
+            ("orders", Some("__consumer_offsets/orders.json")),
+            ("", Some("__consumer_offsets/.json")),
+            ("..", Some("__consumer_offsets/...json")),
+            ("../assignment", Some("assignment.json")),
+            ("../txn_state/slot-0", Some("txn_state/slot-0.json")),
+            ("team/app", Some("__consumer_offsets/team/app.json")),
+            ("./a//b", None),
+            (".//b", Some("__consumer_offsets/b.json")),
+            ("other/app", None),
+            ("other/../app", None),
+            ("../../passwd", None),
+            ("../../../passwd", None),
+            ("/tmp/x", None),
+            ("a\0b", None),
+            (
+                &longest,
+                Some(&*format!("__consumer_offsets/{longest}.json")),
+            ),
+            (&format!("{longest}x"), None),
+        ];
+        for (group, path) in cases {
+            assert_eq!(files.offsets_path(group).as_deref(), path, "{group}");
+        }
+    }
+}

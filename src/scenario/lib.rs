@@ -1,0 +1,209 @@
+//! Scenarios, format version 1: a head that configures a cluster, and steps at virtual times.
+//!
+//! [`parse`] validates a file, [`Scenario::to_text`] writes it, [`run`] executes it and [`record`]
+//! fills in its expectations. [`StepParser`] parses single steps. docs/SCENARIO.md describes the
+//! format.
+//!
+//! It does not read users' volumes, tables or logs, and does not interpret a run beyond its
+//! expectations.
+
+mod builder;
+mod check;
+mod error;
+mod expand;
+mod fields;
+mod limits;
+mod pattern;
+mod play;
+mod read;
+mod reference;
+mod request;
+mod step;
+mod step_parser;
+mod subjects;
+#[doc(hidden)]
+mod syntax;
+mod touch;
+#[doc(hidden)]
+pub mod value;
+mod variation;
+pub mod walkthrough;
+#[doc(hidden)]
+pub mod wire;
+mod write;
+
+/// The keys of the messages in `messages/`.
+#[doc(hidden)]
+pub mod keys {
+    use orrery_model::base::messages::{Catalogue, Key, Translations};
+    pub(crate) use orrery_model::keys::*;
+
+    include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+}
+
+use orrery_model::base::json::Json;
+use orrery_model::kaas::command::Setup;
+use orrery_model::kafka::cluster as kafka;
+
+use borsh::{BorshDeserialize, BorshSerialize};
+#[doc(hidden)]
+pub use builder::ScenarioBuilder;
+#[doc(hidden)]
+pub use check::Context;
+pub use error::{Problem, ScenarioError};
+pub use fields::{Api, Field, Type, check_resolved, requests};
+#[doc(hidden)]
+pub use fields::{api, error_code, failure_name, fault_apis};
+#[doc(hidden)]
+pub use limits::FileLimits;
+pub use pattern::{Difference, escaped, literal};
+pub use play::*;
+pub(crate) use read::as_written;
+pub use read::{ParseOptions, head_from_json, parse, parse_head, parse_with, setup, snapshot_of};
+#[doc(hidden)]
+pub use read::{checked, read_json};
+pub use reference::reference;
+pub use request::answer;
+use serde::{Deserialize, Serialize};
+pub use step::{
+    Action, Answer, Expectation, ExpectedResponse, Lost, Moment, Request, StateQuery, Step, Until,
+};
+pub use step_parser::{StepParser, command, command_from_json};
+#[doc(hidden)]
+pub use syntax::{setting_names, written};
+pub use touch::{TOUCH, Touch};
+#[doc(hidden)]
+pub use touch::{is_touch_step, touched_group};
+pub use value::for_javascript;
+#[doc(hidden)]
+pub use variation::faulty_title;
+pub use variation::{RebalanceProtocol, Variation};
+#[doc(hidden)]
+pub use write::{head_json, lines_to_text, rules_json, to_text, with_at};
+
+/// A valid scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Scenario {
+    /// The initial configuration.
+    pub head: Head,
+    /// The steps in file order.
+    pub steps: Vec<Step>,
+    /// The head as written, without the steps. `None` if the scenario was built in memory.
+    source: Option<Json>,
+}
+
+/// The head of a scenario with its defaults filled in.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Head {
+    /// Kebab-case, equals the file name without `.json`.
+    pub name: String,
+    /// A one-line title.
+    pub title: String,
+    /// A description of what the scenario shows.
+    pub about: String,
+    /// The system to simulate.
+    pub flavor: Flavor,
+    /// The setup for flavor `kaas`.
+    pub setup: Setup,
+    /// The setup for flavor `kafka`.
+    pub kafka: kafka::Setup,
+    /// A directory of initial volume files, relative to the scenario file.
+    pub snapshot: Option<String>,
+    /// Determines the random part of member ids. Without it, the scenario should pass with any seed.
+    pub seed: Option<u64>,
+    /// Whether it records a lab. Such a file has larger limits and may have any name.
+    pub is_recording: bool,
+}
+
+impl Head {
+    /// The ids of the initial brokers.
+    #[must_use]
+    pub fn brokers(&self) -> &[String] {
+        match self.flavor {
+            Flavor::Kafka => &self.kafka.brokers,
+            Flavor::Kaas => &self.setup.brokers,
+        }
+    }
+}
+
+/// The modelled system.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, BorshSerialize, BorshDeserialize,
+)]
+#[serde(rename_all = "lowercase")]
+pub enum Flavor {
+    /// The classic group protocol of Kafka's Java coordinator.
+    Kafka,
+    /// kaas-rs/kaas 44f5471.
+    Kaas,
+}
+
+impl Flavor {
+    /// The other system.
+    #[must_use]
+    pub const fn other(self) -> Self {
+        match self {
+            Self::Kafka => Self::Kaas,
+            Self::Kaas => Self::Kafka,
+        }
+    }
+
+    /// The product's name, which is the same in every language.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Kafka => orrery_model::kafka::NAME,
+            Self::Kaas => orrery_model::kaas::NAME,
+        }
+    }
+
+    /// The value of `flavor` in a file.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Kafka => "kafka",
+            Self::Kaas => "kaas",
+        }
+    }
+}
+
+impl Scenario {
+    /// Builds a scenario from a head and steps. The result equals that of [`parse`] on its text.
+    ///
+    /// # Errors
+    /// The head or a step violates a rule or limit of the format.
+    pub fn compose(head: &Head, steps: &[Step]) -> Result<Self, ScenarioError> {
+        parse(&to_text(
+            &write::head_json(head),
+            steps.iter().map(|step| &step.source),
+        ))
+    }
+
+    /// Writes the file, with one head field or step on each line. [`parse`] restores the scenario.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        to_text(
+            &self.head_source(),
+            self.steps.iter().map(|step| &step.source),
+        )
+    }
+
+    #[doc(hidden)]
+    pub fn head_source(&self) -> Json {
+        self.source.clone().unwrap_or_else(|| head_json(&self.head))
+    }
+}
+
+/// Starts the name of each request of a real client in a recording.
+/// With a hyphen, the names would be those of the consumers of a group `lab`.
+#[doc(hidden)]
+pub const RECORDED_PREFIX: &str = "lab_";
+
+/// The number in a name, if that has the form of a real client's request.
+#[doc(hidden)]
+pub fn recorded_number(name: &str) -> Option<u32> {
+    name.strip_prefix(RECORDED_PREFIX)?.parse().ok()
+}
+
+/// The maximum size in bytes of a file that is not a recording. docs/SCENARIO.md, Limits.
+pub const FILE_MAX: usize = 1 << 20;

@@ -1,0 +1,19 @@
+## Ownership chart
+
+figure-protocol = { $protocol ->
+    [eager] Eager
+    [cooperative] Cooperative
+   *[consumer] KIP-848
+}
+
+## Runs side by side
+
+figure-real-rules = kaas' rules
+figure-static-members = Static members
+figure-dynamic-members = Dynamic members
+figure-consumer-protocol = KIP-848, with the broker's timeouts
+
+## Walkthroughs
+
+walkthrough-system = { $name }
+walkthrough-faulty = Faulty rule: { $rules }

@@ -1,0 +1,19 @@
+## Ownership chart
+
+figure-protocol = { $protocol ->
+    [eager] Eager
+    [cooperative] Cooperative
+   *[consumer] KIP-848
+}
+
+## Runs side by side
+
+figure-real-rules = kaas 的实际规则
+figure-static-members = 静态成员
+figure-dynamic-members = 动态成员
+figure-consumer-protocol = KIP-848（使用 broker 的超时设置）
+
+## Walkthroughs
+
+walkthrough-system = { $name }
+walkthrough-faulty = 错误的规则：{ $rules }
