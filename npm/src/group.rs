@@ -7,7 +7,6 @@ use orrery::analysis::arguments::{ArgumentError, TopicId, read};
 use orrery::analysis::assignors::duplicate_member;
 use orrery::analysis::tables::assignor_input;
 use orrery::assignor::{Group, Member, Partition, Topic};
-use orrery::base::collect::CollectByInsertion as _;
 use orrery::base::json::{self, Entries, Path};
 use orrery::base::limits;
 use orrery::input::tables::{Tables, is_table};
@@ -66,7 +65,7 @@ impl From<GroupArgument> for Group {
             .topics
             .into_iter()
             .map(|(name, partitions)| (name.into(), Topic::of(partitions)))
-            .collect_by_insertion();
+            .collect();
         for (name, partitions) in group.partition_racks.into_iter().flatten() {
             if let Some(topic) = topics.get_mut(name.as_str()) {
                 let known = |racks: ReplicaRacks| racks.into_iter().flatten().collect();

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::messages::{Arg, Key, Message};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::movement::Move;
 use orrery_model::kaas::ownership::{Tier, View};
@@ -305,7 +304,7 @@ pub(crate) fn causes(moves: &[Move]) -> Vec<Message> {
             (*count, message)
         })
         .collect();
-    causes.shared_sort_by_key(|(count, _)| std::cmp::Reverse(*count));
+    causes.sort_by_key(|(count, _)| std::cmp::Reverse(*count));
     causes.into_iter().map(|(_, message)| message).collect()
 }
 

@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 use orrery_diagnose::incident::{Cause, Remedy, remedies};
 use orrery_input::log::{KafkaError, Program, errors_named_in};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_scenario::Flavor;
 use serde::Serialize;
 
@@ -50,7 +49,7 @@ pub fn runbook(query: &str, locale: Locale) -> Vec<RunbookEntry> {
     entries.retain(|entry| {
         entry.errors_in(&query) + entry.errors_in(&names) > 0 || entry.has_words(&query, locale)
     });
-    entries.shared_sort_by_key(|entry| {
+    entries.sort_by_key(|entry| {
         Reverse((
             entry.errors_in(&query),
             entry.mentions(&query),

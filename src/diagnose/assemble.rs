@@ -6,9 +6,7 @@ use std::num::NonZeroU32;
 
 use orrery_input::log::{Field, GROUPS_MAX, KafkaError, Program, Setting, Signal, client_of};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 use super::finding::{Finding, SKEW_MS};
@@ -150,7 +148,7 @@ fn share_partition_faults<'a>(groups: &mut Groups<'a>, cluster: &Cluster<'a>) {
             id.and_then(|id| faults.get(&logged.or(Some(partition_for(id, count).into()))))
         {
             group.entries.extend(faults);
-            group.entries.shared_sort_by_key(|entry| entry.id);
+            group.entries.sort_by_key(|entry| entry.id);
         }
     }
 }
@@ -164,7 +162,7 @@ fn drop_repeats_without_group(groups: &mut Groups<'_>) {
     let causes: BTreeSet<_> = named
         .filter(|finding| finding.affects_whole_group())
         .map(|finding| finding.cause)
-        .collect_by_insertion();
+        .collect();
     let starts: Vec<_> = groups
         .values()
         .filter(|group| group.id.is_some())
@@ -211,7 +209,7 @@ fn diagnoses<'a>(
         .values()
         .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
         .collect();
-    findings.shared_sort_by_key(|(group, finding)| {
+    findings.sort_by_cached_key(|(group, finding)| {
         (
             finding.rank(),
             group.id.is_none(),
@@ -276,9 +274,9 @@ fn select<'e, 'a>(entries: &'e [Entry<'a>], repeats: usize) -> impl Iterator<Ite
         )
     });
     let mut selected: Vec<_> = numbered.filter(|(repeat, _)| *repeat < repeats).collect();
-    selected.shared_sort_by_key(|(repeat, entry)| (*repeat, entry.id));
+    selected.sort_by_key(|(repeat, entry)| (*repeat, entry.id));
     selected.truncate(LINES_MAX);
-    selected.shared_sort_by_key(|(_, entry)| entry.id);
+    selected.sort_by_key(|(_, entry)| entry.id);
     selected.into_iter().map(|(_, entry)| entry)
 }
 
@@ -312,10 +310,10 @@ fn folded_timeline(
                 .with("limit", u64_of(TIMELINE_MAX))
                 .with("count", u64_of(rows.len())),
         );
-        rows.shared_sort_by_key(|(role, entry)| (*role, entry.id));
+        rows.sort_by_key(|(role, entry)| (*role, entry.id));
         rows.truncate(TIMELINE_MAX);
     }
-    rows.shared_sort_by_key(|(_, entry)| entry.id);
+    rows.sort_by_key(|(_, entry)| entry.id);
     rows.iter()
         .map(|(role, entry)| timeline_entry(*role, entry, names))
         .collect()

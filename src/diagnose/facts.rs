@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use orrery_input::log::{Field, Program, Setting, Settings, Signal, client_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_scenario::Flavor;
 
 use super::Confidence;
@@ -42,7 +41,7 @@ pub(super) fn collect<'a>(
     let shortens = !names.redacts;
     let errors: BTreeSet<_> = lines()
         .filter_map(|entry| entry.signal().error_code())
-        .collect_by_insertion();
+        .collect();
     let max_poll_interval_ms =
         logged(Signal::PollTimeout, Field::Limit).or_else(|| set(Setting::MaxPollInterval));
     Facts {

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use orrery_input::log::{Setting, Settings, Signal};
 use orrery_model::base::messages::Key;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::Role;
 use super::finding::Finding;
@@ -56,7 +55,7 @@ impl<'a> Group<'a> {
             .filter(|entry| !self.roles.contains_key(&entry.id))
             .copied()
             .collect();
-        open.shared_sort_by_key(|entry| entry.id);
+        open.sort_by_key(|entry| entry.id);
         open
     }
 
@@ -65,7 +64,7 @@ impl<'a> Group<'a> {
         if finding.evidence.is_empty() && finding.quotes.is_empty() {
             return;
         }
-        finding.evidence.shared_sort_by_key(|entry| entry.id);
+        finding.evidence.sort_by_key(|entry| entry.id);
         finding.evidence.dedup_by_key(|entry| entry.id);
         self.roles.extend(
             finding

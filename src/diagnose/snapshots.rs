@@ -6,7 +6,6 @@ use orrery_analysis::tables;
 use orrery_analysis::volume::report::{Status, analyze};
 use orrery_analysis::volume::{self, Severity, Volume, catalog};
 use orrery_input::tables::{Location, TableError, Tables};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
@@ -55,7 +54,7 @@ impl VolumeState {
                 .groups
                 .into_iter()
                 .filter_map(|group| Some((group.group_id, group.owner?)))
-                .collect_by_insertion(),
+                .collect(),
             outages,
         }
     }

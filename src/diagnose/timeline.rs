@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, RangeInclusive};
 
 use orrery_input::log::{DAY_MS, Event, Field, Setting, Signal, Store};
-use orrery_model::base::sort::SharedSort as _;
 
 /// An event in the merged timeline.
 #[derive(Clone, Copy)]
@@ -154,7 +153,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
     if !entries.iter().all(|entry| entry.is_mention()) {
         entries.retain(|entry| !entry.is_mention());
     }
-    entries.shared_sort_by_key(|entry| (entry.file, entry.line, entry.order));
+    entries.sort_by_key(|entry| (entry.file, entry.line, entry.order));
     let dated = entries
         .iter()
         .filter_map(|entry| entry.record_time)
@@ -164,7 +163,7 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
         set_times(file, start);
     }
     infer_groups(&mut entries, store);
-    entries.shared_sort_by_key(|entry| entry.at);
+    entries.sort_by_key(|entry| entry.at);
     let mut members = BTreeMap::new();
     for (id, entry) in entries.iter_mut().enumerate() {
         entry.id = id;

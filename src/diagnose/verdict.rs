@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{GROUPS_MAX, Program, Signal, Store};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
@@ -111,10 +110,7 @@ fn shared_expiry(entries: &[Entry<'_>]) -> Option<Message> {
     expired
         .chunk_by(|one, next| next.at - one.at <= 3_000)
         .find_map(|run| {
-            let groups: BTreeSet<_> = run
-                .iter()
-                .filter_map(|entry| entry.group)
-                .collect_by_insertion();
+            let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
             let note =
                 Message::new(keys::NOTE_SHARED_EXPIRY).with("time", run.first()?.time?.to_string());
             (groups.len() > 1).then(|| note.with("count", u64_of(groups.len())))
@@ -134,7 +130,7 @@ fn diagnosed(diagnoses: &[Diagnosis]) -> Option<Message> {
     let groups: BTreeSet<_> = diagnoses
         .iter()
         .map(|diagnosis| &diagnosis.group_id)
-        .collect_by_insertion();
+        .collect();
     let headline = match (&first.group_id, diagnoses.len()) {
         _ if first.confidence == Confidence::Low => Message::new(keys::HEADLINE_POSSIBLE),
         (None, 1) => Message::new(keys::HEADLINE_CAUSE),
@@ -171,7 +167,7 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
             .map(|(key, line, doubt)| (settings.file, line, key, doubt))
     });
     // Consumers that inherit a key share its note.
-    let unreadable = unreadable.collect_by_insertion::<BTreeSet<_>>().into_iter();
+    let unreadable = unreadable.collect::<BTreeSet<_>>().into_iter();
     let unreadable = unreadable.map(|(file, line, key, doubt)| {
         let message = match doubt {
             Some(doubt) => Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(doubt)),

@@ -4,7 +4,6 @@ use orrery_diagnose::{Diagnosis, Report, Role, TimelineEntry};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::draw::{Area, Colour, Line, Shape, Text, px, scaled};
 use super::legend::legend;
@@ -32,7 +31,7 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
         .filter(|event| events.iter().all(|known| known.line != event.line))
         .collect();
     events.extend(folded);
-    events.shared_sort_by_key(|event| event.at);
+    events.sort_by_key(|event| event.at);
     let [first, .., last] = *events else {
         return None;
     };
@@ -214,7 +213,7 @@ impl<'e> Lane<'e> {
 /// The consumers with the most important events, then the brokers, and how many are left out.
 fn lanes<'e>(events: &[&'e TimelineEntry]) -> (Vec<Lane<'e>>, usize) {
     let mut by_role = events.to_vec();
-    by_role.shared_sort_by_key(|event| event.role);
+    by_role.sort_by_key(|event| event.role);
     let mut lanes = Vec::new();
     for event in by_role {
         let lane = Lane::of(event, events);
@@ -224,7 +223,7 @@ fn lanes<'e>(events: &[&'e TimelineEntry]) -> (Vec<Lane<'e>>, usize) {
     }
     let omitted = lanes.len().saturating_sub(LANES_MAX);
     lanes.truncate(LANES_MAX);
-    lanes.shared_sort_by_key(|lane| lane.consumer.is_none());
+    lanes.sort_by_key(|lane| lane.consumer.is_none());
     (lanes, omitted)
 }
 

@@ -6,7 +6,6 @@ use orrery_analysis::plan::{Load, Plan, PlanStep};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::natural_key;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::draw::{Area, Colour, Line, Pattern, Shape, Text, px, scaled, slots};
 use super::legend::legend;
@@ -136,7 +135,7 @@ impl<'p> Columns<'p> {
         for load in loads() {
             brokers.extend((!brokers.contains(&&*load.broker)).then_some(&*load.broker));
         }
-        brokers.shared_sort_by_key(|broker| natural_key(broker));
+        brokers.sort_by_cached_key(|broker| natural_key(broker));
         let total = brokers.len();
         brokers.truncate(slots(right - left, COLUMN_WIDTH_MIN));
         let peak = loads().map(Load::groups).max().unwrap_or_default().into();
@@ -200,7 +199,7 @@ impl<'p> Columns<'p> {
                 .or_default() += 1;
         }
         let mut flows = Vec::from_iter(counts);
-        flows.shared_sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        flows.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         for ((from, to), count) in flows.into_iter().take(FLOWS_MAX) {
             let centre = |broker: Option<&str>| self.centre(broker?);
             if let Some((from, to)) = centre(from).zip(centre(to)) {

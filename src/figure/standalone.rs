@@ -9,7 +9,6 @@ use orrery_analysis::plan::{Plan, Verdict};
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -77,7 +76,7 @@ pub fn of_volume(
         .groups
         .iter()
         .map(|file| file.group_id.as_str().into());
-    let ids: BTreeSet<Arc<str>> = pinned.chain(files).collect_by_insertion();
+    let ids: BTreeSet<Arc<str>> = pinned.chain(files).collect();
     let scene = Scene::of_assignment(view, &ids);
     let shown_options = ClusterOptions {
         group: Some(group),

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::mem;
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::Message;
 use orrery_model::client::Direction;
@@ -209,7 +208,7 @@ impl Lab {
             self.fetching
                 .range((key.clone(), 0)..=(key, ConnectionId::MAX))
         });
-        let woken: BTreeSet<_> = waiting.map(|(_, id)| *id).collect_by_insertion();
+        let woken: BTreeSet<_> = waiting.map(|(_, id)| *id).collect();
         for id in woken {
             self.resume(id);
         }

@@ -5,8 +5,6 @@ use std::sync::Arc;
 
 use kafka_protocol::ResponseError;
 use orrery_model::base::cast::usize_of;
-use orrery_model::base::collect::CollectByInsertion as _;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::api::consumer_group::TopicId;
 use orrery_model::protocol::api::node_id;
@@ -84,8 +82,8 @@ impl Topology {
             .into_iter()
             .map(broker)
             .collect();
-        self.brokers.shared_sort_by_key(|broker| broker.node_id);
-        self.unfenced = live.iter().map(|id| node(id)).collect_by_insertion();
+        self.brokers.sort_by_key(|broker| broker.node_id);
+        self.unfenced = live.iter().map(|id| node(id)).collect();
         // Every broker accepts topic changes, so any running one will do.
         self.controller = self.unfenced.first().copied().unwrap_or(-1);
         self.topics.clear();

@@ -1,6 +1,5 @@
 //! Parses single steps for a cluster that is driven interactively.
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::command::Command;
@@ -56,7 +55,7 @@ impl StepParser {
         self.context.topics = topics
             .into_iter()
             .map(|(name, partitions)| (name.as_ref().to_owned(), partitions))
-            .collect_by_insertion();
+            .collect();
     }
 
     /// Lets later steps refer to a request that was sent. Does nothing if it has no name.

@@ -4,7 +4,6 @@ use std::fmt::{self, Display};
 
 use indexmap::IndexMap;
 use orrery_model::base::json::{Json, Kind, Member, Pos, quoted};
-use orrery_model::base::sort::SharedSort as _;
 use serde_json::Value;
 
 /// The member with this key. Of duplicates, the last counts.
@@ -98,7 +97,7 @@ fn remove_duplicates(json: &mut Json) {
                 remove_duplicates(&mut field.value);
             }
             let mut keys: Vec<_> = fields.iter().map(|field| &field.key).collect();
-            keys.shared_sort();
+            keys.sort();
             keys.dedup();
             if keys.len() == fields.len() {
                 return;

@@ -7,9 +7,7 @@ use std::sync::Arc;
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::{Json, Kind, Member};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::protocol::api::{
     Bytes, CommittedOffset, Coordinator, DescribedGroup, ErrorCode, FetchedGroup, FindCoordinator,
     GroupOffsets, Heartbeat, Identity, InitProducerId, JoinGroup, JoinGroupResponse, LeaveGroup,
@@ -398,9 +396,9 @@ fn decode(json: &mut Json) {
                         "subscription" => Subscription::decode(&bytes_of(text))
                             .ok()
                             .map(|read| subscription(&read)),
-                        _ => Assignment::decode(&bytes_of(text)).ok().map(|read| {
-                            partitions(&read.partitions.into_iter().collect_by_insertion())
-                        }),
+                        _ => Assignment::decode(&bytes_of(text))
+                            .ok()
+                            .map(|read| partitions(&read.partitions.into_iter().collect())),
                     };
                     decoded.extend(value.map(|value| Member {
                         key: (*name).to_owned(),
@@ -622,7 +620,7 @@ fn partitions_of(given: &Json) -> Partitions {
         let mut partitions: Vec<i32> = partitions
             .filter_map(|index| integer(index).and_then(|index| i32::try_from(index).ok()))
             .collect();
-        partitions.shared_sort();
+        partitions.sort();
         all.insert(topic.key.clone(), partitions);
     }
     all

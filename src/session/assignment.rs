@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use orrery_model::base::json::JsonError;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
@@ -97,7 +96,7 @@ fn likely_broker(scene: &Scene, typed: &str) -> Option<Arc<str>> {
     let mut ids: Vec<_> = ids
         .map(|id| (strsim::osa_distance(&id.to_lowercase(), &typed), id))
         .collect();
-    ids.shared_sort();
+    ids.sort();
     let (distance, id) = *ids.first()?;
     let is_unique = ids.get(1).is_none_or(|(next, _)| *next > distance);
     (distance <= TYPO_MAX && is_unique).then(|| id.clone())

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::client::Consumer;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::Simulation;
@@ -27,7 +26,7 @@ impl Census {
             .iter()
             .map(|(group, statuses)| (group.clone(), effect(statuses, before, now)));
         Self {
-            effects: effects.collect_by_insertion(),
+            effects: effects.collect(),
             statuses,
             removed: removed_members(events),
         }
@@ -52,7 +51,7 @@ impl Census {
         let groups: BTreeSet<_> = events
             .iter()
             .filter_map(|event| event.group.as_ref())
-            .collect_by_insertion();
+            .collect();
         for group in groups {
             if let Some(statuses) = next.statuses.get_mut(group) {
                 let consumers = statuses

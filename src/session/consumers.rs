@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{CLIENTS_MAX, within};
 use orrery_model::client::{Command, GroupProtocol, Settings, State, numbered};
@@ -31,8 +30,7 @@ impl Session {
     ) -> Result<Vec<WrittenStep>, SessionError> {
         // Later actions keep their ids.
         let clients = self.primary().playback.last_state().clients().iter();
-        let mut taken: BTreeSet<String> =
-            clients.map(|(id, _)| id.to_string()).collect_by_insertion();
+        let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).collect();
         let total = u64_of(taken.len()) + u64_of(groups.len()) * u64::from(count);
         within("consumers", total, CLIENTS_MAX)?;
         let mut steps = Vec::new();

@@ -6,7 +6,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
@@ -93,7 +92,7 @@ impl Session {
         let mut differences: Vec<_> = differences
             .filter(|found| gap(found).is_none_or(|gap| gap >= TOLERANCE_MS))
             .collect();
-        differences.shared_sort_by_key(|found| (found.at, found.milestone));
+        differences.sort_by_key(|found| (found.at, found.milestone));
         let mut differences = differences.into_iter();
         let mut earliest = differences.next()?;
         if gap(&earliest).is_some() {

@@ -4,12 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::client::{GroupProtocol, Settings};
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::command::{Clock, Command};
@@ -213,7 +211,7 @@ impl Session {
     /// The registered brokers, by node id.
     fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
-        brokers.shared_sort_by_key(|id| node_id(id).parse::<u64>().ok());
+        brokers.sort_by_cached_key(|id| node_id(id).parse::<u64>().ok());
         brokers
     }
 
@@ -302,5 +300,5 @@ impl Session {
 }
 
 fn distinct(groups: &[Arc<str>]) -> BTreeSet<&Arc<str>> {
-    groups.iter().collect_by_insertion()
+    groups.iter().collect()
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::within;
 use orrery_model::base::time::Millis;
@@ -159,9 +158,7 @@ impl Session {
         let run = self.primary();
         let all = &run.playback.scenario().steps;
         let rejected = run.playback.rejected_steps().iter();
-        let rejected: BTreeSet<_> = rejected
-            .map(|(step, _)| usize_of(*step))
-            .collect_by_insertion();
+        let rejected: BTreeSet<_> = rejected.map(|(step, _)| usize_of(*step)).collect();
         let setup = run
             .projection
             .steps

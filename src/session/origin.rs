@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::Json;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::{Clock, Setup};
 use orrery_model::kafka::cluster as kafka;
@@ -55,7 +53,7 @@ impl Origin {
         head.setup.topics = Some(
             topics
                 .map(|(name, count)| (name.to_string(), *count))
-                .collect_by_insertion(),
+                .collect(),
         );
         Ok(Self {
             source,
@@ -72,7 +70,7 @@ impl Origin {
             .filter(|steps| steps.iter().any(is_command))
             .map(|steps| Action::new(steps.first().map_or(0, time_of), steps, false))
             .collect();
-        actions.shared_sort_by_key(|action| action.at);
+        actions.sort_by_key(|action| action.at);
         Self {
             steps,
             actions,

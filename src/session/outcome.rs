@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::Cluster;
@@ -180,9 +179,7 @@ fn reconciling(run: &Run) -> usize {
         .recent_events()
         .iter()
         .filter(|event| matches!(event.what, EventKind::GroupEpochBumped { .. }));
-    let mut groups: BTreeSet<_> = changes
-        .filter_map(|event| event.group.as_deref())
-        .collect_by_insertion();
+    let mut groups: BTreeSet<_> = changes.filter_map(|event| event.group.as_deref()).collect();
     let cluster = run.simulation().cluster();
     groups.retain(|group| {
         cluster

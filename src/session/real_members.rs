@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::client::State;
 use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::Simulation;
@@ -31,7 +30,7 @@ pub(super) fn of_group(
         .iter()
         .filter_map(|status| now.clients().get(&status.id))
         .map(|client| client.settings().client_id.as_ref().unwrap_or(client.id()))
-        .collect_by_insertion();
+        .collect();
     let members = current.members.into_iter();
     let real = members.filter(|(client_id, _)| !simulated.contains(client_id));
     let statuses: Vec<_> = real.map(|(_, status)| status).collect();

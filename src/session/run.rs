@@ -5,7 +5,6 @@ use std::sync::{Arc, OnceLock};
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::protocol::api::is_failure;
@@ -192,7 +191,7 @@ impl Run {
             .filter_map(|(step, reason)| Some((self.action_of_step(*step)?, reason.clone())))
             .chain(self.projection.invalid.iter().cloned())
             .collect();
-        skipped.shared_sort_by_key(|(action, _)| *action);
+        skipped.sort_by_key(|(action, _)| *action);
         skipped.dedup_by_key(|(action, _)| *action);
         skipped
     }

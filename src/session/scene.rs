@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use orrery_model::kaas::ownership::{Tier, View};
@@ -157,7 +156,7 @@ impl Scene {
     }
 
     fn sort_brokers(&mut self) {
-        self.brokers.shared_sort_by_key(|broker| {
+        self.brokers.sort_by_cached_key(|broker| {
             (node_id(&broker.id).parse::<u64>().ok(), broker.id.clone())
         });
     }

@@ -37,9 +37,8 @@ export function inlinedPage(template, { script, wasm, styles, licences }) {
     if (found) throw new Error(`${path} cannot be inlined: it contains "${found[0]}"`);
     page = replaceOnce(page, `<link rel="stylesheet" href="${path}">`, `<style>${css}</style>`);
   }
-  // Chromium decodes a file of only ASCII about 40 ms sooner.
-  const ascii = licences.replace(/[&<\P{ASCII}]/gu, (character) => `&#${character.codePointAt(0)};`);
-  const notices = `<template id="licences">\n${ascii}\n</template>`;
+  const text = licences.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  const notices = `<template id="licences">\n${text}\n</template>`;
   // The module stays outside the hashed script, which therefore still runs and can report a damaged file.
   page = replaceOnce(page, "  </body>", `<script type="text/plain" id="wasm">${wasm}</script>\n${notices}\n  </body>`);
   return replaceOnce(page, SCRIPT, `<script type="module">${escaped}</script>`);

@@ -3,8 +3,6 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::client::{Consumer, State};
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ErrorCode;
@@ -32,7 +30,7 @@ pub(super) async fn simulate<P: Progress>(
         runs.push(run(deployment, protocol, phase, progress).await?);
     }
     let mut times: Vec<_> = runs.iter().map(|run| run.unconsumed_ms).collect();
-    times.shared_sort();
+    times.sort();
     let median = times.get(times.len() / 2);
     let failed = runs.iter().position(|run| !run.recovered);
     let typical = runs
@@ -96,7 +94,7 @@ fn has_recovered(consumers: &[&Consumer], partitions: u32) -> bool {
         .iter()
         .all(|consumer| consumer.state() == State::Stable)
         && owned().count() == usize_of(partitions)
-        && owned().collect_by_insertion::<BTreeSet<_>>().len() == usize_of(partitions)
+        && owned().collect::<BTreeSet<_>>().len() == usize_of(partitions)
 }
 
 impl EventCounts {

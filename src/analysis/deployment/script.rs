@@ -6,7 +6,6 @@ use orrery_model::base::hash::xxh64;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{DEPLOYMENT_CONSUMERS_MAX, DEPLOYMENT_HEARTBEATS_MAX, within};
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, Settings, numbered};
 use orrery_scenario::value::{array, reordered, with, without};
@@ -179,7 +178,7 @@ impl Deployment {
 
     fn steps(&self, protocol: RebalanceProtocol, phase: u64) -> Vec<Json> {
         let mut by_start: Vec<_> = self.ids().collect();
-        by_start.shared_sort_by_key(|id| jitter(id, phase));
+        by_start.sort_by_cached_key(|id| jitter(id, phase));
         let mut steps: Vec<_> = by_start
             .iter()
             .map(|id| self.start_step(jitter(id, phase), id, protocol, phase))
@@ -206,7 +205,7 @@ impl Deployment {
             pair.rotate_left(self.surge.into());
             changes.extend(pair);
         }
-        changes.shared_sort_by_key(|(at, _)| *at);
+        changes.sort_by_key(|(at, _)| *at);
         steps.extend(changes.into_iter().map(|(_, step)| step));
         let readers = StateQuery::Readers {
             group: GROUP.to_owned(),

@@ -1,7 +1,6 @@
 //! The sentences of a deployment comparison.
 
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::script::SPREAD_MS;
 use super::{Deployment, Outcome};
@@ -63,7 +62,7 @@ fn best_range(outcomes: &[&Outcome]) -> Option<[u64; 2]> {
     let mut ranges: Vec<_> = recovered
         .map(|outcome| outcome.unconsumed_range())
         .collect();
-    ranges.shared_sort();
+    ranges.sort();
     let merge = |[low, high]: [u64; 2], [least, greatest]: [u64; 2]| match least <= high {
         true => [low, high.max(greatest)],
         false => [low, high],

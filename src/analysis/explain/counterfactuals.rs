@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::controller::{Inputs, recompute};
@@ -102,7 +101,7 @@ pub(super) fn candidates(view: &View, group: &str) -> Vec<Change> {
         .ids()
         .iter()
         .map(|id| (id.as_str(), view.health(id)))
-        .collect_by_insertion();
+        .collect();
     let mut changes = Vec::new();
     for (id, now) in &rows {
         for health in [Health::Alive, Health::Draining, Health::Dead] {
@@ -217,10 +216,7 @@ fn next_version(edited: Assignment, group: &str, rules: &Rules) -> Assignment {
         Inputs {
             previous: Some(&edited),
             rows,
-            reported: runs
-                .then(|| Arc::from(group))
-                .into_iter()
-                .collect_by_insertion(),
+            reported: runs.then(|| Arc::from(group)).into_iter().collect(),
             partitions: Vec::new(),
             controller_epoch: 0,
             version: 0,

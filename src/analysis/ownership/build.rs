@@ -6,7 +6,6 @@ use std::sync::Arc;
 use orrery_model::assignor::Partition;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::names::natural_key;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
 use orrery_model::client::ownership_log::{Entry, OwnedPartitions, OwnershipLog};
@@ -61,7 +60,7 @@ pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership 
         spans: row.spans,
     };
     let mut rows: Vec<_> = builder.rows.into_iter().map(row).collect();
-    rows.shared_sort_by_key(|row| natural_key(&row.partition.topic));
+    rows.sort_by_cached_key(|row| natural_key(&row.partition.topic));
     Ownership {
         start: builder.start.unwrap_or(end),
         end,

@@ -6,7 +6,6 @@
 use orrery_model::assignor::Partition;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::cluster::offsets_group;
 use orrery_model::protocol::event::{Event, EventKind};
@@ -88,7 +87,7 @@ impl Ownership {
                 .flat_map(|wait| [wait.start, wait.end])
                 .take(times.len()),
         );
-        times.shared_sort();
+        times.sort();
         let mut lag = Lag {
             samples: times
                 .into_iter()

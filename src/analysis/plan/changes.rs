@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
 use orrery_input::brokers::{new_broker, resolve_broker};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::de::{Envelope, Mismatch, Node};
 use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::base::limits::{BROKERS_MAX, within};
@@ -60,7 +59,7 @@ pub fn check_steps(steps: &[Json], assignment: &Assignment) -> Result<Vec<Change
 
 fn broker_ids(assignment: &Assignment) -> BTreeSet<String> {
     let rows = assignment.brokers.iter();
-    rows.map(|row| row.id.clone()).collect_by_insertion()
+    rows.map(|row| row.id.clone()).collect()
 }
 
 /// Parses changes and updates `brokers`, on which a later `scale` depends.

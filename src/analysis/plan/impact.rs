@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
@@ -86,7 +85,7 @@ impl Impact {
             .collect();
         // The released order has this error last.
         self.refusals
-            .shared_sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
+            .sort_by_key(|errors| errors.error == "NOT_COORDINATOR");
     }
 }
 

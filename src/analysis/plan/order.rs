@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery_model::base::cast::{u32_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::localize_fields;
 use orrery_model::protocol::api::node_id;
@@ -38,7 +36,7 @@ localize_fields!(Order: text);
 /// Sorts brokers as a StatefulSet restarts them: highest ordinal first.
 pub(super) fn rollout_order<'a>(ids: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut ids: Vec<&str> = ids.collect();
-    ids.shared_sort_by_key(|id| (node_id(id).parse::<u64>().ok(), *id));
+    ids.sort_by_cached_key(|id| (node_id(id).parse::<u64>().ok(), *id));
     ids.into_iter().rev().map(str::to_owned).collect()
 }
 
@@ -139,11 +137,10 @@ fn heuristic_orders(ids: &[String], load: &[Load]) -> Vec<Vec<String>> {
     let groups: BTreeMap<&str, u32> = load
         .iter()
         .map(|load| (&*load.broker, load.groups()))
-        .collect_by_insertion();
+        .collect();
     let (mut by_slot, mut by_load) = (ids.to_vec(), ids.to_vec());
-    by_slot.shared_sort();
-    by_load
-        .shared_sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
+    by_slot.sort();
+    by_load.sort_by(|left, right| groups.get(left.as_str()).cmp(&groups.get(right.as_str())));
     let reversed = |ids: &Vec<String>| ids.iter().rev().cloned().collect();
     vec![reversed(&by_slot), reversed(&by_load), by_slot, by_load]
 }

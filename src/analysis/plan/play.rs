@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
 use orrery_model::base::messages::{Key, Message};
@@ -55,7 +54,7 @@ pub(super) async fn simulate<P: Progress>(
         }
     }
     let moved = || steps.iter().flat_map(|step: &PlanStep| &step.moved);
-    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect_by_insertion();
+    let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect();
     Ok(Plan {
         assumption: classes.assumption(),
         groups: u32_of(classes.groups.len()),

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 
@@ -22,7 +21,7 @@ pub fn parse_active_groups(text: Option<&str>) -> Result<Active, ArgumentError> 
     Ok(match groups {
         Selection::Keyword(keyword) if keyword == "all" => Active::All,
         Selection::Keyword(_) => Active::Entries,
-        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect_by_insertion()),
+        Selection::Ids(ids) => Active::These(ids.into_iter().map(Arc::from).collect()),
     })
 }
 

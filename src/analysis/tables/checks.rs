@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::tables::{Group, Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Key;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::{lag, listed};
 use crate::keys;
@@ -20,7 +18,7 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
     all.extend(skewed_leaders(tables).or_else(|| skewed_groups(tables)));
     let groups = tables.groups.iter();
     all.extend(groups.flat_map(|(id, group)| of_group(tables, id, group)));
-    all.shared_sort_by_key(|finding| finding.kind.id);
+    all.sort_by_key(|finding| finding.kind.id);
     all
 }
 
@@ -106,10 +104,7 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
         .with("count", u32_of(rows.len()))
         .with("total", u32_of(tables.partitions().len()))
         .with("items", listed(&partitions))
-        .with(
-            "brokers",
-            listed(missing.collect_by_insertion::<BTreeSet<_>>()),
-        )
+        .with("brokers", listed(missing.collect::<BTreeSet<_>>()))
         .with("replicas", u32_of(first.replicas.len()));
     if let Some(minimum) = tables.offsets_topic.as_ref()?.min_isr {
         finding = finding.with("minimum", minimum);

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
 use orrery_model::localize_fields;
@@ -89,9 +88,7 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
     if reversed {
         groups.clear();
     }
-    groups.shared_sort_by(|one, other| {
-        (one.trend, other.lag_after).cmp(&(other.trend, one.lag_after))
-    });
+    groups.sort_by(|one, other| (one.trend, other.lag_after).cmp(&(other.trend, one.lag_after)));
 
     let coordinators =
         pairs.filter_map(|(id, _)| Some((id, coordinator(before, id)?, coordinator(after, id)?)));

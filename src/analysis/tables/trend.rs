@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::tables::{Group, Offset};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
@@ -158,13 +156,13 @@ impl GroupTrend {
             .offsets
             .iter()
             .filter_map(|row| Some((row.partition.as_ref()?, row)))
-            .collect_by_insertion();
+            .collect();
         let rows = new.offsets.iter().filter(|row| row.partition.is_some());
         let mut changes: Vec<_> = rows
             .clone()
             .filter_map(|row| Change::of(earlier.get(row.partition.as_ref()?)?, row))
             .collect();
-        changes.shared_sort_by(|one, other| other.after.cmp(&one.after));
+        changes.sort_by(|one, other| other.after.cmp(&one.after));
         let lag = |of: fn(&Change<'_>) -> u64| changes.iter().map(of).reduce(u64::saturating_add);
         let advance =
             |of: fn(&Change<'_>) -> i64| changes.iter().map(of).reduce(i64::saturating_add);

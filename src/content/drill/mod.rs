@@ -11,7 +11,6 @@ use orrery_diagnose::incident::{
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
 use orrery_model::base::messages::{Key, Locale, Message};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_scenario::Flavor;
 
 pub use lab::{DrillStatus, LabDrill};
@@ -206,7 +205,7 @@ fn pick<T: Copy>(options: &[T], seed: u32, purpose: &str) -> Option<T> {
 /// The items in an order that depends only on the key.
 fn shuffled<T>(items: impl IntoIterator<Item = T>, key: &str) -> Vec<T> {
     let mut items: Vec<_> = items.into_iter().enumerate().collect();
-    items.shared_sort_by_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
+    items.sort_by_cached_key(|(index, _)| xxh64(format!("{key} {index}").as_bytes()));
     items.into_iter().map(|(_, item)| item).collect()
 }
 

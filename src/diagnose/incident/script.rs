@@ -2,7 +2,6 @@
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::names::split_number;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Command;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
@@ -204,7 +203,7 @@ impl<'a> Script<'a> {
     pub(super) fn finish(mut self, end: Millis) -> Value {
         let incident = self.incident;
         self.steps.retain(|(at, _)| *at <= end);
-        self.steps.shared_sort_by_key(|(at, _)| *at);
+        self.steps.sort_by_key(|(at, _)| *at);
         let (name, title) = match incident.fix {
             Some(_) => ("replay-fixed", "Replay with the fix"),
             None => ("replay", "Replay"),

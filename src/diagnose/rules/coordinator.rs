@@ -9,7 +9,6 @@ use orrery_input::log::Signal::{
     Moved, NotAvailable, NotCoordinator, PartitionLoaded, Redirected, WriteFailed,
 };
 use orrery_input::log::{Field, Program};
-use orrery_model::base::sort::SharedSort as _;
 
 use super::connections::is_loopback;
 use super::{MINUTE, RECOVERY, SECOND, WORKING};
@@ -66,7 +65,7 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .filter(|entry| is_handover(entry, group, cluster)),
     );
     entries.extend(changes_of_broker(group));
-    entries.shared_sort_by_key(|entry| entry.id);
+    entries.sort_by_key(|entry| entry.id);
     let mut brief = Vec::new();
     let is_one_episode = |one: &Entry<'_>, next: &Entry<'_>| {
         let pause = next.at - load_ms(next) - one.at;

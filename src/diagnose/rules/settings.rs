@@ -7,7 +7,6 @@ use orrery_input::log::Setting::{
     MaxSessionTimeout, MinSessionTimeout, Protocol, SessionTimeout,
 };
 use orrery_input::log::{Settings, Signal};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Key;
 
 use super::WORKING;
@@ -31,7 +30,7 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         .of(Signal::Joined)
         .iter()
         .map(|entry| entry.file)
-        .collect_by_insertion();
+        .collect();
     let is_rejected = group.index.has(&[Signal::InvalidSessionTimeout]);
     let mut findings = Vec::new();
     for &consumer in &group.settings {

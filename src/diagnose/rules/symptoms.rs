@@ -1,7 +1,6 @@
 //! Marks the remaining lines as consequences, harmless or unexplained.
 
 use orrery_input::log::{Field, Signal};
-use orrery_model::base::sort::SharedSort as _;
 
 use super::loops::at_high_generation;
 use super::members::removes_member;
@@ -90,7 +89,7 @@ fn rebalances(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             .index
             .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
     });
-    repeated.shared_sort_by_key(|entry| entry.event.writer());
+    repeated.sort_by_key(|entry| entry.event.writer());
     let runs = repeated
         .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= 6 * MINUTE);
     for storm in runs.filter(|run| run.len() >= STORM_JOINS) {

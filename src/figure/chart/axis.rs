@@ -2,7 +2,6 @@
 
 use orrery_analysis::ownership::TimerWait;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 
 use crate::draw::{Area, Colour, Shape, Text, scaled};
@@ -84,7 +83,7 @@ pub(super) fn brackets(
     figure: &mut Figure,
 ) {
     let mut waits = waits.to_vec();
-    waits.shared_sort_by_key(|wait| std::cmp::Reverse(wait.end - wait.start));
+    waits.sort_by_key(|wait| std::cmp::Reverse(wait.end - wait.start));
     let mut taken: Vec<(&str, i32, i32)> = Vec::new();
     for wait in waits {
         let (from, to) = (axis.x(wait.start), axis.x(wait.end));

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::{natural_key, shown};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::protocol::group::GroupState;
 use orrery_session::{ConsumerStatus, SceneBroker, SceneGroup};
 
@@ -59,7 +58,7 @@ pub(super) fn of(context: &Context<'_>, broker: Option<&SceneBroker>) -> Vec<Ent
         .filter_map(|(index, group)| Some((index, group, role(index, group)?)))
         .collect();
     let is_short = entries.len() <= SHORT_LIST_MAX;
-    entries.shared_sort_by_key(|(_, group, role)| {
+    entries.sort_by_cached_key(|(_, group, role)| {
         let is_later = match is_short {
             true => group.moved && *role == Role::Coordinated,
             false => !group.moved && *role == Role::Coordinated,

@@ -13,7 +13,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_session::Scene;
@@ -261,7 +260,7 @@ impl<'a> Context<'a> {
         let consumers = self.state.consumers.values().flatten();
         let consumers: BTreeSet<_> = consumers
             .map(|consumer| Mark::Consumer(consumer.activity))
-            .collect_by_insertion();
+            .collect();
         let marks: Vec<_> = consumers.union(marks).copied().collect();
         let link = self
             .group

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::grouped;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::Context;
 use super::layout::{LANE_HEIGHT, Layout};
@@ -99,7 +98,7 @@ fn moves(context: &Context<'_>) -> BTreeMap<Pair, Vec<usize>> {
 
 /// One arrow with a count per pair: below the cards, or below the slots if the cards wrap.
 fn draw_flows(layout: &Layout, mut flows: Vec<(Pair, usize)>, figure: &mut Figure) {
-    flows.shared_sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    flows.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
     let ends = if layout.is_aligned {
         &layout.cards
     } else {

@@ -8,7 +8,6 @@ use orrery_model::assignor::Partition;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::group::GroupState::{
     Assigning, CompletingRebalance, Empty, PreparingRebalance, Reconciling, Stable,
@@ -105,7 +104,7 @@ fn partitions(group: &Group) -> Vec<PartitionState> {
         })
     });
     let mut partitions: Vec<_> = rows.collect();
-    partitions.shared_sort_by(|one, other| one.partition.cmp(&other.partition));
+    partitions.sort_by(|one, other| one.partition.cmp(&other.partition));
     partitions
 }
 
@@ -116,9 +115,9 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
         .iter()
         .filter_map(|row| Some((row.member.as_ref()?, row.lag?)));
     let mut lags = grouped(lags);
-    lags.shared_sort_by(|one, other| one.0.cmp(other.0));
+    lags.sort_by(|one, other| one.0.cmp(other.0));
     let mut members = group.members();
-    members.shared_sort_by_key(|member| natural_key(&member.id));
+    members.sort_by_cached_key(|member| natural_key(&member.id));
     let card = |member: orrery_input::tables::Member| {
         let own = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
         let lag = own.and_then(|own| lags.get(own)?.1.iter().copied().reduce(u64::saturating_add));
@@ -154,9 +153,9 @@ fn keep_largest<T>(items: &mut Vec<T>, rows: usize, lag: fn(&T) -> Option<u64>) 
         return Vec::new();
     }
     let mut numbered: Vec<_> = items.drain(..).enumerate().collect();
-    numbered.shared_sort_by_key(|(_, item)| Reverse(lag(item)));
+    numbered.sort_by_cached_key(|(_, item)| Reverse(lag(item)));
     let others = numbered.split_off(rows - 1);
-    numbered.shared_sort_by_key(|(index, _)| *index);
+    numbered.sort_by_key(|(index, _)| *index);
     items.extend(numbered.into_iter().map(|(_, item)| item));
     others.into_iter().map(|(_, item)| item).collect()
 }

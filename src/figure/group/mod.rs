@@ -13,7 +13,6 @@ use std::sync::Arc;
 use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 
 pub use self::described::draw_described;
@@ -172,7 +171,7 @@ pub fn draw_with_legend(state: &GroupState, options: GroupOptions<'_>) -> Figure
 
 /// Gives each consumer its position, and so its colour, in all figures.
 pub(super) fn sort_for_colours(consumers: &mut Vec<Arc<str>>) {
-    consumers.shared_sort_by_key(|id| natural_key(id));
+    consumers.sort_by_cached_key(|id| natural_key(id));
     consumers.dedup();
 }
 

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Observed};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_session::view::inspect::Activity;
@@ -28,7 +27,7 @@ pub(super) fn apply(
         .rows
         .iter()
         .map(|row| ((&row.topic, row.partition), row))
-        .collect_by_insertion();
+        .collect();
     // The longest wait of each member, and whether it is a stall.
     let mut waits = BTreeMap::<Arc<str>, (bool, Millis)>::new();
     for own in partitions {

@@ -5,10 +5,8 @@ use std::sync::Arc;
 
 use orrery_analysis::ownership::Observed;
 use orrery_model::assignor::Partition;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Consumer, Pause, partitions_of};
 use orrery_model::protocol::api::consumer_group::{GroupType, TopicPartitions};
@@ -153,7 +151,7 @@ impl GroupState {
         let is_gone =
             |member: &Member| member.activity == Activity::Stopped && member.session.is_none();
         if members.len() > MEMBER_ROWS_MAX {
-            members.shared_sort_by_key(is_gone);
+            members.sort_by_key(is_gone);
         }
         let other_members = collapse(&mut members, MEMBER_ROWS_MAX, |member| {
             member.activity > Activity::Idle && !is_gone(member)
@@ -267,9 +265,7 @@ fn members(
         .map(ResidentGroup::members)
         .unwrap_or_default()
         .into_iter();
-    let mut known: BTreeMap<_, _> = known
-        .map(|member| (member.id.clone(), member))
-        .collect_by_insertion();
+    let mut known: BTreeMap<_, _> = known.map(|member| (member.id.clone(), member)).collect();
     let leader = group
         .and_then(ResidentGroup::leader)
         .filter(|leader| !leader.is_empty());
@@ -360,7 +356,7 @@ fn members(
         });
         names.insert(member_id, name);
     }
-    members.shared_sort_by_key(|member| natural_key(&member.id));
+    members.sort_by_cached_key(|member| natural_key(&member.id));
     (members, names)
 }
 

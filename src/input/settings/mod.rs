@@ -16,7 +16,6 @@ mod yaml;
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 
 use self::keys::Mention;
 pub(crate) use self::values::Doubt;
@@ -108,7 +107,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
     }
     let keys = owners.iter().flat_map(|owner| &owner.lines);
     Reading {
-        count: u64_of(keys.collect_by_insertion::<BTreeSet<_>>().len()),
+        count: u64_of(keys.collect::<BTreeSet<_>>().len()),
         owners,
         // Any log can have lines that resemble YAML.
         problem: found.problem.filter(|_| !is_log),

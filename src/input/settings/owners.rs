@@ -2,8 +2,6 @@
 
 use std::collections::btree_map::Entry;
 
-use orrery_model::base::sort::SharedSort as _;
-
 use super::keys::{Fact, Mention};
 use super::place::{Place, SINK, WORKER};
 use super::{Doubt, Setting, Settings};
@@ -163,7 +161,7 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
         .iter()
         .filter(|mention| place.inherits(&mention.place))
         .collect();
-    applying.shared_sort_by_key(|mention| precedence(mention));
+    applying.sort_by_cached_key(|mention| precedence(mention));
     let mut settings = Settings::default();
     for (index, mention) in applying.iter().enumerate() {
         let Fact::Value(setting, value, doubt) = &mention.fact else {

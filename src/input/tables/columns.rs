@@ -7,8 +7,6 @@
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
-use orrery_model::base::sort::SharedSort as _;
-
 use super::header::{Column, Header, words};
 
 /// The cells of a row, each with its column.
@@ -52,7 +50,7 @@ impl Header {
     fn unaligned<'a>(&self, line: &'a str, words: &[(usize, &'a str)]) -> Option<Row<'a>> {
         let mut rows = Vec::new();
         self.match_words(line, words, &mut Row::default(), &mut rows);
-        rows.shared_sort_by_key(Row::likelihood);
+        rows.sort_by_key(Row::likelihood);
         let best = rows.pop()?;
         let is_unique = rows
             .last()

@@ -5,8 +5,6 @@ use std::sync::Arc;
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::CollectByInsertion as _;
-use orrery_model::base::sort::SharedSort as _;
 
 use super::Location;
 use super::columns::{Row, assignment, broker_id};
@@ -102,7 +100,7 @@ impl Group {
             return owners.into_values().collect();
         }
         let mut members = self.member_rows.clone();
-        members.shared_sort_by(|one, other| one.id.cmp(&other.id));
+        members.sort_by(|one, other| one.id.cmp(&other.id));
         members.dedup_by(|one, other| one.id == other.id);
         for member in members
             .iter_mut()
@@ -151,7 +149,7 @@ impl Group {
             .into_iter()
             .flat_map(|member| member.assignment)
             .collect();
-        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect_by_insertion();
+        let names: BTreeSet<_> = owned.iter().map(|(topic, _)| topic).collect();
         let described = self.offsets.iter().flat_map(|row| &row.partition);
         let mut topics = BTreeMap::<Arc<str>, u32>::new();
         for (topic, index) in described

@@ -28,7 +28,6 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
@@ -220,7 +219,7 @@ impl Tables {
         let replicas = self.partitions().iter().flat_map(|row| &row.replicas);
         let coordinators = self.groups.keys().filter_map(|id| self.coordinator(id));
         let known = replicas.chain(&self.listed_brokers).copied();
-        known.chain(coordinators).collect_by_insertion()
+        known.chain(coordinators).collect()
     }
 
     /// The brokers that kcat lists, or else those that are in sync for an online partition. The
@@ -234,9 +233,7 @@ impl Tables {
             return self.brokers();
         }
         let online = self.partitions().iter().filter(|row| row.leader.is_some());
-        online
-            .flat_map(|row| row.isr.iter().copied())
-            .collect_by_insertion()
+        online.flat_map(|row| row.isr.iter().copied()).collect()
     }
 
     /// The text of a line; empty after redaction.

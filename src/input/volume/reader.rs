@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::limits::VOLUME_OFFSETS_MAX;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Decoder;
 use orrery_model::kaas::files::ASSIGNMENT;
 
@@ -171,7 +170,7 @@ impl Reader {
             }
             is_same
         });
-        volume.slots.shared_sort_by_key(|file| file.slot);
+        volume.slots.sort_by_key(|file| file.slot);
         volume
     }
 }

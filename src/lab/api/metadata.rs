@@ -15,7 +15,6 @@ use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, MetadataRequest, MetadataResponse,
 };
-use orrery_model::base::collect::CollectByInsertion as _;
 use uuid::Uuid;
 
 use super::{Handled, respond, topics};
@@ -72,11 +71,8 @@ fn requested(
     let (by_name, by_id): (Vec<_>, Vec<_>) =
         wanted.iter().partition(|topic| topic.topic_id.is_nil());
     let names = by_name.iter().filter_map(|topic| topic.name.as_ref());
-    let names: BTreeSet<_> = names.map(|name| name.as_str()).collect_by_insertion();
-    let ids: BTreeSet<_> = by_id
-        .iter()
-        .map(|topic| topic.topic_id)
-        .collect_by_insertion();
+    let names: BTreeSet<_> = names.map(|name| name.as_str()).collect();
+    let ids: BTreeSet<_> = by_id.iter().map(|topic| topic.topic_id).collect();
     if creates {
         topics::create_missing(backend, &names);
     }
@@ -134,16 +130,12 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: DescribeTopicPartitionsRequest = frame.decode()?;
     let topology = &backend.topology;
     let names: BTreeSet<_> = match request.topics.is_empty() {
-        true => topology
-            .topics
-            .keys()
-            .map(|name| &**name)
-            .collect_by_insertion(),
+        true => topology.topics.keys().map(|name| &**name).collect(),
         false => request
             .topics
             .iter()
             .map(|topic| topic.name.as_str())
-            .collect_by_insertion(),
+            .collect(),
     };
     let cursor = request.cursor.as_ref();
     let (first, first_index) = cursor.map_or(("", 0), |cursor| {

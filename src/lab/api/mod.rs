@@ -15,7 +15,6 @@ use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
@@ -202,7 +201,7 @@ fn version_list(flavor: Flavor) -> ApiVersionsResponse {
             .with_max_version(*api.versions.end())
     };
     let mut entries: Vec<_> = served(flavor).iter().map(entry).collect();
-    entries.shared_sort_by_key(|entry| entry.api_key);
+    entries.sort_by_key(|entry| entry.api_key);
     ApiVersionsResponse::default().with_api_keys(entries)
 }
 

@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use orrery_analysis::arguments::ArgumentError;
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
@@ -311,7 +310,7 @@ impl Backend {
         cluster
             .flat_map(|cluster| cluster.lost_offsets().since(self.simulation.now()))
             .map(|(group, partition)| (group.clone(), partition.to_owned()))
-            .collect_by_insertion()
+            .collect()
     }
 
     fn report_losses(&mut self, known: &BTreeSet<(Arc<str>, String)>) {

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::group::GroupState;
 
@@ -77,7 +76,7 @@ impl Group {
             return keys.iter().for_each(|key| self.forget(key, world));
         };
         let previous = std::mem::replace(&mut member.partitions, keys.clone());
-        let kept: BTreeMap<_, _> = keys.iter().map(|key| (key, ())).collect_by_insertion();
+        let kept: BTreeMap<_, _> = keys.iter().map(|key| (key, ())).collect();
         for key in previous.iter().filter(|key| !kept.contains_key(key)) {
             if let Some(progress) = self.partitions.get_mut(key) {
                 progress.owner.take_if(|owner| owner == id);
@@ -140,7 +139,7 @@ impl Group {
             .partitions
             .iter()
             .filter(|(_, progress)| self.owner(progress).is_some());
-        let topics: BTreeSet<_> = owned.map(|(key, _)| key.0.clone()).collect_by_insertion();
+        let topics: BTreeSet<_> = owned.map(|(key, _)| key.0.clone()).collect();
         for (key, progress) in &mut self.partitions {
             progress.is_released = !topics.is_empty() && !topics.contains(&key.0);
         }
@@ -200,7 +199,7 @@ impl Group {
             is_overdue: false,
             members: members.min(self.members.len()),
             heard_after: now,
-            marks: marks.collect_by_insertion(),
+            marks: marks.collect(),
         });
     }
 
@@ -304,5 +303,5 @@ fn committed_offsets(group: &str, world: &World<'_>) -> BTreeMap<PartitionKey, i
     let offsets = offsets.into_iter().flatten();
     offsets
         .filter_map(|own| Some(((own.topic, own.partition), own.offset?)))
-        .collect_by_insertion()
+        .collect()
 }

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Observed, ObservedMember, ObservedRow};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::time::Millis;
 
 use super::group::Group;
@@ -94,7 +93,7 @@ impl Group {
             .members
             .values()
             .map(|member| (&member.client, ()))
-            .collect_by_insertion();
+            .collect();
         let are_distinct = clients.len() == self.members.len();
         let mut index_of = |[id, client]: &[Arc<str>; 2]| {
             *indexes.entry(id.clone()).or_insert_with(|| {

@@ -13,7 +13,6 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::Observed;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::GroupType;
@@ -377,7 +376,7 @@ fn classic_assignments(group: &mut Group, world: &World<'_>) -> Vec<(Arc<str>, V
             });
             (member.id.clone(), keys.collect())
         })
-        .collect_by_insertion();
+        .collect();
     group.members.retain(|id, _| members.contains_key(id));
     members.into_iter().collect()
 }

@@ -6,9 +6,7 @@ use std::sync::Arc;
 
 use super::{AssignedPartition, Group, Member, Partition, Why, java};
 use crate::base::cast::usize_of;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::hash::java_hash_code;
-use crate::base::sort::SharedSort as _;
 
 pub(super) struct IndexedGroup<'g> {
     pub(super) members: &'g [Member],
@@ -90,7 +88,7 @@ impl<'g> IndexedGroup<'g> {
                 .iter()
                 .filter_map(|topic| number_of(topic))
                 .collect();
-            subscriptions.shared_sort();
+            subscriptions.sort();
             subscriptions.dedup();
             subscriptions
         });
@@ -198,7 +196,7 @@ impl<'g> IndexedGroup<'g> {
             let partition = self.partitions[*partition];
             (topic_rank[partition.topic], partition.number)
         };
-        kept.shared_sort_by_key(key);
+        kept.sort_by_key(key);
         let mut kept = kept.iter().peekable();
         let unassigned = all
             .iter()
@@ -250,7 +248,7 @@ impl<'g> IndexedGroup<'g> {
         let racks: BTreeSet<&str> = all
             .map(|rack| &**rack)
             .filter(|rack| !rack.is_empty())
-            .collect_by_insertion();
+            .collect();
         let mut of_members = members.filter_map(|member| self.rack(member));
         let shared = of_members.any(|rack| racks.contains(rack));
         let everywhere = |partition| {
@@ -294,7 +292,7 @@ impl<'g> IndexedGroup<'g> {
 
     fn sorted(&self, compare: impl Fn(&Member, &Member) -> std::cmp::Ordering) -> Vec<usize> {
         let mut members: Vec<usize> = (0..self.members.len()).collect();
-        members.shared_sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
+        members.sort_by(|left, right| compare(&self.members[*left], &self.members[*right]));
         members
     }
 }

@@ -8,7 +8,6 @@ use serde::{Serialize, Serializer};
 
 use super::{AssignedPartition, Assignor, Exception, Group, Partition, Why};
 use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
 
 /// One round of a group's rebalance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -99,13 +98,7 @@ impl Report {
             }
             members.push(MemberAssignment {
                 member_id: Arc::clone(&member.id),
-                lost: u32_of(
-                    member
-                        .owned
-                        .iter()
-                        .collect_by_insertion::<BTreeSet<_>>()
-                        .len(),
-                ),
+                lost: u32_of(member.owned.iter().collect::<BTreeSet<_>>().len()),
                 ..MemberAssignment::default()
             });
         }

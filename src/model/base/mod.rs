@@ -15,7 +15,6 @@ pub mod names;
 pub mod pseudonyms;
 pub(crate) mod re2;
 pub(crate) mod restore;
-pub mod sort;
 pub mod time;
 #[doc(hidden)]
 pub mod undo;

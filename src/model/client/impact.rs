@@ -8,7 +8,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::ownership_log::{Entry, OwnedPartitions, OwnerStatus, OwnershipLog};
 use super::{ClusterMetadata, Consumer, Topics, partitions_of};
 use crate::assignor::Partition;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::Millis;
 use crate::protocol::api::{ErrorCode, Response};
 
@@ -184,7 +183,7 @@ impl ImpactTracker {
             }
             (group.clone(), impact)
         });
-        impacts.collect_by_insertion()
+        impacts.collect()
     }
 
     /// Returns how many of a group's partitions have lost their owner and have no new one.

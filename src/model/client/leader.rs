@@ -7,7 +7,6 @@ use indexmap::IndexMap;
 
 use super::Topics;
 use crate::assignor::{Assignor, Exception, Group, Member, Report, Topic};
-use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::api::{Bytes, JoinGroupResponse};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
 
@@ -36,7 +35,7 @@ pub fn assignments(
     let group = Group {
         topics: topics
             .map(|(name, partitions)| (name.clone(), Topic::of(*partitions)))
-            .collect_by_insertion(),
+            .collect(),
         members: members.collect(),
         generation_seen: None,
     };

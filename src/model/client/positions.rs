@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::assignor::Partition;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
 use crate::protocol::consumer_protocol::Partitions;
@@ -64,7 +63,7 @@ impl Positions {
 
     /// Replaces the assignment. Returns the revoked partitions.
     pub(super) fn replace(&mut self, given: &[Partition]) -> Vec<Partition> {
-        let kept: BTreeSet<&Partition> = given.iter().collect_by_insertion();
+        let kept: BTreeSet<&Partition> = given.iter().collect();
         let revoked = self.keep(|partition| kept.contains(partition));
         for partition in given {
             self.held.entry(partition.clone()).or_insert(None);

@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::assignment::Assignment;
 use crate::kaas::group::Group;
 use crate::kaas::offset_store::OffsetStore;
@@ -242,7 +241,7 @@ impl Broker {
         included
             .filter(|group| self.accepts(group))
             .cloned()
-            .collect_by_insertion()
+            .collect()
     }
 
     /// Delivers a status report to the controller.

@@ -10,7 +10,6 @@ use super::coordinator::Broker;
 use super::group::Group;
 use super::offsets::Fence;
 use super::rules;
-use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
 
@@ -60,7 +59,7 @@ impl Broker {
         let groups: BTreeSet<Arc<str>> = groups
             .into_iter()
             .filter(|group| self.accepts(group))
-            .collect_by_insertion();
+            .collect();
         for group in groups {
             self.offsets.purge(context, &group, topic, fence);
         }

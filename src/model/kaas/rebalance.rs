@@ -9,7 +9,6 @@ use super::context::GroupContext;
 use super::group::State;
 use super::rules;
 use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::api::{ApiKey, ErrorCode, JoinGroupResponse, Response, SyncGroupResponse};
 use crate::protocol::event::EventKind;
 use crate::protocol::rules::RuleRef;
@@ -43,7 +42,7 @@ impl GroupContext<'_, '_> {
             .joins
             .iter()
             .map(|join| join.member.clone())
-            .collect_by_insertion();
+            .collect();
         if timed_out {
             self.evict_all_but(&present);
         }

@@ -18,7 +18,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::cast::{u32_of, usize_of};
 use crate::base::hash::{fnv1a_32, rendezvous_weight};
-use crate::base::sort::SharedSort as _;
 use crate::kaas::assignment::{BrokerRow, Health};
 use crate::protocol::rules::Divisor;
 
@@ -96,9 +95,9 @@ impl Brokers {
     #[must_use]
     pub fn from_ids<Id: AsRef<str>, Alive: AsRef<str>>(ids: &[Id], alive: &[Alive]) -> Self {
         let mut alive: Vec<&str> = alive.iter().map(AsRef::as_ref).collect();
-        alive.shared_sort();
+        alive.sort();
         let mut ids: Vec<String> = ids.iter().map(|id| id.as_ref().to_owned()).collect();
-        ids.shared_sort();
+        ids.sort();
         let is_alive = ids
             .iter()
             .map(|id| alive.binary_search(&id.as_str()).is_ok())

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::json::{self, Fields, Json, JsonError, Path, Pos};
 use crate::base::messages::Message;
 use crate::keys;
@@ -240,7 +239,7 @@ impl Fences {
     #[must_use]
     pub fn to_text(&self) -> String {
         let epochs = self.epochs.iter().map(|(id, (epoch, _))| (id, epoch));
-        to_text(&epochs.collect_by_insertion::<BTreeMap<_, _>>())
+        to_text(&epochs.collect::<BTreeMap<_, _>>())
     }
 }
 

@@ -18,7 +18,6 @@ use super::rules;
 use super::store::Store;
 use super::topics::TopicMetadata;
 use crate::base::cast::u64_of;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::base::limits::{self, BROKERS_MAX, INSTANTS_MAX, OFFSETS_PARTITIONS_MAX, TIME_MAX};
 use crate::base::time::{Millis, TimerId, WallTime};
@@ -130,7 +129,7 @@ impl Cluster {
                     .topics
                     .iter()
                     .map(|(topic, count)| (Arc::from(topic.as_str()), *count))
-                    .collect_by_insertion(),
+                    .collect(),
             )),
             out: Outbox::new(setup.seed),
             recorded_states: None,

@@ -5,7 +5,6 @@
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use crate::base::collect::CollectByInsertion as _;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -24,7 +23,7 @@ impl CommittedState {
     pub(super) fn of(shard: &Shard) -> Self {
         Self {
             shard: shard.clone(),
-            live: shard.groups.keys().cloned().collect_by_insertion(),
+            live: shard.groups.keys().cloned().collect(),
         }
     }
 
@@ -87,14 +86,14 @@ impl Shard {
         shard.groups = Arc::new(
             groups
                 .map(|group| (group.id.clone(), Arc::new(group)))
-                .collect_by_insertion(),
+                .collect(),
         );
         *live = shard
             .groups
             .keys()
             .filter(|id| self.store.has_same_record(&shard.store, id))
             .cloned()
-            .collect_by_insertion();
+            .collect();
         self.store.committed = Some(committed);
     }
 }

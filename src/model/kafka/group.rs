@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::time::TimerId;
 use crate::protocol::api::{Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::Subscription;
@@ -230,7 +229,7 @@ impl Group {
         let members = self.members.iter();
         members
             .map(|member| (member.id.clone(), member.assignment.clone()))
-            .collect_by_insertion()
+            .collect()
     }
 
     /// Selects the protocol with the most votes. Each member votes for its first protocol that all

@@ -10,7 +10,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::committed::CommittedState;
 use super::consumer::ConsumerGroup;
 use super::group::{Group, Member};
-use crate::base::collect::CollectByInsertion as _;
 use crate::protocol::api::{Bytes, Protocol};
 
 /// Topic and partition.
@@ -223,7 +222,7 @@ impl Store {
     pub(crate) fn groups_with_offsets(&self) -> BTreeSet<Arc<str>> {
         let visible = self.offsets.keys();
         let pending = self.pending.values().flat_map(BTreeMap::keys);
-        visible.chain(pending).cloned().collect_by_insertion()
+        visible.chain(pending).cloned().collect()
     }
 
     /// Restores the classic groups from their latest records.

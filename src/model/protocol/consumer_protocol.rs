@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::base::collect::grouped;
-use crate::base::sort::SharedSort as _;
 
 /// Partition indexes by topic, both sorted.
 pub type Partitions = BTreeMap<String, Vec<i32>>;
@@ -74,7 +73,7 @@ impl Subscription {
         let mut out = Writer::default();
         out.int16(self.version);
         let mut topics: Vec<&String> = self.topics.iter().collect();
-        topics.shared_sort();
+        topics.sort();
         out.count(topics.len());
         topics.into_iter().for_each(|topic| out.text(topic));
         out.bytes(self.user_data.as_deref());
@@ -114,7 +113,7 @@ impl Subscription {
                 for (topic, partitions) in from.partitions("ownedPartitions")? {
                     let of_topic = owned.entry(topic).or_default();
                     of_topic.extend(partitions);
-                    of_topic.shared_sort();
+                    of_topic.sort();
                 }
                 owned
             } else {

@@ -6,8 +6,6 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Serialize;
 
-use crate::base::collect::CollectByInsertion as _;
-use crate::base::sort::SharedSort as _;
 use crate::protocol::api::consumer_group::{DescribedConsumerGroup, GroupType};
 use crate::protocol::api::{ApiKey, Bytes, JoinedMember, Protocol};
 use crate::protocol::consumer_protocol::{Assignment, Subscription};
@@ -113,14 +111,11 @@ pub trait ResidentGroup {
             let mut topics = Assignment::decode(&bytes).ok()?.partitions;
             topics.retain(|(_, partitions)| !partitions.is_empty());
             for (_, partitions) in &mut topics {
-                partitions.shared_sort();
+                partitions.sort();
             }
             Some((member, topics))
         };
-        self.assignments()
-            .into_iter()
-            .filter_map(decode)
-            .collect_by_insertion()
+        self.assignments().into_iter().filter_map(decode).collect()
     }
 }
 

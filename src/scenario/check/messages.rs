@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::node_id;
@@ -14,7 +13,7 @@ use crate::keys;
 use crate::value::brief_text;
 
 pub(super) fn no_broker(id: &str, known: &[String]) -> Message {
-    let known: BTreeSet<_> = known.iter().map(String::as_str).collect_by_insertion();
+    let known: BTreeSet<_> = known.iter().map(String::as_str).collect();
     let known: Vec<_> = known.into_iter().collect();
     Message::new(keys::SCENARIO_BROKER_UNKNOWN)
         .with("value", brief_text(id))

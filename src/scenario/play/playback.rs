@@ -6,7 +6,6 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{EVENTS_MAX, within};
 use orrery_model::base::messages::Message;
@@ -498,7 +497,7 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
             }
             _ => None,
         });
-    let notable: BTreeSet<_> = notable.collect_by_insertion();
+    let notable: BTreeSet<_> = notable.collect();
     events.retain(|event| match &event.what {
         EventKind::Answered {
             api: Some(ApiKey::ConsumerGroupHeartbeat),

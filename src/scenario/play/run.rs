@@ -6,7 +6,6 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::EVENTS_MAX;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Exchange, Observer, Output, Simulation, System};
@@ -45,9 +44,7 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
         ..Assertions::default()
     };
     let result = play(scenario, &mut simulation, &mut assertions);
-    assertions
-        .failures
-        .shared_sort_by_key(|failure| failure.step);
+    assertions.failures.sort_by_key(|failure| failure.step);
     RunReport {
         failures: assertions.failures,
         stopped: result.err().map(|aborted| aborted.reason),

@@ -5,7 +5,6 @@ use std::borrow::Cow;
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::routing::OFFSETS_PARTITIONS;
 use orrery_model::protocol::Elections;
@@ -67,7 +66,7 @@ pub fn translate(scenario: &Scenario) -> Result<Translation, ScenarioError> {
         });
     }
     // The sort is stable, so steps of one millisecond keep their order.
-    steps.shared_sort_by_key(|(one, _)| *one);
+    steps.sort_by_key(|(one, _)| *one);
     let head = &scenario.head;
     let is_kafka = head.flavor == Flavor::Kafka;
     let [brokers, topics] = match is_kafka {

@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::within;
 use orrery_model::kaas::assignment::{Assignment, GroupEntry, Health};
@@ -173,7 +172,7 @@ impl RuleTable {
         let ids = self.each_group().zip(&self.groups);
         ids.filter(|(group, _)| groups.contains(*group))
             .map(|(_, id)| id.clone())
-            .collect_by_insertion()
+            .collect()
     }
 
     pub(crate) fn each_broker(&self) -> impl DoubleEndedIterator<Item = u32> + use<> {
@@ -192,10 +191,10 @@ impl RuleTable {
         let of = |health| -> BTreeSet<Arc<str>> {
             let brokers = self.each_broker().zip(&self.brokers);
             let other = brokers.filter(|(broker, _)| Self::health(number, *broker) == health);
-            other.map(|(_, id)| id.clone()).collect_by_insertion()
+            other.map(|(_, id)| id.clone()).collect()
         };
         let (alive, draining) = (of(Health::Alive), of(Health::Draining));
-        let registered = self.brokers.iter().cloned().collect_by_insertion();
+        let registered = self.brokers.iter().cloned().collect();
         let (entries, choices) = (number >> self.health_bits(), u32_of(self.brokers.len()) + 2);
         let entry = |(group, id): (u32, &Arc<str>)| {
             let choice = entries / choices.pow(group) % choices;
@@ -262,7 +261,7 @@ impl RuleTable {
             let mut broker = Broker::fresh(id.clone());
             broker.swap(Arc::new(view.clone()));
             let memory = self.groups.iter().map(|id| (id.clone(), Arc::default()));
-            broker.resident = Arc::new(memory.collect_by_insertion());
+            broker.resident = Arc::new(memory.collect());
             let pinned = self.groups.iter().map(|group| entry_of(group, id.clone()));
             let pinned = Assignment {
                 consumer_groups: pinned.collect(),

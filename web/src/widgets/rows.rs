@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::app::messages::{Key, t};
 use crate::widgets::ui;
-use orrery::base::sort::SharedSort as _;
 
 /// A column.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -139,7 +138,7 @@ pub fn ordered(
     compare: impl Fn(usize, usize) -> Ordering,
 ) -> Vec<usize> {
     let mut indices = indices;
-    indices.shared_sort_by(|left, right| {
+    indices.sort_by(|left, right| {
         let order = compare(*left, *right);
         if descending { order.reverse() } else { order }
     });

@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{self, Settings, State};
@@ -36,7 +35,7 @@ impl Estimates {
         progress: &P,
     ) -> Result<Self, P::Error> {
         let mut estimates = BTreeMap::new();
-        for action in actions.collect_by_insertion::<BTreeSet<_>>() {
+        for action in actions.collect::<BTreeSet<_>>() {
             estimates.insert(action, failover(action, consumers, progress).await?);
         }
         Ok(Self(estimates))

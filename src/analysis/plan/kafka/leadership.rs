@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::tables::{OffsetsPartition, Tables};
-use orrery_model::base::collect::CollectByInsertion as _;
 
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,7 +46,7 @@ impl Leadership {
                 .partitions()
                 .iter()
                 .map(|row| (row.index, row.elr.clone()))
-                .collect_by_insertion(),
+                .collect(),
             started: BTreeSet::new(),
         }
     }

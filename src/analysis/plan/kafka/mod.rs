@@ -10,7 +10,6 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Tables, UNNAMED_GROUP};
 use orrery_model::base::cast::{u32_of, usize_of};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
@@ -69,11 +68,7 @@ impl<'t> KafkaPlanner<'t> {
         if let Some(gap) = topic.gap() {
             return Err(gap.into());
         }
-        let mut brokers = tables
-            .brokers()
-            .iter()
-            .map(u32::to_string)
-            .collect_by_insertion();
+        let mut brokers = tables.brokers().iter().map(u32::to_string).collect();
         let changes = changes_for_brokers(changes, &mut brokers)?;
         let steps = steps::expand(Leadership::of(tables), &changes)?;
         Ok(Self {
@@ -139,7 +134,7 @@ impl<'t> KafkaPlanner<'t> {
             .iter()
             .flat_map(|step| &step.moved)
             .map(|moved| &moved.group_id);
-        plan.touched = u32_of(touched.collect_by_insertion::<BTreeSet<_>>().len());
+        plan.touched = u32_of(touched.collect::<BTreeSet<_>>().len());
         plan.moved = moves(&handovers(&start, &state), &groups)
             .map(|(_, moved)| moved)
             .collect();
@@ -155,7 +150,7 @@ impl<'t> KafkaPlanner<'t> {
     /// A group is active unless a table shows that it is empty and the options do not name it.
     fn groups(&self, options: &PlanOptions) -> Vec<PlannedGroup> {
         let listed: BTreeSet<&str> = match &options.active {
-            Active::These(ids) => ids.iter().map(|id| &**id).collect_by_insertion(),
+            Active::These(ids) => ids.iter().map(|id| &**id).collect(),
             _ => BTreeSet::new(),
         };
         let mut ids = listed.clone();
@@ -272,7 +267,7 @@ fn handovers(before: &Leadership, after: &Leadership) -> BTreeMap<usize, Arc<Han
             };
             (usize_of(new.index), Arc::new(handover))
         });
-    changed.collect_by_insertion()
+    changed.collect()
 }
 
 fn moves<'g>(

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use orrery_input::tables::TableError;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 
 use super::leadership::Action;
@@ -102,11 +101,7 @@ impl KafkaPlanner<'_> {
                 "heartbeat",
                 options.consumers.heartbeat_interval_ms.to_string(),
             );
-        let actions: BTreeSet<_> = self
-            .steps
-            .iter()
-            .map(|step| step.action)
-            .collect_by_insertion();
+        let actions: BTreeSet<_> = self.steps.iter().map(|step| step.action).collect();
         let of_actions = actions.into_iter().map(|action| match action {
             Action::Shutdown => keys::TABLES_PLAN_SHUTDOWN,
             Action::Kill => keys::TABLES_PLAN_KILL,

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use orrery_input::volume::{AssignmentFile, Content, StrayKind, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::{Json, JsonError, Path};
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
@@ -76,7 +75,7 @@ pub fn lint(text: &str, rules: &Rules) -> Result<Vec<Finding>, JsonError> {
     }
     // Such an entry agrees with the current hash result, so there is nothing to mark.
     found.retain(|finding| finding.kind != ENTRY_AWAY_FROM_HOME);
-    found.shared_sort_by_key(|finding| finding.at);
+    found.sort_by_key(|finding| finding.at);
     Ok(found)
 }
 

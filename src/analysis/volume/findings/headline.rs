@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 
 use super::{Finding, Kind, catalog};
@@ -130,7 +129,7 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
         .iter()
         .map(|finding| finding.kind.id)
         .chain(unbuilt.iter().map(|(kind, _)| kind.id))
-        .collect_by_insertion();
+        .collect();
     let (problem, kinds) = PROBLEMS
         .iter()
         .find(|(_, kinds)| kinds.iter().any(|kind| present.contains(&kind.id)))?;
@@ -139,7 +138,7 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
         .iter()
         .filter(|finding| is_worst(finding.kind))
         .flat_map(|finding| finding.groups.iter().map(String::as_str))
-        .collect_by_insertion();
+        .collect();
     let count = unbuilt
         .iter()
         .filter(|(kind, _)| is_worst(kind))
@@ -189,7 +188,7 @@ mod tests {
                 .iter()
                 .filter_map(|(_, kinds)| worst_problem(&[], &[(*kinds.first()?, 2)]))
                 .map(|message| message.text_in(locale))
-                .collect_by_insertion();
+                .collect();
             assert_eq!(texts.len(), PROBLEMS.len());
         }
     }

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::messages::Message;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 
@@ -216,7 +215,7 @@ impl FindingList {
         let mut kinds: Vec<_> = built
             .chain(deferred.iter().map(|one| one.issue.kind()))
             .collect();
-        kinds.shared_sort_by_key(|kind| kind.code());
+        kinds.sort_by_key(|kind| kind.code());
         kinds
     }
 
@@ -234,7 +233,7 @@ impl FindingList {
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let mut found: Vec<_> = deferred.chain(built.cloned()).collect();
-        found.shared_sort_by_key(|finding| finding.kind.severity);
+        found.sort_by_key(|finding| finding.kind.severity);
         found
     }
 }

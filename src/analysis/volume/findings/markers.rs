@@ -6,7 +6,6 @@
 use std::collections::BTreeMap;
 
 use orrery_input::volume::{BrokerFile, Content, Volume};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::kaas::transaction_files::{Marker, Transaction};
@@ -19,7 +18,7 @@ use crate::volume::slots::SlotCount;
 pub(super) fn findings(volume: &Volume, view: Option<&View>, slots: SlotCount) -> Vec<Finding> {
     let states: BTreeMap<_, _> = transactions(volume, slots)
         .map(|txn| ((txn.id, txn.state.producer_id), txn.state))
-        .collect_by_insertion();
+        .collect();
     let mut found = Vec::new();
     for file in &volume.markers {
         match &file.content {

@@ -1,6 +1,5 @@
 //! Runs all checks in batches and sorts their findings.
 
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::ownership::View;
 
 use super::list::{Deferred, FindingList, Source};
@@ -89,7 +88,7 @@ impl SortedRuns {
         if more.is_empty() {
             return;
         }
-        more.shared_sort_by(Finding::order);
+        more.sort_by(Finding::order);
         while let Some(last) = self.0.pop_if(|last| last.len() < 2 * more.len()) {
             more = merge(last, more);
         }

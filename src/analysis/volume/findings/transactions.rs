@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{BrokerFile, Content, SlotFile, StrayKind, Volume};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::json::{Path, Pos};
 use orrery_model::kaas::command::Config;
 use orrery_model::kaas::ownership::View;
@@ -36,7 +35,7 @@ pub(super) fn findings(
             .producer_ids
             .iter()
             .map(|file| (file.broker.as_str(), file))
-            .collect_by_insertion(),
+            .collect(),
     };
     let mut found = Vec::from_iter(context.check_unread_slots());
     for file in &volume.slots {
@@ -212,7 +211,7 @@ impl<'a> Context<'a> {
         }
         let mut found = Vec::new();
         for (producer_id, txn) in by_id {
-            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect_by_insertion();
+            let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect();
             if let (true, Some(last)) = (names.len() > 1, txn.last()) {
                 let names: Vec<String> = names.into_iter().map(|id| format!("\"{id}\"")).collect();
                 let finding = new_finding(PRODUCER_ID_SHARED, *last)

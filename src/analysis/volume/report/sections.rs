@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use orrery_input::volume::{GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::rules::Divisor;
@@ -93,7 +92,7 @@ pub(super) fn transaction_reports(
             });
         }
     }
-    reports.shared_sort_by(|left, right| {
+    reports.sort_by(|left, right| {
         (&left.transactional_id, left.slot).cmp(&(&right.transactional_id, right.slot))
     });
     reports

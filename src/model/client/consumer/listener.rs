@@ -8,7 +8,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::Consumer;
 use crate::assignor::Partition;
 use crate::base::cast::u64_of;
-use crate::base::sort::SharedSort as _;
 use crate::base::time::Millis;
 
 /// A call of the listener that has not returned yet.
@@ -35,7 +34,7 @@ impl Consumer {
             }
             None => (now, now + duration),
         };
-        added.shared_sort();
+        added.sort();
         self.held.pause(now);
         self.listener = Some(ListenerCall { start, end, added });
     }

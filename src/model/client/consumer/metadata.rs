@@ -6,7 +6,6 @@ use std::sync::Arc;
 use super::events::{EventContext, Trigger};
 use super::{Consumer, RebalanceStep, interval};
 use crate::assignor::Partition;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, Topics, partitions_of, rules};
@@ -98,9 +97,7 @@ impl Consumer {
 
     pub(super) fn count<'t>(&self, topics: impl Iterator<Item = &'t Arc<str>>) -> Topics {
         let count = |topic: &Arc<str>| self.topics.get(topic).copied().unwrap_or_default();
-        topics
-            .map(|topic| (topic.clone(), count(topic)))
-            .collect_by_insertion()
+        topics.map(|topic| (topic.clone(), count(topic))).collect()
     }
 
     /// Refreshes topic metadata immediately if any of `topics` is unknown.
@@ -126,8 +123,6 @@ impl Consumer {
 
 /// Returns whether two subscriptions have the same topics, ignoring order.
 fn is_same_set(one: &[Arc<str>], other: &[Arc<str>]) -> bool {
-    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> {
-        topics.iter().cloned().collect_by_insertion()
-    };
+    let set = |topics: &[Arc<str>]| -> BTreeSet<Arc<str>> { topics.iter().cloned().collect() };
     set(one) == set(other)
 }

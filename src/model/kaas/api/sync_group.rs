@@ -7,7 +7,6 @@
 
 use std::sync::Arc;
 
-use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::context::{GroupContext, HandlerContext};
 use crate::kaas::coordinator::Broker;
 use crate::kaas::group::{PendingRequest, State};
@@ -66,7 +65,7 @@ impl GroupContext<'_, '_> {
             State::CompletingRebalance | State::Stable => {}
         }
         if leads {
-            self.group.assignments = request.assignments.iter().cloned().collect_by_insertion();
+            self.group.assignments = request.assignments.iter().cloned().collect();
             self.transition(State::Stable, rules::ASSIGN);
         }
         self.respond_with_assignment(member, to);

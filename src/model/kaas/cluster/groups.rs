@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::{ASSIGNMENT, Cluster, offsets_path};
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::error::ModelError;
 use crate::kaas::assignment::{Assignment, GroupEntry};
 use crate::kaas::files::Content;
@@ -80,7 +79,7 @@ impl Cluster {
         let broker = broker.map(|id| self.require_broker(id)).transpose()?;
         let view = self.reference().ok_or(ModelError::NoAssignment)?;
         let mut file = self.raised(Assignment::clone(view.assignment()));
-        let changed: BTreeSet<&str> = groups.iter().map(String::as_str).collect_by_insertion();
+        let changed: BTreeSet<&str> = groups.iter().map(String::as_str).collect();
         let entries = &mut file.consumer_groups;
         entries.retain(|entry| !changed.contains(&*entry.group_id));
         entries.extend(changed.into_iter().filter_map(|group| {

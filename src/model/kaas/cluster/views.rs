@@ -7,7 +7,6 @@ use serde::Serialize;
 
 use super::{Cluster, offsets_group};
 use crate::base::cast::u32_of;
-use crate::base::collect::CollectByInsertion as _;
 use crate::kaas::assignment::Health;
 use crate::kaas::group::Group;
 use crate::kaas::ownership::{Tier, View};
@@ -262,10 +261,7 @@ impl Cluster {
                 }
             }
         }
-        let rows: BTreeSet<Arc<str>> = order
-            .iter()
-            .map(|(id, _)| id.clone())
-            .collect_by_insertion();
+        let rows: BTreeSet<Arc<str>> = order.iter().map(|(id, _)| id.clone()).collect();
         order.extend(
             self.brokers
                 .keys()

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::respond_unknown_group;
-use crate::base::collect::CollectByInsertion as _;
 use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::replication::{Deferred, WriteResult};
 use crate::kafka::rules;
@@ -110,8 +109,7 @@ impl GroupContext<'_, '_> {
 
     /// Stores the leader's assignments.
     fn assign(&mut self, request: &SyncGroup) {
-        let assignments: BTreeMap<_, _> =
-            request.assignments.iter().cloned().collect_by_insertion();
+        let assignments: BTreeMap<_, _> = request.assignments.iter().cloned().collect();
         let generation = self.group.generation;
         self.store.put_group(self.group, assignments.clone());
         if self.store.has_uncommitted() {

@@ -12,7 +12,6 @@ use super::member::{ClassicMetadata, Member, MemberMetadata, Partition};
 use super::resident::ConsumerContext;
 use super::timers::Timeout;
 use super::update::Update;
-use crate::base::collect::CollectByInsertion as _;
 use crate::kafka::api::MEMBER_ID_REQUIRED_SINCE;
 use crate::kafka::config::MigrationPolicy;
 use crate::kafka::context::HandlerContext;
@@ -245,7 +244,7 @@ impl From<&Subscription> for MemberMetadata {
         let topics = subscription.topics.iter().map(|name| name.as_str().into());
         Self {
             rack: subscription.rack_id.as_deref().map(Arc::from),
-            topics: Arc::new(topics.collect_by_insertion()),
+            topics: Arc::new(topics.collect()),
             ..Self::default()
         }
     }

@@ -11,7 +11,6 @@ use super::member::{Member, MemberMetadata, by_topic};
 use super::resident::ConsumerContext;
 use super::timers::Timeout;
 use super::update::Update;
-use crate::base::collect::CollectByInsertion as _;
 use crate::kafka::config::Config;
 use crate::kafka::context::HandlerContext;
 use crate::kafka::rules;
@@ -224,7 +223,7 @@ fn merge(
             .rebalance_timeout_ms
             .unwrap_or(old.rebalance_timeout_ms),
         topics: match &body.subscribed_topic_names {
-            Some(names) => Arc::new(names.iter().cloned().collect_by_insertion()),
+            Some(names) => Arc::new(names.iter().cloned().collect()),
             None => old.topics.clone(),
         },
         regex: latest(&body.subscribed_topic_regex, &old.regex).filter(|regex| !regex.is_empty()),

@@ -7,7 +7,6 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use fnv::FnvBuildHasher;
 use indexmap::IndexSet;
 
-use crate::base::collect::CollectByInsertion as _;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::topics::TopicMetadata;
 use crate::protocol::api::Protocol;
@@ -109,6 +108,6 @@ impl TopicMetadata {
         partitions
             .into_iter()
             .filter_map(|(name, indexes)| Some((self.id(&name)?, BTreeSet::from_iter(indexes))))
-            .collect_by_insertion()
+            .collect()
     }
 }

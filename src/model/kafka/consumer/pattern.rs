@@ -7,7 +7,6 @@ use std::sync::Arc;
 use super::member::TopicNames;
 use super::resident::ConsumerContext;
 use super::update::Update;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::re2;
 use crate::base::time::Millis;
 use crate::kafka::rules;
@@ -74,7 +73,7 @@ impl ConsumerContext<'_, '_> {
         let regex = self.group.compiled.get(regex);
         let matches = |name: &&Arc<str>| regex.is_some_and(|regex| regex.is_match(name));
         let names = self.context.env.topics.counts.keys();
-        names.filter(matches).cloned().collect_by_insertion()
+        names.filter(matches).cloned().collect()
     }
 }
 

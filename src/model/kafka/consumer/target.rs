@@ -9,9 +9,7 @@ use super::member::{Member, Target};
 use super::resident::ConsumerContext;
 use super::update::Update;
 use crate::assignor::{self, Assignor, StoredState, SubscriptionType};
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::limits::PARTITIONS_MAX;
-use crate::base::sort::SharedSort as _;
 use crate::kafka::config::ServerAssignor;
 use crate::kafka::rules;
 use crate::protocol::api::ErrorCode;
@@ -104,7 +102,7 @@ impl ConsumerContext<'_, '_> {
         });
         let members = order.iter().filter_map(|id| self.group.members.get(id));
         assignor::Group {
-            topics: topics.collect_by_insertion(),
+            topics: topics.collect(),
             members: members.map(|member| self.assignor_member(member)).collect(),
             ..assignor::Group::default()
         }
@@ -142,12 +140,10 @@ fn restore_request_order(input: &mut assignor::Group, update: &Update<'_>) {
     let id = &update.sender.member.id;
     if let Some(sender) = input.members.iter_mut().find(|member| member.id == *id) {
         let listed = update.listed_topics.iter().enumerate().rev();
-        let positions: BTreeMap<&str, usize> = listed
-            .map(|(at, name)| (&**name, at))
-            .collect_by_insertion();
+        let positions: BTreeMap<&str, usize> = listed.map(|(at, name)| (&**name, at)).collect();
         sender
             .topics
-            .shared_sort_by_key(|name| positions.get(&**name).copied());
+            .sort_by_cached_key(|name| positions.get(&**name).copied());
     }
 }
 

@@ -8,7 +8,6 @@ use super::member::{ClassicMetadata, CurrentAssignment, Member, MemberMetadata};
 use super::resident::{ConsumerContext, Freshness};
 use super::timers::Timeout;
 use crate::assignor::java;
-use crate::base::collect::CollectByInsertion as _;
 use crate::base::hash::java_hash_code;
 use crate::kafka::context::{GroupContext, HandlerContext};
 use crate::kafka::group::{self as classic, Group};
@@ -161,7 +160,7 @@ fn convert_member(
             assigned: target
                 .iter()
                 .map(|partition| (partition.clone(), epoch))
-                .collect_by_insertion(),
+                .collect(),
             ..CurrentAssignment::default()
         }),
         target: Arc::new(target),

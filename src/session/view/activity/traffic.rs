@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::event::{Cause, Event, EventKind};
@@ -176,7 +175,7 @@ impl<'s> Builder<'s> {
                     .push((sent.arrives_at, sent.api, sent.group.clone()));
             }
         }
-        builder.traffic.routine.shared_sort_by_key(|(at, ..)| *at);
+        builder.traffic.routine.sort_by_key(|(at, ..)| *at);
         builder
     }
 

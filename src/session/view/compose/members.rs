@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::protocol::api::consumer_group::{DescribedConsumer, GroupType, TopicPartitions};
 use orrery_model::protocol::api::{ErrorCode, Response};
 use orrery_scenario::Request;
@@ -91,7 +90,7 @@ impl Composer {
                     .then(|| kept_partitions(described));
             }
         }
-        members.shared_sort_by_key(|member| !member.is_present);
+        members.sort_by_key(|member| !member.is_present);
         members
     }
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::messages::Message;
 use orrery_model::client::{Consumer, Pause, State};
 use orrery_model::protocol::group::ResidentGroup;
@@ -66,9 +65,7 @@ impl<'s> CoordinatorView<'s> {
         let members = group.iter().flat_map(|group| group.members());
         Self {
             broker: live_coordinator(system, id),
-            members: members
-                .map(|member| member.id.clone())
-                .collect_by_insertion(),
+            members: members.map(|member| member.id.clone()).collect(),
             expecting: std::cell::OnceCell::new(),
             group,
         }
@@ -104,9 +101,7 @@ impl<'s> CoordinatorView<'s> {
             let described = self.group.as_ref().and_then(|group| group.consumer_group());
             let members = described.into_iter().flat_map(|group| group.members);
             let expecting = members.filter(|member| !member.target_assignment.is_empty());
-            expecting
-                .map(|member| member.member_id)
-                .collect_by_insertion()
+            expecting.map(|member| member.member_id).collect()
         });
         expecting.contains(consumer.member_id())
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use indexmap::IndexSet;
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::protocol::group::Member;
 use orrery_model::sim::System;
 
@@ -34,6 +33,6 @@ pub fn client_ids(system: &System, group: &str) -> Option<BTreeMap<Arc<str>, Arc
     Some(
         members
             .map(|member| (member.id.clone(), member.client_id.clone()))
-            .collect_by_insertion(),
+            .collect(),
     )
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_model::assignor::{Assignor, Group, Member, Report, Row, Topic, Why};
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::client::Topics;
 use orrery_model::protocol::consumer_protocol::Subscription;
 use orrery_model::protocol::group::ResidentGroup;
@@ -92,11 +91,11 @@ fn computed(topics: &Topics, group: &dyn ResidentGroup) -> BTreeMap<(Arc<str>, i
         topics: topics
             .iter()
             .map(|(topic, partitions)| (topic.clone(), Topic::of(*partitions)))
-            .collect_by_insertion(),
+            .collect(),
         members: members.collect(),
         generation_seen: None,
     };
     let rows = Report::of(assignor, &known).partitions.into_iter();
     rows.map(|row| ((row.topic.clone(), row.partition), row))
-        .collect_by_insertion()
+        .collect()
 }

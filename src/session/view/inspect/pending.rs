@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
-use orrery_model::base::sort::SharedSort as _;
 use orrery_model::kaas::cluster::PendingLoad;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::handler::Deadline;
@@ -66,7 +64,7 @@ pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending>
     });
     let reloads = reloads(system).map(Pending::Reload);
     let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();
-    pending.shared_sort_by_key(Pending::at);
+    pending.sort_by_key(Pending::at);
     pending
 }
 
@@ -77,7 +75,7 @@ pub fn session_ends(system: &System, group: &str) -> BTreeMap<Arc<str>, u64> {
     timers
         .filter(|timer| timer.what == Timer::Session)
         .filter_map(|timer| Some((timer.member?, timer.at)))
-        .collect_by_insertion()
+        .collect()
 }
 
 fn reloads(system: &System) -> impl Iterator<Item = PendingLoad> {
@@ -96,6 +94,6 @@ fn by_time(
         .map(Pending::Timer)
         .chain(reloads.map(Pending::Reload))
         .collect();
-    pending.shared_sort_by_key(|item| item.at().unwrap_or(u64::MAX));
+    pending.sort_by_key(|item| item.at().unwrap_or(u64::MAX));
     pending
 }

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_model::base::collect::CollectByInsertion as _;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
@@ -77,7 +76,7 @@ fn routing_changes(playback: &Playback) -> BTreeMap<u32, Millis> {
     let elections = positioned_events(playback).filter_map(|(position, event)| {
         matches!(event.what, EventKind::OffsetsLeaderChanged { .. }).then_some((position, event.at))
     });
-    loads.chain(elections).collect_by_insertion()
+    loads.chain(elections).collect()
 }
 
 /// The groups in `state`, and those that existed only in a killed broker's memory.

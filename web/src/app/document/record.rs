@@ -1,7 +1,6 @@
 //! The JSON record of a document in links and in browser storage. See docs/PAGE.md.
 
 use orrery::base::json::Json;
-use orrery::base::sort::SharedSort as _;
 use orrery::base::time::Millis;
 use orrery::command::Command;
 use orrery::scenario::Step;
@@ -117,7 +116,7 @@ impl UndoUnit {
     /// Takes the unit's steps from the scenario's. Returns them with the time that passes.
     fn into_edit(self, steps: &mut &[Step]) -> Option<(Vec<Json>, Millis)> {
         let add = |mut groups: Vec<String>, inactive: bool| {
-            groups.shared_sort();
+            groups.sort();
             groups.dedup();
             Command::AddGroups { groups, inactive }
         };

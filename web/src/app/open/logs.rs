@@ -1,6 +1,5 @@
 //! Streams logs and settings into a diagnosis.
 
-use orrery::base::sort::SharedSort as _;
 use orrery::diagnose::Inputs;
 use orrery::input::detect::Format;
 use orrery::input::log::is_diagnosable;
@@ -78,7 +77,7 @@ impl Selection {
                 selection.files.push(item);
             }
         }
-        selection.files.shared_sort_by_key(Item::path);
+        selection.files.sort_by_key(Item::path);
         Ok(selection)
     }
 

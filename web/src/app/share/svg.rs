@@ -1,7 +1,6 @@
 //! The figures on the page as one image, with the headline and the warnings above them.
 
 use gloo::utils::document_element;
-use orrery::base::sort::SharedSort as _;
 use orrery::figure::{Palette, Sheet};
 use web_sys::Element;
 
@@ -28,7 +27,7 @@ pub fn image() -> Result<String, String> {
         )
     });
     let mut placed: Vec<_> = placed.collect();
-    placed.shared_sort_by_key(|((x, y), is_overlay, _)| (*y, *x, *is_overlay));
+    placed.sort_by_key(|((x, y), is_overlay, _)| (*y, *x, *is_overlay));
     let left = placed
         .iter()
         .map(|((x, _), ..)| *x)

@@ -11,7 +11,6 @@ use crate::app::messages::{keys, say, t};
 use crate::app::route::{Navigation, Selection};
 use crate::platform::dom;
 use crate::platform::dom::is_composing;
-use orrery::base::sort::SharedSort as _;
 
 /// The shortcut that opens the palette.
 pub const KEYS: &[&str] = &["Ctrl K"];
@@ -166,7 +165,7 @@ fn best<T>(items: impl Iterator<Item = T>, rank: impl Fn(&T) -> Option<usize>) -
     let mut ranked: Vec<_> = items
         .filter_map(|item| Some((rank(&item)?, item)))
         .collect();
-    ranked.shared_sort_by_key(|(rank, _)| *rank);
+    ranked.sort_by_key(|(rank, _)| *rank);
     ranked
         .into_iter()
         .take(RESULTS_MAX)

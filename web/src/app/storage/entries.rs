@@ -15,7 +15,6 @@ use crate::app::messages::{keys, say};
 use crate::app::notice;
 use crate::app::record::Fields;
 use crate::platform::{browser, database};
-use orrery::base::sort::SharedSort as _;
 
 /// A stored document.
 #[derive(Clone, Default, Serialize, Deserialize)]
@@ -81,7 +80,7 @@ pub fn unique_id() -> String {
 pub fn all() -> Vec<Entry> {
     let slots = browser::local_storage().map(|storage| keys(&storage, SLOT_PREFIX));
     let mut entries: Vec<Entry> = slots.into_iter().flatten().filter_map(read).collect();
-    entries.shared_sort_by_key(|entry| Reverse(entry.saved));
+    entries.sort_by_key(|entry| Reverse(entry.saved));
     entries
 }
 
@@ -124,7 +123,7 @@ pub fn write(key: &DocumentKey, mut entry: Entry) -> bool {
     let is_replaced = |other: &Entry| other.is_copy_of(&entry) && own.contains(&other.slot);
     let originals = distinct_slots([&entry].into_iter().chain(&others));
     // The last is evicted first.
-    others.shared_sort_by_key(|other| {
+    others.sort_by_cached_key(|other| {
         (
             is_replaced(other),
             !originals.contains(&other.slot),

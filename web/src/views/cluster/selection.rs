@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::base::sort::SharedSort as _;
 use orrery::scenario::Flavor;
 use orrery::session::{Edit, Scene};
 use yew::prelude::*;
@@ -73,7 +72,7 @@ impl SelectionChange {
                 .collect(),
             Self::Toggle(id) => [current, &[id]].concat(),
         };
-        groups.shared_sort();
+        groups.sort();
         match groups.as_slice() {
             [id] => (Some(Selection::Group(id.clone())), Vec::new()),
             _ => (None, groups),

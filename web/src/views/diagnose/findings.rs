@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery::base::collect::CollectByInsertion as _;
 use orrery::base::messages::grouped;
 use orrery::volume::{Finding, Severity};
 use yew::prelude::*;
@@ -320,7 +319,7 @@ fn Resolved(ResolvedProps { before, now }: &ResolvedProps) -> Html {
         .iter()
         .filter(is_problem)
         .map(accepted::key)
-        .collect_by_insertion();
+        .collect();
     let resolved: Vec<&Finding> = before
         .findings
         .iter()

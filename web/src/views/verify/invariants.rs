@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery::base::messages::grouped;
-use orrery::base::sort::SharedSort as _;
 use orrery::verify::explore::{Bounds, Verdict, variants};
 use orrery::verify::invariant::INVARIANTS;
 use yew::prelude::*;
@@ -165,7 +164,7 @@ fn table(props: &VerifyProps, search: &Search, on_open: &Callback<Option<Cell>>)
         .map(|report| report.states)
         .chain(search.progress());
     let mut rows: Vec<_> = INVARIANTS.iter().enumerate().collect();
-    rows.shared_sort_by_key(|(row, _)| {
+    rows.sort_by_cached_key(|(row, _)| {
         verdict(search, (0, *row)).is_none_or(|verdict| verdict.steps.is_empty())
     });
     html! {

@@ -1,7 +1,5 @@
 //! A time axis on which long idle periods are shortened.
 
-use orrery::base::sort::SharedSort as _;
-
 /// The widest gap between two instants, in ms of axis.
 const GAP_MAX: u64 = 4000;
 /// The space before the first and after the last instant.
@@ -15,7 +13,7 @@ impl Axis {
     /// An axis from 0 to the latest of the instants.
     pub fn new(mut instants: Vec<u64>) -> Self {
         instants.extend([0, 1]);
-        instants.shared_sort();
+        instants.sort();
         instants.dedup();
         let (mut previous, mut distance) = (0, 0);
         let points = instants.into_iter().map(|at| {

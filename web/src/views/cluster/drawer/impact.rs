@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery::base::collect::CollectByInsertion as _;
 use orrery::base::messages::grouped;
 use orrery::client::{Impact, ImpactTotals};
 use orrery::protocol::api::ErrorCode;
@@ -118,7 +117,7 @@ fn table(tab: &TabProps, columns: &[(String, ImpactTotals)]) -> Html {
     let errors: BTreeSet<&str> = columns
         .iter()
         .flat_map(|(_, totals)| totals.failures().into_keys())
-        .collect_by_insertion();
+        .collect();
     let row = |name: Html, value: &dyn Fn(&ImpactTotals) -> String| {
         html! {
             <tr><th scope="row">{ name }</th>for (_, totals) in columns { <td class="number">{ value(totals) }</td> }</tr>

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery::assignment::Health;
-use orrery::base::collect::CollectByInsertion as _;
 use orrery::client::State;
 use orrery::protocol::event::EventKind;
 use orrery::protocol::group::GroupState;
@@ -201,7 +200,7 @@ fn Legend(props: &PlotProps) -> Html {
     let symbols: BTreeMap<_, _> = marks
         .map(symbol)
         .map(|(class, path, label)| (class, (path, label)))
-        .collect_by_insertion();
+        .collect();
     html! {
         <span class="lanes-legend hint grow">
             for (class, label) in BANDS {

@@ -4,7 +4,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::base::json::{JsonError, Pos};
-use orrery::base::sort::SharedSort as _;
 use orrery::cluster::ASSIGNMENT;
 use orrery::protocol::rules::Rules;
 use orrery::session::AssignmentCheck;
@@ -113,7 +112,7 @@ impl AssignmentText {
 fn notes(text: &str, rules: &Rules) -> Vec<Note> {
     match volume::lint(text, rules) {
         Ok(mut findings) => {
-            findings.shared_sort_by_key(|finding| {
+            findings.sort_by_key(|finding| {
                 (
                     finding.kind.severity != Severity::Error,
                     finding.kind.severity == Severity::Info,

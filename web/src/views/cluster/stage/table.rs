@@ -1,7 +1,6 @@
 //! The groups of one system as a sortable table.
 
 use orrery::base::names::natural_key;
-use orrery::base::sort::SharedSort as _;
 use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
@@ -56,7 +55,7 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
 /// The indexes of the matching groups. Empty cells sort last.
 fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize> {
     let mut rows: Vec<usize> = (0..matches.len()).filter(|index| matches[*index]).collect();
-    rows.shared_sort_by_key(|index| {
+    rows.sort_by_key(|index| {
         let group = &run.scene().groups[*index];
         let (number, text) = match column {
             0 => (0, Some(&*group.id)),

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use js_sys::{Function, JSON};
-use orrery::base::collect::CollectByInsertion as _;
 use orrery::session::Scene;
 use serde_json::json;
 use wasm_bindgen::{JsCast, JsValue};
@@ -56,10 +55,7 @@ fn positions(cards: &NodeRef) -> BTreeMap<String, Position> {
             },
         ))
     };
-    chips
-        .into_iter()
-        .filter_map(position)
-        .collect_by_insertion()
+    chips.into_iter().filter_map(position).collect()
 }
 
 /// The keyboard focus follows a group to its new card.

@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use orrery::base::sort::SharedSort as _;
 use orrery::figure::{Frame, group::draw_described};
 use yew::prelude::*;
 
@@ -29,7 +28,7 @@ pub fn DescribedGroup(ListProps { opened, .. }: &ListProps) -> Html {
         let mut groups: Vec<_> = described
             .map(|(id, group)| (id.clone(), group.lag()))
             .collect();
-        groups.shared_sort_by_key(|(_, lag)| Reverse(*lag));
+        groups.sort_by_key(|(_, lag)| Reverse(*lag));
         groups.truncate(GROUPS_MAX);
         groups
     });

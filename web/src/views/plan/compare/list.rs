@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use orrery::analysis::comparison::{Comparison, GroupComparison};
-use orrery::base::sort::SharedSort as _;
 use yew::prelude::*;
 
 use super::export;
@@ -121,10 +120,9 @@ fn rows(
         .collect();
     match column {
         0 => {}
-        1 => rows.shared_sort_by_key(|group| (group.from, group.to)),
-        2 => rows.shared_sort_by_key(|group| (group.was.epoch, group.is.epoch)),
-        _ => rows
-            .shared_sort_by_key(|group| comparison.move_of(group).map(|moved| moved.reason.key.id)),
+        1 => rows.sort_by_key(|group| (group.from, group.to)),
+        2 => rows.sort_by_key(|group| (group.was.epoch, group.is.epoch)),
+        _ => rows.sort_by_key(|group| comparison.move_of(group).map(|moved| moved.reason.key.id)),
     }
     if descending {
         rows.reverse();

@@ -1,7 +1,6 @@
 //! The list of every move in a plan.
 
 use orrery::base::names::natural_key;
-use orrery::base::sort::SharedSort as _;
 use orrery::kaas::movement::Move;
 use orrery::plan::{Forecast, Plan};
 use yew::prelude::*;
@@ -111,11 +110,11 @@ fn rows(plan: &Plan, only: Option<usize>, search: &str, (column, descending): So
     let mut rows: Vec<Row> = rows.collect();
     match column {
         0 => {}
-        1 => rows.shared_sort_by_key(|(_, moved)| natural_key(&moved.group_id)),
-        2 => rows.shared_sort_by_key(|(_, moved)| {
+        1 => rows.sort_by_cached_key(|(_, moved)| natural_key(&moved.group_id)),
+        2 => rows.sort_by_key(|(_, moved)| {
             [&moved.from, &moved.to].map(|id| id.as_deref().map(natural_key))
         }),
-        _ => rows.shared_sort_by_key(|(_, moved)| moved.reason.key.id),
+        _ => rows.sort_by_key(|(_, moved)| moved.reason.key.id),
     }
     if descending {
         rows.reverse();

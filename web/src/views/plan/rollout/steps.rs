@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use orrery::base::messages::grouped;
 use orrery::base::names::natural_key;
-use orrery::base::sort::SharedSort as _;
 use orrery::figure::Frame;
 use orrery::plan::impact::Impact;
 use orrery::plan::{Forecast, Load, Plan, PlanStep};
@@ -119,7 +118,7 @@ pub fn brokers(plan: &Plan) -> Vec<(&str, bool)> {
         *brokers.entry(&load.broker).or_default() |= load.is_listed;
     }
     let mut brokers = Vec::from_iter(brokers);
-    brokers.shared_sort_by_key(|(id, _)| natural_key(id));
+    brokers.sort_by_cached_key(|(id, _)| natural_key(id));
     brokers
 }
 
