@@ -1,7 +1,9 @@
-// An HTTP server for the page, shared by `kaas-orrery open` and the lab.
+// An HTTP server for the page, shared by `kaas-orrery open`, the lab and `cargo xtask serve`.
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { lookup } from "mrmime";
@@ -21,6 +23,12 @@ export interface Reply {
   body?: string | Buffer;
 }
 
+/** Inclusive. Port 0 lets the system choose. */
+export interface PortRange {
+  first: number;
+  last: number;
+}
+
 const SITE = fileURLToPath(new URL("./site/", import.meta.url));
 const HEADERS = {
   "cache-control": "no-store",
@@ -36,8 +44,8 @@ export function newToken(): string {
 }
 
 /** Returns a server that does not listen yet. Without a data source, the page cannot send requests. */
-export async function createSiteServer(data?: DataSource): Promise<Server> {
-  const site = await loadSite(data?.kind);
+export async function createSiteServer(data?: DataSource, directory = SITE): Promise<Server> {
+  const site = await loadSite(directory, data?.kind);
 
   async function route(request: IncomingMessage): Promise<Reply> {
     if (!hasLocalHost(request)) return { status: 403 };
@@ -53,17 +61,30 @@ export async function createSiteServer(data?: DataSource): Promise<Server> {
   });
 }
 
+/** Listens on 127.0.0.1 and returns the port. An error has the last port that was tried in `port`. */
+export async function listenOnFirstFree(server: Server, { first, last }: PortRange): Promise<number> {
+  for (let port = first; ; port++) {
+    try {
+      await once(server.listen(port, "127.0.0.1"), "listening");
+      return (server.address() as AddressInfo).port;
+    } catch (error) {
+      const failure = error as NodeJS.ErrnoException;
+      if (failure.code !== "EADDRINUSE" || port >= last) throw Object.assign(failure, { port });
+    }
+  }
+}
+
 export function isRead({ method }: IncomingMessage): boolean {
   return method === "GET" || method === "HEAD";
 }
 
 /** Loads the site into memory, so that no request path ever reaches the file system. */
-async function loadSite(kind?: DataSource["kind"]): Promise<Map<string, Reply>> {
+async function loadSite(directory: string, kind?: DataSource["kind"]): Promise<Map<string, Reply>> {
   const site = new Map<string, Reply>();
-  for (const entry of await readdir(SITE, { recursive: true, withFileTypes: true })) {
+  for (const entry of await readdir(directory, { recursive: true, withFileTypes: true })) {
     if (entry.isDirectory()) continue;
     const file = join(entry.parentPath, entry.name);
-    const path = `/${relative(SITE, file).replaceAll("\\", "/")}`;
+    const path = `/${relative(directory, file).replaceAll("\\", "/")}`;
     const content = await readFile(file);
     const body =
       kind && path === "/index.html"

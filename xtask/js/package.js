@@ -8,10 +8,8 @@ import { build } from "esbuild";
 import { notices } from "./notices.js";
 
 const COPIES = {
-  "npm/lib": "npm/dist",
   "docs/reference/FINDINGS.md": "npm/dist/FINDINGS.md",
   "docs/reference/FINDINGS.zh.md": "npm/dist/FINDINGS.zh.md",
-  "dist/web": "npm/dist/site",
   "dist/orrery.html": "npm/dist/orrery.html",
   LICENSE: "npm/LICENSE",
 };
@@ -43,34 +41,14 @@ const builtGlue = {
 
 /** @param {string[]} siteInputs The source files bundled into the page, for the licence notices. */
 export async function buildPackage(siteInputs) {
-  rmSync("npm/dist", { recursive: true, force: true });
+  const commandInputs = await buildCommand("npm/dist", ["core", "lab"]);
   for (const [from, to] of Object.entries(COPIES)) cpSync(from, to, { recursive: true });
   for (const name of readdirSync("npm")) {
     if (/\.d\.c?ts$/.test(name)) cpSync(`npm/${name}`, `npm/dist/${name}`);
   }
-  for (const name of ["core", "lab"]) {
-    cpSync(`target/bindgen/${name}_bg.wasm`, `npm/dist/${name}.wasm`);
-    cpSync(`target/bindgen/${name}.d.ts`, `npm/dist/${name}-glue.d.ts`);
-    const glue = readFileSync(`target/bindgen/${name}.js`, "utf8");
-    writeFileSync(`npm/dist/${name}-glue.js`, glue.replace(`./${name}.d.ts`, `./${name}-glue.d.ts`));
-  }
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
   writeFileSync("npm/dist/core-base64.js", `export default "${readFileSync("npm/dist/core.wasm", "base64")}";\n`);
 
-  const { metafile } = await build({
-    entryPoints: { cli: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
-    outdir: "npm/dist",
-    bundle: true,
-    // A command loads only its own code, and only the Wasm module that it needs.
-    splitting: true,
-    platform: "node",
-    format: "esm",
-    target: "node20.19",
-    // Bundled CommonJS packages load Node's built-in modules with require().
-    banner: { js: 'const require = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);' },
-    plugins: [externalLibrary],
-    metafile: true,
-  });
   // For Jest, whose require() cannot load an ES module. Node's can, and gets lab.js.
   await build({
     entryPoints: ["npm/lab/index.ts"],
@@ -85,6 +63,39 @@ export async function buildPackage(siteInputs) {
   });
   chmodSync("npm/dist/cli.js", 0o755);
 
-  const inputs = [...siteInputs, ...Object.keys(metafile.inputs)];
+  const inputs = [...siteInputs, ...commandInputs];
   writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-npm-lab", "orrery-web"], inputs));
+}
+
+/**
+ * Writes the library, the command and the site to a directory, and returns the paths of the bundled source files.
+ * @param {string} directory
+ * @param {string[]} modules The Wasm modules to include.
+ */
+export async function buildCommand(directory, modules) {
+  rmSync(directory, { recursive: true, force: true });
+  cpSync("npm/lib", directory, { recursive: true });
+  cpSync("dist/web", `${directory}/site`, { recursive: true });
+  for (const name of modules) {
+    cpSync(`target/bindgen/${name}_bg.wasm`, `${directory}/${name}.wasm`);
+    cpSync(`target/bindgen/${name}.d.ts`, `${directory}/${name}-glue.d.ts`);
+    const glue = readFileSync(`target/bindgen/${name}.js`, "utf8");
+    writeFileSync(`${directory}/${name}-glue.js`, glue.replace(`./${name}.d.ts`, `./${name}-glue.d.ts`));
+  }
+
+  const { metafile } = await build({
+    entryPoints: { cli: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
+    outdir: directory,
+    bundle: true,
+    // A command loads only its own code, and only the Wasm module that it needs.
+    splitting: true,
+    platform: "node",
+    format: "esm",
+    target: "node20.19",
+    // Bundled CommonJS packages load Node's built-in modules with require().
+    banner: { js: 'const require = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);' },
+    plugins: [externalLibrary],
+    metafile: true,
+  });
+  return Object.keys(metafile.inputs);
 }

@@ -1,6 +1,6 @@
 //! Compiles the Wasm modules, generates their JavaScript glue and runs the bundler.
 
-use std::{collections::BTreeSet, env, path::PathBuf, process::Command};
+use std::{env, path::PathBuf, process::Command, thread};
 
 use anyhow::{Context as _, Result, ensure};
 use wasm_bindgen_cli_support::Bindgen;
@@ -8,7 +8,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::{
     command::{Run as _, cargo, command},
     setup,
-    workspace::{WASM, WASM_TARGET, root, target_dir},
+    workspace::{WASM_TARGET, root, target_dir},
 };
 
 /// The Cargo profile of all Wasm modules.
@@ -21,7 +21,8 @@ pub enum Profile {
 }
 
 impl Profile {
-    fn name(self) -> &'static str {
+    /// The name in Cargo.toml.
+    pub fn name(self) -> &'static str {
         match self {
             Self::Dev => "wasm-dev",
             Self::Release => "release",
@@ -42,25 +43,39 @@ pub enum Part {
 
 /// Builds the package, the site and the single file. Returns a table of their sizes.
 pub fn run(profile: Profile, only: Option<Part>) -> Result<String> {
-    setup::node_modules()?;
     let modules: &[Module] = match only {
-        None => &[PAGE, LIBRARY, LAB],
+        None => &MODULES,
         Some(Part::Page) => &[PAGE],
         Some(Part::Library) => &[LIBRARY, LAB],
         Some(Part::Js) => &[],
     };
-    if !modules.is_empty() {
-        let targets: BTreeSet<_> = modules.iter().map(|module| module.cargo_target).collect();
-        cargo_wasm("build", profile)?.args(targets).run()?;
-    }
-    for module in modules {
-        bindgen(module, profile)?;
-    }
+    compile(modules, profile)?;
     command("node").arg("xtask/js/bundle.js").read()
 }
 
-/// A Cargo command for the Wasm crates. Commands with the same profile share their dependencies.
-pub fn cargo_wasm(verb: &str, profile: Profile) -> Result<Command> {
+/// Compiles modules and writes their glue, while the npm tools are installed.
+pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
+    let join = |thread: thread::ScopedJoinHandle<'_, _>| {
+        thread
+            .join()
+            .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+    };
+    thread::scope(|scope| {
+        let mut tasks = vec![scope.spawn(setup::node_modules)];
+        if !modules.is_empty() {
+            cargo_build(modules, profile)?.run()?;
+        }
+        tasks.extend(
+            modules
+                .iter()
+                .map(|module| scope.spawn(move || bindgen(module, profile))),
+        );
+        tasks.into_iter().try_for_each(join)
+    })
+}
+
+/// The Cargo command that compiles the modules. Calls with the same profile share their dependencies.
+pub fn cargo_build(modules: &[Module], profile: Profile) -> Result<Command> {
     setup::wasm_target()?;
     let home = env::var_os("CARGO_HOME")
         .map(PathBuf::from)
@@ -70,8 +85,13 @@ pub fn cargo_wasm(verb: &str, profile: Profile) -> Result<Command> {
     let sources = home.join("registry/src");
     let remap = format!("--remap-path-prefix={}=crates", sources.display());
 
-    let mut cargo = cargo(verb);
-    cargo.args(WASM).args(["--profile", profile.name()]);
+    let mut cargo = cargo("build");
+    cargo.args(
+        modules
+            .iter()
+            .flat_map(|module| ["--package", module.package]),
+    );
+    cargo.args(["--target", WASM_TARGET, "--profile", profile.name()]);
     cargo.env("CARGO_TARGET_DIR", target_dir());
     // Unlike RUSTFLAGS, this variable allows spaces in a path.
     cargo.env("CARGO_ENCODED_RUSTFLAGS", remap);
@@ -106,32 +126,67 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
             && output.npm_dependencies().is_empty(),
         "{artifact} imports JavaScript snippets or npm packages, which the build does not ship"
     );
-    output.emit(root().join("target/bindgen"))
+    let directory = root().join("target/bindgen");
+    output.emit(&directory)?;
+    if *name == LIBRARY.name && profile == Profile::Release {
+        check_size(directory.join("core_bg.wasm").metadata()?.len())?;
+    }
+    Ok(())
 }
 
-struct Module {
+/// `kaas-orrery/inline` compiles `core.wasm` synchronously. On the main thread, Chromium refuses a larger module.
+const CORE_BYTES_MAX: u64 = 8 << 20;
+
+fn check_size(bytes: u64) -> Result<()> {
+    ensure!(
+        bytes <= CORE_BYTES_MAX,
+        "core.wasm has {bytes} bytes, but `kaas-orrery/inline` cannot load more than {CORE_BYTES_MAX} \
+         in Chromium: see \"Size\" in docs/ARCHITECTURE.md"
+    );
+    Ok(())
+}
+
+/// A Wasm module.
+pub struct Module {
     /// The stem of the generated files.
     name: &'static str,
-    /// The flag that selects the module within the workspace.
-    cargo_target: &'static str,
+    /// Its crate.
+    package: &'static str,
     /// The file that Cargo writes.
     artifact: &'static str,
 }
 
-const PAGE: Module = Module {
+/// All modules.
+pub const MODULES: [Module; 3] = [PAGE, LIBRARY, LAB];
+
+/// The page's module.
+pub const PAGE: Module = Module {
     name: "app",
-    cargo_target: "--bins",
+    package: "orrery-web",
     artifact: "orrery-web.wasm",
 };
 
-const LIBRARY: Module = Module {
+/// The module of the library and the command.
+pub const LIBRARY: Module = Module {
     name: "core",
-    cargo_target: "--lib",
+    package: "orrery-npm",
     artifact: "orrery_npm.wasm",
 };
 
 const LAB: Module = Module {
     name: "lab",
-    cargo_target: "--lib",
+    package: "orrery-npm-lab",
     artifact: "orrery_npm_lab.wasm",
 };
+
+#[cfg(test)]
+mod tests {
+    use super::check_size;
+
+    #[test]
+    fn a_core_beyond_8_mib_fails_the_build() {
+        assert!(check_size(8_388_608).is_ok());
+        let error = check_size(8_388_609).unwrap_err().to_string();
+        assert!(error.starts_with("core.wasm has 8388609 bytes"), "{error}");
+    }
+}

@@ -6,16 +6,14 @@ mod build;
 mod command;
 mod interop;
 mod record;
+mod serve;
 mod setup;
 mod test;
 mod workspace;
 
-use std::{
-    path::{Path, PathBuf},
-    process::ExitCode,
-};
+use std::{path::PathBuf, process::ExitCode};
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use clap::{Parser, Subcommand};
 
 use crate::{
@@ -41,7 +39,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Verb {
-    /// Make a development build and serve the page on 127.0.0.1.
+    /// Make a development build of the page and serve it on 127.0.0.1.
     Serve {
         /// A volume to load: a directory or an archive. Default: a demo cluster.
         path: Option<PathBuf>,
@@ -54,7 +52,7 @@ enum Verb {
     },
     /// Build npm/dist, dist/web and dist/orrery.html, and print their sizes.
     Build {
-        /// Make a development build, as `serve` does.
+        /// Make a development build, which compiles sooner and runs slower.
         #[arg(long)]
         dev: bool,
         /// Rebuild one part and take the rest from the previous build.
@@ -106,7 +104,7 @@ enum Verb {
 
 fn run(verb: Verb) -> Result<ExitCode> {
     match verb {
-        Verb::Serve { path, port, open } => serve(path.as_deref(), port, open)?,
+        Verb::Serve { path, port, open } => serve::run(path.as_deref(), port, open)?,
         Verb::Build { dev, only } => {
             let profile = if dev { Profile::Dev } else { Profile::Release };
             print!("{}", build::run(profile, only)?);
@@ -122,27 +120,6 @@ fn run(verb: Verb) -> Result<ExitCode> {
         Verb::Animation => animation()?,
     }
     Ok(ExitCode::SUCCESS)
-}
-
-/// Builds, then hands over to `kaas-orrery open`.
-fn serve(path: Option<&Path>, port: Option<u16>, open: bool) -> Result<()> {
-    let ports = port.map_or("8080-8179".to_owned(), |port| port.to_string());
-    let mut server = command("node");
-    server.args(["npm/dist/cli.js", "open", "--port", &ports]);
-    server.args(open.then_some("--open"));
-    if let Some(path) = path {
-        // Report a mistyped path before the build, which can take minutes.
-        path.metadata()
-            .with_context(|| format!("cannot read {}", path.display()))?;
-        server.arg(std::path::absolute(path)?);
-    }
-    build::run(Profile::Dev, None)?;
-
-    // Replacing this process ensures that a signal sent to it stops the server.
-    #[cfg(unix)]
-    return Err(std::os::unix::process::CommandExt::exec(&mut server)).context("cannot start node");
-    #[cfg(not(unix))]
-    server.run()
 }
 
 fn fix() -> Result<()> {

@@ -1,7 +1,7 @@
 //! The workspace's directories and crate selections.
 //!
 //! Cargo unifies features across the crates of one call and recompiles a dependency whose features
-//! change. Every check therefore uses one of the three selections below.
+//! change. Every check on the host therefore uses one of the two selections below.
 
 use std::{
     env,
@@ -10,9 +10,6 @@ use std::{
 
 /// The product's crates, for the host.
 pub const NATIVE: &[&str] = &["--workspace", "--exclude=xtask"];
-
-/// The product's crates, for Wasm.
-pub const WASM: &[&str] = &["--workspace", "--exclude=xtask", "--target", WASM_TARGET];
 
 /// This crate, selected as the `cargo xtask` alias selects it.
 pub const XTASK: &[&str] = &["--package=xtask"];

@@ -5,7 +5,8 @@ import { openBrowser } from "../browser.ts";
 import { isRereadable, loadPageFiles } from "../input.ts";
 import { volumes } from "../library.ts";
 import { print, warn } from "../output.ts";
-import { type PortRange, serve, type VolumeSource } from "../server.ts";
+import { serve, type VolumeSource } from "../server.ts";
+import type { PortRange } from "../site.ts";
 import { parseInteger } from "../usage.ts";
 
 interface Options {

@@ -5,7 +5,6 @@ use std::process::Command;
 use anyhow::{Result, ensure};
 
 use crate::{
-    build::{Profile, cargo_wasm},
     command::{Run as _, cargo, command},
     workspace::{NATIVE, XTASK},
 };
@@ -41,20 +40,13 @@ pub fn clippy() -> Result<()> {
     clippy_commands().iter_mut().try_for_each(Command::run)
 }
 
-pub fn clippy_wasm() -> Result<()> {
-    clippy_wasm_command()?.run()
-}
-
 pub fn doc() -> Result<()> {
-    doc_commands()?.iter_mut().try_for_each(Command::run)
+    doc_commands().iter_mut().try_for_each(Command::run)
 }
 
 /// The commands of the `clippy` and `doc` stages. Cargo keeps their results for the next call.
-pub fn lint_commands() -> Result<Vec<Command>> {
-    let mut commands = Vec::from(clippy_commands());
-    commands.push(clippy_wasm_command()?);
-    commands.extend(doc_commands()?);
-    Ok(commands)
+pub fn lint_commands() -> impl Iterator<Item = Command> {
+    clippy_commands().into_iter().chain(doc_commands())
 }
 
 fn clippy_commands() -> [Command; 2] {
@@ -67,22 +59,12 @@ fn clippy_commands() -> [Command; 2] {
     })
 }
 
-/// Uses the release profile to reuse the macros and build scripts of the release build.
-fn clippy_wasm_command() -> Result<Command> {
-    let mut clippy = cargo_wasm("clippy", Profile::Release)?;
-    clippy.args(["--", "-Dwarnings"]);
-    Ok(clippy)
-}
-
-/// Documents the product for Wasm, to reuse the dependencies that [`clippy_wasm`] has checked.
-fn doc_commands() -> Result<[Command; 2]> {
-    let mut xtask = cargo("doc");
-    xtask.args(XTASK);
-    Ok(
-        [cargo_wasm("doc", Profile::Release)?, xtask].map(|mut doc| {
-            doc.args(["--no-deps", "--document-private-items"])
-                .env("RUSTDOCFLAGS", "-Dwarnings");
-            doc
-        }),
-    )
+fn doc_commands() -> [Command; 2] {
+    [NATIVE, XTASK].map(|crates| {
+        let mut doc = cargo("doc");
+        doc.args(crates)
+            .args(["--no-deps", "--document-private-items"])
+            .env("RUSTDOCFLAGS", "-Dwarnings");
+        doc
+    })
 }
