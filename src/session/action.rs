@@ -239,8 +239,14 @@ impl ActionKind {
 
     /// Whether a summary of the history tells it, unlike a request, a wait or a change of mode.
     #[must_use]
-    pub const fn is_told(&self) -> bool {
+    pub const fn appears_in_summary(&self) -> bool {
         !matches!(self, Self::Request { .. } | Self::Wait | Self::SetManual(_))
+    }
+
+    /// The released name of [`Self::appears_in_summary`].
+    #[must_use]
+    pub const fn is_told(&self) -> bool {
+        self.appears_in_summary()
     }
 
     /// Whether time passes afterwards until the cluster has settled. After a hand-written request,

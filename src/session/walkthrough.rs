@@ -163,13 +163,13 @@ impl Session {
         let opening = actions
             .iter()
             .take_while(|action| {
-                !action.kind.is_told() || (adds(&action.kind) && action.at == start)
+                !action.kind.appears_in_summary() || (adds(&action.kind) && action.at == start)
             })
             .count();
         let told = (1..)
             .zip(actions)
             .skip(opening)
-            .filter(move |(_, action)| action.kind.is_told());
+            .filter(move |(_, action)| action.kind.appears_in_summary());
         let counts = [opening].into_iter().chain(told.map(|(count, _)| count));
         let mut position = self.as_branch();
         counts.take(STEPS_MAX).map(move |count| {

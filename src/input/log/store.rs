@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{Event, Field, Setting, Settings, Signal};
-use crate::settings::Doubt;
+use crate::settings::UnresolvedReason;
 
 /// The lines of further groups are skipped.
 pub const GROUPS_MAX: usize = 10_000;
@@ -31,7 +31,11 @@ pub struct Store {
     excerpt_bytes: usize,
 }
 
-type SettingsKey = (u32, BTreeMap<Setting, String>, BTreeMap<Setting, Doubt>);
+type SettingsKey = (
+    u32,
+    BTreeMap<Setting, String>,
+    BTreeMap<Setting, UnresolvedReason>,
+);
 
 #[derive(Clone, Default)]
 struct Series {

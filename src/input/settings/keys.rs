@@ -3,7 +3,7 @@
 use strum::IntoEnumIterator as _;
 
 use super::place::Place;
-use super::{Doubt, Setting};
+use super::{Setting, UnresolvedReason};
 use crate::log::VALUE_BYTES_MAX;
 
 /// A key that matters.
@@ -21,7 +21,7 @@ pub(super) struct Mention {
 #[derive(Clone, PartialEq, Eq)]
 pub(super) enum Fact {
     /// A setting has a value, a doubt, or both.
-    Value(Setting, Option<String>, Option<Doubt>),
+    Value(Setting, Option<String>, Option<UnresolvedReason>),
     /// A consumer exists here, even if it sets nothing.
     Consumer,
     /// The keys here are those of a Kafka Connect worker.
@@ -120,7 +120,7 @@ fn setting(words: &[String], text: Option<&str>) -> Option<(Place, Fact)> {
     let is_misspelt = matches!(unit, Unit::Named(_)) && !place.role.is_empty();
     let fact = match place.is_bound && !is_misspelt || setting.is_id() {
         true => value(setting, text, unit)?,
-        false => Fact::Value(setting, None, Some(Doubt::Unbound)),
+        false => Fact::Value(setting, None, Some(UnresolvedReason::Unbound)),
     };
     // `session.timeout` is also a key of web servers.
     (unit == Unit::InKey || place.is_kafka).then_some((place, fact))
@@ -185,17 +185,20 @@ enum Unit {
 fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
     let doubtful = |doubt| (!setting.is_id()).then_some(Fact::Value(setting, None, Some(doubt)));
     let Some(text) = text.map(|text| text.trim().trim_start_matches(['"', '\''])) else {
-        return doubtful(Doubt::Placeholder);
+        return doubtful(UnresolvedReason::Placeholder);
     };
     // Each replica has its own value of a variable for the instance id.
     let (text, doubt) = match fallback(text).filter(|_| setting != Setting::Instance) {
-        Some(text) => (text, (!setting.is_id()).then_some(Doubt::Fallback)),
+        Some(text) => (
+            text,
+            (!setting.is_id()).then_some(UnresolvedReason::Fallback),
+        ),
         None => (text, None),
     };
     let value = setting.value(text);
     let is_variable = value.contains(['$', '{']) || value.starts_with(['@', '<', '%']);
     if is_variable || doubt.is_some() && value.is_empty() {
-        return doubtful(Doubt::Placeholder);
+        return doubtful(UnresolvedReason::Placeholder);
     }
     if matches!(value.as_str(), "null" | "~")
         || value.len() > VALUE_BYTES_MAX
@@ -207,7 +210,7 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
         return Some(Fact::Value(setting, Some(value), doubt));
     }
     let number = match (value.parse::<u32>(), unit) {
-        (Ok(..1_000), Unit::Unknown) => return doubtful(Doubt::Unit),
+        (Ok(..1_000), Unit::Unknown) => return doubtful(UnresolvedReason::Unit),
         (Ok(number), Unit::Named(scale)) => number.checked_mul(scale),
         (Ok(number), _) => Some(number),
         (Err(_), Unit::InKey | Unit::Named(_)) => None,

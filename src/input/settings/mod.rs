@@ -2,7 +2,7 @@
 //!
 //! `text` and `yaml` turn a file into keys with their paths. `keys` finds among them those of
 //! [`Setting`], so no password or JAAS configuration is ever held, and `place` says whose each is.
-//! `owners` applies precedence, and records a [`Doubt`] for each value that it cannot resolve.
+//! `owners` applies precedence, and records a [`UnresolvedReason`] for each value that it cannot resolve.
 
 mod keys;
 mod owners;
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u64_of;
 
 use self::keys::Mention;
-pub(crate) use self::values::Doubt;
+pub(crate) use self::values::UnresolvedReason;
 pub use self::values::{Setting, Settings};
 
 /// A larger text is not read as a settings file.

@@ -4,7 +4,7 @@ use std::collections::btree_map::Entry;
 
 use super::keys::{Fact, Mention};
 use super::place::{Place, SINK, WORKER};
-use super::{Doubt, Setting, Settings};
+use super::{Setting, Settings, UnresolvedReason};
 
 /// Each profile of a consumer counts.
 const CONSUMERS_MAX: usize = 500;
@@ -25,7 +25,7 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
             settings.doubts = settings
                 .lines
                 .keys()
-                .map(|key| (*key, Doubt::Owner))
+                .map(|key| (*key, UnresolvedReason::Owner))
                 .collect();
             settings.values.clear();
         } else if settings
@@ -49,11 +49,11 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
 pub(super) fn add_unread(owners: &mut Vec<Settings>, unread: impl Iterator<Item = (Setting, u64)>) {
     let mut alone = Settings::default();
     for (setting, line) in unread {
-        add_doubt(&mut alone, setting, Doubt::Syntax, line);
+        add_doubt(&mut alone, setting, UnresolvedReason::Syntax, line);
     }
     for owner in owners.iter_mut().filter(|owner| owner.is_of_consumer()) {
         for (setting, line) in &alone.lines {
-            add_doubt(owner, *setting, Doubt::Syntax, *line);
+            add_doubt(owner, *setting, UnresolvedReason::Syntax, *line);
         }
     }
     owners.extend((!alone.lines.is_empty()).then_some(alone));
@@ -87,7 +87,7 @@ fn in_context(mentions: &[Mention]) -> Vec<Mention> {
         if is_connector && !place.is_for_consumer {
             // Debezium has a heartbeat.interval.ms of its own. Connect ignores the other keys.
             (setting != Setting::HeartbeatInterval && !setting.is_id()).then_some(())?;
-            mention.fact = Fact::Value(setting, None, Some(Doubt::Unbound));
+            mention.fact = Fact::Value(setting, None, Some(UnresolvedReason::Unbound));
         }
         if is_connector || marks(Fact::Worker, place) {
             let role = if is_connector || place.is_for_consumer {
@@ -174,7 +174,10 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
         let is_ambiguous = rivals
             .any(|other| other.fact != mention.fact && !(other.last_wins && mention.last_wins));
         let (value, doubt) = match is_ambiguous {
-            true => (&None, (!setting.is_id()).then_some(Doubt::Ambiguous)),
+            true => (
+                &None,
+                (!setting.is_id()).then_some(UnresolvedReason::Ambiguous),
+            ),
             false => (value, *doubt),
         };
         settings.lines.insert(*setting, mention.line);
@@ -196,23 +199,23 @@ fn add_missing(settings: &mut Settings, place: &Place, mentions: &[Mention], is_
             let is_above = place.scope.starts_with(&mention.place.scope);
             let doubt = match mention.fact {
                 Fact::Value(own, ..) if own == setting && place.may_inherit(&mention.place) => {
-                    Doubt::Inherited
+                    UnresolvedReason::Inherited
                 }
                 // A connector's consumer inherits from its worker.
-                Fact::Connector if is_above && place.role == [SINK] => Doubt::Elsewhere,
-                Fact::Include if is_above => Doubt::Elsewhere,
+                Fact::Connector if is_above && place.role == [SINK] => UnresolvedReason::Elsewhere,
+                Fact::Include if is_above => UnresolvedReason::Elsewhere,
                 _ => continue,
             };
             add_doubt(settings, setting, doubt, mention.line);
         }
         if is_overlay {
-            add_doubt(settings, setting, Doubt::Elsewhere, own_line);
+            add_doubt(settings, setting, UnresolvedReason::Elsewhere, own_line);
         }
     }
 }
 
 /// Adds a doubt about a key that is not set.
-fn add_doubt(settings: &mut Settings, setting: Setting, doubt: Doubt, line: u64) {
+fn add_doubt(settings: &mut Settings, setting: Setting, doubt: UnresolvedReason, line: u64) {
     if let Entry::Vacant(entry) = settings.lines.entry(setting) {
         entry.insert(line);
         settings.doubts.insert(setting, doubt);

@@ -83,7 +83,7 @@ impl Setting {
 /// Why the value of a key is not certain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
-pub enum Doubt {
+pub enum UnresolvedReason {
     /// A variable, a template or a reference.
     Placeholder,
     /// A variable with a fallback, which is taken as the value.
@@ -117,8 +117,8 @@ pub struct Settings {
     /// Whether a manifest runs several consumers with them.
     pub is_replicated: bool,
     pub values: BTreeMap<Setting, String>,
-    /// The keys that must not count as their default. Only a [`Doubt::Fallback`] has a value too.
-    pub doubts: BTreeMap<Setting, Doubt>,
+    /// The keys that must not count as their default. Only a [`UnresolvedReason::Fallback`] has a value too.
+    pub doubts: BTreeMap<Setting, UnresolvedReason>,
     pub lines: BTreeMap<Setting, u64>,
 }
 

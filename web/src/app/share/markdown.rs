@@ -20,7 +20,9 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         .iter()
         .filter(|entry| {
             !entry.action.is_setup()
-                && (entry.action.is_edit || entry.action.kind.is_told() || !entry.moves.is_empty())
+                && (entry.action.is_edit
+                    || entry.action.kind.appears_in_summary()
+                    || !entry.moves.is_empty())
         })
         .collect();
     for (number, entry) in (1..)
