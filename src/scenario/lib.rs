@@ -45,13 +45,14 @@ use orrery_model::base::json::Json;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
 
+pub use crate::check::body::check_resolved;
 use borsh::{BorshDeserialize, BorshSerialize};
 #[doc(hidden)]
 pub use builder::ScenarioBuilder;
 #[doc(hidden)]
 pub use check::Context;
 pub use error::{Problem, ScenarioError};
-pub use fields::{Api, Field, Type, check_resolved, requests};
+pub use fields::{Api, Field, Type, requests};
 #[doc(hidden)]
 pub use fields::{api, error_code, failure_name, fault_apis};
 #[doc(hidden)]

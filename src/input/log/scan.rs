@@ -161,7 +161,7 @@ impl Scanner {
     }
 
     fn read_export(&mut self, store: &mut Store) {
-        for record in mem::take(&mut self.export.ended) {
+        for record in mem::take(self.export.ended()) {
             let bytes = with_plain_spaces(self.within_limit(&record.text, record.line));
             if self.reader.candidates.find(&bytes) {
                 let text = lossy(&bytes);

@@ -11,8 +11,9 @@ use orrery_model::client::GroupProtocol;
 use orrery_model::kafka::config::Config;
 
 use super::messages::{flavor_only, no_broker, other_flavor_command};
+use crate::check::problems::need;
 use crate::error::{Path, Problem};
-use crate::fields::{Api, api, need};
+use crate::fields::{Api, api};
 use crate::keys;
 use crate::reference::reference;
 use crate::step::{Action, Request};

@@ -5,8 +5,10 @@ use orrery_model::base::messages::Message;
 
 use super::context::{Checked, Context, each_reference};
 use super::messages::{ahead, flavor_only, no_client};
+use crate::check::matchers::pattern;
+use crate::check::problems::{error_name, need};
 use crate::error::Path;
-use crate::fields::{error_name, is_error_name, need, pattern};
+use crate::fields::is_error_name;
 use crate::keys;
 use crate::value::{brief_text, is_object, is_true, list, member, text, text_of, unsigned};
 

@@ -3,12 +3,15 @@
 //! The input is already [well-formed](super::syntax). Checks consult a step's source for the
 //! positions of its values.
 
+pub(crate) mod body;
 mod commands;
 mod context;
 mod expectations;
 mod head;
+pub(crate) mod matchers;
 mod messages;
 mod placeholders;
+pub(crate) mod problems;
 mod requests;
 
 pub(super) use commands::volume_path;

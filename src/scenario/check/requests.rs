@@ -9,8 +9,10 @@ use orrery_model::protocol::api::ErrorCode;
 
 use super::context::{Checked, Context, NamedRequest, ResponseState, each_reference, field};
 use super::messages::{flavor_only, name_taken};
+use crate::check::body::Body;
+use crate::check::problems::{need, versions};
 use crate::error::{Path, Problem};
-use crate::fields::{Api, Body, api, is_foreign, need, versions};
+use crate::fields::{Api, api, is_foreign};
 use crate::keys;
 use crate::step::{Action, Answer, ExpectedResponse, Request};
 use crate::value::{brief, brief_text, integer, is_true, list, member, members, text_of};

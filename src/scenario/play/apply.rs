@@ -19,7 +19,7 @@ use super::resolve::{Usage, resolve};
 use crate::keys;
 use crate::step::{Action, Lost, Request, Step};
 use crate::value::text_of;
-use crate::{Flavor, Head, Scenario, fields, wire};
+use crate::{Flavor, Head, Scenario, wire};
 
 /// The outcome of [`Scenario::apply_step`].
 pub(super) struct AppliedStep {
@@ -172,7 +172,7 @@ impl Action {
 /// Builds the typed request, with values from earlier responses in place of its references.
 fn scripted_request(step: &Request, simulation: &Simulation) -> Result<ScriptedRequest, Message> {
     let body = resolve(&step.body, Usage::RequestBody, simulation)?;
-    fields::check_resolved(step, &body)?;
+    crate::check_resolved(step, &body)?;
     let mut request = wire::request(&step.rpc, step.version, &body).ok_or_else(|| {
         Message::new(keys::REQUEST_COMMAND_LATER).with("command", step.rpc.as_str())
     })?;

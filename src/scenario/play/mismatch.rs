@@ -3,7 +3,7 @@
 use orrery_model::base::json::{Json, Kind};
 
 use super::query::Observed;
-use crate::fields::looks_like_matcher;
+use crate::check::matchers::looks_like_matcher;
 use crate::pattern::{Difference, differences};
 use crate::step::{Expectation, Moment, StateQuery};
 use crate::value::{array, is_object, list, member, object};

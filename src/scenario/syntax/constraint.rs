@@ -71,7 +71,7 @@ pub(super) fn is_bounded(node: Node<'_>, types: &[&str], range: RangeInclusive<i
     let Some((size, key)) = measure(node.json).filter(|(size, _)| !range.contains(size)) else {
         return true;
     };
-    node.report(crate::fields::out_of_range(key, size, &range));
+    node.report(crate::check::problems::out_of_range(key, size, &range));
     false
 }
 

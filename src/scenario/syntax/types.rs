@@ -21,7 +21,8 @@ use super::constraint::{
     map, null, of_type, record, report_not_one_of, set, string, word,
 };
 use super::pattern;
-use crate::fields::{self, STRING_MAX, wrong_type};
+use crate::check::problems::wrong_type;
+use crate::fields::{self, STRING_MAX};
 use crate::keys;
 use crate::reference::{consists_of, is_digits, is_name};
 use crate::step::Until;

@@ -6,7 +6,8 @@ use orrery_model::protocol::api::consumer_group::{
     DescribedConsumerGroup, GroupType, TopicId, TopicPartitions,
 };
 
-use super::{Body, error_field};
+use super::request::Body;
+use super::response::error_field;
 use crate::value::{NULL, array, list, number, object, string, string_or_null};
 
 pub(super) fn heartbeat_request(body: &Body<'_>) -> ConsumerGroupHeartbeat {

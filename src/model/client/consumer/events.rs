@@ -3,8 +3,8 @@
 use super::Consumer;
 use crate::assignor::Partition;
 use crate::base::time::Millis;
+use crate::client::clients::request_name;
 use crate::client::impact::ErrorResponse;
-use crate::client::request_name;
 use crate::protocol::Timer;
 use crate::protocol::api::{ApiKey, ErrorCode};
 use crate::protocol::event::{Cause, Event, EventKind, PartitionOffset};

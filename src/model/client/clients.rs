@@ -1,0 +1,436 @@
+//! Runs all clients: their deadlines, and their requests and responses on the way.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use borsh::{BorshDeserialize, BorshSerialize};
+
+use super::consumer::{OutboundRequest, Producer};
+use super::faults::{self, NetworkOutcome};
+use super::impact::ImpactTracker;
+use super::ownership_log::OwnershipLog;
+use super::{
+    ClusterMetadata, Command, Consumer, Direction, Fault, Impact, Settings, TrafficFilter, numbered,
+};
+use crate::base::cast::{u32_of, usize_of};
+use crate::base::re2::{self, Pattern};
+use crate::base::time::{Millis, TimerQueue};
+use crate::protocol::api::{ApiKey, Response};
+use crate::protocol::event::{Event, EventKind};
+use crate::protocol::handler::{RequestEnvelope, ResponseEnvelope};
+
+/// All clients of a simulation. Clones are cheap because they share unchanged clients.
+#[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
+pub struct Clients {
+    /// The clients, in the order in which they first started.
+    all: Arc<Vec<Arc<Client>>>,
+    /// Each client's index in `all`, by id.
+    indexes: Arc<BTreeMap<Arc<str>, u32>>,
+    /// Each client's next deadline and index. Clients due at the same instant run in index order.
+    deadlines: Arc<BTreeSet<(Millis, u32)>>,
+    outbox: Vec<(u32, OutboundRequest)>,
+    /// Requests awaiting a response, by the cluster's request number.
+    in_flight: BTreeMap<u64, RequestHeader>,
+    /// Delayed responses.
+    late: TimerQueue<Delivery>,
+    faults: Vec<Fault>,
+    #[borsh(skip)]
+    regexes: RegexCache,
+    impacts: ImpactTracker,
+    /// Events that have not been drained yet.
+    events: Vec<Event>,
+    revision: u64,
+}
+
+/// Compiles each pattern once for all consumers. An invalid one is `None`.
+#[derive(Clone, Debug, Default)]
+struct RegexCache(BTreeMap<Arc<str>, Option<Arc<Pattern>>>);
+
+impl RegexCache {
+    fn get(&mut self, pattern: &Arc<str>) -> Option<Arc<Pattern>> {
+        let entry = self.0.entry(pattern.clone());
+        entry
+            .or_insert_with(|| re2::compile(pattern).map(Arc::new))
+            .clone()
+    }
+}
+
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+struct Client {
+    consumer: Consumer,
+    due: Option<Millis>,
+    /// Responses that arrived while the process was paused.
+    unread: Vec<(u64, Response)>,
+}
+
+/// A request's sender, destination and API, kept to match faults and deliver the response.
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+pub struct RequestHeader {
+    pub(super) client: Arc<str>,
+    index: u32,
+    /// The client's own sequence number for the request.
+    number: u64,
+    pub(super) broker: Arc<str>,
+    pub(super) api: ApiKey,
+}
+
+/// A response on its way to a client.
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+struct Delivery {
+    index: u32,
+    number: u64,
+    response: Response,
+}
+
+impl Clients {
+    /// Applies a command to a client. Only the start commands affect an unknown id.
+    pub fn apply(&mut self, id: &str, command: &Command, cluster: &ClusterMetadata<'_>) {
+        match command {
+            Command::StartAll(settings, count) => {
+                for number in 0..u64::from(*count) {
+                    self.start(&numbered(id, number), settings.numbered(number), cluster);
+                }
+            }
+            Command::Start(settings) => self.start(id, settings.clone(), cluster),
+            _ => {
+                if let Some(index) = self.indexes.get(id).copied() {
+                    self.apply_to(index, command, cluster);
+                }
+            }
+        }
+    }
+
+    fn start(&mut self, id: &str, settings: Settings, cluster: &ClusterMetadata<'_>) {
+        let index = self.indexes.get(id).copied();
+        let producer = settings.transactional_id.clone();
+        let producer = producer.map(|id| self.producer(id, index, cluster));
+        let former = index.and_then(|index| self.all.get(usize_of(index)));
+        let known = former.map(|former| &former.consumer);
+        let id = known.map_or_else(|| Arc::from(id), |known| known.id().clone());
+        let regex = settings
+            .regex
+            .as_ref()
+            .and_then(|pattern| self.regexes.get(pattern));
+        let mut consumer = Consumer::new(id.clone(), settings, producer, known, cluster);
+        consumer.set_compiled_regex(regex);
+        let client = Client {
+            consumer,
+            due: former.and_then(|former| former.due),
+            unread: Vec::new(),
+        };
+        let index = index.unwrap_or_else(|| {
+            let index = u32_of(self.all.len());
+            Arc::make_mut(&mut self.indexes).insert(id, index);
+            index
+        });
+        let all = Arc::make_mut(&mut self.all);
+        match all.get_mut(usize_of(index)) {
+            Some(former) => *former = Arc::new(client),
+            None => all.push(Arc::new(client)),
+        }
+        self.act(index, cluster);
+    }
+
+    /// Creates a producer and fences earlier ones with the same transactional id.
+    fn producer(
+        &mut self,
+        id: Arc<str>,
+        index: Option<u32>,
+        cluster: &ClusterMetadata<'_>,
+    ) -> Producer {
+        let index = index.unwrap_or_else(|| u32_of(self.all.len()));
+        let mut producer = Producer::new(id, index, cluster);
+        for client in Arc::make_mut(&mut self.all) {
+            if client.consumer.settings().transactional_id.is_some() {
+                Arc::make_mut(client).consumer.fence_for(&mut producer);
+            }
+        }
+        producer
+    }
+
+    fn apply_to(&mut self, index: u32, command: &Command, cluster: &ClusterMetadata<'_>) {
+        let now = cluster.now;
+        let Some(client) = client_mut(&mut self.all, index) else {
+            return;
+        };
+        let consumer = &mut client.consumer;
+        let outbox = match command {
+            Command::Start(_) | Command::StartAll(..) => Vec::new(),
+            Command::Stop { leaves } => consumer.stop(*leaves, cluster),
+            Command::Crash => {
+                consumer.crash(now);
+                Vec::new()
+            }
+            Command::Pause(what) => {
+                consumer.pause(*what, now);
+                Vec::new()
+            }
+            Command::Resume => {
+                consumer.resume(now);
+                for (number, response) in std::mem::take(&mut client.unread) {
+                    client.consumer.receive(number, &response, cluster);
+                }
+                Vec::new()
+            }
+            Command::Commit(offsets) => consumer.commit(offsets.clone(), now).into_iter().collect(),
+            Command::SubscribeRegex(regex) => {
+                consumer.subscribe_regex(regex, self.regexes.get(regex), now);
+                Vec::new()
+            }
+            Command::Subscribe(topics) => {
+                consumer.subscribe(topics.clone(), now);
+                Vec::new()
+            }
+        };
+        self.enqueue(index, outbox);
+        self.act(index, cluster);
+    }
+
+    /// Injects a network fault.
+    pub fn inject_fault(&mut self, fault: Fault) {
+        self.faults.push(fault);
+    }
+
+    /// Iterates over the faults that can still affect a message.
+    pub fn active_faults(&self) -> impl Iterator<Item = &Fault> {
+        self.faults.iter().filter(|fault| fault.times != Some(0))
+    }
+
+    /// Removes the faults with exactly this filter. An empty filter removes all faults.
+    pub fn heal(&mut self, between: &TrafficFilter) {
+        let is_all = *between == TrafficFilter::default();
+        self.faults
+            .retain(|fault| !is_all && fault.between != *between);
+    }
+
+    /// Updates the impact statistics after topics were created or deleted.
+    pub fn update_topics(&mut self, cluster: &ClusterMetadata<'_>) {
+        self.impacts.set_topics(cluster.topics, cluster.now);
+    }
+
+    /// Returns when a client next has work or a delayed response arrives.
+    #[must_use]
+    pub fn next_due(&self) -> Option<Millis> {
+        let acts = self.deadlines.first().map(|(due, _)| *due);
+        let late = self.late.next_due();
+        acts.into_iter().chain(late).min()
+    }
+
+    /// Counts the deadlines that the current members have at least until `end`, if they stay.
+    pub(crate) fn steady_deadlines(&self, now: Millis, end: Millis) -> u64 {
+        let intervals = self
+            .all
+            .iter()
+            .filter_map(|client| client.consumer.steady_interval(now));
+        intervals
+            .map(|interval| end.saturating_sub(now) / interval)
+            .sum()
+    }
+
+    /// Delivers one delayed response or runs one client that is due. Returns whether anything was
+    /// due.
+    pub fn step(&mut self, cluster: &ClusterMetadata<'_>) -> bool {
+        if let Some((_, delivery)) = self.late.pop(cluster.now) {
+            self.deliver(delivery, cluster);
+            return true;
+        }
+        let next = self
+            .deadlines
+            .first()
+            .filter(|(due, _)| *due <= cluster.now);
+        let Some((_, index)) = next.copied() else {
+            return false;
+        };
+        self.act(index, cluster);
+        true
+    }
+
+    /// Routes a response to its client. Ignores responses to requests that no client sent.
+    pub fn receive(&mut self, answer: &ResponseEnvelope, cluster: &ClusterMetadata<'_>) {
+        let Some(header) = self.in_flight.remove(&answer.request) else {
+            return;
+        };
+        let outcome = faults::apply(&mut self.faults, &header, Direction::Response);
+        let delivery = Delivery {
+            index: header.index,
+            number: header.number,
+            response: answer.response.clone(),
+        };
+        match outcome {
+            NetworkOutcome::Lost => {}
+            NetworkOutcome::Arrives(0) => self.deliver(delivery, cluster),
+            NetworkOutcome::Arrives(late) => {
+                self.late.set(cluster.now.saturating_add(late), delivery);
+            }
+        }
+    }
+
+    /// Drains the outgoing requests in order. The caller sends each one and reports it with
+    /// [`Clients::sent`].
+    pub fn take_requests(&mut self) -> Vec<(RequestHeader, RequestEnvelope)> {
+        let outbox = std::mem::take(&mut self.outbox).into_iter();
+        let messages = outbox.filter_map(|(index, outbound)| {
+            let consumer = &self.all.get(usize_of(index))?.consumer;
+            let id = consumer.id().clone();
+            let client_id = consumer.settings().client_id.clone();
+            let header = RequestHeader {
+                client: id.clone(),
+                index,
+                number: outbound.number,
+                broker: outbound.broker.clone(),
+                api: outbound.request.api(),
+            };
+            let NetworkOutcome::Arrives(delay_ms) =
+                faults::apply(&mut self.faults, &header, Direction::Request)
+            else {
+                return None;
+            };
+            let message = RequestEnvelope {
+                broker: outbound.broker,
+                name: Some(request_name(&id, header.number)),
+                version: outbound.version,
+                client_id: client_id.unwrap_or(id),
+                request: outbound.request,
+                delay_ms,
+            };
+            Some((header, message))
+        });
+        messages.collect()
+    }
+
+    /// Returns whether [`Clients::take_requests`] has work.
+    pub(crate) const fn has_requests(&self) -> bool {
+        !self.outbox.is_empty()
+    }
+
+    /// Drains the clients' events, oldest first.
+    pub fn take_events(&mut self) -> Vec<Event> {
+        std::mem::take(&mut self.events)
+    }
+
+    /// Returns a counter that increases whenever a client emits an event or receives an error.
+    #[must_use]
+    pub const fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Records the number that the cluster assigned to a request.
+    pub fn sent(&mut self, request: u64, header: RequestHeader) {
+        self.in_flight.insert(request, header);
+    }
+
+    /// Returns a consumer by id.
+    #[must_use]
+    pub fn get(&self, id: &str) -> Option<&Consumer> {
+        let index = self.indexes.get(id)?;
+        let client = self.all.get(usize_of(*index))?;
+        Some(&client.consumer)
+    }
+
+    /// Iterates over the consumers, sorted by id.
+    pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Consumer)> {
+        let indexes = self.indexes.values();
+        let clients = indexes.filter_map(|index| self.all.get(usize_of(*index)));
+        clients.map(|client| (client.consumer.id(), &client.consumer))
+    }
+
+    /// Returns the impact on each group up to virtual time `now`.
+    #[must_use]
+    pub fn impact(&self, now: Millis) -> BTreeMap<Arc<str>, Impact> {
+        self.impacts.at(now)
+    }
+
+    /// Returns how many of a group's partitions have lost their owner and have no new one.
+    #[doc(hidden)]
+    pub fn unconsumed(&self, group: &str) -> usize {
+        self.impacts.unconsumed(group)
+    }
+
+    /// Returns who has owned which partitions.
+    #[doc(hidden)]
+    pub const fn ownership_log(&self) -> &OwnershipLog {
+        &self.impacts.log
+    }
+
+    /// Returns whether a fault drops everything between a consumer and its coordinator.
+    #[doc(hidden)]
+    pub fn is_cut_off(&self, consumer: &Consumer) -> bool {
+        faults::is_cut_off(&self.faults, consumer)
+    }
+
+    /// Returns whether no client has ever started.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    fn deliver(&mut self, delivery: Delivery, cluster: &ClusterMetadata<'_>) {
+        let Some(client) = client_mut(&mut self.all, delivery.index) else {
+            return;
+        };
+        let (number, response) = (delivery.number, delivery.response);
+        if client.consumer.can_receive() {
+            client.consumer.receive(number, &response, cluster);
+            self.act(delivery.index, cluster);
+        } else {
+            client.unread.push((number, response));
+        }
+    }
+
+    /// Runs a client's due work and schedules its next deadline.
+    fn act(&mut self, index: u32, cluster: &ClusterMetadata<'_>) {
+        let Some(client) = client_mut(&mut self.all, index) else {
+            return;
+        };
+        let consumer = &mut client.consumer;
+        let outbox = consumer.act(cluster);
+        let error_responses = consumer.take_error_responses();
+        let events = consumer.take_events();
+        self.revision += u64::from(!error_responses.is_empty() || !events.is_empty());
+        if events.iter().any(can_change_subscription) {
+            self.impacts.record_subscription(consumer, cluster);
+        }
+        self.events.extend(events);
+        self.impacts
+            .record_errors(&consumer.settings().group, error_responses);
+        let status = consumer.owner_status(faults::is_cut_off(&self.faults, consumer));
+        self.impacts.record_assignment(consumer, status, cluster);
+        let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
+        let before = std::mem::replace(&mut client.due, due);
+        if before != due {
+            let deadlines = Arc::make_mut(&mut self.deadlines);
+            if let Some(before) = before {
+                deadlines.remove(&(before, index));
+            }
+            deadlines.extend(due.map(|due| (due, index)));
+        }
+        self.enqueue(index, outbox);
+    }
+
+    fn enqueue(&mut self, index: u32, outbox: Vec<OutboundRequest>) {
+        let outbox = outbox.into_iter();
+        self.outbox.extend(outbox.map(|outbound| (index, outbound)));
+    }
+}
+
+const fn can_change_subscription(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::ClientStarted | EventKind::ClientSubscribed | EventKind::TopicsSeen
+    )
+}
+
+/// Returns a client for mutation, copying it first if it is shared.
+fn client_mut(all: &mut Arc<Vec<Arc<Client>>>, index: u32) -> Option<&mut Client> {
+    let client = Arc::make_mut(all).get_mut(usize_of(index))?;
+    Some(Arc::make_mut(client))
+}
+
+/// Returns the name of a client's request in traces.
+pub(super) fn request_name(client: &str, number: u64) -> Arc<str> {
+    // Every request has a name, and `format!` would grow its buffer twice.
+    let mut name = String::with_capacity(client.len() + 21);
+    let _ = write!(name, "{client}/{number}");
+    name.into()
+}
