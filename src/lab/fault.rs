@@ -1,12 +1,13 @@
 //! Faults that name their target by role, such as `kill the coordinator of billing for 20s`.
 
-use orrery_model::base::json::quoted;
+use orrery_model::base::json::{Json, quoted};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
+use orrery_model::client::{self, Direction, NetworkFault, TrafficFilter};
 use orrery_scenario::value::brief_text;
+use orrery_scenario::written::{ClusterStep, Filter, WrittenStep};
 use orrery_scenario::{failure_name, fault_apis};
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::backend::Backend;
 use crate::keys;
@@ -32,13 +33,13 @@ pub struct Fault {
 enum Action {
     Broker {
         #[serde(skip)]
-        command: &'static str,
+        outage: Outage,
         #[serde(skip)]
         role: Role,
     },
     Request {
         #[serde(skip)]
-        step: Value,
+        fault: client::Fault,
     },
     Crash {
         instance: u32,
@@ -48,6 +49,13 @@ enum Action {
     },
     Roll,
     Wait,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Outage {
+    Kill,
+    Shutdown,
+    Silence,
 }
 
 #[derive(Clone, Debug)]
@@ -62,8 +70,8 @@ enum Role {
 pub(super) struct Steps {
     /// The fault with the name of its broker. `None` if there is nothing to recover from.
     pub(super) label: Option<String>,
-    pub(super) begin: Option<Value>,
-    pub(super) finish: Option<Value>,
+    pub(super) begin: Option<Json>,
+    pub(super) finish: Option<Json>,
 }
 
 impl Fault {
@@ -83,21 +91,23 @@ impl Fault {
             [verb, "the" | "an" | "all", rest @ ..] => [&[*verb], rest].concat(),
             words => words.to_vec(),
         };
-        let request = |api: &str, mut step: Value| {
+        let request = |api: &str, kind| {
             let api = fault_apis()
                 .iter()
                 .find(|known| known.eq_ignore_ascii_case(api));
             let api = api.ok_or_else(|| {
                 invalid(keys::LAB_FAULT_API).with("known", fault_apis().join(", "))
             })?;
-            let times = if lasts_ms.is_some() { u32::MAX } else { 1 };
-            if let Some(fields) = step.as_object_mut() {
-                fields.insert("rpc".to_owned(), json!(api));
-                fields.extend(
-                    (!fields.contains_key("byMs")).then(|| ("times".to_owned(), json!(times))),
-                );
-            }
-            Ok::<_, Message>(Action::Request { step })
+            let is_once = lasts_ms.is_none() && !matches!(kind, NetworkFault::Late(..));
+            let fault = client::Fault {
+                kind,
+                times: is_once.then_some(1),
+                between: TrafficFilter {
+                    rpc: Some((*api).to_owned()),
+                    ..TrafficFilter::default()
+                },
+            };
+            Ok::<_, Message>(Action::Request { fault })
         };
         let instance = |words: &[&str]| match words {
             [] | ["instance"] => Ok(1),
@@ -108,30 +118,24 @@ impl Fault {
                 .ok_or_else(|| invalid(keys::LAB_FAULT)),
             _ => Err(invalid(keys::LAB_FAULT)),
         };
-        let broker = |command, words| {
+        let broker = |outage, words| {
             role(words)
-                .map(|role| Action::Broker { command, role })
+                .map(|role| Action::Broker { outage, role })
                 .ok_or_else(|| invalid(keys::LAB_FAULT))
         };
         let (action, default_ms) = match words.as_slice() {
-            ["kill", rest @ ..] => (broker("kill", rest)?, None),
-            ["shutdown", rest @ ..] => (broker("shutdown", rest)?, None),
-            ["silence", rest @ ..] => (broker("cut", rest)?, Some(DEFAULT_MS)),
-            ["lose", api] => (
-                request(api, json!({"cluster": "lose", "what": "answer"}))?,
-                None,
-            ),
+            ["kill", rest @ ..] => (broker(Outage::Kill, rest)?, None),
+            ["shutdown", rest @ ..] => (broker(Outage::Shutdown, rest)?, None),
+            ["silence", rest @ ..] => (broker(Outage::Silence, rest)?, Some(DEFAULT_MS)),
+            ["lose", api] => (request(api, NetworkFault::Lost(Direction::Response))?, None),
             ["delay", api, "by", word] => {
-                let step = json!({"cluster": "delay", "what": "answer", "byMs": time(word)?});
-                (request(api, step)?, Some(DEFAULT_MS))
+                let late = NetworkFault::Late(Direction::Response, time(word)?);
+                (request(api, late)?, Some(DEFAULT_MS))
             }
             ["fail", api, "with", error] => {
                 let error = failure_name(&error.to_uppercase())
                     .ok_or_else(|| invalid(keys::LAB_FAULT_ERROR))?;
-                (
-                    request(api, json!({"cluster": "fail", "error": error}))?,
-                    None,
-                )
+                (request(api, NetworkFault::Refused(error))?, None)
             }
             ["crash", rest @ ..] => (
                 Action::Crash {
@@ -172,7 +176,7 @@ impl Fault {
     pub(super) fn steps(&self, backend: &Backend, group: Option<&str>) -> Result<Steps, Message> {
         let (mut label, mut begin, mut finish) = (Some(self.text.clone()), None, None);
         match &self.action {
-            Action::Broker { command, role } => {
+            Action::Broker { outage, role } => {
                 let broker = self.broker(role, backend, group)?;
                 let is_last = backend
                     .topology
@@ -187,22 +191,29 @@ impl Fault {
                 if !matches!(role, Role::Named(_)) {
                     label = Some(format!("{} ({broker})", self.text));
                 }
-                begin = Some(json!({"cluster": command, "broker": broker}));
-                finish = Some(
-                    json!({"cluster": if *command == "cut" { "heal" } else { "restart" }, "broker": broker}),
-                );
+                let restart = ClusterStep::restart(&broker);
+                let filter = || Filter {
+                    broker: Some(broker.as_str().into()),
+                    ..Filter::default()
+                };
+                let (first, last) = match outage {
+                    Outage::Kill => (ClusterStep::Kill(broker.as_str().into()), restart),
+                    Outage::Shutdown => (ClusterStep::Shutdown(broker.as_str().into()), restart),
+                    Outage::Silence => (ClusterStep::Cut(filter()), ClusterStep::Heal(filter())),
+                };
+                (begin, finish) = (Some(first), Some(last));
             }
-            Action::Request { step } => {
-                begin = Some(step.clone());
-                finish = Some(json!({"cluster": "heal", "rpc": step.get("rpc")}));
+            Action::Request { fault } => {
+                begin = Some(fault.into());
+                finish = Some(ClusterStep::Heal((&fault.between).into()));
             }
             Action::Wait => label = None,
             Action::Crash { .. } | Action::Pause { .. } | Action::Roll => {}
         }
         Ok(Steps {
             label,
-            begin,
-            finish,
+            begin: begin.map(|step| WrittenStep::from(step).into_json()),
+            finish: finish.map(|step| WrittenStep::from(step).into_json()),
         })
     }
 

@@ -7,7 +7,6 @@ use orrery_analysis::ownership::Observed;
 use orrery_model::base::json::{Json, quoted};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-use serde_json::Value;
 
 use super::backend::fault_label;
 use super::producer::records_in;
@@ -16,7 +15,7 @@ use crate::keys;
 
 /// A fault between [`Lab::begin`] and [`Lab::finish`].
 pub(super) struct RunningFault {
-    finish: Option<Value>,
+    finish: Option<Json>,
     members: usize,
     affects_instances: bool,
     /// The notice for a fault that no request meets, and the number of earlier hits.
@@ -80,8 +79,7 @@ impl Lab {
             return Err(Message::new(keys::LAB_FAULT_RUNNING).into());
         }
         let (steps, now) = (fault.steps(&self.backend, group)?, self.simulation().now());
-        self.backend
-            .command(&Vec::from_iter(steps.begin.map(Json::from)))?;
+        self.backend.command(&Vec::from_iter(steps.begin))?;
         if let Some(label) = &steps.label {
             self.backend.observer.add_fault(label, members, now);
             if fault.affects_instances() {
@@ -124,7 +122,7 @@ impl Lab {
                 .observer
                 .require_members_after(self.backend.simulation().now());
         }
-        let steps = Vec::from_iter(fault.finish.map(Json::from));
+        let steps = Vec::from_iter(fault.finish);
         self.backend.command(&steps)?;
         if let Some(label) = fault_label(&steps) {
             self.backend

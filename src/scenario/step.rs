@@ -254,8 +254,9 @@ pub struct RequestFilter {
 }
 
 /// Kinds of events that are counted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, strum::IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum EventFilter {
     /// A group starts a rebalance.
     Rebalance,

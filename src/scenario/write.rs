@@ -11,6 +11,7 @@ use orrery_model::protocol::rules::{RULES, Rules};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
+use super::step::{CountQuery, EventFilter, RequestFilter};
 use super::step::{StateQuery, Step};
 use super::value::{self, OneLine, number, object, string, without_duplicates};
 use super::{Flavor, Head, ScenarioError, StepParser};
@@ -147,7 +148,8 @@ impl Step {
     /// # Errors
     /// Those of [`StepParser::parse`].
     pub fn wait_until(at: Millis) -> Result<Self, ScenarioError> {
-        let step = json!({"expectCount": {"event": "move"}, "is": {"$atLeast": 0}}).into();
+        let moves = StateQuery::events(EventFilter::Move, 0);
+        let step = moves.expectation(json!({"$atLeast": 0}).into());
         Ok(Self {
             at,
             action: StepParser::for_flavor(Flavor::Kaas).parse(&step)?,
@@ -167,6 +169,18 @@ impl Step {
 }
 
 impl StateQuery {
+    /// The number of events of a kind since a time, at all brokers and of all groups.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn events(kind: EventFilter, from: Millis) -> Self {
+        let what = CountQuery::Events {
+            kind,
+            broker: None,
+            group: None,
+        };
+        Self::Count { what, from }
+    }
+
     /// The key of the step that makes this query, and its value.
     pub(super) fn step_key(&self) -> (&'static str, &str) {
         match self {
@@ -180,22 +194,60 @@ impl StateQuery {
             Self::Log { broker } => ("expectLog", broker),
             Self::Applied { broker } => ("expectApplied", broker),
             Self::File { path, .. } => ("expectFile", path),
-            // These are never generated.
+            // These have no single subject.
             Self::Timeline { .. } => ("expectTimeline", ""),
             Self::Count { .. } => ("expectCount", ""),
         }
     }
 
-    /// The step that expects `pattern` now. Of the query's options, it has only `via`.
+    /// The step that expects `pattern` now. Of the query's options, it has only `via` and `from`.
     pub(super) fn expectation(&self, pattern: Json) -> Json {
         let (kind, subject) = self.step_key();
-        let mut fields = vec![(kind, string(subject))];
+        let mut fields = match self {
+            Self::Count { what, from: 0 } => vec![(kind, what.to_json())],
+            Self::Count { what, from } => vec![(kind, what.to_json()), ("from", number(*from))],
+            _ => vec![(kind, string(subject))],
+        };
         if let Self::Owner { via: Some(via), .. } = self {
             fields.push(("via", string(via)));
         }
         let is_log = matches!(self, Self::Log { .. });
         fields.push((if is_log { "contains" } else { "is" }, pattern));
         object(fields)
+    }
+}
+
+impl CountQuery {
+    fn to_json(&self) -> Json {
+        let (first, filters) = match self {
+            Self::Events {
+                kind,
+                broker,
+                group,
+            } => (
+                ("event", string(<&str>::from(kind))),
+                vec![("broker", broker), ("group", group)],
+            ),
+            Self::Requests(RequestFilter {
+                rpc,
+                client,
+                broker,
+                group,
+                error,
+            }) => (
+                ("request", string(rpc)),
+                vec![
+                    ("client", client),
+                    ("broker", broker),
+                    ("group", group),
+                    ("errorCode", error),
+                ],
+            ),
+        };
+        let filters = filters
+            .into_iter()
+            .filter_map(|(key, value)| Some((key, string(value.as_ref()?))));
+        object(std::iter::once(first).chain(filters))
     }
 }
 

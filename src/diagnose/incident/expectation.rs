@@ -2,6 +2,9 @@
 
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::ErrorCode;
+use orrery_scenario::StateQuery;
+use orrery_scenario::value::to_serde;
+use orrery_scenario::written::{CountQuery, EventFilter, RequestFilter, WrittenStep};
 use serde_json::{Value, json};
 
 use super::run::{Run, Symptom};
@@ -21,28 +24,29 @@ impl Run {
         } else {
             format!("Not seen: {note}")
         };
-        let is = |pattern: Value| {
-            if shows {
-                pattern
-            } else {
-                json!({"$not": pattern})
-            }
+        let events = |kind, least: u64| {
+            (
+                StateQuery::events(kind, FAULT_AT),
+                json!({"$atLeast": least}),
+            )
         };
-        let count = |what: Value, least: u64| json!({"at": at, "expectCount": what, "from": FAULT_AT, "is": is(json!({"$atLeast": least})), "note": note});
-        let client = |id: &str, pattern| json!({"at": at, "expectClient": id, "is": is(pattern), "note": note});
-        match &self.symptom {
-            Symptom::PollTimeout => count(json!({"event": "poll-timeout"}), 1),
-            Symptom::RemovedBy(_) => count(json!({"event": "member-timeout"}), 1),
-            Symptom::RepeatedJoins => count(json!({"event": "member-added"}), 3),
-            Symptom::Rebalance => count(json!({"event": "rebalance"}), 1),
-            Symptom::OffsetsRemoved => count(json!({"event": "offsets-removed"}), 1),
+        let client = |id: &str, pattern| (StateQuery::Client { id: id.into() }, pattern);
+        let (query, pattern) = match &self.symptom {
+            Symptom::PollTimeout => events(EventFilter::PollTimeout, 1),
+            Symptom::RemovedBy(_) => events(EventFilter::MemberTimeout, 1),
+            Symptom::RepeatedJoins => events(EventFilter::MemberAdded, 3),
+            Symptom::Rebalance => events(EventFilter::Rebalance, 1),
+            Symptom::OffsetsRemoved => events(EventFilter::OffsetsRemoved, 1),
             Symptom::CoordinatorOtherThan(old) => {
                 client(&member, json!({"coordinator": {"$not": old}}))
             }
             Symptom::CannotJoin(id) => client(id, json!({"state": {"$not": "stable"}})),
-            Symptom::SharedMemberId => {
-                json!({"at": at, "expectReaders": group, "is": is(json!({"maxReaders": {"$atLeast": 2}})), "note": note})
-            }
+            Symptom::SharedMemberId => (
+                StateQuery::Readers {
+                    group: group.into(),
+                },
+                json!({"maxReaders": {"$atLeast": 2}}),
+            ),
             Symptom::Error(error) => {
                 let mut requests = self.simulation.network().requests();
                 let refused =
@@ -54,12 +58,28 @@ impl Run {
                 match refused.map(|sent| sent.api.as_str()) {
                     // The client itself refuses a request that the broker does not offer.
                     None if shows => client(&member, json!({"lastError": error})),
-                    api => count(
-                        json!({"request": api.unwrap_or(join), "errorCode": error}),
-                        1,
-                    ),
+                    api => {
+                        let what = CountQuery::Requests(RequestFilter {
+                            rpc: api.unwrap_or(join).to_owned(),
+                            error: Some(error.to_string()),
+                            ..RequestFilter::default()
+                        });
+                        (
+                            StateQuery::Count {
+                                what,
+                                from: FAULT_AT,
+                            },
+                            json!({"$atLeast": 1}),
+                        )
+                    }
                 }
             }
-        }
+        };
+        let pattern = if shows {
+            pattern
+        } else {
+            json!({"$not": pattern})
+        };
+        to_serde(WrittenStep::Expect(query, pattern.into()).noted(at, &note))
     }
 }

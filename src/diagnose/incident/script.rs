@@ -6,12 +6,12 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::Command;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 use orrery_model::sim::{Setup, Simulation};
-use orrery_scenario::Flavor;
 use orrery_scenario::value::{reordered, to_serde};
 use orrery_scenario::written::{
-    self, Assignors, ClientStep, ClusterStep, InstanceId, Positive, PositiveOrNull, ShortMs, Start,
-    TopicNames, Unsigned, WrittenStep, saturate,
+    self, Assignors, ClientStep, ClusterStep, EventFilter, InstanceId, Positive, PositiveOrNull,
+    ShortMs, Start, TopicNames, Unsigned, WrittenStep, saturate,
 };
+use orrery_scenario::{Flavor, StateQuery};
 use serde_json::{Map, Value, json};
 
 use super::parameters::Setting;
@@ -236,9 +236,13 @@ impl<'a> Script<'a> {
                 set("controller", json!(self.followers.first()));
             }
         }
-        let last = json!({"at": end, "expectCount": {"event": "rebalance"}, "is": {"$any": true}, "note": "end"});
+        let rebalances = StateQuery::events(EventFilter::Rebalance, 0);
+        let last = WrittenStep::Expect(rebalances, json!({"$any": true}).into());
         let steps = self.steps.into_iter().map(|(at, step)| written(at, step));
-        set("steps", steps.chain([last]).collect());
+        set(
+            "steps",
+            steps.chain([to_serde(last.noted(end, "end"))]).collect(),
+        );
         file
     }
 }

@@ -20,6 +20,7 @@ pub use super::types::{
 };
 pub(crate) use super::types::{Groups, OffsetsPartitions, PartitionSelection};
 use crate::StateQuery;
+pub use crate::step::{CountQuery, EventFilter, RequestFilter};
 use crate::value::{NULL, object, reordered, string, text_of, with};
 use crate::write::with_at;
 
@@ -64,6 +65,11 @@ impl WrittenStep {
     /// The step as JSON, with a time.
     pub fn at(self, at: Millis) -> Json {
         with_at(at, &self.into_json())
+    }
+
+    /// The step as JSON, with a time and a note.
+    pub fn noted(self, at: Millis, note: &str) -> Json {
+        with(self.at(at), "note", string(note))
     }
 }
 
