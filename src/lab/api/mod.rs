@@ -22,7 +22,7 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::messages::{self, ApiKey, ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::Encodable;
-pub(super) use topics::{check_topic_name, too_many};
+pub(super) use topics::check_topic_name;
 
 use super::backend::Backend;
 use super::codec::{Frame, Header};

@@ -13,7 +13,6 @@ use kafka_protocol::messages::{
     CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse,
     DeleteTopicsRequest, DeleteTopicsResponse,
 };
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 use orrery_scenario::value::brief_text;
@@ -21,7 +20,7 @@ use orrery_scenario::written::{ClusterStep, WrittenStep};
 use uuid::Uuid;
 
 use super::{Handled, configs, respond};
-use crate::backend::{Backend, reason};
+use crate::backend::{Backend, reason, too_many_topics};
 use crate::codec::{Frame, text};
 use crate::keys;
 use crate::limits;
@@ -95,7 +94,7 @@ fn create_one(
         });
     let reason = match change {
         Err(ResponseError::InvalidConfig) => invalid,
-        Err(ResponseError::PolicyViolation) => Some(too_many()),
+        Err(ResponseError::PolicyViolation) => Some(too_many_topics()),
         _ => None,
     };
     let is_created = change.is_ok() && !validate_only;
@@ -129,8 +128,10 @@ pub(super) fn expand(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: CreatePartitionsRequest = frame.decode()?;
     let results = request.topics.iter().map(|topic| {
         let change = partition_count(backend, &topic.name)
-            .and_then(|current| check_growth(backend, current, topic.count))
-            .map(|()| ClusterStep::add_partitions(&topic.name, topic.count.unsigned_abs()));
+            .and_then(|current| grown(current, topic.count))
+            .and_then(|count| {
+                within_limits(backend, ClusterStep::add_partitions(&topic.name, count))
+            });
         CreatePartitionsTopicResult::default()
             .with_name(topic.name.clone())
             .with_error_code(commit(backend, change, request.validate_only))
@@ -180,13 +181,10 @@ fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
     if name == OFFSETS_TOPIC || check_topic_name(name).is_err() {
         return Err(ResponseError::InvalidTopicException);
     }
-    if backend.simulation().cluster().partition_counts().len() >= limits::TOPICS
-        || !backend.has_id_for(name)
-    {
-        return Err(ResponseError::PolicyViolation);
-    }
-    check_growth(backend, 0, partitions)?;
-    Ok(ClusterStep::create_topic(name, partitions.unsigned_abs()))
+    within_limits(
+        backend,
+        ClusterStep::create_topic(name, grown(0, partitions)?),
+    )
 }
 
 /// kaas has no replicas, so any factor will do there.
@@ -200,19 +198,17 @@ fn check_replication(backend: &Backend, topic: &CreatableTopic) -> Result<(), Re
         .ok_or(ResponseError::InvalidReplicationFactor)
 }
 
-fn check_growth(backend: &Backend, current: u32, wanted: i32) -> Result<(), ResponseError> {
-    let counts = backend.simulation().cluster().partition_counts().values();
-    let total: u64 = counts.copied().map(u64::from).sum();
-    match u32::try_from(wanted)
-        .unwrap_or_default()
-        .saturating_sub(current)
-    {
-        0 => Err(ResponseError::InvalidPartitions),
-        added if total + u64::from(added) > u64_of(limits::PARTITIONS) => {
-            Err(ResponseError::PolicyViolation)
-        }
-        _ => Ok(()),
-    }
+/// The wanted partition count, which must be higher than the current one.
+fn grown(current: u32, wanted: i32) -> Result<u32, ResponseError> {
+    let wanted = u32::try_from(wanted).ok().filter(|count| *count > current);
+    wanted.ok_or(ResponseError::InvalidPartitions)
+}
+
+fn within_limits(backend: &Backend, step: ClusterStep) -> Change {
+    let has_room = backend.has_room_for([&step]);
+    has_room
+        .then_some(step)
+        .ok_or(ResponseError::PolicyViolation)
 }
 
 fn partition_count(backend: &Backend, name: &str) -> Result<u32, ResponseError> {
@@ -228,15 +224,9 @@ fn commit(backend: &mut Backend, change: Change, validate_only: bool) -> i16 {
             Ok(()) => return 0,
             Err(error) => (ResponseError::UnknownServerError, reason(error)),
         },
-        Err(error @ ResponseError::PolicyViolation) => (error, too_many()),
+        Err(error @ ResponseError::PolicyViolation) => (error, too_many_topics()),
         Err(error) => return error.code(),
     };
     backend.hint(notice);
     error.code()
-}
-
-pub(crate) fn too_many() -> Message {
-    limits::exceeded(keys::LAB_TOPICS, limits::TOPICS)
-        .with("partitions", u64_of(limits::PARTITIONS))
-        .with("total", u64_of(limits::TOPIC_IDS))
 }

@@ -2,6 +2,7 @@
 //! the page and a saved scenario can repeat it exactly.
 
 mod commands;
+mod topic_limits;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -24,6 +25,7 @@ use orrery_session::view::inspect;
 use orrery_session::{Prelude, SessionError};
 
 pub(super) use self::commands::fault_label;
+pub(super) use self::topic_limits::too_many_topics;
 use super::journal::Journal;
 use super::limits;
 use super::network::Network;
