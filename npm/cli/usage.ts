@@ -7,6 +7,7 @@ import { closest } from "fastest-levenshtein";
 
 import { parseBrokers, splitNames } from "../lib/internal.js";
 import { sentence } from "../lib/messages.js";
+import { anyModule } from "../lib/modules.js";
 import { safe } from "./words.js";
 
 export { resolveBroker } from "../lib/internal.js";
@@ -72,12 +73,9 @@ export function parseNames(lists: string[], name: string): string[] {
   });
 }
 
-const UNITS_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 };
-
 /** Parses a time such as `90s` or `5m` to milliseconds. */
 export function parseDuration(text: string, name: string, max: number): number {
-  const [, count, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h)$/.exec(text.trim().toLowerCase()) ?? [];
-  const ms = Math.round(Number(count) * UNITS_MS[unit]);
+  const ms = anyModule().parseDuration(text) ?? 0;
   if (!(ms >= 1 && ms <= max)) throw invalidValue(name, text, "90s, 5m, 1.5h");
   return ms;
 }

@@ -2,7 +2,7 @@
 // The Wasm modules that are loaded: the library's, the lab's or both. Each has the exports of npm/shared.
 import { OrreryError } from "./orrery-error.js";
 
-/** @typedef {Pick<typeof import("./core-glue.js"), "formatMessage" | "repairText" | "setLanguage" | "snapshotOf">} Shared */
+/** @typedef {Pick<typeof import("./core-glue.js"), "formatMessage" | "parseDuration" | "repairText" | "setLanguage" | "snapshotOf">} Shared */
 
 /** @type {Set<Shared>} */
 const loaded = new Set();

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::log::{Field, Setting, Settings, Signal, client_of};
 use orrery_input::tables::OffsetsPartition;
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
 use super::Confidence;
@@ -74,7 +75,7 @@ impl<'a> Finding<'a> {
     /// Sets the duration, also as the argument `seconds`. Lines without times give none.
     pub fn lasting(mut self, ms: u64) -> Self {
         self.duration_ms = (ms > 0).then_some(ms);
-        self.with("seconds", ms.saturating_add(500) / 1000)
+        self.with("seconds", duration::seconds(ms))
     }
 
     /// Adds another occurrence. The better supported one provides the summary.

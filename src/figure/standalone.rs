@@ -9,6 +9,7 @@ use orrery_analysis::plan::{Plan, Verdict};
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -183,12 +184,9 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     };
     let frame = options.frame(260);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
-    sheet.note(
-        &frame.say(
-            Message::new(keys::FIGURE_SIMULATED_AT)
-                .with("seconds", format!("{}.{}", now / 1000, now / 100 % 10)),
-        ),
-    );
+    sheet.note(&frame.say(
+        Message::new(keys::FIGURE_SIMULATED_AT).with("seconds", duration::tenths_passed(now)),
+    ));
     let rejected = playback.rejected_steps().iter().map(|(step, reason)| {
         Message::new(keys::FIGURE_REJECTED_STEP)
             .with("step", step + 1)

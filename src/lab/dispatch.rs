@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::mem;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::Message;
 use orrery_model::client::Direction;
@@ -236,7 +237,7 @@ impl Lab {
             Some(connection) if connection.pending.is_none() => {
                 let reason = Message::new(keys::LAB_STALLED)
                     .with("bytes", u64_of(connection.input.len()))
-                    .with("seconds", limits::STALL_MS / 1_000);
+                    .with("seconds", duration::seconds(limits::STALL_MS));
                 self.reject(id, reason);
             }
             _ => self.resume(id),

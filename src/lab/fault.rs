@@ -1,5 +1,6 @@
 //! Faults that name their target by role, such as `kill the coordinator of billing for 20s`.
 
+use orrery_model::base::duration;
 use orrery_model::base::json::{Json, quoted};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
@@ -82,7 +83,11 @@ impl Fault {
     pub fn parse(text: &str) -> Result<Self, Message> {
         let words = Vec::from_iter(text.split_whitespace());
         let invalid = |key: Key| Message::new(key).with("fault", brief_text(text));
-        let time = |word: &str| duration(word).ok_or_else(|| invalid(keys::LAB_FAULT_TIME));
+        let time = |word: &str| {
+            duration::parse(word)
+                .filter(|ms| (1..=DURATION_MS_MAX).contains(ms))
+                .ok_or_else(|| invalid(keys::LAB_FAULT_TIME))
+        };
         let (words, mut lasts_ms) = match words.as_slice() {
             [rest @ .., "for", word] => (rest, Some(time(word)?)),
             words => (words, None),
@@ -268,15 +273,4 @@ fn role(words: &[&str]) -> Option<Role> {
         [id] if id.ends_with(|ch: char| ch.is_ascii_digit()) => Role::Named((*id).to_owned()),
         _ => return None,
     })
-}
-
-fn duration(word: &str) -> Option<Millis> {
-    let units = [("ms", 1), ("s", 1_000), ("m", 60_000)];
-    let ms = units.into_iter().find_map(|(unit, scale)| {
-        word.strip_suffix(unit)?
-            .parse::<Millis>()
-            .ok()?
-            .checked_mul(scale)
-    });
-    ms.filter(|ms| (1..=DURATION_MS_MAX).contains(ms))
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use orrery_analysis::arguments::ArgumentError;
+use orrery_model::base::duration;
 use orrery_model::base::json::{Json, Kind};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -124,7 +125,9 @@ impl Transcript {
             self.last = Some(line);
         } else {
             self.full_at = Some(at);
-            self.notice = Some(Message::new(keys::LAB_SCENARIO_FULL).with("seconds", at / 1_000));
+            self.notice = Some(
+                Message::new(keys::LAB_SCENARIO_FULL).with("seconds", duration::seconds_passed(at)),
+            );
         }
     }
 

@@ -1,5 +1,6 @@
 //! What the argument checks in npm/lib need to know about a text.
 
+use orrery::base::duration;
 use orrery::input::Text;
 use orrery::scenario;
 use wasm_bindgen::prelude::*;
@@ -18,4 +19,11 @@ pub fn repair_text(text: String) -> Result<JsValue, JsValue> {
 #[must_use]
 pub fn snapshot_of(text: &str) -> Option<String> {
     scenario::snapshot_of(text)
+}
+
+/// Parses a time such as `90s` or `1.5h` to milliseconds.
+#[wasm_bindgen(js_name = parseDuration)]
+#[must_use]
+pub fn parse_duration(text: &str) -> Option<f64> {
+    duration::parse(text).map(|ms| ms as f64)
 }

@@ -1,5 +1,6 @@
 //! The sentences of a deployment comparison.
 
+use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
 
 use super::script::SPREAD_MS;
@@ -27,10 +28,6 @@ impl Outcome {
             seconds(self.max_unconsumed_ms),
         ]
     }
-}
-
-const fn seconds(ms: u64) -> u64 {
-    (ms + 500) / 1000
 }
 
 pub(super) fn headline(outcomes: &[Outcome]) -> Message {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
@@ -12,7 +13,7 @@ use orrery_model::protocol::rules::RuleId;
 use serde::Serialize;
 
 use super::report::unread;
-use super::trend::{GroupTrend, Trend, duration};
+use super::trend::{GroupTrend, Trend};
 use crate::keys;
 use crate::volume::diff::{DiffGaps, DiffTotals};
 
@@ -175,8 +176,9 @@ fn headline(groups: &[GroupTrend], reversed: bool) -> Message {
 fn notes(groups: &[GroupTrend], totals: DiffTotals) -> Vec<Message> {
     let has = |trend| groups.iter().any(|group| group.trend == trend);
     let interval = match groups.iter().find_map(|group| group.interval_ms) {
-        Some(ms) => Message::new(keys::TABLES_DIFF_INTERVAL)
-            .with("time", vec![duration(ms.div_ceil(1_000))]),
+        Some(ms) => {
+            Message::new(keys::TABLES_DIFF_INTERVAL).with("time", vec![duration::approximate(ms)])
+        }
         None => Message::new(keys::TABLES_DIFF_NO_INTERVAL),
     };
     let is_same = groups

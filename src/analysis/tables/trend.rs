@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::tables::{Group, Offset};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
@@ -283,7 +284,13 @@ impl GroupTrend {
                 "items",
                 listed(partitions.iter().map(|change| change.name())),
             )
-            .with("left", Vec::from_iter(self.seconds_left.map(duration)));
+            .with(
+                "left",
+                Vec::from_iter(
+                    self.seconds_left
+                        .map(|seconds| duration::approximate(seconds.saturating_mul(1_000))),
+                ),
+            );
     }
 }
 
@@ -291,17 +298,4 @@ fn seconds_left((before, after): (u64, u64), interval_ms: u64) -> Option<u64> {
     let ms = (u128::from(after) * u128::from(interval_ms))
         .checked_div(before.checked_sub(after)?.into())?;
     u64::try_from(ms.div_ceil(1_000)).ok()
-}
-
-/// A time in its largest unit that keeps two digits.
-pub(super) fn duration(seconds: u64) -> Message {
-    let (unit, length) = match seconds {
-        ..120 => ("seconds", 1),
-        120..7_200 => ("minutes", 60),
-        7_200..172_800 => ("hours", 3_600),
-        _ => ("days", 86_400),
-    };
-    Message::new(keys::TABLES_DURATION)
-        .with("unit", unit)
-        .with("count", seconds.saturating_add(length / 2) / length)
 }

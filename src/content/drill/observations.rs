@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use orrery_diagnose::incident::{Incident, Protocol, Run, timer};
+use orrery_model::base::duration::Clock;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
@@ -150,7 +151,13 @@ fn log(run: &Run, line: fn(&Event) -> Option<Message>, locale: Locale) -> Vec<Ve
             line(event)?,
         );
         seen.insert((event.at / REPEAT_MS, source, text.clone()))
-            .then(|| row([&clock(event.at), source, &text.text_in(locale)]))
+            .then(|| {
+                row([
+                    &Clock::TimeOfDay.format(event.at),
+                    source,
+                    &text.text_in(locale),
+                ])
+            })
     });
     lines.collect()
 }
@@ -211,18 +218,4 @@ fn numbers(partitions: impl Iterator<Item = i32>) -> String {
         .map(|number| number.to_string())
         .collect::<Vec<_>>()
         .join(",")
-}
-
-fn clock(at: Millis) -> String {
-    let seconds = at / 1_000;
-    let time = format!(
-        "{:02}:{:02}:{:02}",
-        seconds / 3_600 % 24,
-        seconds / 60 % 60,
-        seconds % 60
-    );
-    match seconds / 86_400 {
-        0 => time,
-        days => format!("+{days}d {time}"),
-    }
 }

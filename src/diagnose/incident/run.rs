@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
@@ -14,7 +15,7 @@ use orrery_scenario::{self as scenario, ParseOptions};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::parameters::{MINUTE, Setting};
+use super::parameters::Setting;
 use super::script::{AUTO_COMMIT_MS, FAULT_AT, Script};
 use super::{Cause, Incident};
 use crate::keys;
@@ -112,7 +113,10 @@ impl Incident {
             events,
             description: Message::new(fault.description)
                 .with("member", self.member())
-                .with("duration", Vec::from_iter(self.duration().map(duration))),
+                .with(
+                    "duration",
+                    Vec::from_iter(self.duration().map(duration::rounded_up)),
+                ),
             symptom: fault.symptom,
         };
         // A drill stops before the symptom is over, and must not name it.
@@ -247,18 +251,6 @@ impl Measures {
 #[doc(hidden)]
 pub fn timer(event: &Event) -> &'static str {
     event.because.timer().map_or("none", Timer::as_str)
-}
-
-fn duration(ms: Millis) -> Message {
-    const HOUR: Millis = 60 * MINUTE;
-    let units = [
-        (keys::DURATION_DAYS, 24 * HOUR),
-        (keys::DURATION_HOURS, HOUR),
-        (keys::DURATION_SECONDS, 1_000),
-    ];
-    let unit = units.into_iter().find(|(_, unit)| ms >= 3 * unit);
-    let (key, unit) = unit.unwrap_or((keys::DURATION_MS, 1));
-    Message::new(key).with("count", ms.div_ceil(unit))
 }
 
 /// The most heartbeats and commits in one run.

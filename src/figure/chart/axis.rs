@@ -1,6 +1,7 @@
 //! The time axis, and the brackets that name timers.
 
 use orrery_analysis::ownership::TimerWait;
+use orrery_model::base::duration::Clock;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
@@ -62,7 +63,7 @@ impl Axis {
             let text = Text::new(match step {
                 86_400.. => format!("{} d", seconds / 86_400),
                 3_600.. => format!("{} h", seconds / 3_600),
-                _ => format!("{}:{:02}", seconds / 60, seconds % 60),
+                _ => Clock::Seconds.format(seconds * 1000),
             })
             .dim()
             .centred();

@@ -1,6 +1,7 @@
 //! A run's name and totals.
 
 use orrery_analysis::ownership::{Consumption, Lag, Ownership};
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{SUMMARY_WIDTH, Track};
@@ -33,11 +34,11 @@ impl Measure {
 pub(super) fn measures(ownership: &Ownership, lag: &Lag) -> Vec<Measure> {
     let unconsumed = Measure::new(
         keys::FIGURE_UNCONSUMED,
-        (ownership.unconsumed_ms() + 500) / 1000,
+        duration::seconds(ownership.unconsumed_ms()),
     );
     if let Some(observed) = &ownership.observed {
         let recovery = observed.recovery_ms.last().map(|ms| match ms {
-            Some(ms) => Measure::new(keys::FIGURE_RECOVERED, ms.div_ceil(1000)),
+            Some(ms) => Measure::new(keys::FIGURE_RECOVERED, duration::seconds_left(*ms)),
             None => Measure::new(keys::FIGURE_RECOVERING, 0),
         });
         let measures = [
@@ -78,7 +79,8 @@ impl Track {
 
 /// The time in which partitions had an owner that processed nothing, if there was any.
 pub(super) fn stalled(ownership: &Ownership) -> Option<Measure> {
-    let seconds = (ownership.total_ms(|what| matches!(what, Consumption::Stalled(_))) + 500) / 1000;
+    let seconds =
+        duration::seconds(ownership.total_ms(|what| matches!(what, Consumption::Stalled(_))));
     (seconds > 0).then(|| Measure::new(keys::FIGURE_STALLED, seconds))
 }
 

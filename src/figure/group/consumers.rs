@@ -1,6 +1,7 @@
 //! A card per consumer, with the time left in its session.
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_session::view::inspect::Activity;
@@ -156,7 +157,7 @@ fn status(member: &Member, options: GroupOptions<'_>, has_lane: bool) -> String 
         .filter(|left| *left > 0);
     let detail = match (member.activity, member.session, poll_left) {
         (_, _, Some(left)) => {
-            Some(Message::new(keys::FIGURE_POLL_LEFT).with("seconds", left.div_ceil(1000)))
+            Some(Message::new(keys::FIGURE_POLL_LEFT).with("seconds", duration::seconds_left(left)))
         }
         (Activity::Stopped, Some(_), _) => Some(keys::FIGURE_STILL_MEMBER.into()),
         (Activity::Stalled | Activity::Frozen, None, _) => Some(keys::FIGURE_NOT_MEMBER.into()),
@@ -227,11 +228,11 @@ fn ring(
             .timeout
             .map(|timeout| arc(RING_RADIUS, left, timeout, line, 4).class("session")),
     );
-    let seconds = left.div_ceil(1000);
+    let seconds = duration::seconds_left(left);
     let text = if seconds < 100 {
         format!("{seconds} s")
     } else {
-        format!("{}:{:02}", seconds / 60, seconds % 60)
+        Clock::Seconds.format(seconds * 1000)
     };
     card.add(Text::new(text).bold().centred().at(x, y));
     Some(

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Observed};
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_session::view::inspect::Activity;
@@ -59,8 +60,10 @@ pub(super) fn apply(
             member.activity = Activity::Stalled;
         }
         if ms >= NOTABLE_WAIT_MS || is_stalled && is_present {
-            member.described =
-                Some(Message::new(keys::FIGURE_NO_PROGRESS).with("seconds", ms / 1_000));
+            member.described = Some(
+                Message::new(keys::FIGURE_NO_PROGRESS)
+                    .with("seconds", duration::seconds_passed(ms)),
+            );
         }
     }
 }

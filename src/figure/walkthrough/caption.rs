@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Workload};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Locale, Message, grouped};
 use orrery_model::base::names::{shown, visible};
 use orrery_model::base::time::Millis;
@@ -198,7 +199,7 @@ fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -
 fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     let (history, workload) = (step.ownership(run), Workload::default());
     let rows = history.rows.iter();
-    let seconds = |counts| Value::Count((history.total_ms(counts) + 500) / 1000);
+    let seconds = |counts| Value::Count(duration::seconds(history.total_ms(counts)));
     Some(match name {
         "lag" => Value::Count(
             rows.map(|row| history.backlog(row, workload, run.session.now()).lag)

@@ -5,6 +5,7 @@ use strum::IntoEnumIterator as _;
 use super::place::Place;
 use super::{Setting, UnresolvedReason};
 use crate::log::VALUE_BYTES_MAX;
+use orrery_model::base::duration;
 
 /// A key that matters.
 #[derive(Clone)]
@@ -246,16 +247,8 @@ fn fallback(text: &str) -> Option<&str> {
 
 /// A duration such as `20s` or `PT20S`, in milliseconds.
 fn duration(text: &str) -> Option<u32> {
-    let text = text.to_lowercase();
-    let units = [("ms", 1_u32), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
-    units.into_iter().find_map(|(unit, scale)| {
-        let count: u32 = text
-            .trim_start_matches("pt")
-            .strip_suffix(unit)?
-            .parse()
-            .ok()?;
-        count.checked_mul(scale)
-    })
+    let ms = duration::parse(text.to_lowercase().trim_start_matches("pt"))?;
+    ms.try_into().ok()
 }
 
 /// The words of a key in lower case, split at punctuation and between the humps of camel case.

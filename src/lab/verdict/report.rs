@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
@@ -10,7 +11,6 @@ use serde::Serialize;
 
 use super::conditions::{Conditions, ProblemCode};
 use super::group::{Group, Recovery, Wait};
-use super::text::seconds;
 use super::{Limits, Observer, World};
 use crate::keys;
 use crate::records::PartitionKey;
@@ -273,7 +273,7 @@ impl Group {
             Message::new(key)
                 .with("partition", name(&wait.partition))
                 .with("member", quoted(&shortened(&wait.member)))
-                .with("seconds", seconds(wait.ms))
+                .with("seconds", tenths(wait.ms))
         };
         let counted = |key, count: Option<u64>| {
             Some(Message::new(key).with("count", count.filter(|count| *count > 0)?))
@@ -289,7 +289,7 @@ impl Group {
                 };
                 Message::new(key)
                     .with("fault", quoted(&recovery.fault))
-                    .with("seconds", seconds(recovery.took_ms.unwrap_or_default()))
+                    .with("seconds", tenths(recovery.took_ms.unwrap_or_default()))
             });
         let repeated = match report.processed_again {
             Some(_) => counted(keys::LAB_PROBLEM_PROCESSED_AGAIN, report.processed_again),

@@ -1,8 +1,8 @@
 //! A report as text for a terminal.
 
+use orrery_model::base::duration::{tenths, tenths_passed};
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::{Locale, Message};
-use orrery_model::base::time::Millis;
 
 use super::report::{GroupReport, Problem, Report, Status};
 use crate::keys;
@@ -49,15 +49,15 @@ fn lines(group: &GroupReport) -> impl Iterator<Item = Message> {
         }),
         (group.dropped > 0)
             .then(|| Message::new(keys::LAB_TEXT_DROPPED).with("count", group.dropped)),
-        Some(Message::new(keys::LAB_TEXT_WAIT).with("seconds", seconds(group.longest_wait_ms))),
+        Some(Message::new(keys::LAB_TEXT_WAIT).with("seconds", tenths(group.longest_wait_ms))),
     ];
     let faults = group.faults.iter().map(|fault| {
         let line = match fault.recovery_ms {
-            Some(ms) => Message::new(keys::LAB_TEXT_RECOVERED).with("seconds", seconds(ms)),
+            Some(ms) => Message::new(keys::LAB_TEXT_RECOVERED).with("seconds", tenths(ms)),
             None => Message::new(keys::LAB_TEXT_NOT_RECOVERED),
         };
         line.with("fault", quoted(&fault.fault))
-            .with("at", seconds(fault.at_ms))
+            .with("at", tenths_passed(fault.at_ms))
     });
     let unknown = group
         .unknown
@@ -81,8 +81,4 @@ fn problem(problem: &Problem) -> Message {
     Message::new(key)
         .with("code", <&str>::from(problem.code))
         .with("reason", vec![problem.text.clone()])
-}
-
-pub(super) fn seconds(ms: Millis) -> String {
-    format!("{}.{}", ms / 1_000, ms % 1_000 / 100)
 }

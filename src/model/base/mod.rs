@@ -2,6 +2,7 @@
 
 pub mod cast;
 pub mod collect;
+pub mod duration;
 pub mod error;
 pub mod hash;
 pub mod json;

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Interval;
 use js_sys::Date;
+use orrery::base::duration;
 use orrery::input::Steps;
 use yew::prelude::*;
 
@@ -184,7 +185,7 @@ pub fn Progress(props: &ProgressProps) -> Html {
                         { task_progress(task) }
                     } else if let Some(ms) = props.simulated_ms {
                         <div class="row">
-                            <p class="grow">{ say(keys::SHELL_SIMULATING).count("seconds", ms / 1000).text() }</p>
+                            <p class="grow">{ say(keys::SHELL_SIMULATING).count("seconds", duration::seconds_passed(ms)).text() }</p>
                             <button type="button" class="btn small" onclick={props.on_cancel.reform(|_| ())}>{ t(keys::COMMON_CANCEL) }</button>
                         </div>
                         <progress aria-label={t(keys::SHELL_PROGRESS)} />

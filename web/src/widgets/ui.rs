@@ -3,6 +3,7 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use orrery::assignment::Health;
+use orrery::base::duration::Clock;
 use orrery::base::messages::Message;
 use yew::prelude::*;
 
@@ -74,12 +75,7 @@ pub fn decimal(number: f64) -> String {
 
 /// Virtual time as `mm:ss.mmm`.
 pub fn clock(ms: u64) -> String {
-    format!("{:02}:{}", ms / 60_000, seconds(ms % 60_000))
-}
-
-/// Seconds as `ss.mmm`.
-pub fn seconds(ms: u64) -> String {
-    format!("{:02}.{:03}", ms / 1000, ms % 1000)
+    Clock::Millis.format(ms)
 }
 
 /// A shell command or other code, with a button that copies it.

@@ -169,12 +169,6 @@ tables-trend-time-left = The group consumed { $consumed } records while { $produ
 tables-trend-waiting = { $trend } Partitions with a lag and no new commit: { $count }. Their members commit others, so they may only be waiting for their turn. Compare again later.
 tables-trend-not-compared = { $trend } Partitions that are left out because a table has no committed offset for them: { $count }.
 tables-trend-former-topics = { $trend } Partitions that were not judged because no member consumes their topic: { $count }.
-tables-duration = { $count } { $unit ->
-    [minutes] min
-    [hours] h
-    [days] days
-   *[seconds] s
-}
 
 ## Conditions of analyze
 

@@ -108,12 +108,6 @@ tables-trend-time-left = 期间新增 { $produced } 条记录，该组消费了 
 tables-trend-waiting = { $trend }有 { $count } 个分区有积压且没有新的提交。其成员在提交其他分区，因此它们可能只是在排队。请稍后再比较一次。
 tables-trend-not-compared = { $trend }有 { $count } 个分区因某份表格中没有已提交的 Offset 而未计入。
 tables-trend-former-topics = { $trend }有 { $count } 个分区因其主题没有成员消费而未作判断。
-tables-duration = { $count } { $unit ->
-    [minutes] 分钟
-    [hours] 小时
-    [days] 天
-   *[seconds] 秒
-}
 
 ## Conditions of analyze
 

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use orrery_input::volume::{Content, Volume};
+use orrery_model::base::duration;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
@@ -56,8 +57,8 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
             } else {
                 BROKER_WITHOUT_RECENT_COMMITS
             };
-        let finding =
-            broker_finding(file, kind, broker).with("age", silence_ms.unsigned_abs() / 1_000);
+        let finding = broker_finding(file, kind, broker)
+            .with("age", duration::seconds_passed(silence_ms.unsigned_abs()));
         Some(finding.with_groups(active))
     };
     let alive = by_broker

@@ -2,6 +2,7 @@
 
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -145,8 +146,8 @@ fn missing_times(clock: &Clock, findings: &FindingList) -> Option<(Severity, Mes
 /// A frozen broker is detected only by comparison with brokers that still store commits.
 fn missing_writes(clock: &Clock, totals: &Totals) -> Option<(Severity, Message)> {
     let silence_ms = clock.silence_ms().filter(|_| totals.groups > 0)?;
-    let message =
-        Message::new(keys::VERDICT_NO_WRITES).with("age", silence_ms.unsigned_abs() / 1_000);
+    let message = Message::new(keys::VERDICT_NO_WRITES)
+        .with("age", duration::seconds_passed(silence_ms.unsigned_abs()));
     Some((Severity::Warning, message))
 }
 

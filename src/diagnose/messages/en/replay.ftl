@@ -33,10 +33,6 @@ fault-settings = The consumers start with their configured settings.
 fault-sync = A consumer joins, and no SyncGroup of the leader `{ $member }` arrives. The rebalance timeout is limited to 25 s, because the simulated consumers would rejoin after 30 s.
 fault-full = `{ $member }` starts when the group is at its limit.
 fault-member-id = The coordinator crashes, and `{ $member }` reaches the new one just after the other consumers.
-duration-ms = { $count } ms
-duration-seconds = { $count } s
-duration-hours = { $count } hours
-duration-days = { $count } days
 
 ## What a replay looks for
 

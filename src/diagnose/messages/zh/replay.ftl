@@ -33,10 +33,6 @@ fault-settings = 消费者以各自配置的设置启动。
 fault-sync = 一个消费者加入，而 leader `{ $member }` 的 SyncGroup 始终没有到达。重平衡超时被限制在 25 秒以内，因为模拟的消费者会在 30 秒后重新加入。
 fault-full = 该组已达到成员数上限时，`{ $member }` 启动。
 fault-member-id = 协调器崩溃，`{ $member }` 比其他消费者稍晚连接到新协调器。
-duration-ms = { $count } 毫秒
-duration-seconds = { $count } 秒
-duration-hours = { $count } 小时
-duration-days = { $count } 天
 
 ## What a replay looks for
 

@@ -131,3 +131,11 @@ move-alternate-down = Its fallback broker, { $broker }, is { $state }; another o
 move-alternates-changed = { $broker } is { $state }; its fallback changed with the number of alive brokers ({ $before } before, { $alive } now).
 # shared
 move-alternates-others = { $broker } is { $state }; its fallback changed because different brokers are alive.
+
+duration = { $count } { $unit ->
+    [ms] ms
+    [minutes] min
+    [hours] h
+    [days] days
+   *[seconds] s
+}

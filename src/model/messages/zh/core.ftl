@@ -118,3 +118,11 @@ move-alternates-others = { $broker } { $state ->
     [dead] 已宕机
    *[gone] 已不在列表中
 }；存活的 broker 不同，其后备 broker 随之改变。
+
+duration = { $count } { $unit ->
+    [ms] 毫秒
+    [minutes] 分钟
+    [hours] 小时
+    [days] 天
+   *[seconds] 秒
+}

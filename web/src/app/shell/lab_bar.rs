@@ -11,6 +11,7 @@ use crate::app::open::{self, Opener};
 use crate::app::{notice, progress};
 use crate::platform::{browser, dom};
 use crate::widgets::same::Same;
+use orrery::base::duration;
 
 /// The pause between two updates.
 const POLL_MS: u32 = 300;
@@ -116,6 +117,7 @@ fn open_copy(lab: Same<Lab>, opener: &Opener) {
 }
 
 fn incomplete(recording: &Recording) -> Option<String> {
-    let sentence = say(keys::LAB_INCOMPLETE).count("seconds", recording.ends_at / 1_000);
+    let sentence =
+        say(keys::LAB_INCOMPLETE).count("seconds", duration::seconds_passed(recording.ends_at));
     (!recording.complete).then(|| sentence.text())
 }

@@ -1,5 +1,6 @@
 //! Undo, Play, Step, the clock and the scrubber.
 
+use orrery::base::duration::Clock;
 use orrery::scenario::{Flavor, Stride};
 use yew::prelude::*;
 
@@ -202,7 +203,7 @@ fn scrubber(props: &ControlsProps) -> Html {
     );
     html! {
         <div class="drawer-scrubber">
-            <span role="timer">{ format!("{:02}:{:02}.{}", now / 60_000, now / 1000 % 60, now / 100 % 10) }</span>
+            <span role="timer">{ Clock::Tenths.format(now) }</span>
             <input type="range" min="0" max={end.to_string()} value={now.to_string()} aria-label={t(keys::DRAWER_TIME)}
                 aria-valuetext={format!("{}, {label}", ui::clock(now))} {oninput} {onkeydown} />
         </div>

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::base::duration::exact_seconds;
 use orrery::protocol::Timer;
 use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
@@ -225,7 +226,7 @@ pub fn timer_name(timer: Timer) -> String {
 /// A duration in seconds, without trailing zeros.
 pub fn duration(ms: u64) -> String {
     say(keys::DRAWER_SECONDS)
-        .arg("seconds", ms as f64 / 1000.0)
+        .arg("seconds", exact_seconds(ms))
         .text()
 }
 

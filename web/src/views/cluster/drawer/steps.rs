@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery::base::duration;
 use orrery::base::json::{self, Json, Kind};
 use orrery::session::{Edit, Session};
 use orrery::view::inspect;
@@ -172,7 +173,7 @@ struct StepEditorProps {
 fn StepEditor(props: &StepEditorProps) -> Html {
     let index = props.index;
     let action = &props.tab.document.actions()[index];
-    let seconds = use_state(|| (action.at as f64 / 1000.0).to_string());
+    let seconds = use_state(|| duration::exact_seconds(action.at));
     let text = use_state(|| Json::new(Kind::Array(action.steps.clone())).to_text());
     let error = use_state(|| None);
     let submit = |field: &UseStateHandle<String>,
@@ -213,12 +214,8 @@ fn StepEditor(props: &StepEditorProps) -> Html {
 }
 
 fn moved(index: usize, seconds: &str) -> Result<Edit, String> {
-    let seconds = seconds
-        .trim()
-        .parse::<f64>()
-        .ok()
-        .filter(|seconds| seconds.is_finite() && *seconds >= 0.0);
-    let at = (seconds.ok_or_else(|| t(keys::DRAWER_INVALID_TIME))? * 1000.0).round() as u64;
+    let at = duration::parse(&format!("{}s", seconds.trim()))
+        .ok_or_else(|| t(keys::DRAWER_INVALID_TIME))?;
     Ok(Edit::MoveAction { index, at })
 }
 

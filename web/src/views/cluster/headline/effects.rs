@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery::base::duration;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use orrery::session::{ActionKind, Outcome, Scene};
 
-use super::text::{counted, list, seconds, sentences};
+use super::text::{counted, list, sentences};
 use crate::app::messages::{keys, say, t};
 
 /// Why adding brokers moved groups, and which brokers that left empty.
@@ -48,7 +49,7 @@ pub fn pins(outcome: &Outcome) -> Option<String> {
 pub fn election(outcome: &Outcome) -> Option<String> {
     Some(
         say(keys::HEADLINE_ELECTION)
-            .arg("seconds", seconds(outcome.effects.election_ms?))
+            .arg("seconds", duration::tenths(outcome.effects.election_ms?))
             .text(),
     )
 }
@@ -59,7 +60,7 @@ pub fn removals(outcome: &Outcome) -> Option<String> {
     let timeout = outcome.effects.poll_timeout.as_ref().map(|(id, ms)| {
         say(keys::HEADLINE_POLL_TIMEOUT)
             .name("name", id)
-            .arg("seconds", f64::from(*ms) / 1000.0)
+            .arg("seconds", duration::exact_seconds((*ms).into()))
             .text()
     });
     let key = match outcome.effects.expired_sessions == removed {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::base::time::Millis;
+use orrery::base::duration;
 use orrery::protocol::event::RejectionReason;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
@@ -329,8 +329,8 @@ pub fn difference(difference: &Difference) -> String {
     };
     let sentence = match (difference.kaas, difference.kafka) {
         (Some(kaas), Some(kafka)) => say(keys::HEADLINE_TIMES)
-            .arg("kaas", seconds(kaas))
-            .arg("kafka", seconds(kafka)),
+            .arg("kaas", duration::tenths(kaas))
+            .arg("kafka", duration::tenths(kafka)),
         (Some(_), None) => only_in(Flavor::Kaas),
         (None, _) => only_in(Flavor::Kafka),
     };
@@ -340,10 +340,6 @@ pub fn difference(difference: &Difference) -> String {
             .text()
     });
     sentences([Some(sentence.arg("event", event).text()), next])
-}
-
-pub fn seconds(time: Millis) -> String {
-    format!("{:.1}", time as f64 / 1000.0)
 }
 
 /// The message, unless the count is zero.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::base::duration::exact_seconds;
 use orrery::client::{Command, Direction, Fault, GroupProtocol, NetworkFault, Pause};
 use orrery::figure::Mark;
 use orrery::session::Edit;
@@ -168,7 +169,7 @@ fn departure(consumer: &ConsumerDetail) -> Option<String> {
     if let Some(error) = consumer.fatal_error {
         return Some(failure(std::slice::from_ref(&consumer.id), error));
     }
-    let seconds = f64::from(consumer.settings.max_poll_interval_ms) / 1000.0;
+    let seconds = exact_seconds(consumer.settings.max_poll_interval_ms.into());
     Some(match consumer.departure? {
         Departure::PollTimeout => say(keys::INSPECTOR_POLL_TIMEOUT)
             .arg("seconds", seconds)

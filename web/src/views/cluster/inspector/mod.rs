@@ -15,6 +15,7 @@ mod subject;
 mod timers;
 mod what_if;
 
+use orrery::base::duration::tenths;
 use orrery::protocol::api::consumer_group::GroupType;
 use orrery::scenario::Flavor;
 use orrery::view::inspect;
@@ -193,6 +194,6 @@ pub(super) fn remainder(total: usize, shown: usize) -> Html {
 /// A duration with tenths of a second and its unit.
 fn duration(ms: u64) -> String {
     say(keys::INSPECTOR_SECONDS)
-        .name("seconds", &format!("{:.1}", ms as f64 / 1000.0))
+        .name("seconds", &tenths(ms))
         .text()
 }
