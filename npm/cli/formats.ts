@@ -1,4 +1,5 @@
 // Writes documents as text or Markdown, and results as JSON. All yield pieces, as the whole may not fit in memory.
+import { escapeMarkup } from "../lib/internal.js";
 import { LazyList } from "../lib/lazy-list.js";
 import type { Block } from "./document.ts";
 import { paint, type Tone, wrap } from "./terminal.ts";
@@ -115,7 +116,7 @@ function displayed(text: string): string {
 }
 
 function escapeInline(text: string): string {
-  return displayed(text).replace(/[\\`*_{}[\]<>|#~&$]/g, "\\$&");
+  return escapeMarkup(displayed(text));
 }
 
 /** A backtick in a name can only shift the code spans, and their content is never markup. */

@@ -149,3 +149,11 @@ export function parseGroupIds(text, files) {
 export function groupWarnings(group, redact = false) {
   return ask(() => core().groupWarnings(group, redact), { group: true });
 }
+
+/**
+ * Escapes Markdown's markup and mentions in a text without control characters.
+ * @param {string} text
+ */
+export function escapeMarkup(text) {
+  return core().escapeMarkup(text);
+}

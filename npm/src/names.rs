@@ -41,3 +41,10 @@ pub fn parse_group_ids(text: &str, files: Vec<JsFile>) -> Result<JsValue, JsValu
         .map_err(in_argument("groups"))?;
     to_js(&(list.ids, texts(&list.notes)))
 }
+
+/// Escapes Markdown's markup and mentions.
+#[wasm_bindgen(js_name = escapeMarkup)]
+#[must_use]
+pub fn escape_markup(text: &str) -> String {
+    orrery::base::markdown::escape_markup(text)
+}

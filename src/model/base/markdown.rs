@@ -5,15 +5,18 @@ use super::names;
 /// Escapes markup, mentions and line breaks.
 #[must_use]
 pub fn escape(text: &str) -> String {
-    let mut out = String::new();
-    for c in names::visible(text).chars() {
+    escape_markup(&names::visible(text))
+}
+
+/// Escapes markup and mentions in a text that has no control characters.
+#[must_use]
+pub fn escape_markup(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
         match c {
             '@' => out.push_str("&#64;"),
-            '<' => out.push_str("&lt;"),
-            '&' => out.push_str("&amp;"),
-            '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '~' | '#' | '!' | '$' => {
-                out.extend(['\\', c])
-            }
+            '\\' | '`' | '*' | '_' | '{' | '}' | '[' | ']' | '<' | '>' | '|' | '#' | '~' | '&'
+            | '$' => out.extend(['\\', c]),
             _ => out.push(c),
         }
     }
