@@ -5,17 +5,21 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { describe, test } from "node:test";
+import { after, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { runScenario } from "kaas-orrery";
 
 import { labWithClients, until } from "./support/kafka.mjs";
 import { cli, home } from "./support/project.mjs";
+import { assertCompiles, satisfies } from "./types/compiler.mjs";
 
 const program = join(home, "dist/cli.js");
 const SERVICE = [process.execPath, fileURLToPath(new URL("support/service.mjs", import.meta.url))];
 const CLUSTER = { flavor: "kafka", topics: { events: 3 }, config: { "group.initial.rebalance.delay.ms": 0 } };
 const FLAGS = "--no-page --flavor kafka --topic events:3 --config group.initial.rebalance.delay.ms=0".split(" ");
+
+/** The results of each run, as statements that must satisfy lab.d.ts. */
+const samples = new Set();
 
 /** Runs the service, and counts its records from its own output and its committed offsets. */
 async function judge(t, defect, options, labOptions) {
@@ -23,6 +27,9 @@ async function judge(t, defect, options, labOptions) {
   const lines = [];
   const output = (line) => lines.push(line);
   const report = await clients.lab.run({ command: [...SERVICE, defect], printsRecords: true, output, ...options });
+  samples.add(satisfies(report, "lab.LabReport"));
+  samples.add(satisfies(clients.lab.brokers, "lab.LabBroker[]"));
+  samples.add(satisfies(clients.lab.scenario(), "lab.SavedScenario"));
   const done = lines.filter((line) => line.startsWith("done "));
   const distinct = new Set(done);
   const [{ partitions }] = await (await clients.admin()).fetchOffsets({ groupId: "billing", topics: ["events"] });
@@ -47,6 +54,8 @@ function assertEnded(lines) {
 }
 
 describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
+  after(() => assertCompiles([...samples]));
+
   for (const flavor of ["kafka", "kaas"]) {
     test(`that is correct passes through faults of ${flavor} and of its instances`, async (t) => {
       const faults = ["shutdown the coordinator of billing", "crash instance 2", "roll instances"];

@@ -43,12 +43,13 @@ export function isUnion(names, type) {
   return satisfies(Object.fromEntries(names.map((name) => [name, true])), `Record<NonNullable<${type}>, true>`);
 }
 
-/** Compiles the statements in strict mode, with the package's types in scope as `api`. */
+/** Compiles the statements in strict mode, with the package's types in scope as `api` and the lab's as `lab`. */
 export function assertCompiles(statements) {
   const cwd = folder();
-  copyFileSync(join(home, "dist/types.d.ts"), join(cwd, "api.d.ts"));
-  writeFileSync(join(cwd, "check.ts"), ['import type * as api from "./api.js";', ...statements].join("\n"));
-  const compilerOptions = { module: "nodenext", lib: ["es2022"], types: [], strict: true, noEmit: true };
+  for (const name of ["types.d.ts", "lab.d.ts"]) copyFileSync(join(home, "dist", name), join(cwd, name));
+  const imports = ['import type * as api from "./types.js";', 'import type * as lab from "./lab.js";'];
+  writeFileSync(join(cwd, "check.ts"), [...imports, ...statements].join("\n"));
+  const compilerOptions = { module: "nodenext", lib: ["es2022", "dom"], types: [], strict: true, noEmit: true };
   writeFileSync(join(cwd, "tsconfig.json"), JSON.stringify({ compilerOptions, files: ["check.ts"] }));
   const result = spawnSync(join(tests, "../node_modules/.bin/tsc"), { cwd, encoding: "utf8", maxBuffer: 2 ** 28 });
   assert.ifError(result.error);
