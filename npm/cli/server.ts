@@ -1,7 +1,15 @@
 // The HTTP server behind `kaas-orrery open` and `cargo xtask serve`. It listens on 127.0.0.1 only.
 import type { VolumeFile } from "../types.d.ts";
 import { warn } from "./output.ts";
-import { createSiteServer, type DataRoute, isRead, listenOnFirstFree, newToken, type PortRange, type Reply } from "./site.ts";
+import {
+  createSiteServer,
+  type DataRoute,
+  isRead,
+  listenOnFirstFree,
+  newToken,
+  type PortRange,
+  type Reply,
+} from "./site.ts";
 import { reasonOf, UsageError } from "./usage.ts";
 
 export type VolumeSource = () => Promise<VolumeFile[]>;

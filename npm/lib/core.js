@@ -11,15 +11,19 @@ export function core() {
   return ready ? bindings : notInitialized();
 }
 
-/** @param {BufferSource} bytes The content of core.wasm. */
+/**
+ * @param {BufferSource} bytes The content of core.wasm.
+ * @returns {WebAssembly.Exports}
+ */
 export function loadSync(bytes) {
   try {
-    bindings.initSync({ module: bytes });
+    const exports = bindings.initSync({ module: bytes });
     register(bindings);
+    ready = true;
+    return /** @type {any} */ (exports);
   } catch (thrown) {
     throw asFailure(thrown) ?? thrown;
   }
-  ready = true;
 }
 
 /** @type {Promise<unknown> | undefined} */

@@ -18,9 +18,16 @@ const siteInputs = await buildSite();
 await buildPackage(siteInputs);
 
 printRow("size in bytes", "raw", "gzip");
-for (const path of ["dist/web/app.js", "dist/orrery.html", "npm/dist/core.wasm", "npm/dist/lab.wasm"]) {
+for (const [name, path = name] of [
+  ["dist/web/app.js"],
+  ["dist/orrery.html"],
+  ["npm/dist/core.wasm"],
+  ["  inline, first", "target/bindgen/inline-first.wasm"],
+  ["  inline, second", "target/bindgen/inline-second.wasm"],
+  ["npm/dist/lab.wasm"],
+]) {
   const bytes = readFileSync(path);
-  printRow(path, bytes.length, gzipSync(bytes).length);
+  printRow(name, bytes.length, gzipSync(bytes).length);
 }
 
 /**

@@ -2,6 +2,8 @@
 // Fills in the template index.html. Its content security policy allows the built script by hash, and no other.
 import { createHash } from "node:crypto";
 
+import { replaceOnce } from "./text.js";
+
 const SCRIPT = '<script type="module" src="app.js"></script>';
 
 /**
@@ -77,16 +79,4 @@ function escapeScript(script) {
 /** @param {string} text */
 function hash(text) {
   return `sha256-${createHash("sha256").update(text).digest("base64")}`;
-}
-
-/**
- * Fails the build if the template has changed, so that no page ships with an incomplete policy.
- * @param {string} page
- * @param {string} from
- * @param {string} to
- */
-function replaceOnce(page, from, to) {
-  const parts = page.split(from);
-  if (parts.length !== 2) throw new Error(`index.html contains "${from}" ${parts.length - 1} times, expected once`);
-  return parts.join(to);
 }

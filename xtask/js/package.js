@@ -6,6 +6,7 @@ import { basename, dirname, resolve } from "node:path";
 import { build } from "esbuild";
 
 import { notices } from "./notices.js";
+import { replaceOnce } from "./text.js";
 
 const COPIES = {
   "docs/reference/FINDINGS.md": "npm/dist/FINDINGS.md",
@@ -47,7 +48,11 @@ export async function buildPackage(siteInputs) {
     if (/\.d\.c?ts$/.test(name)) cpSync(`npm/${name}`, `npm/dist/${name}`);
   }
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
-  writeFileSync("npm/dist/core-base64.js", `export default "${readFileSync("npm/dist/core.wasm", "base64")}";\n`);
+  const encoded = ["first", "second"].map(
+    (name) => `export const ${name} = "${readFileSync(`target/bindgen/inline-${name}.wasm`, "base64")}";
+`,
+  );
+  writeFileSync("npm/dist/core-base64.js", encoded.join(""));
 
   // For Jest, whose require() cannot load an ES module. Node's can, and gets lab.js.
   await build({
@@ -78,9 +83,15 @@ export async function buildCommand(directory, modules) {
   cpSync("dist/web", `${directory}/site`, { recursive: true });
   for (const name of modules) {
     cpSync(`target/bindgen/${name}_bg.wasm`, `${directory}/${name}.wasm`);
-    cpSync(`target/bindgen/${name}.d.ts`, `${directory}/${name}-glue.d.ts`);
-    const glue = readFileSync(`target/bindgen/${name}.js`, "utf8");
-    writeFileSync(`${directory}/${name}-glue.js`, glue.replace(`./${name}.d.ts`, `./${name}-glue.d.ts`));
+    // wasm-bindgen has no option for further imports, which the first module of `kaas-orrery/inline` has.
+    const imports = `"./${name}_bg.js": import0,`;
+    const glue = replaceOnce(readFileSync(`target/bindgen/${name}.js`, "utf8"), imports, `${imports} ...moreImports,`);
+    writeFileSync(
+      `${directory}/${name}-glue.js`,
+      `${glue.replace(`./${name}.d.ts`, `./${name}-glue.d.ts`)}\nexport const moreImports = {};\n`,
+    );
+    const types = readFileSync(`target/bindgen/${name}.d.ts`, "utf8");
+    writeFileSync(`${directory}/${name}-glue.d.ts`, `${types}\nexport const moreImports: WebAssembly.Imports;\n`);
   }
 
   const { metafile } = await build({

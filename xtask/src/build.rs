@@ -1,13 +1,13 @@
 //! Compiles the Wasm modules, generates their JavaScript glue and runs the bundler.
 
-use std::{env, path::PathBuf, process::Command, thread};
+use std::{env, fs, path::PathBuf, process::Command, thread};
 
 use anyhow::{Context as _, Result, ensure};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{
     command::{Run as _, cargo, command},
-    setup,
+    inline, setup,
     workspace::{WASM_TARGET, root, target_dir},
 };
 
@@ -102,6 +102,7 @@ pub fn cargo_build(modules: &[Module], profile: Profile) -> Result<Command> {
 fn bindgen(module: &Module, profile: Profile) -> Result<()> {
     let Module { name, artifact, .. } = module;
     let directory = target_dir().join(WASM_TARGET).join(profile.name());
+    let is_library = *name == LIBRARY.name;
     let mut output = Bindgen::new()
         .input_path(directory.join(artifact))
         .out_name(name)
@@ -110,7 +111,8 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
         // Node, bundlers and the page each supply the module's bytes in their own way.
         .omit_default_module_path(true)
         .remove_producers_section(true)
-        .remove_name_section(profile == Profile::Release)
+        // The library is divided by its functions' names, and loses them then.
+        .remove_name_section(profile == Profile::Release && !is_library)
         .generate_output()
         .with_context(|| format!("wasm-bindgen failed on {artifact}"))?;
     for import in output.wasm().imports.iter() {
@@ -128,21 +130,16 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
     );
     let directory = root().join("target/bindgen");
     output.emit(&directory)?;
-    if *name == LIBRARY.name && profile == Profile::Release {
-        check_size(directory.join("core_bg.wasm").metadata()?.len())?;
+    if is_library {
+        let path = |name| directory.join(format!("{name}.wasm"));
+        let modules = inline::divide(&fs::read(path("core_bg"))?, profile == Profile::Dev)?;
+        if profile == Profile::Release {
+            modules.check_sizes()?;
+        }
+        fs::write(path("core_bg"), modules.whole)?;
+        fs::write(path("inline-first"), modules.first)?;
+        fs::write(path("inline-second"), modules.second)?;
     }
-    Ok(())
-}
-
-/// `kaas-orrery/inline` compiles `core.wasm` synchronously. On the main thread, Chromium refuses a larger module.
-const CORE_BYTES_MAX: u64 = 8 << 20;
-
-fn check_size(bytes: u64) -> Result<()> {
-    ensure!(
-        bytes <= CORE_BYTES_MAX,
-        "core.wasm has {bytes} bytes, but `kaas-orrery/inline` cannot load more than {CORE_BYTES_MAX} \
-         in Chromium: see \"Size\" in docs/ARCHITECTURE.md"
-    );
     Ok(())
 }
 
@@ -178,15 +175,3 @@ const LAB: Module = Module {
     package: "orrery-npm-lab",
     artifact: "orrery_npm_lab.wasm",
 };
-
-#[cfg(test)]
-mod tests {
-    use super::check_size;
-
-    #[test]
-    fn a_core_beyond_8_mib_fails_the_build() {
-        assert!(check_size(8_388_608).is_ok());
-        let error = check_size(8_388_609).unwrap_err().to_string();
-        assert!(error.starts_with("core.wasm has 8388609 bytes"), "{error}");
-    }
-}

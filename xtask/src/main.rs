@@ -4,6 +4,7 @@
 
 mod build;
 mod command;
+mod inline;
 mod interop;
 mod record;
 mod serve;
