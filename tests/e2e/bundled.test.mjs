@@ -28,11 +28,12 @@ function app(t, from) {
   const folder = mkdtempSync(fileURLToPath(new URL("../../target/bundled-", import.meta.url)));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   writeFileSync(join(folder, "index.html"), '<!doctype html><link rel="icon" href="data:,"><script type="module" src="./app.js"></script>');
-  writeFileSync(join(folder, "app.js"), `import { init, Cluster, coordinatorFor } from "${from}";
+  writeFileSync(join(folder, "app.js"), `import { init, Cluster, coordinatorFor, diagnose } from "${from}";
 await init();
 const brokers = ["kaas-0", "kaas-1", "kaas-2"];
 const cluster = new Cluster({ brokers }).apply({ cluster: "touch", group: "search" });
-document.title = [coordinatorFor("search", { brokers, alive: brokers }).coordinator, cluster.state().groups[0].id].join(" ");
+document.title = [coordinatorFor("search", { brokers, alive: brokers }).coordinator, cluster.state().groups[0].id,
+  diagnose("Member m-1 in group billing has failed, removing it from the group").diagnoses[0].cause].join(" ");
 `);
   return folder;
 }
@@ -44,4 +45,4 @@ async function answer(t, folder) {
   return page.title();
 }
 
-const ANSWER = "kaas-1 search";
+const ANSWER = "kaas-1 search session-timeout";

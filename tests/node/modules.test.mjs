@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { home } from "./support/project.mjs";
+import { home, tests } from "./support/project.mjs";
 
 const USE = `
   seen.hash = orrery.fnv1a32("a");
@@ -31,6 +31,29 @@ for (const entry of ["node.js", "inline.js"]) {
     assert.deepEqual(run(entry, `${USE} await orrery.init();`, countInstances), { ...USED, instances: 1 });
   });
 }
+
+test("inline.js loads its second module on first use, and gives the results of node.js", () => {
+  const setup = `
+    let instances = 0;
+    WebAssembly.Instance = class extends WebAssembly.Instance {
+      constructor(...args) { super(...args); instances++; }
+    };
+    const read = (path) => readFileSync(${JSON.stringify(tests)} + path, "utf8");
+  `;
+  const script = `
+    const scenario = read("scenarios/clients/client-crash-is-missed-after-the-session.json");
+    const { brokers } = orrery.parseAssignment(read("cases/inputs/clean/assignment.json"));
+    seen.simulated = [brokers, orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] }), orrery.runScenario(scenario)];
+    seen.instances = [instances];
+    const files = [{ path: "assignment.json", kind: "file", text: read("cases/inputs/clean/assignment.json") }];
+    seen.analyzed = [orrery.analyze(files), orrery.plan(files, { restart: "all" }), orrery.compareDeployment({ consumers: 2 })];
+    seen.diagnosed = orrery.diagnose(read("cases/logs/reports/01/input.log"));
+    seen.drawn = orrery.figure(scenario);
+    try { orrery.runScenario("{"); } catch (error) { seen.error = error.message; }
+    seen.instances.push(instances);
+  `;
+  assert.deepEqual(run("inline.js", script, setup), { ...run("node.js", script, setup), instances: [1, 2] });
+});
 
 test("inline.js works without a native base64 decoder", () => {
   assert.deepEqual(run("inline.js", USE, "delete Uint8Array.fromBase64; delete globalThis.Buffer;"), USED);
