@@ -159,18 +159,20 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
         let lines = settings
             .lines
             .iter()
-            .map(|(key, line)| (*key, *line, settings.doubts.get(key).copied()));
+            .map(|(key, line)| (*key, *line, settings.unresolved.get(key).copied()));
         lines
-            .filter(|(key, _, doubt)| {
-                doubt.is_some() || key.is_number() && settings.number(*key).is_none()
+            .filter(|(key, _, reason)| {
+                reason.is_some() || key.is_number() && settings.number(*key).is_none()
             })
-            .map(|(key, line, doubt)| (settings.file, line, key, doubt))
+            .map(|(key, line, reason)| (settings.file, line, key, reason))
     });
     // Consumers that inherit a key share its note.
     let unreadable = unreadable.collect::<BTreeSet<_>>().into_iter();
-    let unreadable = unreadable.map(|(file, line, key, doubt)| {
-        let message = match doubt {
-            Some(doubt) => Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(doubt)),
+    let unreadable = unreadable.map(|(file, line, key, reason)| {
+        let message = match reason {
+            Some(reason) => {
+                Message::new(keys::NOTE_UNRESOLVED).with("reason", <&str>::from(reason))
+            }
             None => Message::new(keys::NOTE_NOT_A_NUMBER),
         };
         message

@@ -52,7 +52,7 @@ impl Log {
     }
 
     /// The last stable offset: no open transaction has records before it.
-    pub(super) fn stable_end(&self) -> i64 {
+    pub(super) fn last_stable_offset(&self) -> i64 {
         let first = self.open.values().copied().min();
         first.unwrap_or(self.end).max(self.start)
     }

@@ -87,7 +87,7 @@ impl Lab {
             }
             self.backend
                 .observer
-                .excuse(now + fault.lasts_ms.unwrap_or(0));
+                .suspend_deadlines_until(now + fault.lasts_ms.unwrap_or(0));
         }
         let notice = Message::new(keys::LAB_FAULT_UNUSED).with("fault", quoted(&fault.text));
         self.fault = Some(RunningFault {
@@ -151,12 +151,12 @@ impl Lab {
         self.backend.check_groups();
         self.backend
             .observer
-            .report(conditions, &self.backend.world())
+            .report(conditions, &self.backend.state())
     }
 
     /// The recent past of a group's real consumers, for figures.
     #[must_use]
     pub fn observed(&self, group: &str) -> Option<Observed> {
-        self.backend.observer.observed(group, &self.backend.world())
+        self.backend.observer.observed(group, &self.backend.state())
     }
 }

@@ -85,7 +85,7 @@ fn quoting<'a>(
     // The environment may replace a placeholder's fallback.
     let is_assumed = set
         .clone()
-        .any(|(settings, key)| settings.doubts.contains_key(key));
+        .any(|(settings, key)| settings.unresolved.contains_key(key));
     let confidence = if is_assumed && confidence == High {
         Medium
     } else {

@@ -139,7 +139,7 @@ impl Store {
         let key = (
             settings.file,
             settings.values.clone(),
-            settings.doubts.clone(),
+            settings.unresolved.clone(),
         );
         if self.settings.len() < SETTINGS_MAX {
             self.settings.entry(key).or_insert(settings);

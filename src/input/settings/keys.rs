@@ -184,12 +184,13 @@ enum Unit {
 
 /// `None` if the key is not set.
 fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
-    let doubtful = |doubt| (!setting.is_id()).then_some(Fact::Value(setting, None, Some(doubt)));
+    let unresolved =
+        |reason| (!setting.is_id()).then_some(Fact::Value(setting, None, Some(reason)));
     let Some(text) = text.map(|text| text.trim().trim_start_matches(['"', '\''])) else {
-        return doubtful(UnresolvedReason::Placeholder);
+        return unresolved(UnresolvedReason::Placeholder);
     };
     // Each replica has its own value of a variable for the instance id.
-    let (text, doubt) = match fallback(text).filter(|_| setting != Setting::Instance) {
+    let (text, reason) = match fallback(text).filter(|_| setting != Setting::Instance) {
         Some(text) => (
             text,
             (!setting.is_id()).then_some(UnresolvedReason::Fallback),
@@ -198,8 +199,8 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
     };
     let value = setting.value(text);
     let is_variable = value.contains(['$', '{']) || value.starts_with(['@', '<', '%']);
-    if is_variable || doubt.is_some() && value.is_empty() {
-        return doubtful(UnresolvedReason::Placeholder);
+    if is_variable || reason.is_some() && value.is_empty() {
+        return unresolved(UnresolvedReason::Placeholder);
     }
     if matches!(value.as_str(), "null" | "~")
         || value.len() > VALUE_BYTES_MAX
@@ -208,10 +209,10 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
         return None;
     }
     if !setting.is_number() {
-        return Some(Fact::Value(setting, Some(value), doubt));
+        return Some(Fact::Value(setting, Some(value), reason));
     }
     let number = match (value.parse::<u32>(), unit) {
-        (Ok(..1_000), Unit::Unknown) => return doubtful(UnresolvedReason::Unit),
+        (Ok(..1_000), Unit::Unknown) => return unresolved(UnresolvedReason::Unit),
         (Ok(number), Unit::Named(scale)) => number.checked_mul(scale),
         (Ok(number), _) => Some(number),
         (Err(_), Unit::InKey | Unit::Named(_)) => None,
@@ -221,7 +222,7 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
     Some(Fact::Value(
         setting,
         Some(number.map_or_else(String::new, |number| number.to_string())),
-        doubt,
+        reason,
     ))
 }
 

@@ -2,7 +2,7 @@
 //!
 //! `text` and `yaml` turn a file into keys with their paths. `keys` finds among them those of
 //! [`Setting`], so no password or JAAS configuration is ever held, and `place` says whose each is.
-//! `owners` applies precedence, and records a [`UnresolvedReason`] for each value that it cannot resolve.
+//! `owners` applies precedence, and records an [`UnresolvedReason`] for each value that it cannot resolve.
 
 mod keys;
 mod owners;

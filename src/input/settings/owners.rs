@@ -22,7 +22,7 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
             .any(|mention| mention.place.is_kafka && place.inherits(&mention.place));
         if !is_kafka && (settings.lines.len() < 2 || settings.lines.keys().all(|key| key.is_id())) {
             settings.lines.retain(|key, _| !key.is_id());
-            settings.doubts = settings
+            settings.unresolved = settings
                 .lines
                 .keys()
                 .map(|key| (*key, UnresolvedReason::Owner))
@@ -49,11 +49,11 @@ pub(super) fn resolve(mentions: &[Mention], is_overlay: bool) -> Option<Vec<Sett
 pub(super) fn add_unread(owners: &mut Vec<Settings>, unread: impl Iterator<Item = (Setting, u64)>) {
     let mut alone = Settings::default();
     for (setting, line) in unread {
-        add_doubt(&mut alone, setting, UnresolvedReason::Syntax, line);
+        add_unresolved(&mut alone, setting, UnresolvedReason::Syntax, line);
     }
     for owner in owners.iter_mut().filter(|owner| owner.is_of_consumer()) {
         for (setting, line) in &alone.lines {
-            add_doubt(owner, *setting, UnresolvedReason::Syntax, *line);
+            add_unresolved(owner, *setting, UnresolvedReason::Syntax, *line);
         }
     }
     owners.extend((!alone.lines.is_empty()).then_some(alone));
@@ -164,7 +164,7 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
     applying.sort_by_cached_key(|mention| precedence(mention));
     let mut settings = Settings::default();
     for (index, mention) in applying.iter().enumerate() {
-        let Fact::Value(setting, value, doubt) = &mention.fact else {
+        let Fact::Value(setting, value, reason) = &mention.fact else {
             continue;
         };
         let mut rivals = applying.iter().take(index).filter(|other| {
@@ -173,20 +173,22 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
         });
         let is_ambiguous = rivals
             .any(|other| other.fact != mention.fact && !(other.last_wins && mention.last_wins));
-        let (value, doubt) = match is_ambiguous {
+        let (value, reason) = match is_ambiguous {
             true => (
                 &None,
                 (!setting.is_id()).then_some(UnresolvedReason::Ambiguous),
             ),
-            false => (value, *doubt),
+            false => (value, *reason),
         };
         settings.lines.insert(*setting, mention.line);
         settings.values.remove(setting);
-        settings.doubts.remove(setting);
+        settings.unresolved.remove(setting);
         settings
             .values
             .extend(value.clone().map(|value| (*setting, value)));
-        settings.doubts.extend(doubt.map(|doubt| (*setting, doubt)));
+        settings
+            .unresolved
+            .extend(reason.map(|reason| (*setting, reason)));
     }
     settings
 }
@@ -197,7 +199,7 @@ fn add_missing(settings: &mut Settings, place: &Place, mentions: &[Mention], is_
     for setting in DEFAULTED {
         for mention in mentions {
             let is_above = place.scope.starts_with(&mention.place.scope);
-            let doubt = match mention.fact {
+            let reason = match mention.fact {
                 Fact::Value(own, ..) if own == setting && place.may_inherit(&mention.place) => {
                     UnresolvedReason::Inherited
                 }
@@ -206,18 +208,18 @@ fn add_missing(settings: &mut Settings, place: &Place, mentions: &[Mention], is_
                 Fact::Include if is_above => UnresolvedReason::Elsewhere,
                 _ => continue,
             };
-            add_doubt(settings, setting, doubt, mention.line);
+            add_unresolved(settings, setting, reason, mention.line);
         }
         if is_overlay {
-            add_doubt(settings, setting, UnresolvedReason::Elsewhere, own_line);
+            add_unresolved(settings, setting, UnresolvedReason::Elsewhere, own_line);
         }
     }
 }
 
 /// Adds a doubt about a key that is not set.
-fn add_doubt(settings: &mut Settings, setting: Setting, doubt: UnresolvedReason, line: u64) {
+fn add_unresolved(settings: &mut Settings, setting: Setting, reason: UnresolvedReason, line: u64) {
     if let Entry::Vacant(entry) = settings.lines.entry(setting) {
         entry.insert(line);
-        settings.doubts.insert(setting, doubt);
+        settings.unresolved.insert(setting, reason);
     }
 }

@@ -117,8 +117,8 @@ pub struct Settings {
     /// Whether a manifest runs several consumers with them.
     pub is_replicated: bool,
     pub values: BTreeMap<Setting, String>,
-    /// The keys that must not count as their default. Only a [`UnresolvedReason::Fallback`] has a value too.
-    pub doubts: BTreeMap<Setting, UnresolvedReason>,
+    /// The keys that must not count as their default. Only an [`UnresolvedReason::Fallback`] has a value too.
+    pub unresolved: BTreeMap<Setting, UnresolvedReason>,
     pub lines: BTreeMap<Setting, u64>,
 }
 

@@ -150,7 +150,7 @@ fn read_log(
     is_committed: bool,
     budget: &mut Budget,
 ) -> Result<(PartitionData, i64), ResponseError> {
-    let (first, stable_end) = (wanted.fetch_offset, log.stable_end());
+    let (first, last_stable_offset) = (wanted.fetch_offset, log.last_stable_offset());
     if !(log.start..=log.end).contains(&first) {
         return Err(ResponseError::OffsetOutOfRange);
     }
@@ -159,7 +159,7 @@ fn read_log(
         .min(budget.used + size(wanted.partition_max_bytes));
     let (mut records, mut end) = (Vec::new(), first);
     let batches = log.batches_from(first);
-    for batch in batches.take_while(|batch| !is_committed || batch.end() <= stable_end) {
+    for batch in batches.take_while(|batch| !is_committed || batch.end() <= last_stable_offset) {
         // The first batch may exceed the limits, so that the consumer makes progress.
         if budget.used > 0 && budget.used + batch.bytes.len() > limit {
             budget.is_final = true;
@@ -184,7 +184,7 @@ fn read_log(
         });
     let data = PartitionData::default()
         .with_high_watermark(log.end)
-        .with_last_stable_offset(stable_end)
+        .with_last_stable_offset(last_stable_offset)
         .with_log_start_offset(log.start)
         .with_aborted_transactions(is_committed.then(|| aborted.collect()))
         .with_records(Some(records.into()));

@@ -57,7 +57,7 @@ pub(super) fn list(backend: &mut Backend, frame: &Frame) -> Handled {
 /// Returns an offset and its timestamp.
 fn find(log: &Log, time: i64, is_committed: bool) -> Option<(i64, i64)> {
     let end = if is_committed {
-        log.stable_end()
+        log.last_stable_offset()
     } else {
         log.end
     };

@@ -36,7 +36,7 @@ use super::topology::{OFFSETS_TOPIC, Topology};
 use super::transactions::{Coordinator, Markers};
 use super::transcript::Transcript;
 use super::usage::{GroupUsage, Stored};
-use super::verdict::{Observer, Sender, World};
+use super::verdict::{LabState, Observer, Sender};
 use crate::keys;
 
 /// How often the simulation's request log is emptied.
@@ -181,17 +181,17 @@ impl Backend {
         });
         if std::mem::take(&mut self.network.has_blocked) || self.network.has_cut() || blocks_commits
         {
-            self.observer.excuse(self.simulation.now());
+            self.observer.suspend_deadlines_until(self.simulation.now());
         }
-        self.observer.check(&World {
+        self.observer.check(&LabState {
             simulation: &self.simulation,
             topology: &self.topology,
             records: &self.records,
         });
     }
 
-    pub(super) const fn world(&self) -> World<'_> {
-        World {
+    pub(super) const fn state(&self) -> LabState<'_> {
+        LabState {
             simulation: &self.simulation,
             topology: &self.topology,
             records: &self.records,
@@ -342,7 +342,7 @@ impl Backend {
                 {
                     let given = text_of(&response, "memberId").filter(|id| !id.is_empty());
                     sender.member = given.map_or(sender.member, Arc::from);
-                    self.observer.hear(sender, envelope.at);
+                    self.observer.record_member_request(sender, envelope.at);
                 }
                 self.transcript
                     .add_response(envelope.at, envelope.request, &response);
@@ -381,12 +381,12 @@ impl Backend {
         if std::mem::take(&mut self.markers.has_merged) {
             self.hint(keys::LAB_KAAS_MARKER_REPLACED.into());
         }
-        let world = World {
+        let lab = LabState {
             simulation: &self.simulation,
             topology: &self.topology,
             records: &self.records,
         };
-        self.observer.observe(event, &world);
+        self.observer.observe(event, &lab);
         match &event.what {
             EventKind::BrokerStopped => self.stopped.extend(event.broker.clone()),
             EventKind::OffsetsStored { offsets, .. } if input == Input::Simulated => {

@@ -8,7 +8,7 @@ use orrery_model::protocol::group::GroupState;
 
 use super::history::History;
 use super::progress::{Counts, Progress};
-use super::{Limits, World};
+use super::{LabState, Limits};
 use crate::records::PartitionKey;
 
 /// Older faults are forgotten.
@@ -29,11 +29,11 @@ pub(super) struct Group {
     past: Counts,
     pub(super) recoveries: VecDeque<Recovery>,
     /// The last time at which a fault kept it from working. It may be in the future.
-    pub(super) excused_until: Millis,
+    pub(super) deadlines_suspended_until: Millis,
     pub(super) longest_wait_ms: Millis,
     /// The longest wait beyond its limit with an owner that heartbeats, and without one.
     pub(super) stall: Option<Wait>,
-    pub(super) neglect: Option<Wait>,
+    pub(super) longest_unconsumed: Option<Wait>,
     pub(super) history: History,
 }
 
@@ -70,10 +70,10 @@ impl Group {
     }
 
     /// Replaces the partitions of a member.
-    pub(super) fn assign(&mut self, id: &Arc<str>, keys: Vec<PartitionKey>, world: &World<'_>) {
+    pub(super) fn assign(&mut self, id: &Arc<str>, keys: Vec<PartitionKey>, lab: &LabState<'_>) {
         let Some(member) = self.members.get_mut(id) else {
             // A simulated consumer commits without fetching.
-            return keys.iter().for_each(|key| self.forget(key, world));
+            return keys.iter().for_each(|key| self.forget(key, lab));
         };
         let previous = std::mem::replace(&mut member.partitions, keys.clone());
         let kept: BTreeMap<_, _> = keys.iter().map(|key| (key, ())).collect();
@@ -85,38 +85,38 @@ impl Group {
         let mut committed = None;
         for key in keys
             .iter()
-            .filter(|key| world.topology.partition(key).is_some())
+            .filter(|key| lab.topology.partition(key).is_some())
         {
             let progress = self.partitions.entry(key.clone()).or_insert_with(|| {
                 let offset = committed
-                    .get_or_insert_with(|| committed_offsets(&self.id, world))
+                    .get_or_insert_with(|| committed_offsets(&self.id, lab))
                     .get(key)
                     .copied();
                 self.commits |= offset.is_some();
-                Progress::new(offset, world.records.log(key), world.now())
+                Progress::new(offset, lab.records.log(key), lab.now())
             });
             (progress.owner, progress.assigned_at, progress.is_released) =
-                (Some(id.clone()), world.now(), false);
+                (Some(id.clone()), lab.now(), false);
         }
     }
 
-    pub(super) fn forget(&mut self, key: &PartitionKey, world: &World<'_>) {
+    pub(super) fn forget(&mut self, key: &PartitionKey, lab: &LabState<'_>) {
         if let Some(progress) = self.partitions.remove(key) {
-            self.past += self.counts_of(key, &progress, world);
+            self.past += self.counts_of(key, &progress, lab);
         }
     }
 
-    pub(super) fn counts(&self, world: &World<'_>) -> Counts {
+    pub(super) fn counts(&self, lab: &LabState<'_>) -> Counts {
         let mut total = self.past;
         for (key, progress) in &self.partitions {
-            total += self.counts_of(key, progress, world);
+            total += self.counts_of(key, progress, lab);
         }
         total
     }
 
     /// A service may read topics whose records it does not report, such as its own repartition topics.
-    fn counts_of(&self, key: &PartitionKey, progress: &Progress, world: &World<'_>) -> Counts {
-        let counts = progress.counts(world.records.log(key));
+    fn counts_of(&self, key: &PartitionKey, progress: &Progress, lab: &LabState<'_>) -> Counts {
+        let counts = progress.counts(lab.records.log(key));
         let lost = if self.reported_topics.contains(&key.0) {
             counts.lost
         } else {
@@ -126,11 +126,11 @@ impl Group {
     }
 
     /// The longest that an open transaction has held back the next record of a partition.
-    pub(super) fn blocked_ms(&self, world: &World<'_>) -> Option<Millis> {
+    pub(super) fn blocked_ms(&self, lab: &LabState<'_>) -> Option<Millis> {
         let waits = self.partitions.iter().filter_map(|(key, progress)| {
-            progress.blocked_since(world.records.log(key), self.commits)
+            progress.blocked_since(lab.records.log(key), self.commits)
         });
-        Some(world.now().saturating_sub(waits.min()?))
+        Some(lab.now().saturating_sub(waits.min()?))
     }
 
     /// A stable group that owns no partition of a topic, but others, no longer subscribes to it.
@@ -145,33 +145,32 @@ impl Group {
         }
     }
 
-    pub(super) fn lag(&self, world: &World<'_>) -> u64 {
+    pub(super) fn lag(&self, lab: &LabState<'_>) -> u64 {
         let subscribed = self
             .partitions
             .iter()
             .filter(|(_, progress)| !progress.is_released);
         subscribed
-            .map(|(key, progress)| progress.lag(world.records.log(key), self.commits))
+            .map(|(key, progress)| progress.lag(lab.records.log(key), self.commits))
             .fold(0, u64::saturating_add)
     }
 
     /// The longest that a partition has been waiting for progress. `None` if no record waits.
-    pub(super) fn waiting_ms(&self, world: &World<'_>) -> Option<Millis> {
+    pub(super) fn waiting_ms(&self, lab: &LabState<'_>) -> Option<Millis> {
         let waits = self.partitions.iter().filter_map(|(key, progress)| {
-            progress.waiting_since(world.records.log(key), self.commits)
+            progress.waiting_since(lab.records.log(key), self.commits)
         });
-        Some(world.now().saturating_sub(waits.min()?))
+        Some(lab.now().saturating_sub(waits.min()?))
     }
 
-    pub(super) fn is_stable(&self, world: &World<'_>) -> bool {
-        let state = world.simulation.cluster().group_state(&self.id);
-        state == Some(GroupState::Stable) && !self.members.is_empty() && self.has_coordinator(world)
+    pub(super) fn is_stable(&self, lab: &LabState<'_>) -> bool {
+        let state = lab.simulation.cluster().group_state(&self.id);
+        state == Some(GroupState::Stable) && !self.members.is_empty() && self.has_coordinator(lab)
     }
 
-    fn has_coordinator(&self, world: &World<'_>) -> bool {
-        let coordinator = world.simulation.cluster().coordinator(&self.id);
-        world
-            .topology
+    fn has_coordinator(&self, lab: &LabState<'_>) -> bool {
+        let coordinator = lab.simulation.cluster().coordinator(&self.id);
+        lab.topology
             .brokers
             .iter()
             .any(|broker| broker.up && Some(&*broker.id) == coordinator)
@@ -184,7 +183,7 @@ impl Group {
     }
 
     pub(super) fn add_fault(&mut self, fault: &Arc<str>, members: usize, now: Millis) {
-        self.excused_until = self.excused_until.max(now);
+        self.deadlines_suspended_until = self.deadlines_suspended_until.max(now);
         if self.recoveries.len() == RECOVERIES_MAX {
             self.recoveries.pop_front();
         }
@@ -208,55 +207,60 @@ impl Group {
         &self,
         key: &PartitionKey,
         progress: &Progress,
-        world: &World<'_>,
+        lab: &LabState<'_>,
     ) -> Option<Millis> {
-        let since = progress.waiting_since(world.records.log(key), self.commits)?;
-        self.owner(progress)?
-            .seen_at
-            .checked_sub(since.max(progress.assigned_at).max(self.excused_until))
+        let since = progress.waiting_since(lab.records.log(key), self.commits)?;
+        self.owner(progress)?.seen_at.checked_sub(
+            since
+                .max(progress.assigned_at)
+                .max(self.deadlines_suspended_until),
+        )
     }
 
     /// Brings the waits and the recoveries up to date.
-    pub(super) fn check(&mut self, world: &World<'_>, limits: Limits) {
-        let (now, is_stable) = (world.now(), self.is_stable(world));
+    pub(super) fn check(&mut self, lab: &LabState<'_>, limits: Limits) {
+        let (now, is_stable) = (lab.now(), self.is_stable(lab));
         if is_stable {
             self.release_topics();
         }
-        let has_leader = |key| world.topology.leader(key).is_some_and(|leader| leader.up);
-        if !self.has_coordinator(world) || !self.partitions.keys().all(has_leader) {
-            self.excused_until = self.excused_until.max(now);
+        let has_leader = |key| lab.topology.leader(key).is_some_and(|leader| leader.up);
+        if !self.has_coordinator(lab) || !self.partitions.keys().all(has_leader) {
+            self.deadlines_suspended_until = self.deadlines_suspended_until.max(now);
         }
-        self.check_waits(world, limits, is_stable);
+        self.check_waits(lab, limits, is_stable);
         let mut recoveries = std::mem::take(&mut self.recoveries);
         for recovery in recoveries
             .iter_mut()
             .filter(|recovery| recovery.took_ms.is_none())
         {
-            if is_stable && self.has_passed(recovery, world) {
+            if is_stable && self.has_recovered(recovery, lab) {
                 (recovery.took_ms, recovery.marks) = (Some(now - recovery.at), BTreeMap::new());
             } else {
-                recovery.is_overdue |= now.saturating_sub(self.excused_until) >= limits.recovery_ms;
+                recovery.is_overdue |=
+                    now.saturating_sub(self.deadlines_suspended_until) >= limits.recovery_ms;
             }
         }
         self.recoveries = recoveries;
     }
 
-    fn check_waits(&mut self, world: &World<'_>, limits: Limits, is_stable: bool) {
+    fn check_waits(&mut self, lab: &LabState<'_>, limits: Limits, is_stable: bool) {
         let is_recovering = self.is_recovering();
         for (key, progress) in &self.partitions {
-            let Some(since) = progress.waiting_since(world.records.log(key), self.commits) else {
+            let Some(since) = progress.waiting_since(lab.records.log(key), self.commits) else {
                 continue;
             };
-            let ms = world.now().saturating_sub(since);
+            let ms = lab.now().saturating_sub(since);
             self.longest_wait_ms = self.longest_wait_ms.max(ms);
-            let worst = if is_stable
-                && self.stalled_ms(key, progress, world) >= Some(limits.stall_ms)
+            let worst = if is_stable && self.stalled_ms(key, progress, lab) >= Some(limits.stall_ms)
             {
                 &mut self.stall
             } else if !is_recovering
-                && world.now().saturating_sub(since.max(self.excused_until)) >= limits.recovery_ms
+                && lab
+                    .now()
+                    .saturating_sub(since.max(self.deadlines_suspended_until))
+                    >= limits.recovery_ms
             {
-                &mut self.neglect
+                &mut self.longest_unconsumed
             } else {
                 continue;
             };
@@ -272,12 +276,12 @@ impl Group {
     }
 
     /// Whether every member has been heard since the fault, and every partition is consumed again.
-    fn has_passed(&self, recovery: &Recovery, world: &World<'_>) -> bool {
+    fn has_recovered(&self, recovery: &Recovery, lab: &LabState<'_>) -> bool {
         let is_consumed = |(key, mark): (&PartitionKey, &i64)| {
             self.partitions.get(key).is_none_or(|progress| {
                 let is_idle = || {
                     progress
-                        .waiting_since(world.records.log(key), self.commits)
+                        .waiting_since(lab.records.log(key), self.commits)
                         .is_none()
                 };
                 progress.is_released
@@ -294,8 +298,8 @@ impl Group {
     }
 }
 
-fn committed_offsets(group: &str, world: &World<'_>) -> BTreeMap<PartitionKey, i64> {
-    let offsets = world
+fn committed_offsets(group: &str, lab: &LabState<'_>) -> BTreeMap<PartitionKey, i64> {
+    let offsets = lab
         .simulation
         .cluster()
         .resident_group(group)

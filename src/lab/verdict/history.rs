@@ -7,7 +7,7 @@ use orrery_analysis::ownership::{Consumption, Observed, ObservedMember, Observed
 use orrery_model::base::time::Millis;
 
 use super::group::Group;
-use super::{Limits, World};
+use super::{LabState, Limits};
 use crate::records::PartitionKey;
 
 const KEPT_MS: Millis = 600_000;
@@ -37,8 +37,8 @@ enum Condition {
 }
 
 impl Group {
-    pub(super) fn sample(&mut self, world: &World<'_>, limits: Limits) {
-        let now = world.now();
+    pub(super) fn sample(&mut self, lab: &LabState<'_>, limits: Limits) {
+        let now = lab.now();
         if self
             .history
             .lag
@@ -51,7 +51,7 @@ impl Group {
             std::mem::take(&mut self.history),
             now.saturating_sub(KEPT_MS),
         );
-        history.lag.push_back((now, self.lag(world)));
+        history.lag.push_back((now, self.lag(lab)));
         while history.lag.front().is_some_and(|(at, _)| *at < start) {
             history.lag.pop_front();
         }
@@ -68,7 +68,7 @@ impl Group {
                         .is_some_and(|at| now < at + CONTEST_MS)
                     {
                         Condition::Contested
-                    } else if self.stalled_ms(key, progress, world) >= Some(limits.stall_ms) {
+                    } else if self.stalled_ms(key, progress, lab) >= Some(limits.stall_ms) {
                         Condition::Stalled
                     } else {
                         Condition::Normal
@@ -87,7 +87,7 @@ impl Group {
         self.history = history;
     }
 
-    pub(super) fn observed(&self, world: &World<'_>) -> Observed {
+    pub(super) fn observed(&self, lab: &LabState<'_>) -> Observed {
         let (mut members, mut indexes) = (Vec::new(), BTreeMap::new());
         let clients: BTreeMap<_, _> = self
             .members
@@ -112,7 +112,7 @@ impl Group {
             })
         };
         let row = |(key, spans): (&PartitionKey, &VecDeque<(Millis, State)>)| {
-            let (progress, log) = (self.partitions.get(key)?, world.records.log(key));
+            let (progress, log) = (self.partitions.get(key)?, lab.records.log(key));
             let spans = spans.iter().map(|(at, state)| {
                 let consumption = match state {
                     State::Released => Consumption::Deleted,
@@ -137,13 +137,13 @@ impl Group {
                 lag: progress.lag(log, self.commits),
                 waiting_ms: progress
                     .waiting_since(log, self.commits)
-                    .map_or(0, |since| world.now().saturating_sub(since)),
+                    .map_or(0, |since| lab.now().saturating_sub(since)),
             })
         };
         let rows = self.history.rows.iter().filter_map(row).collect();
-        let counts = (!self.shares_client_id).then(|| self.counts(world));
+        let counts = (!self.shares_client_id).then(|| self.counts(lab));
         Observed {
-            end: world.now(),
+            end: lab.now(),
             members,
             rows,
             lag: self.history.lag.iter().copied().collect(),

@@ -68,7 +68,7 @@ pub(super) struct Sender {
 }
 
 /// The rest of the lab.
-pub(super) struct World<'l> {
+pub(super) struct LabState<'l> {
     pub(super) simulation: &'l Simulation,
     pub(super) topology: &'l Topology,
     pub(super) records: &'l Records,
@@ -89,7 +89,7 @@ pub(super) struct Observer {
     pub(super) untested: Option<Message>,
 }
 
-impl World<'_> {
+impl LabState<'_> {
     fn now(&self) -> Millis {
         self.simulation.now()
     }
@@ -97,13 +97,13 @@ impl World<'_> {
 
 impl Observer {
     /// Notes that a coordinator has accepted a member's request.
-    pub(super) fn hear(&mut self, sender: Sender, now: Millis) {
+    pub(super) fn record_member_request(&mut self, sender: Sender, now: Millis) {
         let group = self.groups.entry(sender.group.clone()).or_default();
         let member = group.members.entry(sender.member).or_default();
         (group.id, member.client, member.seen_at) = (sender.group, sender.client, now);
     }
 
-    pub(super) fn observe(&mut self, event: &Event, world: &World<'_>) {
+    pub(super) fn observe(&mut self, event: &Event, lab: &LabState<'_>) {
         if let EventKind::TopicChanged {
             topic,
             partitions: 0,
@@ -113,7 +113,7 @@ impl Observer {
                 for id in groups {
                     self.groups
                         .entry(id)
-                        .and_modify(|group| group.forget(&key, world));
+                        .and_modify(|group| group.forget(&key, lab));
                 }
             }
         }
@@ -126,7 +126,7 @@ impl Observer {
                 to: GroupState::Stable,
                 ..
             }
-            | EventKind::MemberReplaced { .. } => classic_assignments(group, world),
+            | EventKind::MemberReplaced { .. } => classic_assignments(group, lab),
             EventKind::MemberReconciled {
                 member,
                 partitions,
@@ -160,7 +160,7 @@ impl Observer {
             _ => return,
         };
         for (member, keys) in assignments {
-            group.assign(&member, keys.clone(), world);
+            group.assign(&member, keys.clone(), lab);
             for key in keys
                 .into_iter()
                 .filter(|key| group.partitions.contains_key(key))
@@ -309,9 +309,9 @@ impl Observer {
     }
 
     /// Does not hold the time until then against any group.
-    pub(super) fn excuse(&mut self, until: Millis) {
+    pub(super) fn suspend_deadlines_until(&mut self, until: Millis) {
         for group in self.groups.values_mut() {
-            group.excused_until = group.excused_until.max(until);
+            group.deadlines_suspended_until = group.deadlines_suspended_until.max(until);
         }
     }
 
@@ -320,20 +320,20 @@ impl Observer {
             .extend((self.exits.len() < EXITS_MAX).then(|| (instance, status.to_owned())));
     }
 
-    pub(super) fn check(&mut self, world: &World<'_>) {
+    pub(super) fn check(&mut self, lab: &LabState<'_>) {
         self.due = None;
         for group in self
             .groups
             .values_mut()
             .filter(|group| !group.partitions.is_empty())
         {
-            group.check(world, self.limits);
-            group.sample(world, self.limits);
+            group.check(lab, self.limits);
+            group.sample(lab, self.limits);
             let is_urgent = group
                 .recoveries
                 .iter()
                 .any(|own| own.took_ms.is_none() && !own.is_overdue);
-            let due = world.now()
+            let due = lab.now()
                 + if is_urgent {
                     RECOVERY_CHECK_MS
                 } else {
@@ -343,8 +343,8 @@ impl Observer {
         }
     }
 
-    pub(super) fn observed(&self, id: &str, world: &World<'_>) -> Option<Observed> {
-        Some(self.groups.get(id)?.observed(world)).filter(|observed| !observed.rows.is_empty())
+    pub(super) fn observed(&self, id: &str, lab: &LabState<'_>) -> Option<Observed> {
+        Some(self.groups.get(id)?.observed(lab)).filter(|observed| !observed.rows.is_empty())
     }
 
     /// The groups that have real members.
@@ -357,8 +357,11 @@ impl Observer {
 }
 
 /// The partitions of each member of a stable classic group. Forgets all other members.
-fn classic_assignments(group: &mut Group, world: &World<'_>) -> Vec<(Arc<str>, Vec<PartitionKey>)> {
-    let resident = world.simulation.cluster().resident_group(&group.id);
+fn classic_assignments(
+    group: &mut Group,
+    lab: &LabState<'_>,
+) -> Vec<(Arc<str>, Vec<PartitionKey>)> {
+    let resident = lab.simulation.cluster().resident_group(&group.id);
     let Some(resident) = resident
         .filter(|own| own.group_type() == GroupType::Classic && own.state() == GroupState::Stable)
     else {

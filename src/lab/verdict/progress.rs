@@ -172,7 +172,8 @@ impl Progress {
         let next = log
             .next_data(self.position(commits))
             .filter(|_| !self.is_released)?;
-        (next.header.min_offset < log.stable_end()).then(|| next.stored_at.max(self.advanced_at))
+        (next.header.min_offset < log.last_stable_offset())
+            .then(|| next.stored_at.max(self.advanced_at))
     }
 
     /// Since when its next record has been held back by an open transaction, if it is.
@@ -180,7 +181,7 @@ impl Progress {
         let next = log
             .next_data(self.position(commits))
             .filter(|_| !self.is_released)?;
-        (next.header.min_offset >= log.stable_end()).then_some(next.stored_at)
+        (next.header.min_offset >= log.last_stable_offset()).then_some(next.stored_at)
     }
 
     /// Whether it is done with all records, or with those before its goal.

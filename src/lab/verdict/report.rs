@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::conditions::{Conditions, ProblemCode};
 use super::group::{Group, Recovery, Wait};
-use super::{Limits, Observer, World};
+use super::{LabState, Limits, Observer};
 use crate::keys;
 use crate::records::PartitionKey;
 
@@ -99,15 +99,14 @@ pub struct Problem {
 }
 
 impl Observer {
-    pub(crate) fn report(&self, conditions: &Conditions, world: &World<'_>) -> Report {
+    pub(crate) fn report(&self, conditions: &Conditions, lab: &LabState<'_>) -> Report {
         let judged = self.groups.values().filter(|group| {
             conditions
                 .group
                 .as_deref()
                 .is_none_or(|id| *id == *group.id)
         });
-        let groups =
-            Vec::from_iter(judged.map(|group| group.report(conditions, self.limits, world)));
+        let groups = Vec::from_iter(judged.map(|group| group.report(conditions, self.limits, lab)));
         let problems = Vec::from_iter(self.exits.iter().map(|(instance, status)| {
             let text = Message::new(keys::LAB_PROBLEM_EXITED).with("instance", *instance);
             Problem::new(
@@ -205,8 +204,8 @@ impl GroupReport {
 }
 
 impl Group {
-    fn report(&self, conditions: &Conditions, limits: Limits, world: &World<'_>) -> GroupReport {
-        let (counts, blocked_ms) = (self.counts(world), self.blocked_ms(world));
+    fn report(&self, conditions: &Conditions, limits: Limits, lab: &LabState<'_>) -> GroupReport {
+        let (counts, blocked_ms) = (self.counts(lab), self.blocked_ms(lab));
         let known = (!self.shares_client_id).then_some(counts);
         let processed = known.filter(|_| !self.reported_topics.is_empty());
         let contested = self
@@ -222,23 +221,23 @@ impl Group {
             group_id: self.id.clone(),
             status: Status::Passed,
             members: u32_of(self.members.len()),
-            is_stable: self.is_stable(world),
+            is_stable: self.is_stable(lab),
             is_recovering: self.is_recovering(),
             is_caught_up: self
                 .partitions
                 .iter()
-                .all(|(key, own)| own.is_caught_up(world.records.log(key), self.commits)),
+                .all(|(key, own)| own.is_caught_up(lab.records.log(key), self.commits)),
             is_stuck: blocked_ms >= Some(limits.recovery_ms)
                 || self.stall.is_some()
-                || self.neglect.is_some()
+                || self.longest_unconsumed.is_some()
                 || self.recoveries.iter().any(|own| own.is_overdue),
             has_committed: self.commits
                 && self
                     .partitions
                     .values()
                     .all(|own| own.committed.is_some() || own.is_released),
-            lag: self.lag(world),
-            waiting_ms: self.waiting_ms(world),
+            lag: self.lag(lab),
+            waiting_ms: self.waiting_ms(lab),
             longest_wait_ms: self.longest_wait_ms,
             fetched: known.map(|counts| counts.fetched),
             fetched_again: known.map(|counts| counts.fetched_again),
@@ -311,7 +310,7 @@ impl Group {
             (ProblemCode::Unrecovered, overdue),
             (
                 ProblemCode::Unconsumed,
-                self.neglect
+                self.longest_unconsumed
                     .as_ref()
                     .map(|wait| waited(keys::LAB_PROBLEM_UNCONSUMED, wait)),
             ),
@@ -348,7 +347,7 @@ impl Group {
         let is_open = |recovery: &Recovery| recovery.took_ms.is_none() && !recovery.is_overdue;
         let is_waiting = report.waiting_ms >= Some(DOUBTFUL_WAIT_MS)
             && self.stall.is_none()
-            && self.neglect.is_none();
+            && self.longest_unconsumed.is_none();
         // librdkafka keeps fetching for an application that hangs.
         let only_fetches =
             report.fetched != Some(0) && !self.commits && self.reported_topics.is_empty();
