@@ -49,7 +49,7 @@ pub fn runbook(query: &str, locale: Locale) -> Vec<RunbookEntry> {
     entries.retain(|entry| {
         entry.errors_in(&query) + entry.errors_in(&names) > 0 || entry.has_words(&query, locale)
     });
-    entries.sort_by_key(|entry| {
+    entries.sort_by_cached_key(|entry| {
         Reverse((
             entry.errors_in(&query),
             entry.mentions(&query),

@@ -138,7 +138,7 @@ impl Builder<'_> {
                 .filter_map(|(_, rack)| members_per_rack.get(&**rack))
                 .sum()
         };
-        unassigned.sort_by_key(rack_local);
+        unassigned.sort_by_cached_key(rack_local);
         let mut next = 0;
         unassigned.retain(|partition| !self.assign_within_rack(*partition, &mut next));
         unassigned

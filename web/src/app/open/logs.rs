@@ -77,7 +77,7 @@ impl Selection {
                 selection.files.push(item);
             }
         }
-        selection.files.sort_by_key(Item::path);
+        selection.files.sort_by_cached_key(Item::path);
         Ok(selection)
     }
 

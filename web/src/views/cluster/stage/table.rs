@@ -55,7 +55,7 @@ pub fn GroupTable(props: &GroupDisplay) -> Html {
 /// The indexes of the matching groups. Empty cells sort last.
 fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize> {
     let mut rows: Vec<usize> = (0..matches.len()).filter(|index| matches[*index]).collect();
-    rows.sort_by_key(|index| {
+    rows.sort_by_cached_key(|index| {
         let group = &run.scene().groups[*index];
         let (number, text) = match column {
             0 => (0, Some(&*group.id)),

@@ -122,7 +122,8 @@ fn rows(
         0 => {}
         1 => rows.sort_by_key(|group| (group.from, group.to)),
         2 => rows.sort_by_key(|group| (group.was.epoch, group.is.epoch)),
-        _ => rows.sort_by_key(|group| comparison.move_of(group).map(|moved| moved.reason.key.id)),
+        _ => rows
+            .sort_by_cached_key(|group| comparison.move_of(group).map(|moved| moved.reason.key.id)),
     }
     if descending {
         rows.reverse();

@@ -111,7 +111,7 @@ fn rows(plan: &Plan, only: Option<usize>, search: &str, (column, descending): So
     match column {
         0 => {}
         1 => rows.sort_by_cached_key(|(_, moved)| natural_key(&moved.group_id)),
-        2 => rows.sort_by_key(|(_, moved)| {
+        2 => rows.sort_by_cached_key(|(_, moved)| {
             [&moved.from, &moved.to].map(|id| id.as_deref().map(natural_key))
         }),
         _ => rows.sort_by_key(|(_, moved)| moved.reason.key.id),
