@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_model::base::duration;
 use orrery_model::sim::Progress;
 use serde::Serialize;
 
@@ -76,9 +77,9 @@ impl Impact {
             unconsumed_ms += estimate.unconsumed_ms * size.partitions;
             self.recovery_seconds = self
                 .recovery_seconds
-                .max(estimate.recovery_ms.div_ceil(1000));
+                .max(duration::seconds_left(estimate.recovery_ms));
         }
-        self.unowned_seconds = unconsumed_ms.div_ceil(1000);
+        self.unowned_seconds = duration::seconds_left(unconsumed_ms);
         self.refusals = errors
             .into_iter()
             .map(|(error, count)| ErrorCount { error, count })

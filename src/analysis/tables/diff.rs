@@ -176,9 +176,12 @@ fn headline(groups: &[GroupTrend], reversed: bool) -> Message {
 fn notes(groups: &[GroupTrend], totals: DiffTotals) -> Vec<Message> {
     let has = |trend| groups.iter().any(|group| group.trend == trend);
     let interval = match groups.iter().find_map(|group| group.interval_ms) {
-        Some(ms) => {
-            Message::new(keys::TABLES_DIFF_INTERVAL).with("time", vec![duration::approximate(ms)])
-        }
+        Some(ms) => Message::new(keys::TABLES_DIFF_INTERVAL).with(
+            "time",
+            vec![duration::approximate(
+                duration::seconds_left(ms).saturating_mul(1_000),
+            )],
+        ),
         None => Message::new(keys::TABLES_DIFF_NO_INTERVAL),
     };
     let is_same = groups

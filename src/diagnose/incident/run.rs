@@ -240,8 +240,14 @@ impl Measures {
             (keys::MEASURE_OFFSETS, self.lost_offsets),
             (keys::MEASURE_REBALANCES, self.rebalances),
             (keys::MEASURE_REVOKED, self.revoked_partitions),
-            (keys::MEASURE_UNCONSUMED, self.unconsumed_ms.div_ceil(1_000)),
-            (keys::MEASURE_DUPLICATED, self.duplicated_ms.div_ceil(1_000)),
+            (
+                keys::MEASURE_UNCONSUMED,
+                duration::seconds_left(self.unconsumed_ms),
+            ),
+            (
+                keys::MEASURE_DUPLICATED,
+                duration::seconds_left(self.duplicated_ms),
+            ),
             (keys::MEASURE_ERRORS, self.errors.values().sum()),
         ]
     }

@@ -248,7 +248,10 @@ fn fallback(text: &str) -> Option<&str> {
 
 /// A duration such as `20s` or `PT20S`, in milliseconds.
 fn duration(text: &str) -> Option<u32> {
-    let ms = duration::parse(text.to_lowercase().trim_start_matches("pt"))?;
+    let text = text.to_lowercase();
+    // Frameworks differ on `1.5s` and `5 min`, so those stay unresolved.
+    let is_plain = !text.contains(['.', ' ']) && !text.ends_with("min");
+    let ms = duration::parse(text.trim_start_matches("pt")).filter(|_| is_plain)?;
     ms.try_into().ok()
 }
 

@@ -214,8 +214,12 @@ fn StepEditor(props: &StepEditorProps) -> Html {
 }
 
 fn moved(index: usize, seconds: &str) -> Result<Edit, String> {
-    let at = duration::parse(&format!("{}s", seconds.trim()))
-        .ok_or_else(|| t(keys::DRAWER_INVALID_TIME))?;
+    let seconds = seconds
+        .trim()
+        .parse::<f64>()
+        .ok()
+        .filter(|seconds| seconds.is_finite() && *seconds >= 0.0);
+    let at = (seconds.ok_or_else(|| t(keys::DRAWER_INVALID_TIME))? * 1000.0).round() as u64;
     Ok(Edit::MoveAction { index, at })
 }
 
