@@ -125,9 +125,9 @@ function escapeAroundCode(text: string): string {
   return escapeBlock(first) + rest.map((part, index) => (index % 2 === 0 ? safe(part) : escapeInline(part))).join("");
 }
 
-/** Also escapes what would start a list, a rule or a code block. */
+/** Also escapes what would start a list, a quote, a rule or a code block. */
 function escapeBlock(text: string): string {
   return escapeInline(text)
-    .replace(/^[-+=]|(?<=^\d+)[.)](?= |$)/, "\\$&")
+    .replace(/^[-+=>]|(?<=^\d+)[.)](?= |$)/, "\\$&")
     .replace(/^ /, "&#32;");
 }

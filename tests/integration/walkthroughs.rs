@@ -169,7 +169,7 @@ fn captions_stay_text_in_markdown_and_svg() {
     assert!(
         files[0]
             .1
-            .contains("\n1\\. \\<script\\>alert(1)\\</script\\> \\[a\\](b) \\`c\\` \\# heading\n"),
+            .contains("\n1\\. &lt;script>alert(1)&lt;/script> \\[a\\](b) \\`c\\` \\# heading\n"),
         "{}",
         files[0].1
     );

@@ -9,14 +9,19 @@ pub fn escape(text: &str) -> String {
 }
 
 /// Escapes markup and mentions in a text that has no control characters.
+///
+/// HTML becomes character references, because only CommonMark promises that a backslash escapes it.
 #[must_use]
 pub fn escape_markup(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
             '@' => out.push_str("&#64;"),
-            '\\' | '`' | '*' | '_' | '{' | '}' | '[' | ']' | '<' | '>' | '|' | '#' | '~' | '&'
-            | '$' => out.extend(['\\', c]),
+            '<' => out.push_str("&lt;"),
+            '&' => out.push_str("&amp;"),
+            '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '~' | '#' | '!' | '$' => {
+                out.extend(['\\', c])
+            }
             _ => out.push(c),
         }
     }

@@ -122,7 +122,7 @@ mod tests {
     fn names_are_not_markup() {
         assert_eq!(
             escape("<b>@all</b>|`x`\n[a](b)"),
-            "\\<b\\>&#64;all\\</b\\>\\|\\`x\\`⟨U+000A⟩\\[a\\](b)"
+            "&lt;b>&#64;all&lt;/b>\\|\\`x\\`⟨U+000A⟩\\[a\\](b)"
         );
         assert_eq!(code("`a`\n"), "`` `a`⟨U+000A⟩ ``");
     }
