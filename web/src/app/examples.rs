@@ -94,7 +94,7 @@ impl Example {
 
 /// A volume with many kinds of faults.
 pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
-    let archive = include_bytes!("../../../tests/snapshots/messy.tar");
+    let archive = include_bytes!("../../examples/volume.tar");
     match Input::of_bytes(archive, t(keys::EXAMPLE_VOLUME), task).await? {
         Input::Volume { name, files } => {
             let mut open = open::volume(name, files, task).await?;
@@ -107,7 +107,7 @@ pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
 
 /// Five brokers, one dead and one draining. Older storage entries without a record refer to it.
 pub fn rolling_restart() -> Result<Document, String> {
-    let document = Document::of_text(include_str!("rolling-restart.json"))?;
+    let document = Document::of_text(include_str!("../../examples/rolling-restart.json"))?;
     Ok(titled(&document, keys::EXAMPLE_ROLLING))
 }
 

@@ -34,10 +34,7 @@ impl Logs {
 
     pub fn example() -> Self {
         let mut inputs = Inputs::default();
-        inputs.add(
-            "example.log",
-            include_bytes!("../../../tests/cases/logs/reports/01/input.log"),
-        );
+        inputs.add("example.log", include_bytes!("../../examples/consumer.log"));
         Self {
             is_example: true,
             ..Self::of(inputs)
