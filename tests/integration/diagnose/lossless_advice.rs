@@ -75,14 +75,19 @@ fn kafka_go_is_reset_after_its_topic_is_recreated() {
     assert_remedies(
         "offset-out-of-range",
         "kafka-go",
-        &["skips the new records", "recreated", "reset the group"],
+        &["skips the new records", "recreated", "--to-earliest"],
         &["跳过低于该 Offset 的新记录", "重建", "重置"],
     );
 }
 
 #[test]
 fn a_static_member_with_an_added_topic_needs_a_forced_rebalance() {
-    let english = ["stay unassigned", "skips its records", "force a rebalance"];
+    let english = [
+        "stay unassigned",
+        "earliest offset",
+        "skips the records",
+        "force a rebalance",
+    ];
     let chinese = ["下一次重平衡才被分配", "跳过", "强制重平衡"];
     for id in ["member-churn", "unclean-shutdown"] {
         for setting in [

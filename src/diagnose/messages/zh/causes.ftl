@@ -32,10 +32,10 @@ member-churn-advice-source = 让消费者持续运行，不要反复创建。健
 member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
 member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
 member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
-member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
-member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
-member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
-member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配；消费者届时若从末尾开始，就会跳过其中的记录。更改主题后，请让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
+member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
+member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
+member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
 coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能抹掉其他分区的 Offset。
@@ -163,7 +163,7 @@ offset-out-of-range-confirmation = 如需确认，请将消费者报错中的 Of
 offset-out-of-range-advice-retention = 已删除的记录只能从数据源重新写入。请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。
 offset-out-of-range-advice-reset = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
 offset-out-of-range-advice-backlog = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并把消费者组重置到该主题最早的 Offset。已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并重置消费者组：预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。已从新主题读取的记录会被重复处理。
 offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset。请将已处理的数据与数据源核对。如果该组已越过截断点，请停止该组并重置到该 Offset。
 offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
 
@@ -192,7 +192,7 @@ commit-during-rebalance-title = 重平衡进行中导致提交失败
 commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
 commit-during-rebalance-advice-repeat = 如果处理逻辑能容忍重复的记录，偶尔失败无需处理。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
-commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录再重新提交，或为仍然持有的分区显式提交已处理记录的 Offset。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset。
+commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset。
 commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
 commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 `{ $poll }` 之内处理完。
 commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中提交已处理的记录。
