@@ -12,7 +12,7 @@ export function core() {
 }
 
 /**
- * @param {BufferSource} bytes The content of core.wasm.
+ * @param {BufferSource} bytes The content of core.wasm, or its first part.
  * @returns {WebAssembly.Exports}
  */
 export function loadSync(bytes) {

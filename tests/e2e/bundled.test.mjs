@@ -29,7 +29,7 @@ function app(t, from) {
   t.after(() => rmSync(folder, { recursive: true, force: true }));
   writeFileSync(join(folder, "index.html"), '<!doctype html><link rel="icon" href="data:,"><script type="module" src="./app.js"></script>');
   writeFileSync(join(folder, "app.js"), `import { init, Cluster, coordinatorFor, diagnose } from "${from}";
-await init();
+${from.endsWith("/inline") ? "" : "await init();"}
 const brokers = ["kaas-0", "kaas-1", "kaas-2"];
 const cluster = new Cluster({ brokers }).apply({ cluster: "touch", group: "search" });
 document.title = [coordinatorFor("search", { brokers, alive: brokers }).coordinator, cluster.state().groups[0].id,

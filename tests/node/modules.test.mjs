@@ -42,13 +42,12 @@ test("inline.js loads its second module on first use, and gives the results of n
   `;
   const script = `
     const scenario = read("scenarios/clients/client-crash-is-missed-after-the-session.json");
-    const { brokers } = orrery.parseAssignment(read("cases/inputs/clean/assignment.json"));
-    seen.simulated = [brokers, orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] }), orrery.runScenario(scenario)];
+    seen.simulated = [orrery.coordinatorFor("g", { brokers: ["a"], alive: ["a"] }), orrery.runScenario(scenario)];
     seen.instances = [instances];
     const files = [{ path: "assignment.json", kind: "file", text: read("cases/inputs/clean/assignment.json") }];
     seen.analyzed = [orrery.analyze(files), orrery.plan(files, { restart: "all" }), orrery.compareDeployment({ consumers: 2 })];
     seen.diagnosed = orrery.diagnose(read("cases/logs/reports/01/input.log"));
-    seen.drawn = orrery.figure(scenario);
+    seen.drawn = orrery.figure({ kind: "run", scenario });
     try { orrery.runScenario("{"); } catch (error) { seen.error = error.message; }
     seen.instances.push(instances);
   `;

@@ -7,7 +7,8 @@ import { gzipSync } from "node:zlib";
 import { buildPackage } from "./package.js";
 import { buildSite } from "./site.js";
 
-for (const module of ["app", "core", "lab"].map((name) => `target/bindgen/${name}_bg.wasm`)) {
+for (const name of ["app_bg", "core_bg", "lab_bg", "inline-first", "inline-second"]) {
+  const module = `target/bindgen/${name}.wasm`;
   if (!existsSync(module)) {
     console.error(`${module} is missing: run \`cargo xtask build\` without --only first.`);
     process.exit(1);

@@ -49,8 +49,7 @@ export async function buildPackage(siteInputs) {
   }
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
   const encoded = ["first", "second"].map(
-    (name) => `export const ${name} = "${readFileSync(`target/bindgen/inline-${name}.wasm`, "base64")}";
-`,
+    (name) => `export const ${name} = "${readFileSync(`target/bindgen/inline-${name}.wasm`, "base64")}";\n`,
   );
   writeFileSync("npm/dist/core-base64.js", encoded.join(""));
 

@@ -14,7 +14,7 @@ use crate::{
 /// The Cargo profile of all Wasm modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
-    /// Lightly optimised and incremental, with function names for stack traces.
+    /// Unoptimised and incremental, with function names for stack traces.
     Dev,
     /// The build that ships.
     Release,
@@ -63,7 +63,7 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
     thread::scope(|scope| {
         let mut tasks = vec![scope.spawn(setup::node_modules)];
         if !modules.is_empty() {
-            cargo_build(modules, profile)?.run()?;
+            cargo_wasm("build", modules, profile)?.run()?;
         }
         tasks.extend(
             modules
@@ -74,8 +74,8 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
     })
 }
 
-/// The Cargo command that compiles the modules. Calls with the same profile share their dependencies.
-pub fn cargo_build(modules: &[Module], profile: Profile) -> Result<Command> {
+/// A Cargo command for the modules. Calls with the same profile share their dependencies.
+pub fn cargo_wasm(verb: &str, modules: &[Module], profile: Profile) -> Result<Command> {
     setup::wasm_target()?;
     let home = env::var_os("CARGO_HOME")
         .map(PathBuf::from)
@@ -85,7 +85,7 @@ pub fn cargo_build(modules: &[Module], profile: Profile) -> Result<Command> {
     let sources = home.join("registry/src");
     let remap = format!("--remap-path-prefix={}=crates", sources.display());
 
-    let mut cargo = cargo("build");
+    let mut cargo = cargo(verb);
     cargo.args(
         modules
             .iter()
@@ -100,9 +100,13 @@ pub fn cargo_build(modules: &[Module], profile: Profile) -> Result<Command> {
 
 /// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` to `target/bindgen`, where the bundler reads them.
 fn bindgen(module: &Module, profile: Profile) -> Result<()> {
-    let Module { name, artifact, .. } = module;
+    let Module {
+        name,
+        artifact,
+        is_divided,
+        ..
+    } = module;
     let directory = target_dir().join(WASM_TARGET).join(profile.name());
-    let is_library = *name == LIBRARY.name;
     let mut output = Bindgen::new()
         .input_path(directory.join(artifact))
         .out_name(name)
@@ -111,8 +115,8 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
         // Node, bundlers and the page each supply the module's bytes in their own way.
         .omit_default_module_path(true)
         .remove_producers_section(true)
-        // The library is divided by its functions' names, and loses them then.
-        .remove_name_section(profile == Profile::Release && !is_library)
+        // A module is divided by its functions' names, and loses them then.
+        .remove_name_section(profile == Profile::Release && !is_divided)
         .generate_output()
         .with_context(|| format!("wasm-bindgen failed on {artifact}"))?;
     for import in output.wasm().imports.iter() {
@@ -130,8 +134,18 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
     );
     let directory = root().join("target/bindgen");
     output.emit(&directory)?;
-    if is_library {
-        let path = |name| directory.join(format!("{name}.wasm"));
+    let path = |name| directory.join(format!("{name}.wasm"));
+    if *name == LIBRARY.name {
+        // The parts of an earlier module do not fit the new glue.
+        for part in ["inline-first", "inline-second"]
+            .map(path)
+            .iter()
+            .filter(|part| part.exists())
+        {
+            fs::remove_file(part)?;
+        }
+    }
+    if *is_divided {
         let modules = inline::divide(&fs::read(path("core_bg"))?, profile == Profile::Dev)?;
         if profile == Profile::Release {
             modules.check_sizes()?;
@@ -151,6 +165,8 @@ pub struct Module {
     package: &'static str,
     /// The file that Cargo writes.
     artifact: &'static str,
+    /// Whether to write the parts for `kaas-orrery/inline` too.
+    is_divided: bool,
 }
 
 /// All modules.
@@ -161,17 +177,25 @@ pub const PAGE: Module = Module {
     name: "app",
     package: "orrery-web",
     artifact: "orrery-web.wasm",
+    is_divided: false,
 };
 
-/// The module of the library and the command.
-pub const LIBRARY: Module = Module {
+const LIBRARY: Module = Module {
     name: "core",
     package: "orrery-npm",
     artifact: "orrery_npm.wasm",
+    is_divided: true,
+};
+
+/// The library's module, as far as the command needs it.
+pub const COMMAND: Module = Module {
+    is_divided: false,
+    ..LIBRARY
 };
 
 const LAB: Module = Module {
     name: "lab",
     package: "orrery-npm-lab",
     artifact: "orrery_npm_lab.wasm",
+    is_divided: false,
 };

@@ -13,7 +13,7 @@ use walrus::{
     ModuleConfig, passes::gc,
 };
 
-/// The crates that routing and simulation do not need.
+/// The crates that a call for a route or a scenario does not need.
 const DEFERRED: [&str; 7] = [
     "orrery_analysis",
     "orrery_content",

@@ -5,7 +5,7 @@ use std::{path::Path, time::Instant};
 use anyhow::{Context as _, Result};
 
 use crate::{
-    build::{self, LIBRARY, Module, PAGE, Profile},
+    build::{self, COMMAND, Module, PAGE, Profile},
     command::{Run as _, command},
     workspace::{WASM_TARGET, target_dir},
 };
@@ -27,7 +27,7 @@ pub fn run(path: Option<&Path>, port: Option<u16>, open: bool) -> Result<()> {
             server.args(["target/serve/dist/cli.js", "open"]);
             server.arg(std::path::absolute(path)?);
             (
-                &[PAGE, LIBRARY],
+                &[PAGE, COMMAND],
                 "the page, and the command that reads the volume",
             )
         }

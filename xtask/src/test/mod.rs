@@ -35,14 +35,14 @@ pub fn run(words: &[String]) -> Result<ExitCode> {
         if release && stages.contains(&Stage::Native) {
             // Both compilations have long single-threaded phases, so they overlap well. The build
             // stage issues the same command and shows its diagnostics.
-            let mut compile = build::cargo_build(&build::MODULES, Profile::Release)?;
+            let mut compile = build::cargo_wasm("build", &build::MODULES, Profile::Release)?;
             scope.spawn(move || compile.output());
         }
         for &stage in &stages {
             run_stage(stage, filter, &artifacts, &mut report);
             if stage == Stage::Build && words.is_empty() {
                 // The JavaScript stages often wait. The last two stages report what these commands find.
-                let lints = rust::lint_commands();
+                let lints = rust::lint_commands()?.into_iter();
                 scope.spawn(|| lints.for_each(|lint| _ = when_idle(lint).output()));
             }
         }
@@ -70,7 +70,10 @@ fn run_stage(stage: Stage, filter: Option<&str>, artifacts: &Artifacts, report: 
             rust::tests("--test=integration", filter)
         }),
         Stage::Web => report.check("web tests", || rust::tests("--bins", filter)),
-        Stage::Clippy => report.check("clippy", rust::clippy),
+        Stage::Clippy => {
+            report.check("clippy", rust::clippy);
+            report.check("clippy for Wasm", rust::clippy_wasm);
+        }
         Stage::Doc => report.check("rustdoc", rust::doc),
         Stage::Build => {
             report.check("build", || artifacts.build());

@@ -5,6 +5,7 @@ use std::process::Command;
 use anyhow::{Result, ensure};
 
 use crate::{
+    build::{MODULES, Profile, cargo_wasm},
     command::{Run as _, cargo, command},
     workspace::{NATIVE, XTASK},
 };
@@ -40,13 +41,20 @@ pub fn clippy() -> Result<()> {
     clippy_commands().iter_mut().try_for_each(Command::run)
 }
 
+pub fn clippy_wasm() -> Result<()> {
+    clippy_wasm_command()?.run()
+}
+
 pub fn doc() -> Result<()> {
     doc_commands().iter_mut().try_for_each(Command::run)
 }
 
 /// The commands of the `clippy` and `doc` stages. Cargo keeps their results for the next call.
-pub fn lint_commands() -> impl Iterator<Item = Command> {
-    clippy_commands().into_iter().chain(doc_commands())
+pub fn lint_commands() -> Result<Vec<Command>> {
+    let mut commands = Vec::from(clippy_commands());
+    commands.push(clippy_wasm_command()?);
+    commands.extend(doc_commands());
+    Ok(commands)
 }
 
 fn clippy_commands() -> [Command; 2] {
@@ -57,6 +65,13 @@ fn clippy_commands() -> [Command; 2] {
             .args(["--all-targets", "--", "-Dwarnings"]);
         clippy
     })
+}
+
+/// Lints the code as it ships. The release profile reuses the macros and build scripts of the release build.
+fn clippy_wasm_command() -> Result<Command> {
+    let mut clippy = cargo_wasm("clippy", &MODULES, Profile::Release)?;
+    clippy.args(["--", "-Dwarnings"]);
+    Ok(clippy)
 }
 
 fn doc_commands() -> [Command; 2] {

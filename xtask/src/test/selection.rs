@@ -30,7 +30,7 @@ pub enum Stage {
     Node,
     /// tests/e2e, in Chromium.
     Browser,
-    /// Rust lints, with warnings denied.
+    /// Rust lints for the host and for Wasm, with warnings denied.
     Clippy,
     /// rustdoc, with warnings denied.
     Doc,
