@@ -171,7 +171,7 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
     let unreadable = unreadable.map(|(file, line, key, reason)| {
         let message = match reason {
             Some(reason) => {
-                Message::new(keys::NOTE_UNRESOLVED).with("reason", <&str>::from(reason))
+                Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(reason))
             }
             None => Message::new(keys::NOTE_NOT_A_NUMBER),
         };
