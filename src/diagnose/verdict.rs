@@ -170,9 +170,7 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
     let unreadable = unreadable.collect::<BTreeSet<_>>().into_iter();
     let unreadable = unreadable.map(|(file, line, key, reason)| {
         let message = match reason {
-            Some(reason) => {
-                Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(reason))
-            }
+            Some(reason) => Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(reason)),
             None => Message::new(keys::NOTE_NOT_A_NUMBER),
         };
         message

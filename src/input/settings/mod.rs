@@ -18,8 +18,8 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u64_of;
 
 use self::keys::Mention;
-pub(crate) use self::values::UnresolvedReason;
-pub use self::values::{Setting, Settings};
+
+pub use self::values::{Setting, Settings, UnresolvedReason};
 
 /// A larger text is not read as a settings file.
 const BYTES_MAX: usize = 1 << 20;

@@ -36,6 +36,7 @@ impl Default for Source {
 impl Key {
     /// Creates the key of a message that `translations` has. The generated constants use it.
     #[must_use]
+    #[doc(hidden)]
     pub const fn within(
         translations: fn(Catalogue) -> Option<&'static Translations>,
         catalogue: Catalogue,
