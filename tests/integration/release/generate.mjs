@@ -1,18 +1,19 @@
 // Writes Rust source that compiles only while the public API of a release holds.
 //
 // In a checkout of the release:
-//   RUSTC_BOOTSTRAP=1 cargo rustdoc --lib -- -Zunstable-options --output-format json
+//   RUSTC_BOOTSTRAP=1 RUSTDOCFLAGS="-Zunstable-options --output-format json --document-hidden-items" \
+//     cargo doc --no-deps -p kaas-orrery \
+//     -porrery-{model,input,scenario,analysis,diagnose,verify,session,content,figure,lab}
 // Then, in this repository:
-//   node tests/integration/release/generate.mjs <checkout>/target/doc/orrery.json <release> [<list of paths to write>]
+//   node tests/integration/release/generate.mjs <checkout>/target/doc <release> [<list of paths to write>]
 //
 // The output is api_<release>/ beside this file. Add it to mod.rs. What cannot be checked is printed, and is also
-// listed in the output. The JSON must hold the whole API: rustdoc does not inline re-exports from other crates, so
-// the script stops at a re-export from another crate of the workspace.
+// listed in the output. `#[doc(hidden)]` items are not public API and are left out. The JSON must still hold them:
+// without --document-hidden-items, rustdoc also omits a public item that is re-exported from a hidden module.
 
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { idsIn, innerOf, readApi } from "./rustdoc.mjs";
 
-/** The rustdoc JSON format of Rust 1.95. The crate rustdoc-types documents it. */
-const FORMAT_VERSION = 57;
 /** The crates that the tests can name, by the name of the defining crate. */
 const CRATES = {
   alloc: "std",
@@ -37,16 +38,14 @@ const PRELUDE = new Set(
 /** Traits that the compiler implements and that stable Rust cannot name. */
 const UNSTABLE = new Set(["StructuralPartialEq", "TrivialClone"]);
 
-const [jsonFile, release, listFile] = process.argv.slice(2);
+const [docDirectory, release, listFile] = process.argv.slice(2);
 if (!release) {
-  console.error("Usage: node generate.mjs <rustdoc JSON> <release> [<list of paths to write>]");
+  console.error("Usage: node generate.mjs <directory of rustdoc JSON> <release> [<list of paths to write>]");
   process.exit(2);
 }
-const { index, paths, root, format_version: version } = JSON.parse(readFileSync(jsonFile, "utf8"));
-if (version !== FORMAT_VERSION) throw new Error(`Expected format version ${FORMAT_VERSION}, found ${version}`);
+const { index, paths, root } = readApi(docDirectory);
 
 const kindOf = (item) => Object.keys(item.inner)[0];
-const innerOf = (item) => Object.values(item.inner)[0];
 const isLocal = (id) => index[id]?.crate_id === 0;
 const itemsOf = (ids) => ids.map((id) => index[id]).filter(Boolean);
 const compare = (a, b) => Number(a > b) - Number(a < b);
@@ -62,8 +61,6 @@ function members(parent) {
   const globbed = [];
   for (const item of itemsOf(innerOf(parent).items ?? innerOf(parent).variants)) {
     const { use, module } = item.inner;
-    if (use && !isLocal(use.id) && paths[use.id].path[0].includes("orrery"))
-      throw new Error(`${use.source} is not in the JSON`);
     if (use?.is_glob) globbed.push(...members(index[use.id]));
     else if (use) named.push([use.name, use.id]);
     else if (item.name && !module?.is_stripped) named.push([item.name, item.id]);
@@ -252,7 +249,6 @@ function lifetimesIn(node) {
 
 const allStatic = (node) => mapLifetimes(node, () => "'static");
 const contains = (node, text) => JSON.stringify(node).includes(text);
-const idsIn = (node) => [...JSON.stringify(node).matchAll(/"id":(\d+)/g)].map(([, id]) => Number(id));
 
 /** Names the elided lifetimes in the header of an impl. */
 function withNamedLifetimes(impl) {
