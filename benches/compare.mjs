@@ -27,6 +27,12 @@ const otherRoot = pathToFileURL(`${resolve(otherCheckout)}/`);
 console.log(`Medians of ${ROUNDS} rounds: this build, the other build, their ratio [middle half]`);
 await compare(`${HEARTBEATS} heartbeats, Kafka`, (root) => heartbeats(root, "kafka"));
 await compare(`${HEARTBEATS} heartbeats, kaas`, (root) => heartbeats(root, "kaas"));
+const ids = Array.from({ length: 1_000_000 }, (_, index) => `group-${index}`);
+await compare("routing 1,000,000 ids", async (root) => {
+  const { coordinatorsFor } = await library(root);
+  const brokers = ["kaas-0", "kaas-1", "kaas-2"];
+  return time(() => assert.equal(coordinatorsFor(ids, { brokers, alive: brokers }).length, ids.length));
+});
 await compare("import and first call", (root) => importTime(root, "node.js"));
 await compare("import and first call, inline", (root) => importTime(root, "inline.js"));
 await compare("rolling restart, 250 consumers", async (root) => {
