@@ -41,7 +41,7 @@ test("a style sheet that cannot be inlined fails the build", () => {
 });
 
 test("a template without a script policy fails the build", () => {
-  assert.throws(() => linkedPage("<html>", ""), /"script-src " 0 times, expected once/);
+  assert.throws(() => linkedPage("<html>", ""), /expected "script-src " once, found it 0 times/);
 });
 
 test("licence notices are text", () => {
