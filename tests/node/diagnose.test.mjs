@@ -81,7 +81,7 @@ test("JSON is the library's result in every language", async () => {
 test("Markdown has a timeline in which names stay text", () => {
   const input = "09:14:02 Member m in group <b>|\u0007 has failed, removing it from the group";
   const { stdout } = cli(["diagnose", "-", "--format", "md", "--lang", "zh"], { input });
-  assert.match(stdout, /^# 已诊断.*## 时间线.*\| 09:14:02\.000 \| "\\<b\\>\\\|.*\| 原因 \| -:1 \|/s);
+  assert.match(stdout, /^# 已诊断.*## 时间线.*\| 09:14:02\.000 \| "&lt;b>\\\|.*\| 原因 \| -:1 \|/s);
   assert.match(stdout, /[^\\]`session\.timeout\.ms/);
   assert.doesNotMatch(stdout.replace(/`[^`]+`/g, ""), /<b>/);
   assert.ok(!stdout.includes("\u0007"));
