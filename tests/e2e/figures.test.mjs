@@ -18,49 +18,10 @@ import {
 import { brokerCard, groupChip, inspect, region, settled } from "./support/panels.mjs";
 
 const GROUP_FIGURE = "/#group=search&cluster.figure=group";
-const PROTOCOLS = {
-  eager: { assignor: "range" },
-  cooperative: { assignor: "cooperative-sticky" },
-  consumer: { groupProtocol: "consumer" },
-};
 
 const route = (page) => page.getByRole("img", { name: /^Route of/ });
 const chart = (page) => page.getByRole("img", { name: /^Ownership chart/ });
 const exportedSvg = async (page) => (await downloaded(page, () => choose(page, "Share", "Download image (SVG)"))).text;
-
-/** Three consumers of `search` on six partitions, and one incident at 20 s. */
-function incidents(flavor, settings) {
-  const consumer = {
-    client: "start",
-    group: "search",
-    pollMs: 700,
-    assignMs: 400,
-    maxPollIntervalMs: 25_000,
-    ...settings,
-  };
-  const coordinator = flavor === "kaas" ? "kaas-1" : "kaas-0";
-  const steps = {
-    crash: { client: "crash", id: "c-1" },
-    slow: { client: "pause", id: "c-1", what: "poll" },
-    "scale-out": { ...consumer, id: "c-new" },
-    failover: { cluster: "kill", broker: coordinator },
-  };
-  return Object.entries(steps).map(([name, step]) => ({
-    scenario: 1,
-    name: "scenario",
-    title: name,
-    flavor,
-    ...(flavor === "kaas" && { clock: "auto" }),
-    elections: "auto",
-    brokers: ["kaas-0", "kaas-1", "kaas-2"],
-    topics: { orders: 6 },
-    steps: [
-      { ...consumer, id: "c", count: 3 },
-      { at: 20_000, ...step },
-      { at: 90_000, expectReaders: "search", is: { unread: 0 } },
-    ],
-  }));
-}
 
 function unconsumedMs(scenario) {
   const { bills } = JSON.parse(cli(["run", "-", "--format=json"], { input: JSON.stringify(scenario) }).stdout);
@@ -79,28 +40,26 @@ function measureGaps(plot) {
   return { ms, error: widths.length * msPerPixel + ms / 100 };
 }
 
-for (const [flavor, protocols] of [
-  ["kaas", ["eager", "cooperative"]],
-  ["kafka", ["eager", "cooperative", "consumer"]],
-]) {
-  test(`in ${flavor}, the chart's gaps add up to the unconsumed time that \`run\` reports`, async (t) => {
-    const page = await openPage(t);
-    for (const protocol of protocols) {
-      for (const scenario of incidents(flavor, PROTOCOLS[protocol])) {
-        const reported = unconsumedMs(scenario);
-        const withoutFault = unconsumedMs({ ...scenario, steps: scenario.steps.toSpliced(1, 1) });
-        await openScenario(page, scenario);
-        await button(page, "Open search: consumers and partitions ›").click();
-        const drawn = await chart(page).evaluate(measureGaps);
-        const name = `${protocol} ${scenario.title}: drawn ${drawn.ms}, reported ${reported}`;
-        assert.ok(Math.abs(drawn.ms - reported) <= drawn.error, name);
-        // A slow consumer keeps its partitions, and Kafka's coordinator keeps its members in a failover.
-        if (scenario.title === "slow") assert.ok((await page.locator(".stalled").count()) > 0, name);
-        else assert.equal(reported > withoutFault, flavor === "kaas" || scenario.title !== "failover", name);
-      }
-    }
-  });
-}
+// tests/integration/chart_gaps.rs checks the shapes for every system, protocol and kind of incident.
+test("the chart's gaps on the page add up to the unconsumed time that `run` reports", async (t) => {
+  const scenario = {
+    scenario: 1,
+    name: "scenario",
+    title: "A crash",
+    flavor: "kafka",
+    topics: { orders: 6 },
+    steps: [
+      { client: "start", id: "c", group: "search", count: 3, pollMs: 700, assignMs: 400 },
+      { at: 20_000, client: "crash", id: "c-1" },
+      { at: 90_000, expectReaders: "search", is: { unread: 0 } },
+    ],
+  };
+  const page = await openPage(t);
+  await openScenario(page, scenario);
+  await button(page, "Open search: consumers and partitions ›").click();
+  const [drawn, reported] = [await chart(page).evaluate(measureGaps), unconsumedMs(scenario)];
+  assert.ok(reported > 0 && Math.abs(drawn.ms - reported) <= drawn.error, `drawn ${drawn.ms}, reported ${reported}`);
+});
 
 test("pointing at a group draws its route, and a crash leaves a trail per group", async (t) => {
   const page = await openPage(t);

@@ -22,6 +22,7 @@ mod archives;
 mod assignors;
 mod assignors_random;
 mod bills;
+mod chart_gaps;
 mod claims;
 mod clients_random;
 mod cluster_runs;
