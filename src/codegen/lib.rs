@@ -1,6 +1,10 @@
 //! What the build scripts share: checks of the Fluent catalogues, and a Rust constant for each message.
 //!
 //! It runs only at build time, and is the only crate in `src/` that reads or writes files.
+#![allow(
+    clippy::disallowed_methods,
+    reason = "a build script reads and writes files"
+)]
 
 use std::collections::BTreeMap;
 use std::error::Error;

@@ -56,6 +56,7 @@ impl ScenarioBuilder {
         &self.scenario.steps
     }
 
+    #[expect(clippy::len_without_is_empty, reason = "no caller needs it")]
     pub const fn len(&self) -> usize {
         self.scenario.steps.len()
     }

@@ -163,7 +163,7 @@ impl GroupTrend {
             .clone()
             .filter_map(|row| Change::of(earlier.get(row.partition.as_ref()?)?, row))
             .collect();
-        changes.sort_by(|one, other| other.after.cmp(&one.after));
+        changes.sort_by_key(|change| std::cmp::Reverse(change.after));
         let lag = |of: fn(&Change<'_>) -> u64| changes.iter().map(of).reduce(u64::saturating_add);
         let advance =
             |of: fn(&Change<'_>) -> i64| changes.iter().map(of).reduce(i64::saturating_add);

@@ -9,6 +9,12 @@ pub struct UndoStack<T> {
     cursor: usize,
 }
 
+impl<T: Clone> Default for UndoStack<T> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<T: Clone> UndoStack<T> {
     pub fn new() -> Self {
         Self {
