@@ -38,7 +38,7 @@ impl Replay for (Millis, Command) {
 /// replaying from the checkpoint before it. Clones share entries and checkpoints.
 ///
 /// ```
-/// # mod orrery { pub use {orrery_model::base::error, orrery_model::sim, orrery_model::sim::History}; }
+/// # mod orrery { pub use orrery_model::{base::error, kaas::command, sim::{self, History, Simulation}}; }
 /// use orrery::sim::{Command, Setup};
 /// use orrery::{History, Simulation, command};
 ///
