@@ -88,7 +88,8 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
   });
 
   test("that hangs while it heartbeats is stalled", async (t) => {
-    const { report, group, failing } = await judge(t, "hangs", {}, { stallMs: 3000 });
+    // It hangs at the third record of a partition, which a run without a wait may never write.
+    const { report, group, failing } = await judge(t, "hangs", { faults: ["wait 1s"] }, { stallMs: 3000 });
     assert.deepEqual([report.exitCode, failing], [1, ["stalled"]], report.text);
     assert.match(report.headline, /^Failed: group "billing": events-\d made no progress .* kept sending heartbeats/);
     assert.ok(group.lag > 0 && group.longestWaitMs >= 3000);
