@@ -64,6 +64,7 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
         let mut tasks = vec![scope.spawn(setup::node_modules)];
         if !modules.is_empty() {
             cargo_wasm("build", modules, profile)?.run()?;
+            eprintln!("      Generating the JavaScript bindings, which takes up to half a minute.");
         }
         tasks.extend(
             modules
