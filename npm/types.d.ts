@@ -146,6 +146,16 @@ export interface Gate {
   severity: "error" | "warning" | "info" | null;
   /** Why it has not passed. */
   reasons: string[];
+  coverage: Coverage;
+}
+
+/** What a verdict rests on. It passes only if something was read and nothing is missing. */
+export interface Coverage {
+  read: string[];
+  /** What the verdict needs, but is absent or was not understood. */
+  missing: string[];
+  /** What was taken as given, or lies outside the verdict. */
+  assumed: string[];
 }
 
 /** See {@link analyze}. */
@@ -680,6 +690,7 @@ export interface PlanGate {
   status: "passed" | "exceeded" | "unknown";
   /** The result as an English sentence, which names any missing data. */
   text: string;
+  coverage: Coverage;
 }
 
 /** A {@link BrokerChange} that takes its brokers as a {@link List}. Except for `restart`, each is then a step of its own. */

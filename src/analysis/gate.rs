@@ -7,6 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
+use super::coverage::{Conclusion, Coverage};
 use super::tables::{self, listed};
 use super::volume::report::{Report, Status, Verdict};
 use super::volume::{Gap, Severity, Volume};
@@ -35,9 +36,29 @@ pub struct Gate {
     /// Why it has not passed.
     #[serde(serialize_with = "Message::as_texts")]
     pub reasons: Vec<Message>,
+    /// What the result rests on.
+    pub coverage: Coverage,
 }
 
-localize_fields!(Gate: reasons);
+localize_fields!(Gate: reasons, coverage);
+
+impl Gate {
+    /// Damaged input gives the exit code 2 even beside a failure.
+    pub(crate) fn new(failures: Vec<Message>, coverage: Coverage, is_damaged: bool) -> Self {
+        let (status, exit_code) = match coverage.conclude(!failures.is_empty()) {
+            Conclusion::Passed(_) => (GateStatus::Passed, 0),
+            Conclusion::Failed => (GateStatus::Failed, if is_damaged { 2 } else { 1 }),
+            Conclusion::Unknown => (GateStatus::Unknown, 2),
+        };
+        Self {
+            status,
+            exit_code,
+            severity: None,
+            reasons: [failures, coverage.missing.clone()].concat(),
+            coverage,
+        }
+    }
+}
 
 /// Whether the conditions hold, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -97,7 +118,8 @@ impl Conditions {
                 .filter(|_| !Verdict::lacks_only_file_times(volume)),
             self.check_health(verdict),
         ];
-        Ok(self.gate(objections.into(), volume.gaps().iter().any(Gap::is_damage)))
+        let is_damaged = volume.gaps().iter().any(Gap::is_damage);
+        Ok(self.gate(objections.into(), is_damaged, verdict, totals.groups))
     }
 
     /// Checks the report on Apache Kafka's tables.
@@ -112,7 +134,10 @@ impl Conditions {
             self.lag.and_then(|limit| check_lag(tables, limit)),
             self.check_health(verdict).filter(|_| !is_settled),
         ];
-        self.gate(objections.into(), !tables.unread.is_empty())
+        let is_damaged = !tables.unread.is_empty();
+        let mut gate = self.gate(objections.into(), is_damaged, verdict, totals.groups);
+        gate.coverage.assumed.extend(tables::skipped(tables));
+        gate
     }
 
     fn severity(&self) -> Option<Severity> {
@@ -153,20 +178,35 @@ impl Conditions {
         ))
     }
 
-    fn gate(&self, objections: Vec<Option<Objection>>, is_damaged: bool) -> Gate {
+    /// The checks that could not run are missing if the gate is in doubt. Otherwise the conditions
+    /// do not need them, and the result assumes that they would find nothing.
+    fn gate(
+        &self,
+        objections: Vec<Option<Objection>>,
+        is_damaged: bool,
+        verdict: &Verdict,
+        groups: u32,
+    ) -> Gate {
         let damage = is_damaged.then(|| (GateStatus::Unknown, Message::new(keys::GATE_DAMAGED)));
-        let (statuses, reasons): (Vec<_>, _) =
-            objections.into_iter().flatten().chain(damage).unzip();
-        let status = statuses.into_iter().min().unwrap_or(GateStatus::Passed);
+        let objections = Vec::from_iter(objections.into_iter().flatten().chain(damage));
+        let with = |status| {
+            let own = objections.iter().filter(|(own, _)| *own == status);
+            Vec::from_iter(own.map(|(_, reason)| reason.clone()))
+        };
+        let mut coverage = Coverage {
+            read: vec![Message::new(keys::COVERAGE_GROUPS).with("count", groups)],
+            missing: with(GateStatus::Unknown),
+            assumed: Vec::new(),
+        };
+        match coverage.missing.is_empty() {
+            true => coverage.assumed.clone_from(&verdict.unchecked),
+            false => coverage.missing.extend_from_slice(&verdict.unchecked),
+        }
+        let gate = Gate::new(with(GateStatus::Failed), coverage, is_damaged);
         Gate {
-            status,
-            exit_code: match status {
-                GateStatus::Passed => 0,
-                GateStatus::Failed if !is_damaged => 1,
-                GateStatus::Failed | GateStatus::Unknown => 2,
-            },
             severity: self.severity(),
-            reasons,
+            reasons: objections.into_iter().map(|(_, reason)| reason).collect(),
+            ..gate
         }
     }
 }

@@ -5,6 +5,7 @@
 pub mod arguments;
 pub mod assignors;
 pub mod comparison;
+pub mod coverage;
 pub mod deployment;
 pub mod explain;
 pub mod gate;

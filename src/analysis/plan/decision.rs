@@ -4,8 +4,9 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
-use super::gate::missing_groups;
+use super::gate::{coverage, missing_groups};
 use super::{Active, Change, Gate, GateStatus, Plan, PlanStart, Verdict};
+use crate::coverage::{Conclusion, Coverage};
 use crate::keys;
 
 /// Whether a restart can go ahead.
@@ -26,22 +27,43 @@ pub(super) fn has_restart(changes: &[Change]) -> bool {
         .any(|change| matches!(change, Change::Restart { .. }))
 }
 
-/// Known harm decides first, because missing data cannot undo it.
-pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active) -> (Decision, Message) {
-    if let Some(reason) = outage(plan).or_else(|| start.health.restart_harm()) {
-        return (Decision::NoGo, reason);
+/// A decision with its reason and its account.
+pub(super) struct Decided {
+    pub decision: Decision,
+    pub text: Message,
+    pub coverage: Coverage,
+}
+
+impl Decided {
+    /// `go` is the reason if there is no harm and nothing is missing.
+    pub fn new(harm: Option<Message>, coverage: Coverage, go: Message) -> Self {
+        let decision = match coverage.conclude(harm.is_some()) {
+            Conclusion::Failed => Decision::NoGo,
+            Conclusion::Unknown => Decision::Unknown,
+            Conclusion::Passed(_) => Decision::Go,
+        };
+        Self {
+            decision,
+            text: harm.or(coverage.missing.first().cloned()).unwrap_or(go),
+            coverage,
+        }
     }
+}
+
+pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active) -> Decided {
     let lacks_groups = !start.gaps.is_empty() || missing_groups(start, active).is_some();
     let lacks_times = start.frozen_brokers.is_none();
-    let doubt = lacks_groups
-        .then(|| Message::new(keys::PLAN_UNKNOWN_GROUPS))
-        .or_else(|| start.health.restart_doubt())
-        .or_else(|| lacks_times.then(|| Message::new(keys::PLAN_UNKNOWN_TIMES)));
-    match doubt {
-        Some(reason) => (Decision::Unknown, reason),
-        None if plan.moves > 0 => (Decision::Go, Message::new(keys::PLAN_GO_WITH_MOVES)),
-        None => (Decision::Go, Message::new(keys::PLAN_GO)),
-    }
+    let missing = [
+        lacks_groups.then(|| Message::new(keys::PLAN_UNKNOWN_GROUPS)),
+        start.health.restart_doubt(),
+        lacks_times.then(|| Message::new(keys::PLAN_UNKNOWN_TIMES)),
+    ];
+    let go = match plan.moves {
+        0 => keys::PLAN_GO,
+        _ => keys::PLAN_GO_WITH_MOVES,
+    };
+    let harm = outage(plan).or_else(|| start.health.restart_harm());
+    Decided::new(harm, coverage(plan, missing), go.into())
 }
 
 /// Names the first step that leaves the most groups unserved.

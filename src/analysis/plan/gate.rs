@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::sim::Progress;
 use serde::Serialize;
@@ -10,6 +11,7 @@ use strum::{AsRefStr, EnumString, VariantNames};
 use super::classes::Groups;
 use super::verdict::{missing_activity, missing_files, missing_partitions};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
+use crate::coverage::{Conclusion, Coverage};
 use crate::keys;
 
 /// A quantity of a plan.
@@ -133,6 +135,8 @@ pub struct Gate {
     /// The result as a sentence, which names any missing data.
     #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
+    /// What the result rests on.
+    pub coverage: Coverage,
 }
 
 /// Whether a plan stays within a limit.
@@ -172,49 +176,71 @@ pub(super) async fn check<P: Progress>(
         let may_fail =
             |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan, start).is_some();
         let activity = missing_activity(groups, &options.active);
-        let missing = missing_files(start)
-            .or_else(|| missing_groups(start, &options.active))
-            .or_else(|| metric.missing(plan, start))
-            .or(activity.filter(|_| cautious.as_ref().is_some_and(may_fail)));
-        Gate::new(*limit, metric.of(plan), missing, metric.unchecked(start))
+        let missing = [
+            missing_files(start),
+            missing_groups(start, &options.active),
+            metric.missing(plan, start),
+            activity.filter(|_| cautious.as_ref().is_some_and(may_fail)),
+        ];
+        let coverage = Coverage {
+            assumed: metric.unchecked(start).into_iter().collect(),
+            ..coverage(plan, missing)
+        };
+        Gate::new(*limit, metric.of(plan), coverage)
     });
     Ok(gates.collect())
 }
 
+/// The account of a plan that lacks these things.
+pub(super) fn coverage(
+    plan: &Plan,
+    missing: impl IntoIterator<Item = Option<Message>>,
+) -> Coverage {
+    let read = Message::new(keys::COVERAGE_PLAN)
+        .with("count", plan.groups)
+        .with("steps", u32_of(plan.steps.len()));
+    Coverage {
+        read: vec![read],
+        missing: missing.into_iter().flatten().collect(),
+        assumed: Vec::new(),
+    }
+}
+
 impl Gate {
-    pub(super) fn new(
-        limit: Limit,
-        value: u64,
-        missing: Option<Message>,
-        unchecked: Option<Message>,
-    ) -> Self {
-        let (status, text) = match missing {
-            _ if value > limit.limit => (
+    pub(super) fn new(limit: Limit, value: u64, coverage: Coverage) -> Self {
+        let first = |reasons: &[Message]| Vec::from_iter(reasons.first().cloned());
+        let (status, text) = match coverage.conclude(value > limit.limit) {
+            Conclusion::Failed => (
                 GateStatus::Exceeded,
                 Message::new(keys::PLAN_LIMIT_EXCEEDED),
             ),
-            Some(reason) => (
+            Conclusion::Unknown => (
                 GateStatus::Unknown,
-                Message::new(keys::PLAN_LIMIT_UNKNOWN).with("reason", vec![reason]),
+                Message::new(keys::PLAN_LIMIT_UNKNOWN).with("reason", first(&coverage.missing)),
             ),
-            None => (GateStatus::Passed, Message::new(keys::PLAN_LIMIT_PASSED)),
+            Conclusion::Passed(_) => (GateStatus::Passed, Message::new(keys::PLAN_LIMIT_PASSED)),
         };
         let metric = Message::new(keys::PLAN_METRIC).with("metric", limit.metric.as_ref());
-        let text = text
+        let mut text = text
             .with("metric", vec![metric])
             .with("value", value)
             .with("limit", limit.limit);
-        let text = match unchecked.filter(|_| status == GateStatus::Passed) {
-            Some(reason) => Message::new(keys::GATE_UNCHECKED)
+        if status == GateStatus::Passed && !coverage.assumed.is_empty() {
+            text = Message::new(keys::GATE_UNCHECKED)
                 .with("result", vec![text])
-                .with("reason", vec![reason]),
-            None => text,
-        };
+                .with("reason", first(&coverage.assumed));
+        }
         Self {
             limit,
             value,
             status,
             text,
+            coverage,
         }
+    }
+
+    /// Its sentences, for redaction.
+    pub(crate) fn messages_mut(&mut self) -> impl Iterator<Item = &mut Message> {
+        self.coverage.messages_mut().chain([&mut self.text])
     }
 }

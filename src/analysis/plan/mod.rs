@@ -165,7 +165,7 @@ pub struct Forecast {
     pub plan: Plan,
 }
 
-localize_fields!(Gate: text);
+localize_fields!(Gate: text, coverage);
 
 /// The predicted effect of a list of changes.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -83,6 +83,7 @@ impl Verdict {
         ];
         let (decision, decision_text) = has_restart(changes)
             .then(|| of_kaas(plan, groups.start, &options.active))
+            .map(|decided| (decided.decision, decided.text))
             .unzip();
         Self {
             decision,

@@ -161,7 +161,7 @@ impl Redaction {
             self.loads(&mut step.load);
         }
         for gate in &mut rollout.gates {
-            self.message(&mut gate.text);
+            gate.messages_mut().for_each(|text| self.message(text));
         }
         if let Some(order) = &mut rollout.order {
             self.message(&mut order.text);

@@ -16,8 +16,8 @@ pub use self::explain::{Explanation, ExplanationStep, explain, explain_redacted}
 #[doc(hidden)]
 pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
-pub(crate) use self::report::unread;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
+pub(crate) use self::report::{skipped, unread};
 pub use self::trend::{GroupTrend, Trend};
 pub use super::volume::catalog::table_kinds as finding_kinds;
 

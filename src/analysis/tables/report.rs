@@ -9,8 +9,9 @@ use serde::Serialize;
 use super::checks::tally;
 use super::lag::{Lag, most_lagging};
 use super::{findings, listed};
+use crate::coverage::Conclusion;
 use crate::keys;
-use crate::volume::report::{Status, Verdict};
+use crate::volume::report::{Status, Verdict, coverage};
 use crate::volume::{Finding, Severity, prepend_counts, worst_problem};
 
 /// The result of [`analyze`].
@@ -197,12 +198,13 @@ fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&L
             .with("lag", lag)
             .with("unknown", u32::from(group.may_lag_more()))
     });
-    let status = match totals {
-        Totals { errors: 1.., .. } => Status::Errors,
-        Totals { warnings: 1.., .. } => Status::Warnings,
-        _ if !unchecked.is_empty() => Status::Incomplete,
-        _ if lagging.is_some() => Status::Inconclusive,
-        _ => Status::Healthy,
+    let has_fault = totals.errors > 0 || totals.warnings > 0;
+    let status = match coverage(totals.groups, &unchecked).conclude(has_fault) {
+        Conclusion::Failed if totals.errors > 0 => Status::Errors,
+        Conclusion::Failed => Status::Warnings,
+        Conclusion::Unknown => Status::Incomplete,
+        Conclusion::Passed(_) if lagging.is_some() => Status::Inconclusive,
+        Conclusion::Passed(_) => Status::Healthy,
     };
     let mut summary = summary(tables, lag);
     if matches!(status, Status::Errors | Status::Warnings) {
@@ -245,11 +247,20 @@ fn summary(tables: &Tables, lag: Option<&Lag>) -> Vec<Message> {
         Message::new(keys::TABLES_SUMMARY_BROKERS)
             .with("count", u32_of(tables.listed_brokers.len()))
     });
-    let skipped = tables.skipped.first().map(|at| {
-        at.describe(Message::new(keys::TABLES_SKIPPED).with("count", u32_of(tables.skipped.len())))
-    });
-    let lines = [Some(groups), lag.map(Lag::summary), topic, brokers, skipped];
+    let lines = [
+        Some(groups),
+        lag.map(Lag::summary),
+        topic,
+        brokers,
+        skipped(tables),
+    ];
     lines.into_iter().flatten().collect()
+}
+
+/// Names the lines outside tables, which count as prose.
+pub(crate) fn skipped(tables: &Tables) -> Option<Message> {
+    let lines = Message::new(keys::TABLES_SKIPPED).with("count", u32_of(tables.skipped.len()));
+    Some(tables.skipped.first()?.describe(lines))
 }
 
 /// Names the failed command and the first lines that could not be read.

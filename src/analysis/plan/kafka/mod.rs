@@ -89,7 +89,7 @@ impl<'t> KafkaPlanner<'t> {
             mut plan,
         } = complete(self.forecast(options, &Uninterrupted))?;
         if redact {
-            let texts = gates.iter_mut().map(|gate| &mut gate.text);
+            let texts = gates.iter_mut().flat_map(|gate| gate.messages_mut());
             texts.chain(&mut verdict.warnings).for_each(hide_names);
             let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);

@@ -9,7 +9,8 @@ use orrery_model::base::messages::Message;
 use super::leadership::Action;
 use super::{KafkaPlanner, Outcome};
 use crate::keys;
-use crate::plan::decision::{self, Decision};
+use crate::plan::decision::{self, Decided};
+use crate::plan::gate::coverage;
 use crate::plan::verdict::{counted, missing_partitions};
 use crate::plan::{Gate, Limit, Metric, PlanOptions, Verdict};
 use crate::tables::unread;
@@ -55,7 +56,8 @@ impl KafkaPlanner<'_> {
             self.missing_groups(),
             missing_partitions(plan).filter(|_| outcome.unwritable == 0),
         ];
-        let (decision, decision_text) = self.has_restart.then(|| self.decide(outcome)).unzip();
+        let decided = self.has_restart.then(|| self.decide(outcome));
+        let (decision, decision_text) = decided.map(|own| (own.decision, own.text)).unzip();
         Verdict {
             decision,
             decision_text,
@@ -75,23 +77,27 @@ impl KafkaPlanner<'_> {
         }
     }
 
-    fn decide(&self, outcome: &Outcome) -> (Decision, Message) {
+    fn decide(&self, outcome: &Outcome) -> Decided {
         let tables = self.tables;
         let unwritable = counted(keys::TABLES_PLAN_NO_GO, outcome.unwritable)
             .map(|message| message.with("total", tables.partition_count().get()));
-        if let Some(reason) = decision::outage(&outcome.plan).or(unwritable) {
-            return (Decision::NoGo, reason);
-        }
-        let (decision, key) = if tables.replaced_topic.is_some() || !unread(tables).is_empty() {
-            (Decision::Unknown, keys::TABLES_PLAN_UNKNOWN_INPUT)
-        } else if self.missing_min_isr().is_some() {
-            (Decision::Unknown, keys::TABLES_PLAN_UNKNOWN_MIN_ISR)
-        } else if tables.has_all_groups {
-            (Decision::Go, keys::PLAN_GO)
-        } else {
-            (Decision::Unknown, keys::TABLES_PLAN_UNKNOWN_GROUPS)
-        };
-        (decision, Message::new(key))
+        let missing = [
+            (
+                tables.replaced_topic.is_some() || !unread(tables).is_empty(),
+                keys::TABLES_PLAN_UNKNOWN_INPUT,
+            ),
+            (
+                self.missing_min_isr().is_some(),
+                keys::TABLES_PLAN_UNKNOWN_MIN_ISR,
+            ),
+            (!tables.has_all_groups, keys::TABLES_PLAN_UNKNOWN_GROUPS),
+        ];
+        let missing = missing.map(|(applies, key)| applies.then(|| Message::new(key)));
+        Decided::new(
+            decision::outage(&outcome.plan).or(unwritable),
+            coverage(&outcome.plan, missing),
+            keys::PLAN_GO.into(),
+        )
     }
 
     fn assumptions(&self, options: &PlanOptions) -> impl Iterator<Item = Message> {
@@ -131,12 +137,8 @@ impl KafkaPlanner<'_> {
         let needs_service = !matches!(limit.metric, Metric::Moved | Metric::Touched);
         let min_isr = self.missing_min_isr().filter(|_| needs_service);
         let unread = self.tables.unread.first().map(TableError::message);
-        Gate::new(
-            limit,
-            limit.metric.of(plan),
-            self.replaced_topic().or(unread).or(min_isr).or(missing),
-            None,
-        )
+        let missing = [self.replaced_topic(), unread, min_isr, missing];
+        Gate::new(limit, limit.metric.of(plan), coverage(plan, missing))
     }
 
     fn replaced_topic(&self) -> Option<Message> {

@@ -19,6 +19,7 @@ use serde::Serialize;
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
+pub(crate) use self::verdict::coverage;
 pub use self::verdict::{Status, Verdict};
 use crate::volume::findings::Finding;
 use crate::volume::groups::GroupRef;

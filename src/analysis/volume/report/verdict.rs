@@ -10,6 +10,7 @@ use orrery_model::protocol::api::node_id;
 use serde::Serialize;
 
 use super::Totals;
+use crate::coverage::{Conclusion, Coverage};
 use crate::keys;
 use crate::volume::Severity;
 use crate::volume::clock::Clock;
@@ -96,10 +97,10 @@ impl Verdict {
             (Status::Inconclusive, keys::VERDICT_INACTIVE_BROKER)
         } else if !removed.is_empty() && is_assignment_recent(clock) {
             (Status::Inconclusive, keys::VERDICT_UNLISTED_BROKER)
-        } else if !unchecked.is_empty() {
-            (Status::Incomplete, keys::VERDICT_INCOMPLETE)
-        } else {
+        } else if let Conclusion::Passed(_) = coverage(totals.groups, &unchecked).conclude(false) {
             (Status::Healthy, keys::VERDICT_HEALTHY)
+        } else {
+            (Status::Incomplete, keys::VERDICT_INCOMPLETE)
         };
         let mut summary = outages;
         match view {
@@ -131,6 +132,16 @@ impl Verdict {
             unchecked_severity: unchecked.iter().map(|(severity, _)| *severity).min(),
             unchecked: unchecked.into_iter().map(|(_, message)| message).collect(),
         }
+    }
+}
+
+/// The account of an analysis, in which every check that could not run is missing.
+pub(crate) fn coverage(groups: u32, unchecked: &[(Severity, Message)]) -> Coverage {
+    let missing = unchecked.iter().map(|(_, message)| message.clone());
+    Coverage {
+        read: vec![Message::new(keys::COVERAGE_GROUPS).with("count", groups)],
+        missing: missing.collect(),
+        assumed: Vec::new(),
     }
 }
 
