@@ -584,7 +584,9 @@ export interface Totals {
  * How the lag of each group has changed between two sets of tables, and which coordinators have moved.
  * @param options `intervalMs` is the time between them. Default: from the times above or before the tables, if any.
  */
-export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number }): KafkaDiff;
+export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn?: undefined }): KafkaDiff;
+/** With `failOn` (`"stalled"`, `"slow"` or `"reset"`), `gate` says whether a group has that trend. Volumes show none. */
+export function diff(before: KafkaTables, after: KafkaTables, options: { flavor?: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
 /** Which groups another volume coordinates differently, and why. A group that only one side knows is asked for on both. */
 export function diff(before: Volume, after: Volume, options?: { redact?: boolean; flavor?: "kaas"; intervalMs?: number }): (Diff & { system: "kaas" }) | KafkaDiff;
 
@@ -596,6 +598,8 @@ export interface KafkaDiff extends Diff {
   groups: GroupTrend[];
   /** The time between the tables, and what limits the comparison. */
   notes: string[];
+  /** Only with the option `failOn`. */
+  gate?: Gate;
 }
 
 /** Counts are in records, over the partitions with a committed offset in both tables; null if there are none. */
@@ -657,7 +661,7 @@ export function plan(
     /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
     active?: "entries" | "all" | (Iterable<string> & object);
     consumers?: PlanConsumers;
-    /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}. */
+    /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}; or `"no-go"`, which passes only a go. */
     failOn?: List;
     /** With `"kafka"`, `files` must be {@link KafkaTables}. */
     flavor?: "kaas" | "kafka";
@@ -682,7 +686,7 @@ export interface PlanConsumers {
 
 /** The result of checking one limit of `failOn`. */
 export interface PlanGate {
-  metric: "moved" | "touched" | "unserved" | "unowned" | "recovery";
+  metric: "moved" | "touched" | "unserved" | "unowned" | "recovery" | "no-go";
   limit: number;
   /** The value for the data that is known. */
   value: number;

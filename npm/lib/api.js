@@ -70,7 +70,7 @@ export function analyze(files, settings) {
 export function diff(before, after, settings) {
   const tables = diffTables(before, after, settings);
   if (tables) return tables;
-  const { redact = false } = check.options(settings, "options", ["redact", "flavor"]);
+  const { redact = false } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
   return ask(() => core().diff(left.files, right.files, check.flag(redact, "redact")));
 }

@@ -85,20 +85,21 @@ export function analyzeTables(tables, settings) {
  * Compares two arguments that may be volumes or tables. Returns undefined for volumes.
  * @param {unknown} before
  * @param {unknown} after
- * @param {{ flavor?: unknown, redact?: boolean, intervalMs?: number }} [settings]
+ * @param {{ flavor?: unknown, redact?: boolean, intervalMs?: number, failOn?: import("./types.js").List }} [settings]
  * @returns {KafkaDiff | undefined}
  */
 export function diffTables(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
-  if (!first && !second) return undefined;
+  if (!first && !second) return settings?.failOn === undefined ? undefined : refuse("diff-fail-on-volume", {});
   if (!first || !second) {
     (first ?? second)?.free();
     return /** @type {never} */ (refuse("diff-mixed", { name: first ? "before" : "after" }));
   }
   const compare = () => {
-    const { redact = false, intervalMs } = check.options(settings, "options", ["flavor", "redact", "intervalMs"]);
+    const names = ["flavor", "redact", "intervalMs", "failOn"];
+    const { redact = false, intervalMs, failOn = [] } = check.options(settings, "options", names);
     if (intervalMs !== undefined) check.integer(intervalMs, "intervalMs", 1, INTERVAL_MS_MAX);
-    return JSON.parse(first.diff(second, intervalMs, check.flag(redact, "redact")));
+    return JSON.parse(first.diff(second, intervalMs, check.flag(redact, "redact"), check.list(failOn, "failOn")));
   };
   return consume(first, () => consume(second, compare));
 }

@@ -65,13 +65,19 @@ impl KafkaTables {
         after: &Self,
         interval_ms: Option<u32>,
         redact: bool,
+        fail_on: Vec<String>,
     ) -> Result<String, JsValue> {
+        let conditions = tables::TrendConditions::parse(&fail_on).map_err(in_argument("failOn"))?;
         let redacted = redact.then(|| self.0.redacted_with(&after.0));
         let [before, after] = redacted
             .as_ref()
             .map_or([&self.0, &after.0], <[_; 2]>::each_ref);
         let diff = tables::diff(before, after, interval_ms.map(u64::from));
-        to_json(&localized(diff.map_err(in_argument("after"))?))
+        let diff = localized(diff.map_err(in_argument("after"))?);
+        match conditions {
+            Some(own) => to_json(&Gated::new(&diff, own.check([before, after], &diff))),
+            None => to_json(&diff),
+        }
     }
 
     /// The explanation as JSON.

@@ -6,15 +6,16 @@ import { openDiff } from "../../lib/report.js";
 import type { KafkaDiff } from "../../types.d.ts";
 import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
-import { allOption, formatOption, parseDuration, redactOption, UsageError } from "../usage.ts";
+import { allOption, collect, formatOption, parseConditions, parseDuration, redactOption, UsageError } from "../usage.ts";
 import { diffDocument, kafkaDiffDocument } from "../views/diff.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions {
   redact?: boolean;
   interval?: string;
+  failOn?: string[];
 }
 
 export function diffCommand(): Command {
@@ -24,6 +25,7 @@ export function diffCommand(): Command {
     .argument("<before>", sentence("help-diff-before"))
     .argument("<after>", sentence("help-diff-after"))
     .option("--interval <time>", sentence("help-diff-interval"))
+    .option("--fail-on <trend>", sentence("help-diff-fail-on"), collect)
     .addOption(formatOption())
     .addOption(allOption())
     .addOption(redactOption())
@@ -42,11 +44,17 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
   progress("progress-analyzing");
   if (first.tables) {
-    const result = diffTables(first.tables, second.tables, { flavor: "kafka", redact, intervalMs }) as KafkaDiff;
+    const settings = { flavor: "kafka", redact, intervalMs, failOn: parseConditions(options.failOn) };
+    const result = diffTables(first.tables, second.tables, settings) as KafkaDiff;
     await printResult(options, result, (all) => kafkaDiffDocument(result, redact ? [] : labels, all));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
+    if (result.gate && result.gate.status !== "passed") {
+      process.exitCode = result.gate.exitCode;
+      warn(result.gate.reasons.join("\n"));
+    }
     return;
   }
+  if (options.failOn) throw new UsageError("diff-fail-on-volume");
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const result = openDiff(first.volume, second.volume, { redact, commonOnly: options.format !== "json" });
   await printResult(options, result, (all) => diffDocument(result, labels, all));

@@ -5,7 +5,7 @@ use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 use super::gate::{coverage, missing_groups};
-use super::{Active, Change, Gate, GateStatus, Plan, PlanStart, Verdict};
+use super::{Active, Change, Gate, GateStatus, Metric, Plan, PlanStart, Verdict};
 use crate::coverage::{Conclusion, Coverage};
 use crate::keys;
 
@@ -50,7 +50,7 @@ impl Decided {
     }
 }
 
-pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active) -> Decided {
+pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active, restarts: bool) -> Decided {
     let lacks_groups = !start.gaps.is_empty() || missing_groups(start, active).is_some();
     let lacks_times = start.frozen_brokers.is_none();
     let missing = [
@@ -62,7 +62,7 @@ pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active) -> Decide
         0 => keys::PLAN_GO,
         _ => keys::PLAN_GO_WITH_MOVES,
     };
-    let harm = outage(plan).or_else(|| start.health.restart_harm());
+    let harm = outage(plan).or_else(|| start.health.restart_harm().filter(|_| restarts));
     Decided::new(harm, coverage(plan, missing), go.into())
 }
 
@@ -85,8 +85,8 @@ impl Verdict {
         self.decision_text.as_ref().unwrap_or(&self.headline)
     }
 
-    /// Withdraws a go that the limits contradict.
-    pub(super) fn limited_by(mut self, gates: &[Gate]) -> Self {
+    /// Withdraws a go that the limits contradict, also from the gate on the decision.
+    pub(super) fn limited_by(mut self, gates: &mut [Gate]) -> Self {
         let has = |status: GateStatus| gates.iter().any(|gate| gate.status == status);
         let (decision, key) = match self.decision {
             Some(Decision::Go | Decision::Unknown) if has(GateStatus::Exceeded) => {
@@ -97,6 +97,17 @@ impl Verdict {
             }
             _ => return self,
         };
+        for gate in gates
+            .iter_mut()
+            .filter(|gate| gate.limit.metric == Metric::NoGo)
+        {
+            let mut coverage = gate.coverage.clone();
+            coverage
+                .missing
+                .extend((decision == Decision::Unknown).then(|| key.into()));
+            let harm = (decision == Decision::NoGo).then(|| key.into());
+            *gate = Gate::of_decision(Decided::new(harm, coverage, key.into()));
+        }
         self.decision = Some(decision);
         self.decision_text = Some(Message::new(key));
         self

@@ -9,6 +9,7 @@ use serde::Serialize;
 use strum::{AsRefStr, EnumString, VariantNames};
 
 use super::classes::Groups;
+use super::decision::{Decided, Decision, has_restart, of_kaas};
 use super::verdict::{missing_activity, missing_files, missing_partitions};
 use super::{Active, Change, Plan, PlanOptions, PlanStart, impact, totals};
 use crate::coverage::{Conclusion, Coverage};
@@ -29,6 +30,10 @@ pub enum Metric {
     Unowned,
     /// The longest time in seconds until a group is Stable again.
     Recovery,
+    /// 1 if the plan is a no-go. Its limit is written `no-go`.
+    #[serde(rename = "no-go")]
+    #[strum(serialize = "no-go")]
+    NoGo,
 }
 
 impl Metric {
@@ -39,6 +44,7 @@ impl Metric {
             Self::Unserved => plan.unserved().into(),
             Self::Unowned => plan.bill.unowned_seconds,
             Self::Recovery => plan.bill.recovery_seconds,
+            Self::NoGo => (plan.unserved() > 0).into(),
         }
     }
 
@@ -50,7 +56,7 @@ impl Metric {
             }
             Self::Unowned => frozen_brokers(start).or_else(|| missing_partitions(plan)),
             Self::Unserved | Self::Recovery => frozen_brokers(start),
-            Self::Moved | Self::Touched => None,
+            Self::Moved | Self::Touched | Self::NoGo => None,
         }
     }
 
@@ -100,20 +106,37 @@ pub struct Limit {
     pub limit: u64,
 }
 
+impl Limit {
+    const NO_GO: Self = Self {
+        metric: Metric::NoGo,
+        limit: 0,
+    };
+}
+
 impl FromStr for Limit {
     type Err = Message;
 
     fn from_str(text: &str) -> Result<Self, Message> {
+        if text.trim().parse() == Ok(Metric::NoGo) {
+            return Ok(Self::NO_GO);
+        }
         let parsed = text.split_once('>').and_then(|(name, limit)| {
             Some(Self {
-                metric: name.trim().parse().ok()?,
+                metric: name
+                    .trim()
+                    .parse()
+                    .ok()
+                    .filter(|own| *own != Metric::NoGo)?,
                 limit: limit.trim().parse().ok()?,
             })
         });
         parsed.ok_or_else(|| {
             let known: Vec<_> = Metric::VARIANTS
                 .iter()
-                .map(|name| format!("\"{name}>N\""))
+                .map(|name| match *name == Metric::NoGo.as_ref() {
+                    true => (*name).to_owned(),
+                    false => format!("\"{name}>N\""),
+                })
                 .collect();
             Message::new(keys::PLAN_LIMIT_INVALID)
                 .with("value", text)
@@ -173,6 +196,9 @@ pub(super) async fn check<P: Progress>(
     let start = groups.start;
     let gates = options.limits.iter().map(|limit| {
         let metric = limit.metric;
+        if metric == Metric::NoGo {
+            return Gate::of_decision(of_kaas(plan, start, &options.active, has_restart(changes)));
+        }
         let may_fail =
             |plan: &Plan| metric.of(plan) > limit.limit || metric.missing(plan, start).is_some();
         let activity = missing_activity(groups, &options.active);
@@ -236,6 +262,14 @@ impl Gate {
             status,
             text,
             coverage,
+        }
+    }
+
+    pub(super) fn of_decision(decided: Decided) -> Self {
+        let value = (decided.decision == Decision::NoGo).into();
+        Self {
+            text: decided.text,
+            ..Self::new(Limit::NO_GO, value, decided.coverage)
         }
     }
 

@@ -358,9 +358,9 @@ async fn forecast<P: Progress>(
         ),
         None => None,
     };
-    let gates = gate::check(&plan, groups, changes, options, progress).await?;
+    let mut gates = gate::check(&plan, groups, changes, options, progress).await?;
     Ok(Forecast {
-        verdict: Verdict::of(&plan, groups, changes, options, replaced).limited_by(&gates),
+        verdict: Verdict::of(&plan, groups, changes, options, replaced).limited_by(&mut gates),
         gates,
         plan,
     })

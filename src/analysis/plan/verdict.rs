@@ -82,7 +82,7 @@ impl Verdict {
             missing_partitions(plan),
         ];
         let (decision, decision_text) = has_restart(changes)
-            .then(|| of_kaas(plan, groups.start, &options.active))
+            .then(|| of_kaas(plan, groups.start, &options.active, true))
             .map(|decided| (decided.decision, decided.text))
             .unzip();
         Self {

@@ -7,6 +7,7 @@ mod explain;
 mod lag;
 mod report;
 mod trend;
+mod trend_gate;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub(crate) use self::checks::tally;
@@ -19,6 +20,7 @@ pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 pub(crate) use self::report::{skipped, unread};
 pub use self::trend::{GroupTrend, Trend};
+pub use self::trend_gate::TrendConditions;
 pub use super::volume::catalog::table_kinds as finding_kinds;
 
 /// The commands whose output allows every check.

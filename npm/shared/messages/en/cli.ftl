@@ -51,10 +51,11 @@ help-diff = compare two volumes, or the lag in two sets of Kafka's tables
 help-diff-details =
     Lists the groups whose coordinator differs, with the reason. For two outputs of kafka-consumer-groups --describe or rpk group describe, it also says whether each group is stalled, too slow or catching up, and how long that will take.
 
-    Exit codes: 0 whatever has changed, 2 bad input, damaged copy or damaged table.
+    Exit codes: 0 whatever has changed, 1 a trend of --fail-on, 2 bad input, damaged copy or damaged table.
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
+help-diff-fail-on = for tables: exit with 1 if a group is stalled, slow or reset, and with 2 if that is unknown; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -243,6 +244,7 @@ help-plan-fail-on =
     "unserved>N"  groups without a coordinator
     "unowned>N"   partition-seconds unconsumed
     "recovery>N"  seconds until a group is stable
+    no-go         the plan is a no-go; 2 if that is unknown
 plan-step = step { $step }: { $message }
 plan-unknown-groups = --active names groups that have neither a pin nor offsets in the volume ({ $count }): { $groups }
 plan-progress = Simulating the plan
@@ -402,6 +404,7 @@ kafka-find-leader = To see the current leader ($BOOTSTRAP is a broker's host:por
 kafka-group-option = --group applies only to the output of kafka-consumer-groups
 kafka-kaas-option = { $name } applies only to kaas, not to Apache Kafka
 kafka-interval-option = --interval applies only to the output of Apache Kafka's admin tools
+diff-fail-on-volume = A kaas volume has no log end offsets, so it shows no trend to fail on. Compare two outputs of kafka-consumer-groups --describe.
 kafka-lag = Lag in records
 kafka-lag-topics = Most lag by topic
 kafka-lag-partitions = Most lag by partition

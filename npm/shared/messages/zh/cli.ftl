@@ -57,10 +57,11 @@ help-diff = 比较两个卷，或两份 Kafka 表格中的积压
 help-diff-details =
     列出协调器不同的消费者组及原因。对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出，还会说明每个组是停滞、太慢还是正在追赶，以及还需多久。
 
-    退出码：0 无论有何变化，2 输入有误、副本或表格损坏。
+    退出码：0 无论有何变化，1 出现 --fail-on 指定的趋势，2 输入有误、副本或表格损坏。
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
+help-diff-fail-on = 用于表格：有消费者组处于 stalled、slow 或 reset 时以 1 退出，无法判断时以 2 退出；可重复
 
 help-assign = 对消费者组运行分区分配器
 help-assign-details =
@@ -249,6 +250,7 @@ help-plan-fail-on =
     "unserved>N"  没有协调器的组数
     "unowned>N"   未消费的分区·秒
     "recovery>N"  恢复稳定所需的秒数
+    no-go         计划不可执行；无法判断时以 2 退出
 plan-step = 第 { $step } 步：{ $message }
 plan-unknown-groups = --active 中有 { $count } 个组在卷中既没有条目也没有 Offset：{ $groups }
 plan-progress = 正在模拟计划
@@ -405,6 +407,7 @@ kafka-find-leader = 查看当前 leader（$BOOTSTRAP 是某个 broker 的 host:p
 kafka-group-option = --group 仅适用于 kafka-consumer-groups 的输出
 kafka-kaas-option = { $name } 仅适用于 kaas，不适用于 Apache Kafka
 kafka-interval-option = --interval 只适用于 Apache Kafka 管理工具的输出
+diff-fail-on-volume = kaas 卷没有日志末端 Offset，因此无法按趋势判定失败。请比较两份 kafka-consumer-groups --describe 的输出。
 kafka-lag = 积压（记录数）
 kafka-lag-topics = 积压最多的主题
 kafka-lag-partitions = 积压最多的分区

@@ -184,6 +184,11 @@ gate-lag = --fail-on "lag>{ $limit }": { $count ->
 } { $lag } records.
 gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no committed offset.
 gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
+gate-trend-invalid = { $value } is not a condition; expected stalled, slow or reset
+gate-trend = --fail-on { $trend }: { $items }.
+gate-trend-unknown = --fail-on cannot pass, because the progress of { $items } is not known in full. Rows are missing, offsets moved back, or partitions with records have no committed offset.
+gate-trend-lone = --fail-on cannot pass, because only one of the tables describes { $items }.
+gate-trend-described = Only groups whose offsets the tables describe are judged.
 
 ## explain
 

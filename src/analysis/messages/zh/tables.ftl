@@ -120,6 +120,11 @@ gate-damaged = 部分输入被截断或无法读取。
 gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }）积压最多达 { $lag } 条记录。
 gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有已提交的 Offset。
 gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
+gate-trend-invalid = { $value } 不是有效的条件；应为 stalled、slow 或 reset
+gate-trend = --fail-on { $trend }：{ $items }。
+gate-trend-unknown = --fail-on 无法通过，因为 { $items } 的进度不完全可知：缺少行、Offset 发生回退，或有记录的分区没有已提交的 Offset。
+gate-trend-lone = --fail-on 无法通过，因为只有一份表格描述了 { $items }。
+gate-trend-described = 只判断表格中描述了 Offset 的消费者组。
 
 ## explain
 

@@ -139,9 +139,9 @@ impl<'t> KafkaPlanner<'t> {
             .map(|(_, moved)| moved)
             .collect();
         let limits = options.limits.iter();
-        let gates: Vec<_> = limits.map(|limit| self.gate(&outcome, *limit)).collect();
+        let mut gates: Vec<_> = limits.map(|limit| self.gate(&outcome, *limit)).collect();
         Ok(Forecast {
-            verdict: self.verdict(&outcome, options).limited_by(&gates),
+            verdict: self.verdict(&outcome, options).limited_by(&mut gates),
             gates,
             plan: outcome.plan,
         })

@@ -127,6 +127,7 @@ impl KafkaPlanner<'_> {
         let plan = &outcome.plan;
         let unknown_moves = self.missing_groups().filter(|_| !outcome.moved.is_empty());
         let missing = match limit.metric {
+            Metric::NoGo => return Gate::of_decision(self.decide(outcome)),
             Metric::Unserved => self.missing_groups().filter(|_| outcome.unwritable > 0),
             Metric::Unowned | Metric::Recovery if outcome.unwritable > 0 => {
                 Some(Message::new(keys::TABLES_PLAN_OUTAGE_TIME))
