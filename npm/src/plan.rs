@@ -134,7 +134,9 @@ pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsV
         .as_deref()
         .map(crate::figure::parse_options)
         .transpose()?;
-    let svg = style.map(|style| orrery::figure::of_plan(&rollout.plan, &rollout.verdict, &style));
+    let svg = style.map(|style| {
+        orrery::figure::of_gated_plan(&rollout.plan, &rollout.verdict, &rollout.gates, &style)
+    });
     let plan = &mut rollout.plan;
     let steps = plan.steps.iter_mut().map(|step| &mut step.moved);
     let moves = std::iter::once(&mut plan.moved).chain(steps);

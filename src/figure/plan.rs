@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_analysis::plan::{Load, Plan, PlanStep};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
-use orrery_model::base::names::natural_key;
+use orrery_model::base::names::{natural_key, shown, split_number};
 
 use super::draw::{Area, Colour, Line, Pattern, Shape, Text, px, scaled, slots};
 use super::legend::legend;
@@ -41,8 +41,10 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
         frame.width - 14,
     );
     let mut content = Figure::default();
+    let prefix = columns.omitted_prefix();
     for broker in &columns.brokers {
-        let text = Text::name(broker).bold().centred().fit(columns.pitch - 4);
+        let name = broker.strip_prefix(prefix).unwrap_or(broker);
+        let text = Text::name(name).bold().centred().fit(columns.pitch - 4);
         content
             .shapes
             .extend(columns.centre(broker).map(|x| text.at(x, 18)));
@@ -87,6 +89,8 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
         .with("brokers", u64_of(omitted));
     let notes = [
         Some(keys::FIGURE_PLAN_LEGEND.into()),
+        (!prefix.is_empty())
+            .then(|| Message::new(keys::FIGURE_PLAN_PREFIX).with("prefix", shown(prefix))),
         (later + omitted > 0).then_some(more),
     ];
     let notes: Vec<_> = notes
@@ -149,6 +153,25 @@ impl<'p> Columns<'p> {
             },
             omitted,
         )
+    }
+
+    /// The start that all names share, if one of them would be cut with it.
+    fn omitted_prefix(&self) -> &'p str {
+        let fits = |name: &&str| Text::name(name).bold().width() <= self.pitch - 4;
+        let first = self
+            .brokers
+            .first()
+            .filter(|_| !self.brokers.iter().all(fits));
+        let first = first.copied().unwrap_or_default();
+        let starts = first
+            .char_indices()
+            .rev()
+            .filter_map(|(at, _)| first.get(..at));
+        let mut shared = starts.filter(|start| {
+            let mut rests = self.brokers.iter().map(|name| name.strip_prefix(start));
+            rests.all(|rest| rest.is_some_and(|rest| !rest.is_empty()))
+        });
+        split_number(shared.next().unwrap_or_default()).0
     }
 
     fn centre(&self, broker: &str) -> Option<i32> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment::DeploymentComparison;
 use orrery_analysis::ownership::Ownership;
-use orrery_analysis::plan::{Plan, Verdict};
+use orrery_analysis::plan::{Gate, GateStatus, Plan, Verdict};
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
@@ -46,13 +46,31 @@ pub fn of_deployment(comparison: &DeploymentComparison, options: &Options) -> St
 /// A plan's steps.
 #[must_use]
 pub fn of_plan(plan: &Plan, verdict: &Verdict, options: &Options) -> String {
-    let figure = plan::draw(options.frame(0), plan);
-    let headline = verdict.decision.map(|_| &verdict.headline);
+    of_gated_plan(plan, verdict, &[], options)
+}
+
+/// A plan's steps, below its effects and the results of its limits.
+#[must_use]
+pub fn of_gated_plan(plan: &Plan, verdict: &Verdict, gates: &[Gate], options: &Options) -> String {
+    let texts = |has_passed| {
+        let own = gates
+            .iter()
+            .filter(move |gate| (gate.status == GateStatus::Passed) == has_passed);
+        own.map(|gate| gate.text.clone())
+            .filter(|text| text != verdict.title())
+    };
+    let headline = verdict.decision.map(|_| verdict.headline.clone());
+    let (losses, effects): (Vec<_>, Vec<_>) = (verdict.effects.iter().cloned())
+        .partition(|effect| effect.key == keys::PLAN_OFFSETS_CAN_BE_LOST);
     image_with_lead(
         verdict.title(),
-        headline,
-        &verdict.warnings,
-        &figure,
+        &Vec::from_iter(headline.into_iter().chain(effects).chain(texts(true))),
+        &Vec::from_iter(
+            texts(false)
+                .chain(losses)
+                .chain(verdict.warnings.iter().cloned()),
+        ),
+        &plan::draw(options.frame(0), plan),
         &verdict.assumptions,
         options,
     )
@@ -271,13 +289,13 @@ fn image(
     notes: &[Message],
     options: &Options,
 ) -> String {
-    image_with_lead(title, None, warnings, figure, notes, options)
+    image_with_lead(title, &[], warnings, figure, notes, options)
 }
 
-/// `lead` is the line below the title.
+/// `lead` has the lines below the title.
 fn image_with_lead(
     title: &Message,
-    lead: Option<&Message>,
+    lead: &[Message],
     warnings: &[Message],
     figure: &Figure,
     notes: &[Message],
@@ -285,9 +303,7 @@ fn image_with_lead(
 ) -> String {
     let text = |message: &Message| message.text_in(options.locale).replace('`', "");
     let mut sheet = Sheet::new(&text(title), options.width.into(), options.palette);
-    if let Some(lead) = lead {
-        sheet.note(&text(lead));
-    }
+    lead.iter().for_each(|line| sheet.note(&text(line)));
     warnings
         .iter()
         .take(WARNINGS_MAX)

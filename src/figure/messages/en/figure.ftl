@@ -208,6 +208,7 @@ figure-moves = { $count ->
 figure-plan-cost = { $moves }, { $seconds } partition-seconds
 figure-plan-cost-at-least = { $moves }, ≥ { $seconds } partition-seconds
 figure-plan-legend = A bar is the groups of a broker, and arrows are the largest flows. A hatched broker is down or draining. Partition-seconds are unconsumed time.
+figure-plan-prefix = Each broker's name starts with { $prefix }
 figure-plan-more = Steps not drawn: { $steps }. Brokers not drawn: { $brokers }.
 
 ## Images for scripts

@@ -180,6 +180,7 @@ figure-moves = { $count } 次迁移
 figure-plan-cost = { $moves }，{ $seconds } 分区·秒
 figure-plan-cost-at-least = { $moves }，≥ { $seconds } 分区·秒
 figure-plan-legend = 条形表示 broker 的组数，箭头表示最大的几股迁移。斜线表示 broker 已宕机或正在排空。分区·秒指未被消费的时间。
+figure-plan-prefix = 每个 broker 的名称都以 { $prefix } 开头
 figure-plan-more = 未绘制：后续 { $steps } 个步骤和 { $brokers } 个 broker。
 
 ## Images for scripts
