@@ -1187,6 +1187,21 @@ export type RuleId =
 export function runScenario(scenario: string | object, options?: { seed?: number; snapshot?: Volume }): RunReport;
 
 /**
+ * A scenario's walkthrough as `walkthrough.md` and one SVG file per step, as `kaas-orrery export --markdown` writes them.
+ * @throws OrreryError if it has no walkthrough, or a step cannot be shown.
+ */
+export function exportWalkthrough(scenario: string | object, options?: { snapshot?: Volume }): WalkthroughExport;
+
+export interface WalkthroughExport {
+  /** Whether the scenario's expectations hold. If not, the captions may say something false. */
+  passed: boolean;
+  failures: RunReport["failures"];
+  /** One for each placeholder that has no value. */
+  warnings: string[];
+  files: { name: string; text: string }[];
+}
+
+/**
  * Plays a scenario in both systems, up to a minute after its last step, and tells what its clients heard in each.
  * Files of a volume that it names are left out of both.
  *

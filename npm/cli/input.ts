@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { core } from "../lib/core.js";
 import { ask, refuse } from "../lib/error.js";
 import { openInput, STDIN } from "../lib/input.js";
-import { parseGroupIds, walkthroughFiles } from "../lib/internal.js";
+import { parseGroupIds } from "../lib/internal.js";
 import { consume, readTables } from "../lib/kafka-tables.js";
 import { sentence } from "../lib/messages.js";
 import { withLoaded } from "../lib/report.js";
@@ -110,9 +110,14 @@ export async function loadPageFiles(path: string): Promise<VolumeFile[]> {
 export async function loadPageDocument(path: string): Promise<string> {
   const input = await loadScenarioOrVolume(path, true);
   if (typeof input !== "string") return JSON.stringify(input);
-  scenarios.refuseWrong(input);
-  // A step that the page could not show is an error now, and not during the presentation.
-  if (JSON.parse(input.replace(/^\uFEFF/, "")).walkthrough?.length > 0) walkthroughFiles(input, []);
+  try {
+    scenarios.refuseWrong(input);
+    // A step that the page could not show is an error now, and not during the presentation.
+    const hasWalkthrough = JSON.parse(input.replace(/^\uFEFF/, "")).walkthrough?.length > 0;
+    if (hasWalkthrough) for (const warning of orrery.exportWalkthrough(input).warnings) warn(`${path}: ${warning}`);
+  } catch (error) {
+    throw inFile(error, path);
+  }
   return input;
 }
 
@@ -197,4 +202,9 @@ function isLong(text: string): boolean {
     // The core reports what is wrong, with its position.
     return false;
   }
+}
+
+/** Makes an error in a text name the file that has it. */
+export function inFile(error: unknown, file: string): unknown {
+  return error instanceof orrery.OrreryError ? Object.assign(error, { file: error.file ?? file }) : error;
 }

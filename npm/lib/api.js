@@ -14,6 +14,7 @@ export { diagnose } from "./diagnose.js";
 export { compareDeployment } from "./deployment.js";
 export { figure } from "./figure.js";
 export { plan } from "./plan.js";
+export { exportWalkthrough } from "./walkthrough.js";
 export { coordinatorsFor, Placement } from "./bulk.js";
 export { groupFromTables } from "./kafka-tables.js";
 

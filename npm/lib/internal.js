@@ -38,16 +38,6 @@ export function correctAnswer(lessonName) {
 }
 
 /**
- * A scenario's walkthrough as a Markdown document and its figures.
- * @param {string} scenario
- * @param {import("./types.js").VolumeFile[]} snapshot
- * @returns {[name: string, text: string][]}
- */
-export function walkthroughFiles(scenario, snapshot) {
-  return ask(() => core().walkthroughFiles(scenario, snapshot));
-}
-
-/**
  * Runs an assignor until no partition is withheld.
  * @param {string} assignor
  * @param {AssignGroup | string} group

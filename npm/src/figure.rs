@@ -12,6 +12,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, contents};
+use crate::localize::texts;
 use crate::messages::locale;
 use crate::rules::parse_rules;
 use crate::volume::LoadedVolume;
@@ -73,7 +74,7 @@ pub fn scenario_figure(
     figure::of_scenario(scenario, &style).map_err(in_argument(""))
 }
 
-/// Returns the name and text of each file of a scenario's walkthrough in Markdown.
+/// Returns `[files, warnings]` of a scenario's walkthrough in Markdown. A file is `[name, text]`.
 #[wasm_bindgen(js_name = walkthroughFiles)]
 pub fn walkthrough_files(text: &str, snapshot: Vec<JsFile>) -> Result<JsValue, JsValue> {
     let snapshot = contents(snapshot);
@@ -82,5 +83,6 @@ pub fn walkthrough_files(text: &str, snapshot: Vec<JsFile>) -> Result<JsValue, J
         ..ParseOptions::default()
     };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
-    to_js(&export::of_scenario(&scenario, locale()).map_err(in_argument("scenario"))?)
+    let export = export::with_warnings(&scenario, locale()).map_err(in_argument("scenario"))?;
+    to_js(&(export.files, texts(&export.warnings)))
 }

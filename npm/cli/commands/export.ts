@@ -2,10 +2,11 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 
-import { walkthroughFiles } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
-import { loadPageDocument, loadScenario } from "../input.ts";
-import { print } from "../output.ts";
+import type { VolumeFile, WalkthroughExport } from "../../types.d.ts";
+import { inFile, loadPageDocument, loadScenario } from "../input.ts";
+import { orrery, scenarios } from "../library.ts";
+import { ExitCode, print, warn } from "../output.ts";
 import { UsageError } from "../usage.ts";
 
 interface Options {
@@ -32,20 +33,42 @@ function exportAs(path: string | undefined, { html, markdown }: Options): Promis
 
 async function exportMarkdown(path: string, directory: string): Promise<void> {
   const { text, snapshot } = await loadScenario(path);
-  const files = walkthroughFiles(text, snapshot);
+  const { files, warnings, passed } = exported(path, text, snapshot);
   try {
     await mkdir(directory, { recursive: true });
-    for (const [name, content] of files) await writeFile(join(directory, name), content);
+    for (const file of files) await writeFile(join(directory, file.name), file.text);
   } catch (error) {
     throw new UsageError("usage-write", { path: directory, reason: String((error as NodeJS.ErrnoException).code) });
   }
-  print(files.map(([name]) => `${join(directory, name)}\n`).join(""));
+  print(files.map(({ name }) => `${join(directory, name)}\n`).join(""));
+  for (const warning of warnings) warn(`${path}: ${warning}`);
+  if (!passed) reportFailures(path, text, snapshot);
+}
+
+function exported(file: string, text: string, snapshot?: VolumeFile[]): WalkthroughExport {
+  try {
+    return orrery.exportWalkthrough(text, { snapshot });
+  } catch (error) {
+    throw inFile(error, file);
+  }
+}
+
+/** Fails as `run` does. The output is still written, because it shows the failure. */
+function reportFailures(file: string, text: string, snapshot?: VolumeFile[]): void {
+  const report = scenarios.play(text, { seed: undefined, snapshot, file, lines: false });
+  if (report.passed) return;
+  warn(report.text);
+  process.exitCode = report.stopped ? ExitCode.limitReached : ExitCode.checkFailed;
 }
 
 async function exportPage(path: string | undefined): Promise<void> {
   // Relative to the bundle, dist/cli.js.
   const page = await readFile(new URL("./orrery.html", import.meta.url), "utf8");
-  print(path === undefined ? page : embed(page, await loadPageDocument(path)));
+  if (path === undefined) return print(page);
+  const json = await loadPageDocument(path);
+  print(embed(page, json));
+  // A volume is an array of files.
+  if (!json.startsWith("[")) reportFailures(path, json);
 }
 
 function embed(page: string, json: string): string {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use orrery_analysis::ownership::{Consumption, Workload};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Locale, Message, grouped};
+use orrery_model::base::messages::{Locale, Message, grouped, needs_escaping};
 use orrery_model::base::names::{shown, visible};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
@@ -42,7 +42,42 @@ pub(super) fn filled(step: &ShownStep, text: &str, run: usize, locale: Locale) -
             None => filled.extend(["{", piece]),
         }
     }
-    visible(&filled).into_owned()
+    readable(&filled)
+}
+
+/// Makes control characters visible, except the joiners within emoji and in scripts such as Persian.
+pub(super) fn readable(text: &str) -> String {
+    let is_wide = |ch: char| !ch.is_ascii() && !needs_escaping(ch);
+    let (mut out, mut start) = (String::new(), 0);
+    for (at, joiner) in text.match_indices(['\u{200c}', '\u{200d}']) {
+        let (before, after) = (text.get(start..at), text.get(at + joiner.len()..));
+        if let Some((before, after)) = before.zip(after)
+            && before.ends_with(is_wide)
+            && after.starts_with(is_wide)
+        {
+            out.extend([&visible(before), joiner]);
+            start = at + joiner.len();
+        }
+    }
+    out + &visible(text.get(start..).unwrap_or_default())
+}
+
+/// What has the form of a placeholder, but no value in the run.
+pub(super) fn unfilled<'t>(
+    step: &ShownStep,
+    text: &'t str,
+    run: usize,
+) -> impl Iterator<Item = &'t str> {
+    let inners = text.split('{').skip(1);
+    inners
+        .filter_map(|piece| Some(piece.split_once('}')?.0))
+        .filter(move |inner| {
+            let name = inner.split([' ', '@']).next().unwrap_or_default();
+            let filled = || value(step, inner, run)?.text(Locale::English);
+            !name.is_empty()
+                && name.chars().all(|ch| ch.is_ascii_alphabetic())
+                && filled().is_none()
+        })
 }
 
 fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {

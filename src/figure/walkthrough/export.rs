@@ -2,12 +2,13 @@
 
 use std::io::Write as _;
 
-use orrery_model::base::markdown::escape;
+use orrery_model::base::markdown::escape_markup;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
 use orrery_scenario::Scenario;
 use orrery_session::{Job, Session};
 
+use super::caption::readable;
 use super::{ShownStep, show_all};
 use crate::keys;
 use crate::{Frame, Palette, Sheet};
@@ -22,13 +23,41 @@ pub const SIZE: (i32, i32) = (1160, 480);
 /// # Errors
 /// It has none, it exceeds a limit, or a step cannot be shown.
 pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, String)>, Message> {
+    Ok(with_warnings(scenario, locale)?.files)
+}
+
+/// An exported walkthrough.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Export {
+    /// Its [`files`].
+    pub files: Vec<(String, String)>,
+    /// One for each placeholder that has no value.
+    pub warnings: Vec<Message>,
+}
+
+/// Like [`of_scenario`], and names the placeholders that stay unfilled.
+///
+/// # Errors
+/// As for [`of_scenario`].
+pub fn with_warnings(scenario: &Scenario, locale: Locale) -> Result<Export, Message> {
     if scenario.walkthrough().is_empty() {
         return Err(keys::WALKTHROUGH_NONE.into());
     }
     let session = Session::open(scenario, None)
         .and_then(Job::finish)
         .map_err(|error| error.0)?;
-    Ok(files(&scenario.head.title, &show_all(&session)?, locale))
+    let steps = show_all(&session)?;
+    let warnings = (1_u32..).zip(&steps).flat_map(|(number, step)| {
+        step.unfilled().into_iter().map(move |name| {
+            Message::new(keys::WALKTHROUGH_UNFILLED)
+                .with("number", number)
+                .with("placeholder", format!("{{{}}}", visible(name)))
+        })
+    });
+    Ok(Export {
+        warnings: warnings.collect(),
+        files: files(&scenario.head.title, &steps, locale),
+    })
 }
 
 /// The name and text of the document, and then of each figure.
@@ -36,7 +65,7 @@ pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, S
 pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, String)> {
     let mut document = format!(
         "# {}\n\n{}\n",
-        escape(title),
+        escape_markup(&readable(title)),
         Message::new(keys::WALKTHROUGH_SIMULATED).text_in(locale)
     );
     let mut files = Vec::new();
@@ -48,7 +77,7 @@ pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, S
             .then(|| format!("step-{number:02}.svg"));
         document += &format!(
             "\n## {number}. {}\n{}",
-            escape(&step.title(locale)),
+            escape_markup(&step.title(locale)),
             step.markdown(name.as_deref(), locale)
         );
         files.extend(name.map(|name| (name, step.svg(locale))));
@@ -91,7 +120,7 @@ impl ShownStep {
         let blocks = [
             paragraph(&text),
             figure
-                .map(|path| format!("![{}]({path})", escape(&self.title(locale))))
+                .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
                 .unwrap_or_default(),
             code.collect::<Vec<_>>().join("\n"),
             answers.collect::<Vec<_>>().join("\n"),
@@ -131,7 +160,7 @@ impl ShownStep {
 
 /// Also escapes what would start a list, a quotation or a rule.
 fn paragraph(text: &str) -> String {
-    let text = escape(text);
+    let text = escape_markup(text);
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let (digits, _) = text.split_at(text.len() - rest.len());
     let marks: &[char] = if digits.is_empty() {

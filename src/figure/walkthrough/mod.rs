@@ -19,6 +19,7 @@ mod draw;
 pub mod export;
 mod labels;
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use orrery_analysis::ownership::Ownership;
@@ -162,6 +163,24 @@ impl ShownStep {
     #[must_use]
     pub fn say(&self, text: &Text, locale: Locale) -> String {
         caption::filled(self, text.get(locale), 0, locale)
+    }
+
+    /// The placeholders of its captions, in either language, that stay as they are written.
+    #[must_use]
+    pub fn unfilled(&self) -> BTreeSet<&str> {
+        let step = &self.step;
+        let answers = step.answers.iter().map(|answer| &answer.text);
+        let own = [&step.title, &step.text]
+            .into_iter()
+            .chain(answers)
+            .map(|text| (text, 0));
+        let summaries = (0..self.runs.len()).filter_map(|run| Some((step.summary.as_ref()?, run)));
+        let texts = own.chain(summaries).flat_map(|(text, run)| {
+            [Locale::English, Locale::Chinese].map(|locale| (text.get(locale), run))
+        });
+        texts
+            .flat_map(|(text, run)| caption::unfilled(self, text, run))
+            .collect()
     }
 
     /// The group whose route or figure is drawn.

@@ -64,6 +64,9 @@ fn text(node: Node<'_>) {
     fn plain(node: Node<'_>) {
         string(node, 0..=u64_of(TEXT_MAX).into());
     }
+    if node.json.as_str().is_some() {
+        return plain(node);
+    }
     any_of(
         node,
         &[plain, |node| {

@@ -167,7 +167,7 @@ help-export = write the page as one HTML file, or a walkthrough as Markdown
 help-export-details =
     Writes the web interface to stdout as one HTML file that works offline. An embedded volume includes group names and offsets, but no credentials.
 
-    Exit codes: 0 success, 2 bad input.
+    Exit codes: 0 success, 1 an expectation of the scenario failed, 2 bad input, 3 the scenario reached a limit.
 help-export-path = a volume or scenario to embed
 help-export-html = write HTML to stdout
 help-export-markdown = write the scenario's walkthrough to this directory: walkthrough.md and one SVG per step

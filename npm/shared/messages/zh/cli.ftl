@@ -173,7 +173,7 @@ help-export = 将页面导出为单个 HTML 文件，或将演示导出为 Markd
 help-export-details =
     将页面作为可离线使用的单个 HTML 文件写入 stdout。 嵌入的卷包含组名和 Offset，不含凭据。
 
-    退出码：0 成功，2 输入有误。
+    退出码：0 成功，1 场景的某项预期未满足，2 输入有误，3 场景达到上限。
 help-export-path = 要嵌入的卷或场景
 help-export-html = 将 HTML 写入 stdout
 help-export-markdown = 将场景的演示写入此目录：walkthrough.md 和每一步的 SVG
