@@ -2,6 +2,7 @@
 // Figures as SVG text.
 import * as check from "./arguments.js";
 import { core } from "./core.js";
+import { deploymentFigure } from "./deployment.js";
 import { ask } from "./error.js";
 import { consume, findTables } from "./kafka-tables.js";
 import { planWithFigure } from "./plan.js";
@@ -30,7 +31,7 @@ export function figure(subject, style = {}) {
     case "plan":
       return planWithFigure(subject.files, subject.changes, subject.options, text).svg;
     case "deploy":
-      return ask(() => core().deploymentFigure(check.json(subject.options ?? {}, "options", "an object").text, text));
+      return deploymentFigure(subject.options ?? {}, text);
     case "run":
       return scenarioFigure(subject, text);
   }

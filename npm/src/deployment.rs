@@ -1,6 +1,7 @@
 //! A rolling deployment under three protocols.
 
-use orrery::analysis::deployment;
+use js_sys::Function;
+use orrery::analysis::deployment::{self, DeploymentComparison};
 use wasm_bindgen::prelude::*;
 
 use crate::convert::to_js;
@@ -9,8 +10,16 @@ use crate::localize::localized;
 
 /// Simulates the deployment under each protocol.
 #[wasm_bindgen(js_name = compareDeployment)]
-pub fn compare_deployment(options: &str) -> Result<JsValue, JsValue> {
+pub fn compare_deployment(options: &str, on_run: Option<Function>) -> Result<JsValue, JsValue> {
+    to_js(&localized(compare(options, on_run.as_ref())?))
+}
+
+/// `on_run` gets the number of each simulation and the total. It must not throw.
+pub fn compare(options: &str, on_run: Option<&Function>) -> Result<DeploymentComparison, JsValue> {
     let options = deployment::parse_deployment(options).map_err(in_argument("options"))?;
-    let comparison = deployment::compare(&options).map_err(in_argument("options"))?;
-    to_js(&localized(comparison))
+    let report = |run: u64, runs: u64| {
+        let [run, runs] = [run, runs].map(|number| JsValue::from_f64(number as f64));
+        let _ = on_run.map(|on_run| on_run.call2(&JsValue::NULL, &run, &runs));
+    };
+    deployment::compare_by_run(&options, &report).map_err(in_argument("options"))
 }

@@ -1,6 +1,5 @@
 //! Figures as SVG. Those of plans and of Kafka's tables are next to their results.
 
-use orrery::analysis::deployment;
 use orrery::base::messages::Message;
 use orrery::figure::{self, Options};
 use orrery::ownership::View;
@@ -23,10 +22,13 @@ pub fn parse_options(text: &str) -> Result<Options, JsValue> {
 
 /// Draws a deployment under each protocol.
 #[wasm_bindgen(js_name = deploymentFigure)]
-pub fn deployment_figure(options: &str, style: &str) -> Result<String, JsValue> {
+pub fn deployment_figure(
+    options: &str,
+    style: &str,
+    on_run: Option<js_sys::Function>,
+) -> Result<String, JsValue> {
     let style = parse_options(style)?;
-    let options = deployment::parse_deployment(options).map_err(in_argument("options"))?;
-    let comparison = deployment::compare(&options).map_err(in_argument("options"))?;
+    let comparison = crate::deployment::compare(options, on_run.as_ref())?;
     Ok(figure::of_deployment(&comparison, &style))
 }
 

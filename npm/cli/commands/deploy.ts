@@ -1,5 +1,6 @@
 import { Command, Option } from "commander";
 
+import { compareByRun, deploymentFigure } from "../../lib/deployment.js";
 import { sentence } from "../../lib/messages.js";
 import type { DeploymentOptions } from "../../types.d.ts";
 import { orrery } from "../library.ts";
@@ -49,11 +50,11 @@ async function deploy(options: Options, command: Command): Promise<void> {
     const name = options.producedPerSecond ? "--produced-per-second" : "--processed-per-second";
     throw new UsageError("usage-requires", { name, other: "--format svg" });
   }
-  progress("progress-simulating");
+  const onRun = (run: number, runs: number) => progress("progress-runs", { run, runs });
   if (options.format === "svg") {
-    return print(simulate(options, command, (fields) => orrery.figure({ kind: "deploy", options: fields })));
+    return print(simulate(options, command, (fields) => deploymentFigure(fields, "{}", onRun)));
   }
-  const result = simulate(options, command, orrery.compareDeployment);
+  const result = simulate(options, command, (fields) => compareByRun(fields, onRun));
   const selected = result.outcomes.find((outcome) => outcome.protocol === protocol);
   if (selected) print(selected.scenario);
   else await printResult(options, result, () => deploymentDocument(result));

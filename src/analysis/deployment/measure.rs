@@ -24,9 +24,11 @@ pub(super) async fn simulate<P: Progress>(
     deployment: &Deployment,
     protocol: RebalanceProtocol,
     progress: &P,
+    on_phase: impl Fn(u64),
 ) -> Result<Outcome, P::Error> {
     let mut runs = Vec::new();
     for phase in 0..deployment.phases() {
+        on_phase(phase);
         runs.push(run(deployment, protocol, phase, progress).await?);
     }
     let mut times: Vec<_> = runs.iter().map(|run| run.unconsumed_ms).collect();

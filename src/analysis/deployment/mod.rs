@@ -15,6 +15,7 @@ mod parse;
 mod script;
 mod verdict;
 
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::error::ModelError;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -223,11 +224,35 @@ pub async fn compare_with_progress<P: Progress>(
     deployment: &Deployment,
     progress: &P,
 ) -> Result<DeploymentComparison, P::Error> {
+    compare_counting(deployment, progress, &|_, _| {}).await
+}
+
+/// Like [`compare`]. Before each simulation, `on_run` gets its number from 1 and the total.
+///
+/// # Errors
+/// The deployment exceeds a limit.
+pub fn compare_by_run(
+    deployment: &Deployment,
+    on_run: &dyn Fn(u64, u64),
+) -> Result<DeploymentComparison, ModelError> {
+    complete(compare_counting(deployment, &Uninterrupted, &on_run))
+}
+
+async fn compare_counting<P: Progress>(
+    deployment: &Deployment,
+    progress: &P,
+    on_run: &impl Fn(u64, u64),
+) -> Result<DeploymentComparison, P::Error> {
     deployment.check()?;
+    let phases = deployment.phases();
+    let variants = deployment.memberships().into_iter().count();
+    let total = phases * u64_of(variants * RebalanceProtocol::ALL.len());
     let mut outcomes = Vec::new();
     for variant in deployment.memberships() {
         for protocol in RebalanceProtocol::ALL {
-            outcomes.push(measure::simulate(&variant, protocol, progress).await?);
+            let done = phases * u64_of(outcomes.len());
+            let on_phase = |phase| on_run(done + phase + 1, total);
+            outcomes.push(measure::simulate(&variant, protocol, progress, on_phase).await?);
         }
     }
     Ok(DeploymentComparison {
