@@ -1,7 +1,7 @@
 // @ts-check
 // Access to the library's Wasm module, which the entry points (node.js, inline.js, browser.js) instantiate.
 import instantiate, * as bindings from "./core-glue.js";
-import { asFailure } from "./failure.js";
+import { asFailure, notLoaded } from "./failure.js";
 import { notInitialized, register } from "./modules.js";
 
 let ready = false;
@@ -40,7 +40,7 @@ export async function load(url) {
     register(bindings);
     ready = true;
   } catch (thrown) {
-    throw asFailure(thrown) ?? thrown;
+    throw asFailure(thrown) ?? notLoaded(url, thrown);
   } finally {
     loading = undefined;
   }

@@ -28,6 +28,19 @@ export function asFailure(thrown) {
 }
 
 /**
+ * The error for a module that a browser could not fetch. Before version 8, Vite's development server
+ * moves the package's scripts away from the module.
+ * @param {URL} url
+ * @param {unknown} cause
+ */
+export function notLoaded(url, cause) {
+  const message =
+    `${url} could not be loaded as WebAssembly. Serve the package's core.wasm at that address, ` +
+    'or import "kaas-orrery/inline". With Vite, add optimizeDeps: { exclude: ["kaas-orrery"] } to its configuration.';
+  return Object.assign(new OrreryError(message, { code: "wasm-load" }), { cause });
+}
+
+/**
  * Frees an object of the module, and throws what went wrong while it was used.
  * @param {{ free(): void }} handle
  * @param {unknown} thrown
