@@ -864,12 +864,27 @@ export function explain(groupId: string, assignment: Volume, options: AnalysisOp
  * @param assignment A volume, or assignment.json as text or object.
  * @throws OrreryError where brokers refuse the assignment, with path, line and column.
  */
-export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): Explanation;
+export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: RuleVariants; flavor: "kaas" }): KaasExplanation;
+/** The answer for either system, as the content decides. Test `system` before using a field that only one has. */
+export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): KaasExplanation | DetectedKafkaExplanation;
+export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): KaasExplanation;
+
+export interface KaasExplanation extends Explanation {
+  system: "kaas";
+}
+
+/**
+ * A {@link KafkaExplanation} for tables that were given without a flavor. The fields of kaas are absent.
+ * With `flavor: "kafka"`, the types also say that `served` may be null and that a step has only its `text`.
+ */
+export type DetectedKafkaExplanation = KafkaExplanation &
+  Record<Exclude<keyof Explanation, keyof KafkaExplanation>, never> &
+  Pick<Explanation, "served" | "steps" | "findings">;
 
 /** See {@link explain}. */
 export interface Explanation {
-  /** The system that the answer is for. For Apache Kafka, see {@link partitionFor}. */
-  system: "kaas";
+  /** The system that the answer is for. See {@link DetectedKafkaExplanation}. */
+  system: "kaas" | "kafka";
   /** The findings of {@link analyze} that affect the group, worst first. They ignore the option `rules`. */
   findings: Finding[];
   /** Whether the volume knows the group, and when OffsetFetch answers -1 although offsets are stored. */
