@@ -245,7 +245,7 @@ async fn compare_counting<P: Progress>(
 ) -> Result<DeploymentComparison, P::Error> {
     deployment.check()?;
     let phases = deployment.phases();
-    let variants = deployment.memberships().into_iter().count();
+    let variants = deployment.memberships().len();
     let total = phases * u64_of(variants * RebalanceProtocol::ALL.len());
     let mut outcomes = Vec::new();
     for variant in deployment.memberships() {
