@@ -2,7 +2,8 @@
 //!
 //! Ids may contain blanks, some cells may be empty, and long values overflow their column. A row is
 //! therefore cut at the positions of its headings only if it is aligned with them. Otherwise its
-//! words are matched with the types of the columns.
+//! words are matched with the types of the columns. The cells of CSV, TSV and Markdown arrive between
+//! tabs, and keep their boundaries.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -16,11 +17,45 @@ pub(super) struct Row<'a>(pub Vec<(Column, &'a str)>);
 impl Header {
     /// `None` if the line has no reading as a row, or several that are equally likely.
     pub fn row<'a>(&self, line: &'a str) -> Option<Row<'a>> {
+        if self.has_cells_of(line) {
+            return self.separated(line);
+        }
         self.aligned(line).or_else(|| {
             let words: Vec<_> = words(line).collect();
             self.unaligned(line, &words)
                 .or_else(|| self.unaligned(line, &with_host_apart(&words)?))
         })
+    }
+
+    /// Whether tabs divide the line as they divide the header.
+    pub fn has_cells_of(&self, line: &str) -> bool {
+        self.cells
+            .as_ref()
+            .is_some_and(|cells| cells.len() == line.split('\t').count())
+    }
+
+    fn separated<'a>(&self, line: &'a str) -> Option<Row<'a>> {
+        let mut texts = Vec::with_capacity(self.columns.len());
+        for (text, count) in line.split('\t').zip(self.cells.as_ref()?) {
+            match text.trim() {
+                text if *count == 2 => {
+                    texts.extend(<[_; 2]>::from(text.rsplit_once(' ')?).map(str::trim))
+                }
+                "" => texts.push("-"),
+                text => texts.push(text),
+            }
+        }
+        let row = Row(self
+            .columns
+            .iter()
+            .map(|(_, column)| *column)
+            .zip(texts)
+            .collect());
+        let is_valid = row
+            .0
+            .iter()
+            .all(|(column, cell)| self.accepts(*column, cell));
+        (is_valid && row.cell(Column::Group) != Some("-") && self.is_whole(&row)).then_some(row)
     }
 
     fn aligned<'a>(&self, line: &'a str) -> Option<Row<'a>> {
@@ -78,7 +113,12 @@ impl Header {
             let ends = own.first().zip(own.last());
             let cell =
                 ends.and_then(|((start, _), (last, word))| line.get(*start..last + word.len()));
-            if self.accepts(*column, cell.unwrap_or_default()) {
+            // Blanks within a number would shift its groups of digits into the columns after it.
+            let is_shifted = matches!(column, Column::Member | Column::Host)
+                && own
+                    .first()
+                    .is_some_and(|(_, word)| word.parse::<u64>().is_ok());
+            if !is_shifted && self.accepts(*column, cell.unwrap_or_default()) {
                 row.0.push((*column, cell.unwrap_or_default()));
                 self.match_words(line, rest, row, rows);
                 row.0.pop();
@@ -94,13 +134,13 @@ impl Header {
             Client | Instance | Assignor => true,
             Error => matches!(cell, "" | "-"),
             Assignment | TargetAssignment => assignment(cell).is_some(),
-            PartitionCount | MemberCount | Broker => cell.parse::<u32>().is_ok(),
-            Partition => cell == "-" || cell.parse::<u32>().is_ok(),
+            PartitionCount | MemberCount | Broker => count(cell).is_some(),
+            Partition => cell == "-" || count(cell).is_some(),
             CoordinatorId => broker_id(cell).is_some(),
             State => STATES.contains(&cell),
             Type => ["Classic", "Consumer", "Share", "Streams", "Unknown"].contains(&cell),
             Committed | End | Lag | Epoch | Number => {
-                matches!(cell, "-" | "unknown") || cell.parse::<i64>().is_ok()
+                matches!(cell, "-" | "unknown") || whole_number(cell).is_some()
             }
             Topic | Host | Other => !cell.is_empty() && !cell.contains(char::is_whitespace),
         }
@@ -146,11 +186,22 @@ impl<'a> Row<'a> {
     }
 
     pub fn number(&self, column: Column) -> Option<i64> {
-        self.cell(column)?.parse().ok()
+        whole_number(self.cell(column)?)
     }
 
     pub fn count(&self, column: Column) -> Option<u32> {
-        self.cell(column)?.parse().ok()
+        count(self.cell(column)?)
+    }
+
+    /// Whether it has offsets or a lag but no partition, as a row of totals does.
+    pub fn is_sum(&self) -> bool {
+        let has_partition =
+            self.text(Column::Topic).is_some() && self.text(Column::Partition).is_some();
+        let numbers = [Column::Committed, Column::End, Column::Lag];
+        !has_partition
+            && numbers
+                .into_iter()
+                .any(|column| self.number(column) > Some(0))
     }
 
     /// Ranks readings: hosts start with a slash, classic member ids with the client or instance id,
@@ -166,6 +217,32 @@ impl<'a> Row<'a> {
             !cell(Column::Client).is_empty(),
         ]
     }
+}
+
+/// Parses a number as a tool or a spreadsheet writes it: `12000`, `12000.0`, `12,000`, `12.000` or `12 000`.
+/// Offsets and counts have no fractions, so a mark before three digits separates thousands.
+pub(super) fn whole_number(cell: &str) -> Option<i64> {
+    let digits = cell.strip_prefix('-').unwrap_or(cell);
+    let Some(mark) = digits.chars().find(|ch| !ch.is_ascii_digit()) else {
+        return cell
+            .parse()
+            .ok()
+            .filter(|_| digits == "0" || !digits.starts_with('0'));
+    };
+    if let Some(whole) = [".0", ".00"].iter().find_map(|end| cell.strip_suffix(end)) {
+        return (!whole.contains('.')).then(|| whole_number(whole))?;
+    }
+    let mut groups = digits.split(mark);
+    let is_grouped = " ,.'’\u{a0}\u{2009}\u{202f}".contains(mark)
+        && groups
+            .next()
+            .is_some_and(|first| (1..=3).contains(&first.len()) && !first.starts_with('0'))
+        && groups.all(|group| group.len() == 3);
+    is_grouped.then(|| cell.replace(mark, "").parse().ok())?
+}
+
+fn count(cell: &str) -> Option<u32> {
+    whole_number(cell)?.try_into().ok()
 }
 
 fn word_counts(column: Column) -> RangeInclusive<usize> {

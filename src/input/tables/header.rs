@@ -83,6 +83,8 @@ pub(super) struct Header {
     pub has_blank_cells: bool,
     /// Whether the line ends where Kafka's tool prints the host, so that a member id may be cut.
     pub ends_in_member: bool,
+    /// The number of columns in each cell, if tabs separate all cells. `COORDINATOR (ID)` has two.
+    pub cells: Option<Vec<usize>>,
 }
 
 impl Header {
@@ -113,8 +115,13 @@ impl Header {
             read = start;
             columns.push((position, column));
         }
+        let cells = line.split('\t').map(|cell| match cell {
+            "COORDINATOR (ID)" => Some(2),
+            _ => (!cell.is_empty() && !cell.contains(' ')).then_some(1),
+        });
         Some(Self {
             columns,
+            cells: cells.collect(),
             has_blank_cells: line.contains("MEMBER-ID"),
             ends_in_member: line.starts_with("GROUP") && line.ends_with("CONSUMER-ID"),
         })

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 use regex::Regex;
 
+use super::columns::whole_number;
 use super::header::{Header, words};
 use super::kcat::Metadata;
 use super::topic::Fields;
@@ -47,19 +48,20 @@ pub(super) fn without_escapes(text: &str) -> Cow<'_, str> {
 struct Markup {
     /// The punctuation of each word of the prefix, which stays the same while times change.
     prefix: Vec<String>,
-    /// The delimiter of a Markdown, Jira or CSV table, and its number of cells.
+    /// The delimiter of a Markdown, Jira, CSV or TSV table, and its number of cells.
     delimiter: Option<(char, usize)>,
 }
 
 impl Markup {
     fn remove<'a>(&mut self, number: u32, line: &'a str) -> Line<'a> {
+        let end = line.get(line.trim_end().len()..).unwrap_or_default();
         let (line, has_fence) = without_fence(trimmed(line));
         if let Some(prefix) = prefix_of_table(line) {
             self.prefix = prefix.split_whitespace().map(punctuation).collect();
         }
         let (prefix, text) = line.split_at(self.prefix_length(line));
-        let text = self.without_delimiters(text.trim_start());
-        if has_fence || text.is_empty() {
+        let text = self.with_tabs(text.trim_start(), end.matches('\t').count());
+        if has_fence {
             self.delimiter = None;
         }
         Line {
@@ -81,23 +83,39 @@ impl Markup {
         end
     }
 
-    fn without_delimiters<'a>(&mut self, line: &'a str) -> Cow<'a, str> {
+    /// Writes the cells of a row between tabs. `end_tabs` have been trimmed from its end.
+    fn with_tabs<'a>(&mut self, line: &'a str, end_tabs: usize) -> Cow<'a, str> {
         if let Some((delimiter, count, header)) = delimited_header(line) {
             self.delimiter = Some((delimiter, count));
             return header.into();
         }
-        let Some((delimiter, count)) = self.delimiter else {
+        self.delimiter.take_if(|_| is_tool_output(line));
+        let Some((delimiter, count)) = self.delimiter.filter(|_| !line.is_empty()) else {
             return line.into();
         };
-        if line.chars().all(|ch| "-:|+= ─┼├┤└┘┴".contains(ch)) && !line.is_empty() {
+        if line.chars().all(|ch| "-:|+= ─┼├┤└┘┴".contains(ch)) {
             return "-".into();
         }
-        match split(line, delimiter) {
-            row if row.len() == count => row.join("  ").into(),
+        let mut row = split(line, delimiter);
+        if delimiter == '\t' && row.len() + end_tabs >= count && row.len() < count {
+            row.resize(count, "-".to_owned());
+        }
+        // A spreadsheet pads each row to the widest one.
+        while row.len() > count && row.pop_if(|cell| cell == "-").is_some() {}
+        let has_number = row.iter().any(|cell| whole_number(cell).is_some());
+        match row.len() {
+            _ if row.iter().all(|cell| cell == "-") => "".into(),
+            cells if cells == count => row.join("\t").into(),
+            cells if delimiter != '\t' && has_number && cells >= 3 && !line.contains(": ") => {
+                UNREAD_ROW.into()
+            }
             _ => line.into(),
         }
     }
 }
+
+/// Stands for a line in a table that could not be read. It may be any text, such as a password.
+pub(super) const UNREAD_ROW: &str = "[…]";
 
 /// The line without indentation and the marks of a quotation.
 fn trimmed(line: &str) -> &str {
@@ -181,7 +199,7 @@ fn punctuation(word: &str) -> String {
     word.chars().filter(|ch| !ch.is_alphanumeric()).collect()
 }
 
-/// The delimiter, the number of cells, and the header as the tool prints it.
+/// The delimiter, the number of cells, and the headings as the tool spells them, between tabs.
 fn delimited_header(line: &str) -> Option<(char, usize, String)> {
     let name = line.trim_start_matches(['|', '│', '"', '*', '`', ' ']);
     let is_first = |first: &&str| {
@@ -192,12 +210,21 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
     firsts.into_iter().find(is_first)?;
     let delimiter = name
         .chars()
-        .find(|ch| matches!(ch, '|' | '│' | ',' | ';'))?;
+        .find(|ch| matches!(ch, '|' | '│' | ',' | ';'))
+        .or(name.contains('\t').then_some('\t'))?;
     let mut headings = split(&line.to_uppercase().replace("||", "|"), delimiter);
+    while headings.pop_if(|name| name == "-").is_some() {}
+    if delimiter == '\t'
+        && headings
+            .iter()
+            .any(|name| name == "-" || name.contains("  "))
+    {
+        return None;
+    }
     for heading in headings.iter_mut().filter(|name| !name.ends_with("(ID)")) {
         *heading = heading.replace([' ', '_'], "-");
     }
-    let header = headings.join("  ");
+    let header = headings.join("\t");
     Header::parse(&header)?.layout()?;
     Some((delimiter, headings.len(), header))
 }
@@ -206,7 +233,7 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
 fn split(line: &str, delimiter: char) -> Vec<String> {
     let line = line.replace('│', "|");
     let cells = match u8::try_from(delimiter) {
-        Ok(delimiter @ (b',' | b';')) => cells(&line, Some(delimiter)),
+        Ok(delimiter @ (b',' | b';' | b'\t')) => cells(&line, Some(delimiter)),
         _ => {
             let inside = line.strip_prefix('|').unwrap_or(&line);
             cells(inside.strip_suffix('|').unwrap_or(inside), Some(b'|'))
@@ -214,7 +241,10 @@ fn split(line: &str, delimiter: char) -> Vec<String> {
     };
     let plain = |cell: &String| match cell.trim_matches([' ', '\t', '`', '*']) {
         "" => "-".to_owned(),
-        text => text.replace("\\_", "_").replace("\\-", "-"),
+        text => text
+            .replace('\t', " ")
+            .replace("\\_", "_")
+            .replace("\\-", "-"),
     };
     cells.iter().map(plain).collect()
 }

@@ -14,7 +14,7 @@ use self::groups::Table;
 use super::header::Header;
 use super::kcat::Metadata;
 use super::lines::{self, Command};
-use super::pasted::{self, Line};
+use super::pasted::{self, Line, UNREAD_ROW};
 use super::topic::{self, Fields};
 use super::{Group, Location, OffsetsTopic, TableError, Tables};
 use crate::keys;
@@ -162,6 +162,12 @@ impl<'a> Reader<'_, 'a> {
             self.command = Command::default();
             self.tables.failures.push(self.at.clone());
             self.keep(start);
+        } else if self
+            .table
+            .as_ref()
+            .is_some_and(|table| table.has_form_of_row(&line))
+        {
+            self.paragraph.push((self.at.clone(), line));
         } else if lines::is_prompt(&line) && !(self.is_in_list() && lines::is_class_name(&line)) {
             self.start_command(&line);
         } else if lines::is_noise(&line) {
@@ -262,8 +268,6 @@ fn group<'t>(tables: &'t mut Tables, id: &str, at: &Location) -> &'t mut Group {
     })
 }
 
-/// Stands for a line in a table that could not be read. It may be any text, such as a password.
-const UNREAD_ROW: &str = "[…]";
 /// Identify the rows of a table whose beginning has scrolled away.
 const USUAL_HEADERS: [&str; 3] = [
     "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID",

@@ -7,10 +7,16 @@ use orrery_model::base::messages::Message;
 use super::{Reader, group};
 use crate::keys;
 use crate::log::Timestamp;
+use crate::tables::columns::whole_number;
 use crate::tables::header::{Column, Header, Layout};
-use crate::tables::pasted::Line;
+use crate::tables::pasted::{Line, UNREAD_ROW};
 use crate::tables::rpk::{self, Summary};
 use crate::tables::{Location, UNNAMED_GROUP, lines};
+
+/// The last word of a label that a spreadsheet gives a row of totals.
+const TOTALS: [&str; 8] = [
+    "total", "totals", "subtotal", "sum", "合计", "总计", "小计", "汇总",
+];
 
 /// The table that is being read.
 pub(super) struct Table {
@@ -26,18 +32,29 @@ pub(super) struct Table {
     /// Whether a blank line follows its last row, so that other text may be prose.
     may_have_ended: bool,
     is_damaged: bool,
+    /// The lag of its rows so far.
+    lag: i64,
 }
 
 impl Table {
     /// The first word of the last row, unless `line` is no longer part of the table.
     pub fn row_start(&self, line: &str) -> Option<&str> {
         // Copying from a page can put a blank line between all rows.
-        let is_like_row = || {
-            let mut words = line.split_whitespace();
-            words.next() == Some(&self.row_start)
-                && words.take(2).any(|word| word.parse::<u32>().is_ok())
-        };
-        (!self.may_have_ended || is_like_row()).then_some(&self.row_start)
+        (!self.may_have_ended || self.has_form_of_row(line)).then_some(&self.row_start)
+    }
+
+    /// Whether a line that is no valid row was meant to be one.
+    pub fn has_form_of_row(&self, line: &str) -> bool {
+        let words = Vec::from_iter(line.split_whitespace().take(8));
+        let is_number = |word: &&&str| word.parse::<u64>().is_ok();
+        let continues = words.first() == Some(&&*self.row_start)
+            && words.iter().take(3).any(|word| is_number(&word));
+        let has_offsets = self.layout == Layout::Offsets
+            && words.iter().skip(1).take(6).filter(is_number).count() >= 3
+            && lines::time(line).is_none()
+            && !lines::is_noise(line);
+        let has_cells = self.header.has_cells_of(line) && self.header.columns.len() > 3;
+        line == UNREAD_ROW || continues || has_offsets || has_cells
     }
 }
 
@@ -76,16 +93,22 @@ impl Reader<'_, '_> {
             row_start: String::new(),
             may_have_ended: false,
             is_damaged: false,
+            lag: 0,
         });
     }
 
     /// Returns whether the line is a row of the current table.
     pub(super) fn read_row(&mut self, line: &str) -> bool {
-        let Some(row) = self.table.as_ref().and_then(|table| table.header.row(line)) else {
-            return false;
+        let row = self.table.as_ref().and_then(|table| table.header.row(line));
+        let row = match row {
+            Some(row) if !row.is_sum() => row,
+            other => return self.read_totals(line, other.and_then(|row| row.number(Column::Lag))),
         };
         if let Some(table) = &mut self.table {
             table.may_have_ended = false;
+            table.lag = table
+                .lag
+                .saturating_add(row.number(Column::Lag).unwrap_or(0).max(0));
         }
         self.end_paragraph();
         self.keep(line);
@@ -122,6 +145,22 @@ impl Reader<'_, '_> {
             self.tables.unread.push(table.at.error(reason));
         }
         true
+    }
+
+    /// Returns whether the line is a row of totals that the rows above it can add up to.
+    fn read_totals(&self, line: &str, lag: Option<i64>) -> bool {
+        let table = self
+            .table
+            .as_ref()
+            .filter(|table| table.layout == Layout::Offsets);
+        let words = line.split_whitespace();
+        let mut label = words.filter(|word| *word != "-" && whole_number(word).is_none());
+        let is_named = label.next_back().is_some_and(|word| {
+            TOTALS.contains(&&*word.trim_end_matches([':', '：']).to_lowercase())
+        });
+        table.is_some_and(|table| {
+            lag == Some(table.lag) || is_named && label.count() <= 1 && lag <= Some(table.lag)
+        })
     }
 
     /// Returns whether the line is part of a summary by rpk.
