@@ -120,6 +120,7 @@ impl<'a> Names<'a> {
     fn setting(&mut self, settings: &Settings, key: Setting) -> String {
         let value = settings.get(key).unwrap_or_default();
         match key {
+            _ if settings.get(key).is_none() => "…".to_owned(),
             _ if key.is_number() => settings
                 .number(key)
                 .map_or_else(|| "…".to_owned(), |number| number.to_string()),

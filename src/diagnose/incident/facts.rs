@@ -106,4 +106,6 @@ pub enum Detail {
     Truncated,
     /// Authentication or the TLS handshake fails.
     Authentication,
+    /// A key is set where the framework does not pass it to the consumer.
+    IgnoredSetting,
 }

@@ -37,7 +37,7 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         // A client refuses to start with conflicting settings, so those in the log of one that joined
         // are defaults, or lines of several dumps.
         let is_running = joined_in.contains(&consumer.file);
-        findings.push(replicated_instance(consumer));
+        findings.extend([replicated_instance(consumer), ignored(consumer)]);
         if consumer.uses_consumer_protocol() {
             findings.extend([
                 classic_settings(consumer).filter(|_| !is_running),
@@ -231,6 +231,21 @@ fn same_instance<'a>(one: &'a Settings, other: &'a Settings) -> Option<Finding<'
             keys::SAME_INSTANCE,
             &sources,
         )
+    })
+}
+
+/// The value is not held, so the evidence has only the key.
+fn ignored(consumer: &Settings) -> Option<Finding<'_>> {
+    let quotes = Vec::from_iter(consumer.ignored().map(|key| Quote::Setting(consumer, *key)));
+    let finding = Finding::new(
+        Cause::ConflictingSettings,
+        Medium,
+        keys::SETTING_IGNORED,
+        Vec::new(),
+    );
+    (!quotes.is_empty()).then(|| Finding {
+        quotes,
+        ..finding.detailed(Detail::IgnoredSetting)
     })
 }
 

@@ -28,7 +28,13 @@ pub(super) fn read(settings: &mut Settings, text: &str, line: u64) -> bool {
     let Some((setting, rest)) = dumped(text).filter(|_| is_dumped(text, settings.is_dump)) else {
         return false;
     };
-    let value = setting.value(rest);
+    let mut value = setting.value(rest);
+    // A log's layout may put anything after the value, but no operator. Source code is no dump.
+    let after = rest.trim_start().get(value.len()..).unwrap_or_default();
+    let after = after.trim_start_matches([' ', ',']);
+    if setting.is_number() && after.starts_with(['*', '/', '+', '0']) && !after.starts_with("//") {
+        value.clear();
+    }
     let is_unset = !setting.is_number() && (value.is_empty() || value.contains(['$', '{']));
     if value == "null" || value.len() > VALUE_BYTES_MAX || is_unset {
         return false;

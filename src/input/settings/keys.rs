@@ -202,6 +202,9 @@ fn value(setting: Setting, text: Option<&str>, unit: Unit) -> Option<Fact> {
     if is_variable || reason.is_some() && value.is_empty() {
         return unresolved(UnresolvedReason::Placeholder);
     }
+    if !setting.is_whole(text) {
+        return unresolved(UnresolvedReason::Expression);
+    }
     if matches!(value.as_str(), "null" | "~")
         || value.len() > VALUE_BYTES_MAX
         || value.is_empty() && !setting.is_number()

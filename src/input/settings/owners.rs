@@ -3,7 +3,7 @@
 use std::collections::btree_map::Entry;
 
 use super::keys::{Fact, Mention};
-use super::place::{Place, SINK, WORKER};
+use super::place::{CHANNEL, Place, SINK, WORKER};
 use super::{Setting, Settings, UnresolvedReason};
 
 /// Each profile of a consumer counts.
@@ -89,7 +89,21 @@ fn in_context(mentions: &[Mention]) -> Vec<Mention> {
             (setting != Setting::HeartbeatInterval && !setting.is_id()).then_some(())?;
             mention.fact = Fact::Value(setting, None, Some(UnresolvedReason::Unbound));
         }
-        if is_connector || marks(Fact::Worker, place) {
+        let is_in_worker = !is_connector && marks(Fact::Worker, place);
+        let has_channels = || {
+            let mut places = mentions.iter().map(|other| &other.place);
+            places.any(|other| {
+                other.scope == place.scope && other.role.first().is_some_and(|role| role == CHANNEL)
+            })
+        };
+        if is_connector && place.is_for_consumer && !place.is_override
+            || is_in_worker && place.is_override
+            || place.is_kafka_consumer && has_channels()
+        {
+            mention.fact = Fact::Value(setting, None, Some(UnresolvedReason::Unbound));
+            place.is_bound = false;
+        }
+        if is_connector || is_in_worker {
             let role = if is_connector || place.is_for_consumer {
                 SINK
             } else {
@@ -178,6 +192,13 @@ fn inherited(place: &Place, mentions: &[Mention]) -> Settings {
                 &None,
                 (!setting.is_id()).then_some(UnresolvedReason::Ambiguous),
             ),
+            false
+                if *setting == Setting::Group
+                    && place.is_binding()
+                    && !mention.place.is_binding() =>
+            {
+                (&None, Some(UnresolvedReason::Unbound))
+            }
             false => (value, *reason),
         };
         settings.lines.insert(*setting, mention.line);

@@ -26,6 +26,10 @@ pub(super) struct Place {
     pub is_kafka: bool,
     /// Whether it has the prefix `consumer.`, which matters in Kafka Connect.
     pub is_for_consumer: bool,
+    /// Whether it has the prefix `consumer.override.`, which only a connector reads.
+    pub is_override: bool,
+    /// Whether it has the prefix `kafka.consumer.`, which Quarkus and Micronaut do not read.
+    pub is_kafka_consumer: bool,
     /// Whether it has the prefix of Kafka Connect's container images.
     pub is_in_connect: bool,
     /// Whether it is one of Spring Boot's own properties.
@@ -53,7 +57,13 @@ impl Place {
             .rsplit(|word| is_among("kafka env envs environment", word))
             .next()?;
         let is_foreign = nearest.is_some_and(|word| is_among(FOREIGN, word) && key.contains(word));
-        if is_broker_key || is_foreign {
+        // Kafka Streams reads its state stores with consumers that are in no group.
+        let is_store_reader = match words.as_slice() {
+            [.., "restore", "consumer"] | ["global", "consumer"] => true,
+            [.., "global", "consumer"] => words.contains(&"streams"),
+            _ => false,
+        };
+        if is_broker_key || is_foreign || is_store_reader {
             return None;
         }
         let has = |name| words.contains(&name);
@@ -65,6 +75,8 @@ impl Place {
                 || has("consumer")
                 || has("consumers"),
             is_for_consumer: has("consumer"),
+            is_override: words.ends_with(&["consumer", "override"]),
+            is_kafka_consumer: words.ends_with(&["kafka", "consumer"]),
             is_in_connect: matches!(
                 words.as_slice(),
                 [.., "connect"] | [.., "connect", "consumer"]
@@ -126,6 +138,13 @@ impl Place {
         is_above && self.scope == other.scope && self.has_profile_of(other)
     }
 
+    /// Whether it is a binding of Spring Cloud Stream, whose binder discards Spring Boot's group id.
+    pub fn is_binding(&self) -> bool {
+        self.role
+            .get(..CLOUD.len())
+            .is_some_and(|start| start == CLOUD)
+    }
+
     /// Whether the keys at `other` may apply here, as a chart or the application decides.
     pub fn may_inherit(&self, other: &Self) -> bool {
         let is_connect = self
@@ -146,7 +165,7 @@ impl Place {
 pub(super) const WORKER: &str = "worker";
 pub(super) const SINK: &str = "sink";
 /// The role of a consumer in Quarkus and Micronaut, which inherits the keys under `kafka.`.
-const CHANNEL: &str = "channel";
+pub(super) const CHANNEL: &str = "channel";
 const CONSUMER: &[&str] = &["spring", "consumer"];
 const CLOUD: [&str; 3] = ["spring", "consumer", "cloud"];
 
@@ -180,8 +199,9 @@ fn framework(words: &[&str], setting: Setting, has_unit: bool) -> Option<(Vec<St
             [.., "kafka", "binder", "configuration"] => (&CLOUD, &[], 1, true),
             _ => return None,
         },
-        ["mp", "messaging", "connector", "smallrye", "kafka"]
-        | ["kafka", "consumers", "default"] => (&[CHANNEL], &[], 0, true),
+        ["mp", "messaging", "connector", "smallrye", "kafka"] => (&[CHANNEL], &[], 0, true),
+        // Micronaut gives these only to consumers that have no keys of their own.
+        ["kafka", "consumers", "default"] => (&[CHANNEL], &["default"], 0, true),
         ["mp", "messaging", "incoming", name @ ..] => (&[CHANNEL], name, 0, true),
         ["kafka", "consumers", name @ ..] => {
             let end = name.iter().rposition(|word| !is_among(NEUTRAL, word));

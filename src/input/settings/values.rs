@@ -63,6 +63,21 @@ impl Setting {
         self < Self::MinSessionTimeout
     }
 
+    /// Whether nothing but closing punctuation or a comment follows the [value](Self::value).
+    /// `60 * 1000` and `60,000` are not 60.
+    pub(crate) fn is_whole(self, text: &str) -> bool {
+        let text = text.trim_start().trim_start_matches(['"', '\'', '[']);
+        let rest = text.get(token(text).len()..).unwrap_or_default();
+        let rest =
+            rest.trim_start_matches(|ch: char| ch.is_whitespace() || "\"',;)]}\\".contains(ch));
+        // Python divides with the mark that starts a comment in other languages.
+        let is_comment = rest
+            .strip_prefix("//")
+            .is_some_and(|comment| comment.contains(char::is_alphabetic));
+        let is_word = self.is_number() || self == Self::Protocol;
+        !is_word || rest.is_empty() || rest.starts_with('#') || is_comment
+    }
+
     /// The value at the start of the text.
     pub fn value(self, text: &str) -> String {
         let text = text.trim_start().trim_start_matches(['"', '\'', '[']);
@@ -88,6 +103,8 @@ pub enum UnresolvedReason {
     Placeholder,
     /// A variable with a fallback, which is taken as the value.
     Fallback,
+    /// A calculation, or other text after the value.
+    Expression,
     /// The key does not say whether a small number is in seconds.
     Unit,
     /// The framework does not pass this key to the consumer.
@@ -132,7 +149,16 @@ impl Settings {
     }
 
     pub fn is_of_consumer(&self) -> bool {
-        self.values.keys().any(|key| key.is_of_consumer())
+        self.values
+            .keys()
+            .chain(self.ignored())
+            .any(|key| key.is_of_consumer())
+    }
+
+    /// The keys that are set where the framework does not pass them to the consumer.
+    pub fn ignored(&self) -> impl Iterator<Item = &Setting> {
+        let reasons = self.unresolved.iter();
+        reasons.filter_map(|(key, reason)| (*reason == UnresolvedReason::Unbound).then_some(key))
     }
 
     pub fn uses_consumer_protocol(&self) -> bool {

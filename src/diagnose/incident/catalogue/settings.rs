@@ -165,6 +165,10 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
             keys::CONFLICTING_SETTINGS_ADVICE_POLL,
             &[Variant(Detail::PollBelowSession)],
         ),
+        (
+            keys::CONFLICTING_SETTINGS_ADVICE_IGNORED,
+            &[Variant(Detail::IgnoredSetting)],
+        ),
     ],
 };
 

@@ -129,13 +129,14 @@ invalid-session-timeout-confirmation = To confirm, compare the consumer's sessio
 invalid-session-timeout-advice-range = Set `{ $session }` between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
 invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
 
-conflicting-settings-title = The consumer's settings contradict each other
-conflicting-settings-explanation = The client either refuses to start with this combination of settings or keeps losing its membership.
+conflicting-settings-title = The consumer's settings conflict or have no effect
+conflicting-settings-explanation = With settings that contradict each other, the client either refuses to start or keeps losing its membership. A key that its framework ignores leaves the default in force.
 conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. `kaas-orrery diagnose` checks it.
 conflicting-settings-advice-heartbeat = Set `{ $heartbeat }` to at most a third of `{ $session }`.
 conflicting-settings-advice-classic = With the consumer protocol, remove `{ $session }` and `{ $heartbeat }`. The broker controls them.
 conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove `{ $assignor }`.
 conflicting-settings-advice-poll = Set `{ $poll }` to at least `{ $session }`; librdkafka does not start otherwise.
+conflicting-settings-advice-ignored = Move an ignored key to where the framework reads it: `spring.kafka.consumer.properties.` in Spring Boot, `consumer.override.` in a connector, `consumer.` in a Connect worker, and `kafka.` or the channel in Quarkus and Micronaut. Spring Cloud Stream takes the group id from the binding's `group`; a changed group id starts without offsets, so set them first.
 
 sync-timeout-title = A consumer joined but never sent SyncGroup
 sync-timeout-explanation = A member completed JoinGroup but sent no SyncGroup within the rebalance timeout, and was removed. If it was the group leader, no member received an assignment during that time.

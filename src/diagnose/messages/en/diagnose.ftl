@@ -125,6 +125,7 @@ table-below-min-isr = The partition of __consumer_offsets has fewer in-sync repl
 ## Settings
 
 settings-rejected = The client refused to start with its timeouts.
+setting-ignored = The framework does not pass this key to the consumer, so it has no effect.
 classic-settings = group.protocol=consumer is combined with settings that only the classic protocol allows.
 heartbeat-above-session = heartbeat.interval.ms ({ $heartbeat }) is not below session.timeout.ms ({ $session }).
 heartbeat-near-session = heartbeat.interval.ms ({ $heartbeat }) is over half of session.timeout.ms ({ $session }), so one lost heartbeat can end the session.
@@ -198,7 +199,8 @@ note-unresolved = { $file }:{ $line }: { $key } { $doubt ->
     [placeholder] was not resolved: its value comes from a variable, a template or a reference.
     [fallback] was not resolved: only the fallback of its placeholder was checked, and the environment may set another value.
     [unit] was not resolved: the key has no unit, and the value may be in seconds.
-    [unbound] was not resolved: the framework does not pass this key to the consumer. In Spring Boot it belongs under spring.kafka.consumer.properties, and in a connector after consumer.override.
+    [expression] was not resolved: its value is a calculation, or is followed by other text.
+    [unbound] was not checked: the framework does not pass this key to the consumer.
     [ambiguous] was not resolved: it has two different values, and the file does not show which one wins.
     [inherited] was not resolved for the consumers below this level, which may or may not inherit it.
     [elsewhere] was not resolved: it is not set here, and a file that this one builds on may set it.

@@ -129,13 +129,14 @@ invalid-session-timeout-confirmation = 如需确认，请将消费者的会话�
 invalid-session-timeout-advice-range = 把 `{ $session }` 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
 invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
 
-conflicting-settings-title = 消费者的设置相互矛盾
-conflicting-settings-explanation = 在这种设置组合下，客户端会拒绝启动，或反复失去成员身份。
+conflicting-settings-title = 消费者的配置相互矛盾或不起作用
+conflicting-settings-explanation = 配置相互矛盾时，客户端要么拒绝启动，要么不断失去成员资格。被框架忽略的键不会改变默认值。
 conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。`kaas-orrery diagnose` 可以检查该配置。
 conflicting-settings-advice-heartbeat = 把 `{ $heartbeat }` 设为不超过 `{ $session }` 的三分之一。
 conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 `{ $session }` 和 `{ $heartbeat }`。它们由 broker 控制。
 conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 `{ $assignor }`。
 conflicting-settings-advice-poll = 把 `{ $poll }` 设为不小于 `{ $session }`；否则 librdkafka 无法启动。
+conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
 
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
 sync-timeout-explanation = 某个成员完成了 JoinGroup，却没有在重平衡超时内发送 SyncGroup，因此被移除。如果它是组 leader，这段时间内所有成员都得不到分配方案。

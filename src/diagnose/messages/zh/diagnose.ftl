@@ -128,6 +128,7 @@ table-below-min-isr = __consumer_offsets 对应分区的同步副本数少于 mi
 ## Settings
 
 settings-rejected = 客户端因超时配置冲突而拒绝启动。
+setting-ignored = 框架不会把这个键传给消费者，因此它不起作用。
 classic-settings = group.protocol=consumer 与仅适用于经典协议的配置同时使用。
 heartbeat-above-session = heartbeat.interval.ms（{ $heartbeat }）不小于 session.timeout.ms（{ $session }）。
 heartbeat-near-session = heartbeat.interval.ms（{ $heartbeat }）超过 session.timeout.ms（{ $session }）的一半，丢失一次心跳就可能导致会话结束。
@@ -201,7 +202,8 @@ note-unresolved = { $file }:{ $line }：{ $key } { $doubt ->
     [placeholder] 未解析：其值来自变量、模板或引用。
     [fallback] 未解析：只检查了占位符的后备值，环境中可能设置了其他值。
     [unit] 未解析：该键没有单位，其值可能以秒计。
-    [unbound] 未解析：框架不会把该键传给消费者。在 Spring Boot 中应放在 spring.kafka.consumer.properties 下，在连接器中应加前缀 consumer.override。
+    [expression] 未能解析：它的值是一个算式，或后面还有其他文本。
+    [unbound] 未检查：框架不会把这个键传给消费者。
     [ambiguous] 未解析：它有两个不同的值，文件中看不出哪个生效。
     [inherited] 对此层级之下的消费者未解析：它们不一定继承该值。
     [elsewhere] 未解析：此处没有设置，而本文件所依赖的其他文件可能设置了它。
