@@ -340,6 +340,12 @@ export interface DiagnosisReport {
   diagnoses: Diagnosis[];
   /** Symptoms without a cause, and warnings and errors of Kafka clients that no rule explains. */
   unexplained: LogRemark[];
+  /**
+   * The 20 commonest templates among the lines of Kafka's clients and coordinators that no rule knows (`unknown-line`).
+   * They rule out `healthy`. Without a cause or a healthy result, the program's other errors follow (`unknown-other-line`).
+   */
+  unknownLines: LogRemark[];
+  coverage: Coverage;
   /** Lines that look alarming but are normal. */
   harmless: LogRemark[];
   /** Limits that were reached, and the state of volumes and tables. */
@@ -352,6 +358,8 @@ export interface DiagnosisReport {
     recognized: number;
     /** Errors that have nothing to do with Kafka's clients. They are not judged. */
     otherErrors: number;
+    /** Lines of Kafka's clients and coordinators that no rule knows. */
+    unknown: number;
     /** Why the file was not read completely. It rules out the status `healthy`. */
     problem: string | null;
   }[];
@@ -416,6 +424,8 @@ export interface LogRemark {
   example: LogLine;
   /** The protocol error that unexplained lines name, such as `OFFSET_METADATA_TOO_LARGE`. */
   error: string | null;
+  /** The earliest and the latest time of the lines, if they differ. */
+  span: [string, string] | null;
 }
 
 /** See {@link analyzeVolume}. `JSON.stringify` writes it like a {@link Report}. */

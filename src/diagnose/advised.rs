@@ -45,7 +45,7 @@ pub struct AdvisedDiagnosis {
 }
 
 localize_fields!(AdvisedDiagnosis: title, summary, fetch, advice, replay_summary, replay_verdict, assumptions);
-localize_fields!(Report<AdvisedDiagnosis>: headline, diagnoses, unexplained, harmless, notes, files);
+localize_fields!(Report<AdvisedDiagnosis>: headline, diagnoses, unexplained, unknown_lines, coverage, harmless, notes, files);
 
 impl Report {
     /// Adds the advice for each diagnosis, and replays the most important ones.
@@ -56,6 +56,8 @@ impl Report {
             headline: self.headline,
             diagnoses: (0..).zip(self.diagnoses).map(advised).collect(),
             unexplained: self.unexplained,
+            unknown_lines: self.unknown_lines,
+            coverage: self.coverage,
             harmless: self.harmless,
             notes: self.notes,
             groups: self.groups,

@@ -4,8 +4,9 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
-use orrery_input::log::{Field, GROUPS_MAX, KafkaError, Program, Setting, Signal, client_of};
-use orrery_model::base::cast::u64_of;
+use orrery_analysis::coverage::Coverage;
+use orrery_input::log::{Field, GROUPS_MAX, Program, Setting, Signal, client_of};
+use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
@@ -15,8 +16,8 @@ use super::names::Names;
 use super::snapshots::Snapshots;
 use super::timeline::{self, Entry, Index};
 use super::{
-    Confidence, Diagnosis, FileSummary, Inputs, Options, Remark, Report, Role, Status,
-    TimelineEntry, facts, keys, rules, verdict,
+    Confidence, Diagnosis, FileKind, FileSummary, Inputs, Options, Report, Role, Status,
+    TimelineEntry, facts, keys, remarks, rules, verdict,
 };
 use crate::incident::Cause;
 
@@ -50,8 +51,10 @@ pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
         status: Status::Unrecognized,
         headline: Message::new(keys::HEADLINE_UNRECOGNIZED),
         diagnoses: diagnoses(&groups, &cluster, &snapshots, names),
-        unexplained: remarks(&groups, Role::Unexplained, names),
-        harmless: remarks(&groups, Role::Harmless, names),
+        unexplained: remarks::of_groups(groups.values(), Role::Unexplained, names),
+        unknown_lines: remarks::of_tallies(inputs.store.unknown_lines(), keys::UNKNOWN_LINE, names),
+        coverage: Coverage::default(),
+        harmless: remarks::of_groups(groups.values(), Role::Harmless, names),
         groups: groups
             .keys()
             .filter_map(|id| names.optional(Field::Group, *id))
@@ -60,6 +63,7 @@ pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
             .zip(&inputs.files)
             .map(|(index, file)| FileSummary {
                 name: names.file(index),
+                unknown: file.unknown + lasting_lines(inputs, index),
                 ..file.clone()
             })
             .collect(),
@@ -67,7 +71,25 @@ pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
         notes,
     };
     verdict::conclude(&mut report, &inputs.store, &entries, &snapshots, names);
+    if matches!(report.status, Status::Inconclusive | Status::Unrecognized) {
+        // Nothing of a settings file or a table is quoted.
+        let others = inputs.store.foreign_lines().filter(|tally| {
+            let file = inputs.files.get(usize_of(tally.example.file));
+            file.is_some_and(|file| matches!(file.kind, FileKind::Log | FileKind::Unknown))
+        });
+        let others = remarks::of_tallies(others, keys::UNKNOWN_OTHER_LINE, names);
+        report.unknown_lines.extend(others);
+    }
     report
+}
+
+/// The lines of a template count for the file that has the first of them.
+fn lasting_lines(inputs: &Inputs, file: u32) -> u64 {
+    let own = inputs
+        .store
+        .lasting_lines()
+        .filter(|tally| tally.example.file == file);
+    own.map(|tally| tally.count).sum()
 }
 
 fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
@@ -85,6 +107,7 @@ fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
                 .copied(),
         ),
         settings,
+        offset_keepers: &inputs.offset_keepers,
         last_join: entries
             .iter()
             .rfind(|entry| matches!(entry.signal(), Signal::Joined | Signal::Stable))
@@ -278,24 +301,6 @@ fn select<'e, 'a>(entries: &'e [Entry<'a>], repeats: usize) -> impl Iterator<Ite
     selected.truncate(LINES_MAX);
     selected.sort_by_key(|(_, entry)| entry.id);
     selected.into_iter().map(|(_, entry)| entry)
-}
-
-fn remarks(groups: &Groups<'_>, role: Role, names: &mut Names<'_>) -> Vec<Remark> {
-    let all = groups
-        .values()
-        .flat_map(|group| group.remarks.iter().map(|remark| (group.id, remark)));
-    all.filter(|(_, ((of, ..), _))| *of == role)
-        .map(|(id, ((_, key, code), (example, count)))| Remark {
-            group_id: names.optional(Field::Group, id),
-            error: code.and(example.error).map(|error| error.name),
-            text: Message::new(*key).with(
-                "error",
-                Vec::from_iter(code.and(example.error).map(KafkaError::named)),
-            ),
-            count: *count,
-            example: names.line(example),
-        })
-        .collect()
 }
 
 fn folded_timeline(

@@ -9,6 +9,7 @@ use super::Role;
 use super::finding::Finding;
 use super::timeline::{Entry, Index};
 use crate::incident::Cause;
+use crate::keys;
 
 #[derive(Default)]
 pub(super) struct Group<'a> {
@@ -18,11 +19,21 @@ pub(super) struct Group<'a> {
     /// The settings of its consumers.
     pub settings: Vec<&'a Settings>,
     pub findings: Vec<Finding<'a>>,
-    /// The first entry and the number of lines for each remark, and for each error that no rule explains.
-    pub remarks: BTreeMap<(Role, Key, Option<i16>), (Entry<'a>, u64)>,
+    /// The lines of each remark. Those that no rule explains have one for each error and template.
+    pub remarks: BTreeMap<(Role, Key, Option<i16>, Option<u64>), Remarked<'a>>,
     /// By entry id. A rule considers only entries that have no role yet.
     roles: BTreeMap<usize, Role>,
 }
+
+/// The lines of one remark.
+pub(super) struct Remarked<'a> {
+    pub first: Entry<'a>,
+    pub last: Entry<'a>,
+    pub count: u64,
+}
+
+/// Further templates of a group's unexplained lines share one remark.
+const REMARKS_MAX: usize = 50;
 
 /// What concerns all groups.
 pub(super) struct Cluster<'a> {
@@ -31,6 +42,8 @@ pub(super) struct Cluster<'a> {
     /// For each key, the first settings that have it.
     pub settings: BTreeMap<Setting, &'a Settings>,
     pub is_kaas: bool,
+    /// The framework of each file that keeps offsets outside Kafka.
+    pub offset_keepers: &'a BTreeMap<u32, &'static str>,
     /// The time of the last event.
     pub end: i64,
     /// When a consumer of any group last joined.
@@ -95,16 +108,30 @@ impl<'a> Group<'a> {
                 .error
                 .filter(|_| role == Role::Unexplained)
                 .map(|error| error.code);
-            self.remarks
-                .entry((role, key, error))
-                .or_insert((*entry, 0))
-                .1 += entry.count;
+            let template = (key == keys::UNEXPLAINED_ERROR)
+                .then(|| entry.template())
+                .filter(|template| {
+                    self.remarks.len() < REMARKS_MAX
+                        || self
+                            .remarks
+                            .contains_key(&(role, key, error, Some(*template)))
+                });
+            let remarked = self
+                .remarks
+                .entry((role, key, error, template))
+                .or_insert(Remarked {
+                    first: *entry,
+                    last: *entry,
+                    count: 0,
+                });
+            remarked.count += entry.count;
+            remarked.last = std::cmp::max_by_key(remarked.last, *entry, |own| own.id);
         }
     }
 
     /// Takes back a remark on lines that the findings of other groups explain.
     pub fn withdraw(&mut self, key: Key, signal: Signal) {
-        self.remarks.remove(&(Role::Unexplained, key, None));
+        self.remarks.remove(&(Role::Unexplained, key, None, None));
         for entry in self.index.of(signal) {
             self.roles.remove(&entry.id);
         }

@@ -1,5 +1,6 @@
 //! Accepts files of any kind in chunks.
 
+use std::collections::BTreeMap;
 use std::io::Read;
 
 use orrery_input::archive::Bundle;
@@ -28,6 +29,10 @@ pub struct Inputs {
     pub(super) volumes: Vec<VolumeState>,
     /// The index and text of each file with admin tables.
     pub(super) tables: Vec<(u32, String)>,
+    /// The framework of each file that keeps offsets outside Kafka.
+    pub(super) offset_keepers: BTreeMap<u32, &'static str>,
+    /// The last file with a line that the report may quote although no pattern knows it.
+    last_quoted: Option<u32>,
     current: Current,
 }
 
@@ -145,6 +150,7 @@ impl Inputs {
             lines: 0,
             recognized: 0,
             other_errors: 0,
+            unknown: 0,
             problem,
         });
     }
@@ -180,6 +186,11 @@ impl Inputs {
         let document = String::from_utf8_lossy(&content.document);
         let reading = settings::read(&document, &name, counts.events > 0);
         let (file, settings) = (self.next_index(), counts.settings + reading.count);
+        self.offset_keepers
+            .extend(counts.offset_keeper.map(|name| (file, name)));
+        if counts.unknown + counts.occasional + counts.foreign > 0 {
+            self.last_quoted = Some(file);
+        }
         for owner in reading.owners {
             self.store.add_settings(Settings { file, ..owner });
         }
@@ -220,6 +231,7 @@ impl Inputs {
             lines: counts.lines,
             recognized,
             other_errors: counts.other_errors,
+            unknown: counts.unknown,
             problem: problem.or(long_line),
         });
     }
@@ -244,8 +256,12 @@ impl Inputs {
             let copied = self.copy(content, &mut allowance);
             self.end_within(depth + 1);
             // A volume's archive holds many files of topics.
-            self.files
-                .pop_if(|file| file.kind == FileKind::Unknown && file.problem.is_none());
+            let is_quoted = self
+                .last_quoted
+                .is_some_and(|file| file + 1 == self.next_index());
+            self.files.pop_if(|file| {
+                file.kind == FileKind::Unknown && file.problem.is_none() && !is_quoted
+            });
             copied
         });
         let damage = visited.is_none().then(|| Message::new(keys::FILE_DAMAGED));

@@ -24,6 +24,7 @@ pub mod incident;
 mod inputs;
 mod mask;
 mod names;
+mod remarks;
 mod report;
 mod rules;
 mod snapshots;

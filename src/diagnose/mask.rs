@@ -8,9 +8,9 @@ use regex::Regex;
 const HIDDEN: &str = "[hidden]";
 
 /// What follows the first group of each expression is hidden, up to the end of the match.
-const EXPRESSIONS: [&str; 16] = [
+const EXPRESSIONS: [&str; 17] = [
     // A JAAS entry, and the words of one that Kafka quotes when it cannot parse it.
-    r"(?i)(LoginModule\b|Mechanism\{|jaas[._-]?config\W{0,2}[=:]\s*).*",
+    r"(?i)(LoginModule\b|Mechanism\{|(?:jaas|oauthbearer)[._-]?config\W{0,2}[=:]\s*).*",
     r"(?i)((?:for key|control flag|unable to find LoginModule class|No LoginModule found for):? ).*",
     r"(?i)(Invalid value ).* for configuration \S*(?:password|secret|jaas|key|token|user\.info)\S*",
     // The key, value, headers or payload of a record, and what parsers quote of one.
@@ -29,6 +29,7 @@ const EXPRESSIONS: [&str; 16] = [
     r#"(?i)((?:\b(?:Bearer|Basic|password(?: is)?)|--(?:secret|token)) +)["']?[^\s"']*[0-9=_!@#$%-].*"#,
     // The user and password of a URL or an address.
     r"(://)\S*@",
+    r"((?:^|\s)(?:-[uU] ?|--(?:proxy-)?user[ =]))[^\s:]+:.*",
     r#"(^|[\s=:(\[,"'])[\w.%+-]+[:/][^\s/<]+@"#,
     // Keys and tokens that are recognizable without a name.
     r"()(?:-----BEGIN .*|\beyJ[\w-]{8,}[\w.-]*|\b(?:AKIA|ASIA)[0-9A-Z]{16}\b|[A-Za-z0-9+/]{24,}[0-9+][A-Za-z0-9+/]{15,}=*)",
@@ -42,7 +43,10 @@ pub(super) fn masked(line: &str) -> Option<String> {
             .map(|expression| Regex::new(expression).ok())
             .collect()
     });
-    let mut text = line.replace(['\n', '\t'], " ");
+    // Druid quotes Kafka's exception as "with message [...]", which is no payload.
+    let mut text = line
+        .replace(['\n', '\t'], " ")
+        .replace("Exception with message [", "Exception: [");
     for rule in RULES.as_ref()? {
         if let Cow::Owned(changed) = rule.replace_all(&text, format!("${{1}}{HIDDEN}")) {
             text = changed;

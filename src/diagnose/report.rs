@@ -1,5 +1,6 @@
 //! The result of a diagnosis.
 
+use orrery_analysis::coverage::Coverage;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
@@ -27,6 +28,12 @@ pub struct Report<D = Diagnosis> {
     pub diagnoses: Vec<D>,
     /// Symptoms without a cause, each with the log to fetch.
     pub unexplained: Vec<Remark>,
+    /// The commonest lines of Kafka's clients and coordinators that are neither normal nor an event,
+    /// by template. Without a cause or a healthy result, the program's other errors follow them.
+    #[serde(rename = "unknownLines")]
+    pub unknown_lines: Vec<Remark>,
+    /// What the status rests on.
+    pub coverage: Coverage,
     /// Lines that look alarming but are normal.
     pub harmless: Vec<Remark>,
     /// Limits that were reached, and the state of volumes and tables.
@@ -132,6 +139,8 @@ pub struct Remark {
     pub example: Line,
     /// The protocol error that the lines name, such as `OFFSET_METADATA_TOO_LARGE`.
     pub error: Option<&'static str>,
+    /// The earliest and the latest time of the lines, if they differ.
+    pub span: Option<[String; 2]>,
 }
 
 localize_fields!(Remark: text);
@@ -207,6 +216,8 @@ pub struct FileSummary {
     pub recognized: u64,
     /// The number of errors that have nothing to do with Kafka's clients. They are not judged.
     pub other_errors: u64,
+    /// The number of lines of Kafka's clients and coordinators that are neither normal nor an event.
+    pub unknown: u64,
     /// Why it was not checked completely.
     #[serde(serialize_with = "as_optional_text")]
     pub problem: Option<Message>,

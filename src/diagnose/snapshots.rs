@@ -173,9 +173,28 @@ impl<'a> Snapshots<'a> {
     /// Whether something is wrong or unreadable, even if it is not a known cause.
     pub fn has_trouble(&self) -> bool {
         self.error.is_some()
-            || self.tables.as_ref().is_some_and(tables::has_lag)
+            || self.tables.as_ref().is_some_and(|tables| {
+                tables::has_lag(tables)
+                    || !tables.failures.is_empty()
+                    || tables.replaced_topic.is_some()
+            })
             || self.warnings().next().is_some()
             || self.volumes.iter().any(|volume| volume.has_trouble)
+    }
+
+    /// The headline that `analyze` gives the tables, and the checks that they do not allow.
+    pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Message, Vec<Message>)> {
+        let tables = self.tables.as_ref()?;
+        let verdict = match names.redacts {
+            true => tables::analyze(&tables.redacted()).verdict,
+            false => tables::analyze(tables).verdict,
+        };
+        // The notes already name the lines that were not read, with their files' names.
+        let unchecked = verdict.unchecked.into_iter();
+        Some((
+            verdict.headline,
+            unchecked.filter(|own| own.key != keys::TABLES_AT).collect(),
+        ))
     }
 
     pub fn shows_operation(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_analysis::coverage::{Conclusion, Coverage};
 use orrery_input::log::{GROUPS_MAX, Program, Signal, Store};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::quoted;
@@ -10,9 +11,9 @@ use orrery_model::base::messages::Message;
 use super::names::Names;
 use super::snapshots::Snapshots;
 use super::timeline::Entry;
-use super::{Confidence, Diagnosis, FileKind, Report, Status, keys};
+use super::{Confidence, Diagnosis, FileKind, FileSummary, Report, Status, keys};
 
-/// Sets the status and the headline, and adds notes on what was not read.
+/// Sets the coverage, the status and the headline, and adds notes on what was not read.
 pub(super) fn conclude(
     report: &mut Report,
     store: &Store,
@@ -21,42 +22,111 @@ pub(super) fn conclude(
     names: &Names<'_>,
 ) {
     let gaps = gaps(store, names);
-    let is_complete = gaps.is_empty() && report.files.iter().all(|file| file.problem.is_none());
-    let has_only_properties = report
-        .files
-        .iter()
-        .all(|file| file.kind == FileKind::Settings)
+    let has_only = |kind| report.files.iter().all(|file| file.kind == kind);
+    let has_only_properties = has_only(FileKind::Settings)
         && store
             .settings()
             .any(|settings| !settings.is_dump && settings.is_checkable());
-    let (status, key) = if report
-        .files
-        .iter()
-        .all(|file| file.kind == FileKind::Unknown)
-    {
-        (Status::Unrecognized, keys::HEADLINE_UNRECOGNIZED)
-    } else if !report.unexplained.is_empty() || snapshots.has_trouble() {
-        (Status::Inconclusive, keys::HEADLINE_UNEXPLAINED)
-    } else if !is_complete {
-        (Status::Inconclusive, keys::HEADLINE_INCOMPLETE)
-    } else if report
+    let of_tables = snapshots
+        .table_verdict(names)
+        .filter(|_| has_only(FileKind::Table));
+    let has_operation = entries.iter().any(shows_operation) || snapshots.shows_operation();
+    let problems = report.files.iter().filter_map(|file| {
+        let problem = Message::new(keys::MISSING_FILE).with("file", file.name.as_str());
+        Some(problem.with("reason", vec![file.problem.clone()?]))
+    });
+    let counted = |key, count: u64| {
+        Vec::from_iter((count > 0).then(|| Message::new(key).with("count", count)))
+    };
+    let when = |applies: bool, key| Vec::from_iter(applies.then(|| Message::new(key)));
+    let is_in_progress = report
         .harmless
         .iter()
-        .any(|remark| remark.text.key == keys::HARMLESS_IN_PROGRESS)
-    {
-        (Status::Inconclusive, keys::HEADLINE_HARMLESS)
-    } else if entries.iter().any(shows_operation) || snapshots.shows_operation() {
-        (Status::Healthy, keys::HEADLINE_HEALTHY)
-    } else if has_only_properties {
-        (Status::Healthy, keys::HEADLINE_SETTINGS)
-    } else if !report.harmless.is_empty() {
-        (Status::Inconclusive, keys::HEADLINE_HARMLESS)
-    } else {
-        (Status::Inconclusive, keys::HEADLINE_TOO_LITTLE)
+        .any(|remark| remark.text.key == keys::HARMLESS_IN_PROGRESS);
+    // Each kind of doubt with its headline, most important first.
+    let doubts = [
+        (
+            when(has_only(FileKind::Unknown), keys::MISSING_INPUT),
+            keys::HEADLINE_UNRECOGNIZED,
+        ),
+        (
+            counted(
+                keys::MISSING_CAUSE,
+                report.unexplained.iter().map(|remark| remark.count).sum(),
+            ),
+            keys::HEADLINE_UNEXPLAINED,
+        ),
+        (
+            when(snapshots.has_trouble(), keys::MISSING_SNAPSHOT_CAUSE),
+            keys::HEADLINE_UNEXPLAINED,
+        ),
+        (
+            gaps.iter().cloned().chain(problems).collect(),
+            keys::HEADLINE_INCOMPLETE,
+        ),
+        (
+            counted(
+                keys::MISSING_LINES,
+                report.files.iter().map(|file| file.unknown).sum(),
+            ),
+            keys::HEADLINE_UNKNOWN_LINES,
+        ),
+        (
+            of_tables
+                .as_ref()
+                .map(|(_, unchecked)| unchecked.clone())
+                .unwrap_or_default(),
+            keys::HEADLINE_INCOMPLETE,
+        ),
+        (
+            when(is_in_progress, keys::MISSING_END),
+            keys::HEADLINE_HARMLESS,
+        ),
+        (
+            when(
+                !has_operation && !has_only_properties && of_tables.is_none(),
+                keys::MISSING_OPERATION,
+            ),
+            match report.harmless.is_empty() {
+                true => keys::HEADLINE_TOO_LITTLE,
+                false => keys::HEADLINE_HARMLESS,
+            },
+        ),
+    ];
+    let first_doubt = doubts.iter().find(|(missing, _)| !missing.is_empty());
+    let key = first_doubt.map_or(keys::HEADLINE_TOO_LITTLE, |(_, key)| *key);
+    report.coverage = Coverage {
+        read: vec![read(&report.files)],
+        missing: doubts
+            .into_iter()
+            .flat_map(|(missing, _)| missing)
+            .collect(),
+        assumed: [
+            unjudged(&report.files),
+            time_notes(entries, names),
+            one_sided(report, entries),
+        ]
+        .concat(),
     };
-    (report.status, report.headline) = match diagnosed(&report.diagnoses) {
-        Some(headline) => (Status::Diagnosed, headline),
-        None => (status, Message::new(key)),
+    let cause = diagnosed(&report.diagnoses);
+    let (status, key) = match report.coverage.conclude(cause.is_some()) {
+        Conclusion::Failed => (Status::Diagnosed, key),
+        Conclusion::Unknown if key == keys::HEADLINE_UNRECOGNIZED => (Status::Unrecognized, key),
+        Conclusion::Unknown => (Status::Inconclusive, key),
+        Conclusion::Passed(_) if has_operation => (Status::Healthy, keys::HEADLINE_HEALTHY),
+        Conclusion::Passed(_) => (Status::Healthy, keys::HEADLINE_SETTINGS),
+    };
+    report.status = status;
+    report.headline = match of_tables {
+        Some((headline, unchecked)) => {
+            report.notes.extend(
+                unchecked
+                    .into_iter()
+                    .filter(|_| status != Status::Diagnosed),
+            );
+            headline
+        }
+        None => cause.unwrap_or_else(|| Message::new(key)),
     };
     report.notes.extend(gaps);
     report.notes.extend(time_notes(entries, names));
@@ -69,13 +139,44 @@ pub(super) fn conclude(
             keys::NOTE_FETCH
         }));
     }
-    if !entries.is_empty() && entries.iter().all(|entry| entry.program == Program::Kaas) {
-        report.notes.push(Message::new(keys::NOTE_KAAS_ONLY));
-    } else if report.diagnoses.is_empty()
-        && !entries.is_empty()
-        && entries.iter().all(|entry| entry.is_from_broker())
-    {
-        report.notes.push(Message::new(keys::NOTE_BROKERS_ONLY));
+    report.notes.extend(one_sided(report, entries));
+}
+
+fn read(files: &[FileSummary]) -> Message {
+    let sum = |of: fn(&FileSummary) -> u64| files.iter().map(of).sum::<u64>();
+    Message::new(keys::COVERAGE_FILES)
+        .with("files", u64_of(files.len()))
+        .with("lines", sum(|file| file.lines))
+        .with("recognized", sum(|file| file.recognized))
+}
+
+/// The errors and the files that are taken to have nothing to do with Kafka.
+fn unjudged(files: &[FileSummary]) -> Vec<Message> {
+    let others = files
+        .iter()
+        .filter(|file| file.kind == FileKind::Unknown && file.problem.is_none());
+    let counts = [
+        (
+            keys::ASSUMED_OTHER_ERRORS,
+            files.iter().map(|file| file.other_errors).sum(),
+        ),
+        (keys::ASSUMED_OTHER_FILES, u64_of(others.count())),
+    ];
+    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    counts
+        .map(|(key, count)| Message::new(key).with("count", count))
+        .collect()
+}
+
+/// What the logs cannot show because only brokers wrote them.
+fn one_sided(report: &Report, entries: &[Entry<'_>]) -> Vec<Message> {
+    let are_all = |is: fn(&Entry<'_>) -> bool| !entries.is_empty() && entries.iter().all(is);
+    if are_all(|entry| entry.program == Program::Kaas) {
+        vec![Message::new(keys::NOTE_KAAS_ONLY)]
+    } else if report.diagnoses.is_empty() && are_all(|entry| entry.is_from_broker()) {
+        vec![Message::new(keys::NOTE_BROKERS_ONLY)]
+    } else {
+        Vec::new()
     }
 }
 

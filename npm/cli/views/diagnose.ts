@@ -15,13 +15,21 @@ export function diagnosisDocument(report: DiagnosisReport, all: boolean): Block[
   const isFirst = (one: Diagnosis) => all || diagnoses.find(({ cause }) => cause === one.cause) === one;
   const problems = report.files.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
   const unexplained = (remark: LogRemark) =>
-    `${groupOf(remark, all)}${times(remark.count)}: ${remark.text} ${quote(remark.example, all)}`;
+    `${groupOf(remark, all)}${repeats(remark)}: ${remark.text} ${quote(remark.example, all)}`;
+  const unknown = (code: string, key: string) => {
+    const remarks = report.unknownLines.filter((remark) => remark.code === code);
+    const shown = all || diagnoses.length === 0 ? remarks : remarks.slice(0, LINES_MAX);
+    const item = (remark: LogRemark) => quote(remark.example, all) + repeats(remark);
+    return list(key, shown.map(item), all);
+  };
   return [
     title(report.headline, TONES[report.status]),
     ...coverage(report),
     ...diagnoses.filter(isFirst).flatMap((one) => described(one, all)),
     ...section(sentence("diagnose-others"), others(diagnoses.filter((one) => !isFirst(one)))),
     ...list("diagnose-unexplained", report.unexplained.map(unexplained), all),
+    ...unknown("unknown-line", "diagnose-unknown-lines"),
+    ...unknown("unknown-other-line", "diagnose-other-lines"),
     ...list("diagnose-harmless", harmless(report.harmless), all),
     ...list("diagnose-notes", [...problems, ...report.notes], all),
     ...(all ? section(sentence("diagnose-timeline"), timeline(report)) : []),
@@ -33,7 +41,7 @@ function list(key: string, texts: string[], all: boolean): Block[] {
 }
 
 function coverage({ files, groups }: DiagnosisReport): Block[] {
-  const sum = (key: "lines" | "recognized" | "otherErrors") =>
+  const sum = (key: "lines" | "recognized" | "otherErrors" | "unknown") =>
     count(files.reduce((total, file) => total + file[key], 0));
   const totals = {
     files: count(files.length),
@@ -46,6 +54,7 @@ function coverage({ files, groups }: DiagnosisReport): Block[] {
   const errors = sum("otherErrors");
   const texts = [
     sentence("diagnose-read", totals),
+    ...(files.some((file) => file.unknown > 0) ? [sentence("diagnose-unknown-count", { lines: sum("unknown") })] : []),
     ...(files.some((file) => file.otherErrors > 0) ? [sentence("diagnose-other-errors", { errors })] : []),
     ...(names ? [sentence("diagnose-unknown", { names })] : []),
   ];
@@ -123,6 +132,14 @@ function groupOf({ groupId }: { groupId: string | null }, all: boolean): string 
 const confidenceOf = ({ confidence }: Diagnosis) => sentence("confidence", { level: confidence });
 const times = (number: number) => (number > 1 ? ` (×${count(number)})` : "");
 const place = ({ file, line }: LogLine) => `${file}:${line}`;
+
+function repeats({ count: lines, span }: LogRemark): string {
+  if (span === null) return times(lines);
+  const [first, last] = span;
+  const isOneDay = first.slice(0, -12) === last.slice(0, -12);
+  const [from, to] = span.map((time) => time.slice(isOneDay ? -12 : 0, -4));
+  return ` (×${count(lines)}, ${from === to ? from : `${from}–${to}`})`;
+}
 
 function quote(entry: LogLine, all: boolean): string {
   const characters = [...entry.text];

@@ -30,6 +30,8 @@ pub(super) fn check(group: &mut Group<'_>) {
         keys::HARMLESS_EMPTY_FETCH,
         &group.open(&[Signal::EmptyFetch]),
     );
+    let sessions = group.open(&[Signal::FetchSessionLost]);
+    group.remark(Harmless, keys::HARMLESS_FETCH_SESSION, &sessions);
 }
 
 /// Errors after which a client tries again, and that pass by themselves.

@@ -16,6 +16,8 @@ pub struct KafkaError {
     pub name: &'static str,
     /// What clients log for it, beside its name.
     pub wordings: Vec<(Program, &'static str)>,
+    /// Its name as other languages write it, where that is distinctive.
+    pub(crate) spellings: Vec<String>,
     /// What it means for a group, if a rule uses it.
     pub(crate) signal: Option<Signal>,
     message_id: String,
@@ -88,6 +90,7 @@ impl KafkaError {
             name,
             wordings: cells.map(wording).collect::<Option<_>>()?,
             signal: signal.parse().ok(),
+            spellings: spellings(name, signal.parse().ok()),
             message_id: format!("error-{}", name.to_ascii_lowercase().replace('_', "-")),
         })
     }
@@ -111,4 +114,28 @@ impl KafkaError {
     pub fn explanation(&'static self) -> Message {
         Message::new(keys::key(Catalogue::Errors, &self.message_id))
     }
+}
+
+/// `not_coordinator` and `NotCoordinator`, and for an error of groups also the forms with hyphens and
+/// blanks. Applications have short names such as `invalid_request` too.
+fn spellings(name: &str, signal: Option<Signal>) -> Vec<String> {
+    let lower = name.to_lowercase();
+    let capitalized = |word: &str| {
+        word.get(..1).unwrap_or_default().to_uppercase() + word.get(1..).unwrap_or_default()
+    };
+    let words = Vec::from_iter(lower.split('_').map(capitalized));
+    let mut all = Vec::new();
+    if signal.is_some() || words.len() > 2 {
+        all.extend([words.concat(), lower.clone()]);
+    }
+    if signal.is_some_and(Signal::is_of_group) {
+        let blanks = lower.replace('_', " ");
+        all.extend([
+            lower.replace('_', "-"),
+            words.join(" "),
+            capitalized(&blanks),
+            blanks,
+        ]);
+    }
+    all
 }

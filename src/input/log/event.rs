@@ -105,7 +105,12 @@ impl Event {
 
     /// Whether the line only has the name of an error, as a person's comment on a log may.
     pub fn is_mention(&self) -> bool {
+        // People do not write `:not_coordinator` below a line with a time.
+        let is_logged = self.record_time.is_some()
+            && self.pattern.is_respelled()
+            && !self.pattern.text.contains(' ');
         self.program == Program::Any
+            && !is_logged
             && self.time.is_none()
             && self.values.is_empty()
             && self.client.is_none()

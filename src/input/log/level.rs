@@ -117,7 +117,7 @@ fn dotnet(text: &str) -> Option<(Level, &str)> {
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.
-fn sets_a_logger(line: &str) -> bool {
+pub(super) fn sets_a_logger(line: &str) -> bool {
     let is_name = |text: &str| {
         let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || "._-$".contains(ch);
         text.starts_with(char::is_alphabetic) && text.chars().all(is_allowed)

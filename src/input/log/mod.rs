@@ -2,7 +2,8 @@
 //!
 //! A `Decoder` turns bytes into text. A `Scanner` splits that into records and finds in them the
 //! messages of `patterns.tsv`, the errors of `errors.tsv`, any other trouble of a Kafka client, and the
-//! allowed settings of dumps. An `Event` keeps an excerpt of its line, which must be masked before it is shown.
+//! allowed settings of dumps. A client's other lines are in `normal.tsv`, or are counted by template.
+//! An `Event` keeps an excerpt of its line, which must be masked before it is shown.
 
 mod clients;
 mod decode;
@@ -13,6 +14,7 @@ mod export;
 mod layout;
 mod level;
 mod metadata;
+mod normal;
 mod pattern;
 mod record;
 mod scan;
@@ -21,7 +23,9 @@ mod store;
 mod template;
 mod timestamp;
 mod trace;
+mod unknown;
 mod wrapped;
+mod writers;
 
 #[doc(hidden)]
 pub use self::clients::Client;
@@ -33,6 +37,8 @@ pub use self::errors::{KafkaError, errors_named_in, kafka_errors};
 #[doc(hidden)]
 pub use self::event::{Event, Field, client_of};
 pub(crate) use self::level::Level;
+#[doc(hidden)]
+pub use self::pattern::OFFSET_KEEPERS;
 pub use self::pattern::{Pattern, Program, patterns};
 pub use self::scan::LINE_BYTES_MAX;
 #[doc(hidden)]
@@ -45,7 +51,10 @@ pub use self::store::Store;
 pub(crate) use self::template::{VALUE_BYTES_MAX, token};
 #[doc(hidden)]
 pub use self::timestamp::DAY_MS;
-pub(crate) use self::timestamp::Timestamp;
+#[doc(hidden)]
+pub use self::timestamp::Timestamp;
+#[doc(hidden)]
+pub use self::unknown::Tally;
 #[doc(hidden)]
 pub use super::settings::{Setting, Settings};
 

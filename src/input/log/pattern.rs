@@ -9,7 +9,7 @@ use strum::EnumString;
 
 use super::record::Found;
 use super::template::Template;
-use super::{Field, KafkaError, Signal, dump, kafka_errors, level, trace};
+use super::{Field, KafkaError, Signal, dump, kafka_errors, level, trace, writers};
 
 /// The program that writes a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString)]
@@ -86,29 +86,38 @@ pub fn patterns() -> &'static [Pattern] {
     &PATTERNS
 }
 
-/// Trouble of a Kafka client that no pattern knows.
+/// A line that no pattern knows.
 #[derive(Clone, Copy)]
 pub(super) enum Fallback {
     Warning,
     Error,
     Exception,
+    Unknown,
+    Occasional,
+    Foreign,
 }
 
 impl Fallback {
     pub fn pattern(self) -> &'static Pattern {
-        static PATTERNS: LazyLock<[Pattern; 3]> = LazyLock::new(|| {
+        static PATTERNS: LazyLock<[Pattern; 6]> = LazyLock::new(|| {
             [
                 (Signal::Warning, "WARN *"),
                 (Signal::OtherError, "ERROR *"),
                 (Signal::OtherError, "*Exception*"),
+                (Signal::Unknown, "*"),
+                (Signal::Occasional, "*"),
+                (Signal::Foreign, "*"),
             ]
             .map(|(signal, text)| Pattern::new(signal, Program::Other, text))
         });
-        let [warning, error, exception] = &*PATTERNS;
+        let [warning, error, exception, unknown, occasional, foreign] = &*PATTERNS;
         match self {
             Self::Warning => warning,
             Self::Error => error,
             Self::Exception => exception,
+            Self::Unknown => unknown,
+            Self::Occasional => occasional,
+            Self::Foreign => foreign,
         }
     }
 }
@@ -133,7 +142,13 @@ impl Pattern {
             .wordings
             .iter()
             .copied()
-            .chain([(Program::Any, error.name)]);
+            .chain([(Program::Any, error.name)])
+            .chain(
+                error
+                    .spellings
+                    .iter()
+                    .map(|text| (Program::Any, text.as_str())),
+            );
         wordings.map(move |(program, text)| Self {
             error: Some(error),
             is_consumer_protocol: error.is_of_consumer_protocol(),
@@ -151,11 +166,29 @@ impl Pattern {
             text.get(range.end..)?.starts_with(is_name)
                 || (word != self.text && kafka_errors().iter().any(|error| error.name == word))
         };
-        (!is_part).then_some(Found {
+        let is_identifier = self.is_respelled() && {
+            let before = text.get(..range.start)?;
+            let before = ["group_", "consumer_", "error_", "err_"]
+                .iter()
+                .find_map(|word| before.strip_suffix(word))
+                .unwrap_or(before);
+            let after = text.get(range.end..)?;
+            after.starts_with(|mark: char| mark.is_ascii_lowercase() || mark == '=')
+                || self.text.starts_with(char::is_lowercase)
+                    && before
+                        .ends_with(|mark: char| mark.is_ascii_alphanumeric() || "_-".contains(mark))
+        };
+        (!is_part && !is_identifier).then_some(Found {
             pattern: self,
             captures,
             range,
         })
+    }
+
+    /// Whether it is the name of an error in another spelling than Kafka's.
+    pub(super) fn is_respelled(&self) -> bool {
+        self.error
+            .is_some_and(|error| error.spellings.iter().any(|own| own == self.text))
     }
 
     pub(super) fn is_normal_at_broker(&self) -> bool {
@@ -212,11 +245,26 @@ impl Pattern {
 /// Keeps the automaton small.
 const ANCHOR_BYTES_MAX: usize = 28;
 
-/// Finds the anchors of all patterns, then those of levels, stack traces and settings, in one pass.
+/// Parts of the loggers and group ids of frameworks that keep offsets outside Kafka, with their names.
+#[doc(hidden)]
+pub const OFFSET_KEEPERS: [(&str, &str); 7] = [
+    ("apache.druid.", "Druid"),
+    ("io.druid.", "Druid"),
+    ("kafka-supervisor-", "Druid"),
+    ("apache.spark.", "Spark"),
+    ("spark-kafka-", "Spark"),
+    ("spark-executor-", "Spark"),
+    ("apache.flink.", "Flink"),
+];
+
+/// Finds the anchors of all patterns, then those of levels, writers, frameworks, stack traces and
+/// settings, in one pass.
 static PREFILTER: LazyLock<Option<DFA>> = LazyLock::new(|| {
     let anchors = patterns().iter().map(Pattern::anchor);
     let anchors = anchors
         .chain(level::ANCHORS)
+        .chain(writers::anchors())
+        .chain(OFFSET_KEEPERS.map(|(marker, _)| marker))
         .chain(trace::anchors())
         .map(str::to_owned);
     DFA::builder()
@@ -227,12 +275,19 @@ static PREFILTER: LazyLock<Option<DFA>> = LazyLock::new(|| {
 
 /// What a line may contain.
 #[derive(Default)]
-pub(super) struct Candidates(Vec<usize>);
+pub(super) struct Candidates {
+    hits: Vec<usize>,
+    /// The first of [`OFFSET_KEEPERS`] in any line so far.
+    pub offset_keeper: Option<&'static str>,
+}
+
+const KEEPERS_START: usize = level::ANCHORS.len() + writers::ANCHOR_COUNT;
+const TRACES_START: usize = KEEPERS_START + OFFSET_KEEPERS.len();
 
 impl Candidates {
     /// Replaces the candidates with those of `line`, and tells whether there are any.
     pub fn find(&mut self, line: &[u8]) -> bool {
-        self.0.clear();
+        self.hits.clear();
         // In Wasm, `find_overlapping_iter` is slower than this loop.
         if let Some(dfa) = &*PREFILTER
             && let Ok(mut state) = dfa.start_state(Anchored::No)
@@ -242,33 +297,52 @@ impl Candidates {
                 if dfa.is_match(state) {
                     let hits =
                         (0..dfa.match_len(state)).map(|index| dfa.match_pattern(state, index));
-                    self.0.extend(hits.map(|hit| hit.as_usize()));
+                    self.hits.extend(hits.map(|hit| hit.as_usize()));
                 }
             }
         }
-        self.0.sort_unstable();
-        self.0.dedup();
-        !self.0.is_empty()
+        if self.hits.is_empty() {
+            return false;
+        }
+        self.hits.sort_unstable();
+        self.hits.dedup();
+        let keeper = self
+            .from(KEEPERS_START)
+            .find_map(|index| OFFSET_KEEPERS.get(index));
+        self.offset_keeper = self.offset_keeper.or(keeper.map(|(_, name)| *name));
+        true
     }
 
     pub fn patterns(&self) -> impl Iterator<Item = &'static Pattern> {
-        self.0.iter().filter_map(|index| patterns().get(*index))
+        self.hits.iter().filter_map(|index| patterns().get(*index))
     }
 
     pub fn has_settings(&self) -> bool {
-        self.beyond_levels()
+        self.from(TRACES_START)
             .any(|index| index >= trace::anchors().count())
     }
 
     pub fn has_trace(&self) -> bool {
-        self.beyond_levels()
+        self.from(TRACES_START)
             .any(|index| index < trace::anchors().count())
     }
 
-    fn beyond_levels(&self) -> impl Iterator<Item = usize> {
-        let count = patterns().len() + level::ANCHORS.len();
-        self.0
+    /// Whether a line has a word such as `error`, which need not be its level.
+    pub fn has_level_word(&self) -> bool {
+        self.from(0).any(|index| index < level::ANCHORS.len())
+    }
+
+    /// The indexes among [`writers::anchors`].
+    pub fn writers(&self) -> impl Iterator<Item = usize> {
+        self.from(level::ANCHORS.len())
+            .filter(|index| *index < writers::ANCHOR_COUNT)
+    }
+
+    /// The candidates from this many after the last pattern, counted from there.
+    fn from(&self, start: usize) -> impl Iterator<Item = usize> {
+        let start = patterns().len() + start;
+        self.hits
             .iter()
-            .filter_map(move |index| index.checked_sub(count))
+            .filter_map(move |index| index.checked_sub(start))
     }
 }

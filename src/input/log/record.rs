@@ -2,9 +2,12 @@
 
 use std::ops::Range;
 
+use super::normal::Familiarity;
 use super::pattern::{Candidates, Fallback};
 use super::template::Captures;
-use super::trace::Traces;
+use super::trace::{Traces, starts_trace};
+use super::wrapped::begins_record;
+use super::writers::is_of_kafka;
 use super::{
     ClientLibrary, Event, Field, Level, Pattern, Program, Signal, Timestamp, layout, metadata,
 };
@@ -84,7 +87,14 @@ impl Reader {
         let mentions_kafka = |rest: &str| rest.to_ascii_lowercase().contains("kafka");
         let found = match (found, level) {
             (Some(found), _) if found.pattern.signal == Signal::Unrelated => {
-                self.of_other_client(text, &found, severity)?
+                let is_client = found.pattern.program != Program::Kafka;
+                match self.of_other_client(text, &found, severity) {
+                    Some(found) => found,
+                    None if is_client && !self.names_leader_change(text) => {
+                        return self.unmatched(source, severity, client);
+                    }
+                    None => return None,
+                }
             }
             // An exception that is normal in itself is not when it ends a thread.
             (Some(found), _)
@@ -108,7 +118,7 @@ impl Reader {
             (None, _) => {
                 let Some((line, text)) = trace.filter(|_| !is_brokers_own(source.head)) else {
                     self.other_errors += u64::from(severity == Some(Level::Error));
-                    return None;
+                    return self.unmatched(source, severity, client);
                 };
                 return Some(self.event(
                     Source {
@@ -125,6 +135,40 @@ impl Reader {
             self.traces.settle();
         }
         Some(self.event(source, &found, client))
+    }
+
+    /// The event for a line without a pattern, unless it is known as normal or shows nothing.
+    fn unmatched(
+        &mut self,
+        source: Source<'_>,
+        level: Option<Level>,
+        client: Option<ClientLibrary>,
+    ) -> Option<Event> {
+        let text = source.text;
+        let fallback = if is_of_kafka(text, self.candidates.writers(), level) {
+            match Familiarity::of(text) {
+                _ if level > Some(Level::Info) => Fallback::Unknown,
+                Familiarity::Normal => return None,
+                Familiarity::Occasional => Fallback::Occasional,
+                Familiarity::Unknown => Fallback::Unknown,
+            }
+        } else {
+            let has_word = self.candidates.has_level_word() && begins_record(text.as_bytes());
+            let is_trouble =
+                level > Some(Level::Info) || level.is_none() && has_word || starts_trace(text);
+            is_trouble.then_some(Fallback::Foreign)?
+        };
+        let found = Found {
+            pattern: fallback.pattern(),
+            captures: Vec::new(),
+            range: 0..0,
+        };
+        Some(self.event(source, &found, client))
+    }
+
+    fn names_leader_change(&self, text: &str) -> bool {
+        self.error_in(text)
+            .is_some_and(|error| error.pattern.signal == Signal::LeaderChange)
     }
 
     /// A producer or an admin client quotes the same errors, but they are not about a group.

@@ -5,6 +5,7 @@ use std::mem;
 
 use super::dump::{self, DUMP_HEADER};
 use super::export::Export;
+use super::normal::Familiarity;
 use super::record::{Reader, Source, is_normal};
 use super::wrapped::{Wrapped, begins_record};
 use super::{Event, Field, Settings, Signal, Store, layout};
@@ -21,6 +22,14 @@ pub struct Counts {
     pub first_long_line: Option<u64>,
     /// The errors that have nothing to do with Kafka's clients.
     pub other_errors: u64,
+    /// The lines of Kafka's clients and coordinators that are neither events nor known as normal.
+    pub unknown: u64,
+    /// Those that are normal unless they keep repeating.
+    pub occasional: u64,
+    /// The lines in which another part of the program logs trouble.
+    pub foreign: u64,
+    /// A framework in the log that keeps offsets outside Kafka.
+    pub offset_keeper: Option<&'static str>,
 }
 
 /// Reads one file.
@@ -75,6 +84,7 @@ impl Scanner {
         self.end_settings(store);
         Counts {
             other_errors: self.reader.other_errors,
+            offset_keeper: self.reader.candidates.offset_keeper,
             ..self.counts
         }
     }
@@ -200,13 +210,18 @@ impl Scanner {
         let known = self
             .pending
             .as_ref()
-            .filter(|event| event.line == line)
+            .filter(|event| event.line == line && event.signal().is_for_rules())
             .map(|event| event.pattern);
         for separator in [&b""[..], b" "] {
             let (bytes, wrap) = self.wrapped.joined(separator);
             let text = lossy(&bytes);
             self.reader.candidates.find(&bytes);
             let Some(found) = self.reader.find(&text) else {
+                let is_unknown =
+                    |event: &Event| event.line == line && event.signal() == Signal::Unknown;
+                self.pending.take_if(|event| {
+                    is_unknown(event) && Familiarity::of(&text) != Familiarity::Unknown
+                });
                 continue;
             };
             let is_known = known.is_some_and(|pattern| std::ptr::eq(pattern, found.pattern));
@@ -227,7 +242,10 @@ impl Scanner {
                     line,
                     head: None,
                 });
-                if event.is_some() {
+                if event
+                    .as_ref()
+                    .is_some_and(|event| event.signal().is_for_rules())
+                {
                     self.pending.take_if(|pending| pending.line == line);
                     self.add(event, store);
                     return true;
@@ -242,7 +260,15 @@ impl Scanner {
         let Some(event) = mem::replace(&mut self.pending, event) else {
             return;
         };
-        self.counts.events += 1;
+        match event.signal() {
+            Signal::Unknown => self.counts.unknown += 1,
+            Signal::Foreign => self.counts.foreign += 1,
+            Signal::Occasional => self.counts.occasional += 1,
+            _ => self.counts.events += 1,
+        }
+        if !event.signal().is_for_rules() {
+            return store.tallies.add(event);
+        }
         if event.signal() != Signal::DeletedOnRequest {
             return store.add(event);
         }

@@ -109,6 +109,8 @@ pub enum Signal {
     LeaderChange,
     /// A fetch failed, and the client sends it again.
     FetchInterrupted,
+    /// The broker no longer knew a fetch session, and the client opens another.
+    FetchSessionLost,
     /// A fetch found no new records.
     EmptyFetch,
     /// The application failed on a record.
@@ -135,6 +137,12 @@ pub enum Signal {
     Disconnected,
     Warning,
     OtherError,
+    /// Any other line of a Kafka client or coordinator. It is counted, and no rule sees it.
+    Unknown,
+    /// A line that is normal unless it keeps repeating. It is counted too.
+    Occasional,
+    /// Trouble that another part of the program logs. It is counted, and not judged.
+    Foreign,
 }
 
 impl Signal {
@@ -156,6 +164,11 @@ impl Signal {
             Self::EpochFenced => "FENCED_MEMBER_EPOCH",
             _ => return None,
         })
+    }
+
+    /// Whether its lines become events. The others are only counted.
+    pub const fn is_for_rules(self) -> bool {
+        !matches!(self, Self::Unknown | Self::Occasional | Self::Foreign)
     }
 
     /// Whether the consumer is no longer a member after it.
@@ -206,6 +219,7 @@ impl Signal {
                 | Self::Stable
                 | Self::Seek
                 | Self::EmptyFetch
+                | Self::FetchSessionLost
                 | Self::Started
                 | Self::StaleAssignment
         )

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use super::unknown::{Tallies, Tally};
 use super::{Event, Field, Setting, Settings, Signal};
 use crate::settings::UnresolvedReason;
 
@@ -23,6 +24,7 @@ pub struct Store {
     groups: BTreeMap<Box<str>, BTreeMap<Signal, Series>>,
     /// By file and content, because a log repeats its dump at each start.
     settings: BTreeMap<SettingsKey, Settings>,
+    pub(super) tallies: Tallies,
     bytes: usize,
     /// How many events a series keeps at each end.
     kept: usize,
@@ -50,6 +52,7 @@ impl Default for Store {
         Self {
             groups: BTreeMap::new(),
             settings: BTreeMap::new(),
+            tallies: Tallies::default(),
             bytes: 0,
             kept: 1 << 14,
             skipped: 0,
@@ -77,6 +80,23 @@ impl Store {
                     )
                 })
             })
+    }
+
+    /// The lines of Kafka's clients and coordinators that are not known to be normal, by template.
+    pub fn unknown_lines(&self) -> impl Iterator<Item = &Tally> {
+        self.tallies.of(Signal::Unknown).chain(self.lasting_lines())
+    }
+
+    /// Those of them that would be normal if they did not keep repeating.
+    pub fn lasting_lines(&self) -> impl Iterator<Item = &Tally> {
+        self.tallies
+            .of(Signal::Occasional)
+            .filter(|tally| tally.is_lasting)
+    }
+
+    /// The trouble that other parts of the program log, by template.
+    pub fn foreign_lines(&self) -> impl Iterator<Item = &Tally> {
+        self.tallies.of(Signal::Foreign)
     }
 
     pub fn settings(&self) -> impl Iterator<Item = &Settings> {

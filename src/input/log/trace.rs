@@ -89,6 +89,13 @@ impl Traces {
     }
 }
 
+/// Whether a line has an exception with its message.
+pub(super) fn starts_trace(text: &str) -> bool {
+    ["Exception: ", "Error: "]
+        .iter()
+        .any(|end| text.contains(end))
+}
+
 /// The exception classes in a line, which in a JSON log holds a whole trace with its causes. A method
 /// in a frame stays joined to its source file.
 fn exceptions(text: &str) -> impl Iterator<Item = &str> {

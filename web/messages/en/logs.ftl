@@ -33,6 +33,7 @@ logs-runbook = Open in the runbook
 logs-replay = Replay
 logs-assumptions = What the replay assumes
 logs-unexplained = Symptoms without a known cause
+logs-unknown-lines = Lines that no rule knows
 logs-harmless = Harmless lines
 logs-repeats = ({ $count } lines)
 

@@ -27,6 +27,7 @@ logs-runbook = 在值班手册中查看
 logs-replay = 重放
 logs-assumptions = 重放所作的假设
 logs-unexplained = 原因未明的症状
+logs-unknown-lines = 没有规则认识的行
 logs-harmless = 无害的日志行
 logs-repeats = （{ $count } 行）
 

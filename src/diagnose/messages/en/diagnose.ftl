@@ -7,11 +7,12 @@ headline-causes = { $count } diagnoses in { $groups ->
    *[other] { $groups } groups
 }. Most important: { $cause }
 headline-possible = Possible cause: { $cause }
-headline-healthy = Healthy: the input shows normal operation, and no unexplained warning or error of a Kafka client
+headline-healthy = Healthy: the input shows normal operation, and every line of a Kafka client or coordinator is known
 headline-harmless = Harmless so far: these lines are normal, but too few to show that the group works
 headline-settings = No conflict in these settings. Add logs to check the running group
 headline-unexplained = Inconclusive: there are signs of trouble, but not of their cause
 headline-incomplete = Inconclusive: no fault was found, but part of the input was not checked
+headline-unknown-lines = Inconclusive: some lines of a Kafka client or coordinator are not known to be normal
 headline-too-little = Inconclusive: the input does not show whether a group works
 headline-unrecognized = Nothing recognized: the input has no known message or setting of a consumer group
 confidence = { $level ->
@@ -147,6 +148,7 @@ harmless-no-offset = "No committed offset" is normal if the group is new to the 
 harmless-in-progress = The log ends during a join or rebalance whose messages are normal so far. It is worrying if no completed join follows within a minute, or if these lines keep repeating.
 harmless-idle = The connection closed at the idle limit of the broker or a load balancer, and the client reconnects. It is worrying if lag grows or connections close at other ages too.
 harmless-fetch = A fetch lost its connection, and the client sends it again. It is worrying if that goes on for over 30 s or lag grows.
+harmless-fetch-session = The broker no longer knew a fetch session. That is harmless: the client opens a new one by itself, and loses no records.
 harmless-empty-fetch = kafka-go logs this when a partition has no new records. It is worrying only if the partition has lag.
 harmless-topic = A topic was unknown for a moment, as it is while it is created. It is worrying if the consumer gets no partitions.
 harmless-unstable = The consumer briefly waited for a pending commit. It is worrying if that lasts for a transaction timeout.
@@ -167,6 +169,8 @@ unexplained-generation = The generation shows at least 1,000 rebalances, and the
 unexplained-broker-lost = kaas lost a broker, and may not log which groups moved. Fetch the consumers' logs.
 unexplained-stale-assignment = kaas rejected assignment.json for longer than a failover takes. Fetch the controller's log and the volume.
 unexplained-kaas-offsets = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and run kaas-orrery analyze on it.
+unknown-line = { $error }No rule knows this line of a Kafka client or coordinator.
+unknown-other-line = { $error }Another part of the program logged this. It was not judged.
 
 ## Inputs
 
@@ -213,3 +217,16 @@ note-table-error = { $file }:{ $line }: not read: { $reason }
 note-table-lag = A group in the tables lags. kaas-orrery analyze shows where, and kaas-orrery diff on two tables whether it catches up.
 hidden = kaas-orrery analyze --redact describes this without names.
 replay-limit = Only the first { $limit } diagnoses are replayed.
+
+## Coverage
+
+coverage-files = Files: { $files }. Lines: { $lines }. Known messages: { $recognized }.
+missing-input = No input has a known message or setting.
+missing-cause = Lines with a symptom whose cause is not shown: { $count }.
+missing-snapshot-cause = A volume or table shows lag or a problem, or could not be read whole.
+missing-file = { $file }: { $reason }
+missing-lines = Lines of a Kafka client or coordinator that are not known to be normal: { $count }.
+missing-end = The log ends during a join or rebalance.
+missing-operation = No line shows a working consumer or broker.
+assumed-other-errors = Errors that are not from Kafka's clients, and were not judged: { $count }.
+assumed-other-files = Files with nothing known, which were not judged: { $count }.

@@ -4,11 +4,12 @@ headline-cause = 已诊断：{ $cause }
 headline-cause-in-group = 已诊断消费者组 { $group }：{ $cause }
 headline-causes = { $groups } 个消费者组共有 { $count } 项诊断。最重要的是：{ $cause }
 headline-possible = 可能的原因：{ $cause }
-headline-healthy = 健康：输入显示运行正常，且没有 Kafka 客户端的未解释警告或错误
+headline-healthy = 健康：输入显示运行正常，且 Kafka 客户端和协调器的每一行日志都已识别
 headline-harmless = 目前无害：这些日志行是正常的，但不足以表明消费者组在工作
 headline-settings = 这些配置没有冲突。如需检查运行中的消费者组，请添加日志
 headline-unexplained = 无法判断：有异常迹象，但看不出原因
 headline-incomplete = 无法判断：未发现故障，但部分输入未经检查
+headline-unknown-lines = 无法确定：Kafka 客户端或协调器的部分日志行无法确认为正常
 headline-too-little = 无法判断：输入未显示消费者组是否正常工作
 headline-unrecognized = 未识别任何内容：输入中没有已知的消费者组日志或配置
 confidence = 置信度{ $level ->
@@ -150,6 +151,7 @@ harmless-no-offset = 如果消费者组首次消费该分区，“没有已提�
 harmless-in-progress = 日志在一次加入或重平衡期间结束，目前的消息都是正常的。如果一分钟内没有完成加入，或这些行不断重复，则需要关注。
 harmless-idle = 连接在 broker 或负载均衡器的空闲时限到达时关闭，客户端会重新连接。如果积压增长，或连接在其他时长也会关闭，则需要关注。
 harmless-fetch = 一次拉取的连接断开，客户端会重新发送。如果持续超过 30 秒或积压增长，则需要关注。
+harmless-fetch-session = broker 已不认识某个 fetch 会话。这是无害的：客户端会自行建立新会话，不会丢失记录。
 harmless-empty-fetch = 分区没有新记录时 kafka-go 会输出此消息。只有该分区存在积压时才需要关注。
 harmless-topic = 某主题短暂未知，创建主题时即是如此。如果消费者没有分到分区，则需要关注。
 harmless-unstable = 消费者短暂等待了一次未完成的提交。如果持续达一个事务超时，则需要关注。
@@ -170,6 +172,8 @@ unexplained-generation = generation 表明至少发生过 1,000 次重平衡，�
 unexplained-broker-lost = kaas 失去了一个 broker，且不一定记录哪些消费者组已迁移。请获取消费者日志。
 unexplained-stale-assignment = kaas 拒绝 assignment.json 的时间超过了故障切换所需的时间。请获取控制器日志和卷。
 unexplained-kaas-offsets = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并对其运行 kaas-orrery analyze。
+unknown-line = { $error }没有规则认识 Kafka 客户端或协调器的这一行。
+unknown-other-line = { $error }这一行来自程序的其他部分，未作判断。
 
 ## Inputs
 
@@ -216,3 +220,16 @@ note-table-error = { $file }:{ $line }：未读取：{ $reason }
 note-table-lag = 表格中有消费者组存在积压。kaas-orrery analyze 可显示积压所在，对两份表格运行 kaas-orrery diff 可看出它是否在追赶。
 hidden = kaas-orrery analyze --redact 可给出不含名称的说明。
 replay-limit = 只重放前 { $limit } 项诊断。
+
+## Coverage
+
+coverage-files = 文件：{ $files }。行数：{ $lines }。已识别的消息：{ $recognized }。
+missing-input = 没有任何输入含有已知的消息或配置。
+missing-cause = 有症状但未显示原因的行：{ $count }。
+missing-snapshot-cause = 卷或表格显示有积压或问题，或未能完整读取。
+missing-file = { $file }：{ $reason }
+missing-lines = Kafka 客户端或协调器中无法确认为正常的行：{ $count }。
+missing-end = 日志在加入或重平衡的过程中结束。
+missing-operation = 没有任何一行显示消费者或 broker 在正常工作。
+assumed-other-errors = 与 Kafka 客户端无关、未作判断的错误：{ $count }。
+assumed-other-files = 没有已知内容、未作判断的文件：{ $count }。

@@ -131,6 +131,7 @@ fn causes(props: &LogReportProps) -> Html {
             }
             { omitted(count) }
             { remarks(keys::LOGS_UNEXPLAINED, &report.unexplained) }
+            { remarks(keys::LOGS_UNKNOWN_LINES, &report.unknown_lines) }
             for note in report.notes.iter().take(ITEMS_MAX) { <p class="callout">{ prose(note) }</p> }
             { omitted(report.notes.len()) }
             { remarks(keys::LOGS_HARMLESS, &report.harmless) }
@@ -149,6 +150,7 @@ fn remarks(title: Key, remarks: &[Remark]) -> Html {
                         <p>
                             if let Some(group) = &remark.group_id { <b>{ ui::name(group) }</b>{ " · " } }
                             { prose(&remark.text) }{ lines::repeats(remark.count) }
+                            if let Some([first, last]) = &remark.span { <span class="hint">{ format!(" · {first} – {last}") }</span> }
                         </p>
                         { lines::quote(&remark.example) }
                     </div>

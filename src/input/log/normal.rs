@@ -1,0 +1,57 @@
+//! The messages of `normal.tsv`, which show neither a fault nor anything that a rule needs.
+
+use std::sync::LazyLock;
+
+use aho_corasick::AhoCorasick;
+
+use super::template::Template;
+
+/// What is known about a line of a client or coordinator that matches no pattern.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Familiarity {
+    Normal,
+    /// Normal while it does not keep repeating.
+    Occasional,
+    Unknown,
+}
+
+type Row = (Familiarity, Template);
+
+impl Familiarity {
+    pub fn of(text: &str) -> Self {
+        static MESSAGES: LazyLock<(Vec<Row>, Option<AhoCorasick>)> = LazyLock::new(|| {
+            let rows = Vec::from_iter(include_str!("normal.tsv").lines().filter_map(row));
+            let anchors = rows.iter().map(|(_, own)| own.anchor().unwrap_or_default());
+            let finder = AhoCorasick::new(anchors).ok();
+            (rows, finder)
+        });
+        let (rows, finder) = &*MESSAGES;
+        let hits = finder
+            .iter()
+            .flat_map(|finder| finder.find_overlapping_iter(text));
+        let mut rows = hits.filter_map(|hit| rows.get(hit.pattern().as_usize()));
+        match rows.find(|(_, template)| template.captures(text).is_some()) {
+            Some((familiarity, _)) => *familiarity,
+            None if has_only_context(text) => Self::Normal,
+            None => Self::Unknown,
+        }
+    }
+}
+
+fn row(line: &'static str) -> Option<Row> {
+    let (kind, rest) = line.split_once('\t')?;
+    let familiarity = match kind {
+        "normal" => Familiarity::Normal,
+        "occasional" => Familiarity::Occasional,
+        _ => return None,
+    };
+    Some((familiarity, Template::parse(rest.split_once('\t')?.1)))
+}
+
+/// The Java client's banner starts with a line break.
+fn has_only_context(text: &str) -> bool {
+    let message = text
+        .split_once("[Consumer ")
+        .and_then(|(_, rest)| rest.split_once(']'));
+    message.is_some_and(|(_, message)| message.trim_matches([' ', '"', '\n']).is_empty())
+}

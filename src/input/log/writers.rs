@@ -1,0 +1,101 @@
+//! Tells the lines of Kafka's clients and group coordinators from those of the application.
+//!
+//! A thread's name does not count, because the application logs on the client's threads too.
+
+use super::Level;
+use super::level::sets_a_logger;
+use super::wrapped::begins_record;
+
+/// Logging contexts and prefixes that nothing else writes.
+const CONTEXTS: [&str; 20] = [
+    "[Consumer client",
+    "[Consumer instance",
+    "[Producer client",
+    "[AdminClient client",
+    "[Worker clientId",
+    "WorkerSinkTask{",
+    "stream-thread [",
+    "stream-client [",
+    "SRMSG18",
+    "[thrd:",
+    "#consumer-",
+    "[Sarama]",
+    "[sarama]",
+    "client/metadata ",
+    "client/coordinator ",
+    "consumer/broker/",
+    "kafka reader",
+    "[GroupCoordinator",
+    "[GroupMetadataManager",
+    "[GroupId",
+];
+
+/// The names of loggers, which settings and stack traces have too.
+const LOGGERS: [&str; 31] = [
+    "apache.kafka.clients.",
+    "apache.kafka.common.network.",
+    "apache.kafka.common.security.",
+    "apache.kafka.streams.",
+    "apache.kafka.coordinator.group",
+    "o.a.k.c.",
+    "o.a.k.s.",
+    "o.a.k.clients.",
+    "o.a.kafka.clients.",
+    "ConsumerCoordinator",
+    "AbstractCoordinator",
+    "springframework.kafka.listener.",
+    "o.s.k.l.",
+    "KafkaMessageListenerContainer",
+    "kafkajs",
+    "[ServerKafka]",
+    "kgo-",
+    "\tkgo\t",
+    "; group: ",
+    "aiokafka",
+    "kafka.coordinator",
+    " kafka.consumer.",
+    ":kafka.consumer.",
+    "kafka.conn:",
+    "kafka.conn ",
+    "kafka.client:",
+    "kafka.client ",
+    "kafka.cluster:",
+    "kafka.net.",
+    "<BrokerConnection ",
+    "kaas_coordinator",
+];
+
+/// Every line of a client or a coordinator has one of these.
+pub(super) fn anchors() -> impl Iterator<Item = &'static str> {
+    CONTEXTS.into_iter().chain(LOGGERS)
+}
+
+pub(super) const ANCHOR_COUNT: usize = CONTEXTS.len() + LOGGERS.len();
+
+/// Whether a client or a coordinator wrote a line, given the indexes of the [`anchors`] that it has.
+pub(super) fn is_of_kafka(
+    text: &str,
+    mut found: impl Iterator<Item = usize>,
+    level: Option<Level>,
+) -> bool {
+    let is_logger = |name: &&str| {
+        let before = text.split_once(name).map_or(text, |(before, _)| before);
+        let is_quoted = [
+            " = ",
+            "\tat ",
+            "  at ",
+            "<logger",
+            "<Logger",
+            "-packages/",
+            "node_modules/",
+        ];
+        // A layout that ends in the logger puts it after the last line of a message.
+        let is_last_line = level.is_none() && before.ends_with("(org.");
+        !is_last_line && !is_quoted.iter().any(|mark| before.contains(mark))
+    };
+    let is_record = || (level.is_some() || begins_record(text.as_bytes())) && !sets_a_logger(text);
+    found.any(|index| match index.checked_sub(CONTEXTS.len()) {
+        Some(index) => LOGGERS.get(index).is_some_and(is_logger) && is_record(),
+        None => true,
+    })
+}
