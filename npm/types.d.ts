@@ -395,7 +395,12 @@ export interface Diagnosis {
   consequences: LogLine[];
   /** Which log would confirm the cause. Null at high confidence. */
   fetch: string | null;
+  /** `action` and `alternatives` as one paragraph. */
   advice: string;
+  /** What to do first. */
+  action: string;
+  /** What else may help, and what to mind. */
+  alternatives: string[];
   /** A scenario with the same symptom, for {@link runScenario}. If null, `replaySummary` says why. */
   scenario: object | null;
   replay: Replay | null;

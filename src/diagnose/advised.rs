@@ -32,6 +32,11 @@ pub struct AdvisedDiagnosis {
     fetch: Option<Message>,
     #[serde(serialize_with = "as_paragraph")]
     advice: Vec<Message>,
+    /// The first part of the advice.
+    #[serde(serialize_with = "as_paragraph")]
+    action: Vec<Message>,
+    #[serde(serialize_with = "Message::as_texts")]
+    alternatives: Vec<Message>,
     scenario: Option<Value>,
     /// Stays in English. The fields below have its sentences for display.
     replay: Option<Replay>,
@@ -44,7 +49,7 @@ pub struct AdvisedDiagnosis {
     assumptions: Vec<Message>,
 }
 
-localize_fields!(AdvisedDiagnosis: title, summary, fetch, advice, replay_summary, replay_verdict, assumptions);
+localize_fields!(AdvisedDiagnosis: title, summary, fetch, advice, action, alternatives, replay_summary, replay_verdict, assumptions);
 localize_fields!(Report<AdvisedDiagnosis>: headline, diagnoses, unexplained, unknown_lines, coverage, harmless, notes, files);
 
 impl Report {
@@ -76,6 +81,7 @@ fn advised((rank, found): (usize, Diagnosis)) -> AdvisedDiagnosis {
         Ok(replay) => (replay.summary(), replay.assumptions.clone()),
         Err(reason) => (vec![reason.clone()], Vec::new()),
     };
+    let advice = advice(found.cause, &found.facts);
     AdvisedDiagnosis {
         group_id: found.group_id,
         cause: found.cause,
@@ -88,7 +94,9 @@ fn advised((rank, found): (usize, Diagnosis)) -> AdvisedDiagnosis {
         evidence: found.evidence,
         consequences: found.consequences,
         fetch: found.fetch,
-        advice: advice(found.cause, &found.facts),
+        action: advice.iter().take(1).cloned().collect(),
+        alternatives: advice.iter().skip(1).cloned().collect(),
+        advice,
         scenario: replay.as_mut().ok().map(|replay| replay.scenario.take()),
         replay: replay.ok(),
         replay_verdict: replay_summary.iter().take(1).cloned().collect(),

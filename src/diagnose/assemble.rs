@@ -273,7 +273,8 @@ fn diagnoses<'a>(
             consequences: select(&finding.consequences, 1)
                 .map(|entry| names.line(entry))
                 .collect(),
-            fetch: (finding.confidence != Confidence::High).then(|| finding.cause.confirmation()),
+            fetch: (finding.confidence != Confidence::High)
+                .then(|| finding.cause.confirmation_on(facts.flavor)),
             coordinator: group
                 .id
                 .and_then(|id| snapshots.coordinator(id))

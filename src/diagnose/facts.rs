@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::log::{Field, Program, Setting, Settings, Signal, client_of};
+use orrery_input::log::{Field, OFFSET_KEEPERS, Program, Setting, Settings, Signal, client_of};
 use orrery_scenario::Flavor;
 
 use super::Confidence;
@@ -84,6 +84,8 @@ pub(super) fn collect<'a>(
             .or_else(|| stall_ms(finding, group, max_poll_interval_ms?)),
         errors: errors.into_iter().map(str::to_owned).collect(),
         rebalanced: has_rebalanced(finding, group).then_some(true),
+        has_settings: settings.is_some(),
+        offset_keeper: offset_keeper(finding, group, cluster),
         ..Facts::default()
     }
 }
@@ -145,13 +147,34 @@ fn library(finding: &Finding<'_>, group: &Group<'_>) -> Option<ClientLibrary> {
     let mut libraries = lines
         .filter(|entry| !entry.is_from_broker())
         .filter_map(|entry| entry.client);
-    let first = libraries.next()?;
+    let Some(first) = libraries.next() else {
+        // A broker's log has only the ids, and another member may use another library.
+        let mut ids = finding.evidence.iter().filter_map(|entry| entry.member);
+        return ids.find_map(ClientLibrary::of_id);
+    };
     let refined = libraries.find(|other| match first {
         ClientLibrary::Java => *other != first && other.client().is_java,
         ClientLibrary::KafkaPython => *other == ClientLibrary::Aiokafka,
         _ => false,
     });
     refined.or(Some(first))
+}
+
+/// The framework that the group's id or the log with the evidence shows.
+fn offset_keeper(
+    finding: &Finding<'_>,
+    group: &Group<'_>,
+    cluster: &Cluster<'_>,
+) -> Option<&'static str> {
+    let mut markers = OFFSET_KEEPERS.into_iter();
+    let by_id = markers.find(|(marker, _)| group.id.is_some_and(|id| id.starts_with(marker)));
+    let mut lines = finding
+        .evidence
+        .iter()
+        .filter(|entry| !entry.is_from_broker());
+    by_id
+        .map(|(_, name)| name)
+        .or_else(|| lines.find_map(|entry| cluster.offset_keepers.get(&entry.file).copied()))
 }
 
 /// The size of the group before the fault.

@@ -9,26 +9,27 @@ use super::parameters::is_plain_name;
 use super::{Cause, ClientLibrary, Detail, Facts, Incident, Protocol};
 use crate::keys;
 
-/// The remedies that apply to an incident, most useful first.
+/// The remedies that apply to an incident: the action to take, and then the alternatives.
 #[must_use]
 pub fn advice(cause: Cause, facts: &Facts) -> Vec<Message> {
     let incident = Incident::new(cause, facts);
-    let mut conditions = entry(cause)
-        .remedies
-        .iter()
-        .flat_map(|(_, conditions)| *conditions);
-    let assumes_java = facts.client.is_none()
-        && facts.detail.is_none()
-        && conditions.any(|each| matches!(each, Condition::Client(_) | Condition::Java));
+    let remedies = entry(cause).remedies.iter();
+    let mut conditions = remedies.clone().flat_map(|(_, conditions)| *conditions);
+    let names = facts
+        .client
+        .or(facts.has_settings.then_some(ClientLibrary::Java));
+    let differs = conditions.any(|each| matches!(each, Condition::Client(_) | Condition::Java));
+    let needs_client = match cause {
+        Cause::ConflictingSettings => names.is_none(),
+        _ => facts.client.is_none() && facts.detail.is_none() && differs,
+    };
     // Any other id would need quoting, which differs between shells.
     let group = facts.group.as_deref().filter(|id| is_plain_name(id));
-    entry(cause)
-        .remedies
-        .iter()
+    remedies
         .filter(|(_, conditions)| conditions.iter().all(|each| each.holds(&incident)))
-        .map(|(key, _)| remedy(*key, group, facts.client.unwrap_or_default()))
+        .map(|(key, _)| remedy(*key, group, names, facts.offset_keeper))
         .chain(incident.suggestion())
-        .chain(assumes_java.then(|| Message::new(keys::ADVICE_UNKNOWN_CLIENT)))
+        .chain(needs_client.then(|| Message::new(keys::ADVICE_UNKNOWN_CLIENT)))
         .collect()
 }
 
@@ -40,7 +41,7 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
             Condition::Client(library) => Some(*library),
             _ => None,
         });
-        let text = remedy(*key, None, client.unwrap_or_default());
+        let text = remedy(*key, None, Some(client.unwrap_or_default()), None);
         let mut scope: Vec<_> = conditions.iter().filter_map(Condition::label).collect();
         // Other clients give this setting another name and another meaning.
         let java = ClientLibrary::Java.client();
@@ -51,22 +52,47 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
     };
     let remedies = entry(cause).remedies.iter();
     remedies
-        .filter(|(_, conditions)| !matches!(conditions, [Condition::UnknownSystem, ..]))
+        .filter(|(_, conditions)| {
+            !matches!(
+                conditions,
+                [Condition::UnknownSystem | Condition::UnknownClient, ..]
+            )
+        })
         .map(scoped)
         .collect()
 }
 
-/// A remedy in a client's own names for its settings.
-fn remedy(key: Key, group: Option<&str>, library: ClientLibrary) -> Message {
-    let client = library.client();
-    Message::new(key)
+/// A remedy in a client's own names for its settings, or else in words.
+fn remedy(
+    key: Key,
+    group: Option<&str>,
+    library: Option<ClientLibrary>,
+    keeper: Option<&str>,
+) -> Message {
+    let client = library.unwrap_or_default().client();
+    let settings = [
+        ("session", client.session),
+        ("heartbeat", client.heartbeat),
+        ("poll", client.poll),
+        ("batch", client.batch),
+        ("assignor", client.assignor),
+        ("reset", client.reset),
+        ("start", client.start.unwrap_or(client.reset)),
+    ];
+    let message = Message::new(key)
         .with("group", group.unwrap_or("GROUP"))
-        .with("session", client.session)
-        .with("heartbeat", client.heartbeat)
-        .with("poll", client.poll)
-        .with("batch", client.batch)
-        .with("assignor", client.assignor)
-        .with("reset", client.reset)
+        .with("keeper", keeper.unwrap_or("any"));
+    settings
+        .into_iter()
+        .fold(message, |message, (setting, name)| match library {
+            Some(_) => message.with(setting, format!("`{name}`")),
+            None => message.with(setting, vec![concept(setting)]),
+        })
+}
+
+/// A setting of a client whose name for it is unknown.
+pub(super) fn concept(setting: &str) -> Message {
+    Message::new(keys::ADVICE_CONCEPT).with("setting", setting)
 }
 
 /// One thing to do about a cause.
@@ -84,10 +110,13 @@ pub(super) enum Condition {
     Java,
     Go,
     Protocol(Protocol),
-    /// The known system, or else the assumed one.
+    /// The known system, or else Apache Kafka.
     System(Flavor),
     /// The input does not show the system, and Apache Kafka is assumed.
     UnknownSystem,
+    UnknownClient,
+    /// The consumer's framework keeps its offsets outside Kafka.
+    KeepsOffsets,
     Variant(Detail),
     NoVariant,
     Not(&'static Self),
@@ -96,14 +125,14 @@ pub(super) enum Condition {
 impl Condition {
     fn holds(&self, incident: &Incident) -> bool {
         match *self {
-            Self::Client(client) => incident.facts.client.unwrap_or_default() == client,
-            Self::Java => incident.client().is_java,
+            Self::Client(client) => incident.facts.client == Some(client),
+            Self::UnknownClient => incident.facts.client.is_none(),
+            Self::KeepsOffsets => incident.facts.offset_keeper.is_some(),
+            Self::Java => incident.facts.client.is_some() && incident.client().is_java,
             Self::Go => !incident.client().time_unit.is_empty(),
-            Self::UnknownSystem => {
-                incident.facts.flavor.is_none() && incident.flavor() == Flavor::Kafka
-            }
+            Self::UnknownSystem => incident.facts.flavor.is_none(),
             Self::Protocol(protocol) => incident.protocol() == protocol,
-            Self::System(flavor) => incident.flavor() == flavor,
+            Self::System(flavor) => incident.facts.flavor.unwrap_or(Flavor::Kafka) == flavor,
             Variant(detail) => incident.is(detail),
             NoVariant => incident.facts.detail.is_none(),
             Not(condition) => !condition.holds(incident),
@@ -119,7 +148,12 @@ impl Condition {
             Self::Protocol(Protocol::Consumer) => "group.protocol=consumer",
             Self::System(Flavor::Kafka) => "Kafka",
             Self::System(Flavor::Kaas) => "kaas",
-            Self::UnknownSystem | Variant(_) | NoVariant | Not(_) => return None,
+            Self::UnknownSystem
+            | Self::UnknownClient
+            | Self::KeepsOffsets
+            | Variant(_)
+            | NoVariant
+            | Not(_) => return None,
         })
     }
 }

@@ -101,7 +101,15 @@ impl Cause {
     /// What confirms it, and where to look.
     #[must_use]
     pub fn confirmation(self) -> Message {
-        Message::new(entry(self).confirmation)
+        Message::new(entry(self).confirmation).with("system", "any")
+    }
+
+    /// The same, without what applies only to kaas unless that is the system.
+    pub(crate) fn confirmation_on(self, flavor: Option<Flavor>) -> Message {
+        match flavor {
+            Some(Flavor::Kaas) => self.confirmation(),
+            _ => Message::new(entry(self).confirmation).with("system", "kafka"),
+        }
     }
 
     /// Whether the cause can occur in this system.

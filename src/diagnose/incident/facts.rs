@@ -51,6 +51,10 @@ pub struct Facts {
     pub rebalanced: Option<bool>,
     /// Whether the cause is a guess or follows from settings alone, so that no log shows its symptom.
     pub is_inferred: bool,
+    /// Whether the input has the consumer's settings under Kafka's names, whatever its library.
+    pub has_settings: bool,
+    /// The framework that keeps the consumer's offsets outside Kafka: `Druid`, `Spark` or `Flink`.
+    pub offset_keeper: Option<&'static str>,
 }
 
 /// A value of `group.protocol`.
@@ -108,4 +112,12 @@ pub enum Detail {
     Authentication,
     /// A key is set where the framework does not pass it to the consumer.
     IgnoredSetting,
+    /// `__consumer_offsets` cannot be created, because no broker counts as alive.
+    NoBrokerAlive,
+    /// The consumer that is refused has been a working member.
+    HasWorked,
+    /// Sessions time out repeatedly, and always towards the same broker.
+    OneBroker,
+    /// The group has `group.protocol=streams`.
+    StreamsProtocol,
 }

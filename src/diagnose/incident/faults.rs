@@ -40,6 +40,9 @@ impl Script<'_> {
                 Detail::UnsupportedProtocol
                 | Detail::MalformedResponse
                 | Detail::MissingOffsetsTopic
+                | Detail::NoBrokerAlive
+                | Detail::IgnoredSetting
+                | Detail::StreamsProtocol
                 | Detail::WriteRejected
                 | Detail::ClassicSettings
                 | Detail::PollBelowSession

@@ -66,7 +66,7 @@ impl Incident {
         let is_kafka_crash = self.flavor() == Flavor::Kafka && !self.is(Detail::BrokerShutdown);
         Some(match self.cause {
             Cause::PollTimeout => Fix::RaisePollInterval,
-            Cause::SessionTimeout => Fix::RaiseSessionTimeout,
+            Cause::SessionTimeout if !self.is(Detail::OneBroker) => Fix::RaiseSessionTimeout,
             Cause::MemberChurn => Fix::KeepRunning,
             Cause::CoordinatorMoved if is_kafka_crash => Fix::ControlledShutdown,
             Cause::CoordinatorUnavailable => Fix::RestartBrokers,
@@ -175,14 +175,16 @@ impl Incident {
             Fix::RaiseSessionTimeout | Fix::RaiseGroupSize => false,
             _ => true,
         };
-        (is_advisable && self.is_value_founded(fix)).then(|| {
+        (is_advisable && self.is_value_founded(fix) && self.can_name(setting)).then(|| {
             Message::new(keys::ADVICE_SUGGESTION).with("setting", self.property(setting, value))
         })
     }
 
     /// The fix as an instruction for a real cluster, with a value only if the facts determine it.
     pub(super) fn recommend(&self, fix: Fix) -> Message {
-        let Some((setting, _)) = self.new_value(fix).filter(|_| !self.is_value_founded(fix)) else {
+        let is_open =
+            |(setting, _): &(Setting, u64)| !self.is_value_founded(fix) || !self.can_name(*setting);
+        let Some((setting, _)) = self.new_value(fix).filter(is_open) else {
             return self.describe(fix);
         };
         let key = match fix {
@@ -190,7 +192,24 @@ impl Incident {
             Fix::LowerHeartbeatInterval => keys::FIX_LOWER,
             _ => keys::FIX_RAISE,
         };
-        Message::new(key).with("setting", self.name(setting))
+        let concept = match setting {
+            _ if self.can_name(setting) => {
+                return Message::new(key).with("setting", format!("`{}`", self.name(setting)));
+            }
+            Setting::Session => "session",
+            Setting::Heartbeat => "heartbeat",
+            _ => "poll",
+        };
+        Message::new(key).with("setting", vec![super::advice::concept(concept)])
+    }
+
+    /// Whether the name of a setting is known: it is the broker's, or the input shows the client's.
+    fn can_name(&self, setting: Setting) -> bool {
+        let is_clients = match setting {
+            Setting::Session | Setting::Heartbeat => self.protocol() == Protocol::Classic,
+            other => other == Setting::MaxPoll,
+        };
+        !is_clients || self.facts.client.is_some() || self.facts.has_settings
     }
 
     /// The fix as an instruction for the simulated cluster.

@@ -19,6 +19,7 @@ use crate::{Confidence, keys};
 /// The longest membership in a chain, and the longest pause between two.
 /// It covers Kubernetes' longest restart delay and the default poll interval, both 5 minutes.
 const SHORT_MS: i64 = 7 * MINUTE;
+/// Churn takes this many restarts.
 const CHAIN_MIN: usize = 3;
 
 struct Membership<'a> {
@@ -30,7 +31,13 @@ pub(super) fn check(group: &mut Group<'_>) {
     let memberships = successive_memberships(group);
     for chain in memberships.chunk_by(|one, next| next.joined.at - one.left.at <= SHORT_MS) {
         let [first, .., last] = chain else { continue };
-        if chain.len() < CHAIN_MIN {
+        // A start, a crash, a roll and the final stop are three memberships, but two restarts.
+        let next = group.index.next(
+            &[Signal::Added, Signal::Joined, Signal::Joining],
+            &last.left,
+        );
+        let has_returned = next.is_some_and(|next| next.at - last.left.at <= SHORT_MS);
+        if chain.len() + usize::from(has_returned) <= CHAIN_MIN {
             continue;
         }
         let is_one_client = first.joined.client().is_some()

@@ -150,14 +150,20 @@ pub(super) fn missing_topic<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     } else {
         own
     };
+    let has_none = |entry: &Entry<'_>| {
+        entry.number(Field::Count) == Some(0)
+            || entry.says(&[
+                "only 0 broker",
+                "available brokers: 0",
+                "All brokers are currently fenced",
+            ])
+    };
+    let (summary, detail) = match has_none(last) {
+        true => (keys::NO_BROKER_ALIVE, Detail::NoBrokerAlive),
+        false => (keys::MISSING_OFFSETS_TOPIC, Detail::MissingOffsetsTopic),
+    };
     group.report(
-        Finding::new(
-            Cause::CoordinatorUnavailable,
-            High,
-            keys::MISSING_OFFSETS_TOPIC,
-            evidence,
-        )
-        .detailed(Detail::MissingOffsetsTopic),
+        Finding::new(Cause::CoordinatorUnavailable, High, summary, evidence).detailed(detail),
     );
 }
 

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use orrery_input::log::{Field, Program, Signal};
+use orrery_model::base::messages::Message;
 
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
 use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::Group;
-use crate::incident::Cause;
+use crate::incident::{Cause, Detail};
 use crate::keys;
 use crate::timeline::Entry;
 
@@ -74,8 +75,29 @@ pub(super) fn timeouts(group: &mut Group<'_>) {
             removes_member(finding, line, symptom)
                 && (finding.affects_whole_group() || !is_other_member)
         });
-        group.report(Finding::new(cause, confidence, summary, evidence));
+        let is_streams = evidence
+            .iter()
+            .any(|entry| entry.pattern.text.contains("Streams member"));
+        let finding = Finding::new(cause, confidence, summary, evidence);
+        group.report(towards_one_broker(
+            finding.detailed(is_streams.then_some(Detail::StreamsProtocol)),
+        ));
     }
+}
+
+/// Names the broker if a consumer's sessions time out repeatedly, and always towards it.
+fn towards_one_broker(mut finding: Finding<'_>) -> Finding<'_> {
+    let lines = &finding.evidence;
+    let broker = lines.first().and_then(|first| first.node());
+    let is_same =
+        |line: &Entry<'_>| line.signal() == Signal::HeartbeatTimeout && line.node() == broker;
+    let Some(broker) = broker.filter(|_| lines.len() > 1 && lines.iter().all(is_same)) else {
+        return finding;
+    };
+    finding.summary = Message::new(keys::HEARTBEAT_TIMEOUT_ONE_BROKER)
+        .with("count", lines.iter().map(|line| line.count).sum::<u64>())
+        .with("broker", broker.to_string());
+    finding.detailed(Detail::OneBroker)
 }
 
 /// Finds the likely cause where a consumer only learned that it is no longer a member.

@@ -45,7 +45,11 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         };
         let has_crashed = signal == Signal::InstanceUnreleased
             && evidence.iter().any(|entry| owner_expired(group, entry));
-        let detail = detail.or(has_crashed.then_some(Detail::RestartAfterCrash));
+        let was_member = signal == Signal::NotAuthorized
+            && evidence.iter().any(|entry| has_worked(group, entry));
+        let detail = detail
+            .or(has_crashed.then_some(Detail::RestartAfterCrash))
+            .or(was_member.then_some(Detail::HasWorked));
         group.report(Finding::new(cause, confidence, summary, evidence).detailed(detail));
     }
 }
@@ -56,4 +60,14 @@ fn owner_expired(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
         .index
         .within(&[Signal::SessionExpired], refusal.window(0, MINUTE));
     expired.any(|entry| entry.member == refusal.get(Field::Member))
+}
+
+/// Whether a refused consumer has joined or committed before.
+fn has_worked(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
+    let earlier = group.index.previous(
+        &[Signal::Joined, Signal::Stable, Signal::OffsetFound],
+        refusal,
+    );
+    earlier.is_some_and(|line| line.may_share_consumer(refusal))
+        || refusal.says(&["ffset commit", "commit of offsets", "OffsetCommit"])
 }

@@ -56,6 +56,8 @@ pub struct Client {
     /// Whether the cooperative sticky assignor can be chosen.
     pub has_cooperative: bool,
     pub reset: &'static str,
+    /// Where a partition without a committed offset starts, if `reset` does not say that.
+    pub start: Option<&'static str>,
     /// What follows a number of milliseconds in its settings.
     pub time_unit: &'static str,
     /// The defaults of `session` and `poll`.
@@ -86,6 +88,7 @@ const JAVA: Client = Client {
     assignor: "partition.assignment.strategy",
     has_cooperative: true,
     reset: "auto.offset.reset",
+    start: None,
     time_unit: "",
     session_ms: 45_000,
     poll_ms: 300_000,
@@ -105,6 +108,7 @@ const CLIENTS: &[Client] = &[
         assignor: "",
         has_cooperative: false,
         reset: "",
+        start: None,
         time_unit: "",
         session_ms: 10_000,
         poll_ms: 60_000,
@@ -125,6 +129,7 @@ const CLIENTS: &[Client] = &[
         assignor: "consumer.override.partition.assignment.strategy",
         has_cooperative: true,
         reset: "consumer.override.auto.offset.reset",
+        start: None,
         time_unit: "",
         session_ms: 45_000,
         poll_ms: 300_000,
@@ -147,6 +152,7 @@ const CLIENTS: &[Client] = &[
         assignor: "",
         has_cooperative: false,
         reset: "auto.offset.reset",
+        start: None,
         time_unit: "",
         session_ms: 45_000,
         poll_ms: 300_000,
@@ -168,6 +174,7 @@ const CLIENTS: &[Client] = &[
         assignor: "mp.messaging.incoming.CHANNEL.partition.assignment.strategy",
         has_cooperative: true,
         reset: "mp.messaging.incoming.CHANNEL.auto.offset.reset",
+        start: None,
         time_unit: "",
         session_ms: 45_000,
         poll_ms: 300_000,
@@ -191,6 +198,7 @@ const CLIENTS: &[Client] = &[
         assignor: "spring.kafka.consumer.properties.partition.assignment.strategy",
         has_cooperative: true,
         reset: "spring.kafka.consumer.properties.auto.offset.reset",
+        start: None,
         time_unit: "",
         session_ms: 45_000,
         poll_ms: 300_000,
@@ -215,6 +223,7 @@ const CLIENTS: &[Client] = &[
         assignor: "partition.assignment.strategy",
         has_cooperative: true,
         reset: "auto.offset.reset",
+        start: None,
         time_unit: "",
         session_ms: 45_000,
         poll_ms: 300_000,
@@ -231,6 +240,7 @@ const CLIENTS: &[Client] = &[
         assignor: "partitionAssigners",
         has_cooperative: false,
         reset: "fromBeginning",
+        start: None,
         time_unit: "",
         session_ms: 30_000,
         poll_ms: 60_000,
@@ -254,8 +264,9 @@ const CLIENTS: &[Client] = &[
         poll: "Consumer.Group.Rebalance.Timeout",
         batch: "",
         assignor: "Consumer.Group.Rebalance.GroupStrategies",
-        has_cooperative: false,
+        has_cooperative: true,
         reset: "Consumer.Offsets.Initial",
+        start: None,
         time_unit: " * time.Millisecond",
         session_ms: 10_000,
         poll_ms: 60_000,
@@ -272,6 +283,7 @@ const CLIENTS: &[Client] = &[
         assignor: "GroupBalancers",
         has_cooperative: false,
         reset: "StartOffset",
+        start: None,
         time_unit: " * time.Millisecond",
         session_ms: 30_000,
         poll_ms: 30_000,
@@ -288,6 +300,7 @@ const CLIENTS: &[Client] = &[
         assignor: "kgo.Balancers",
         has_cooperative: true,
         reset: "kgo.ConsumeResetOffset",
+        start: Some("kgo.ConsumeStartOffset"),
         time_unit: " * time.Millisecond",
         session_ms: 45_000,
         poll_ms: 60_000,
@@ -305,6 +318,7 @@ const CLIENTS: &[Client] = &[
         assignor: "partition_assignment_strategy",
         has_cooperative: false,
         reset: "auto_offset_reset",
+        start: None,
         time_unit: "",
         session_ms: 10_000,
         poll_ms: 300_000,
@@ -337,6 +351,7 @@ const CLIENTS: &[Client] = &[
         assignor: "partition_assignment_strategy",
         has_cooperative: true,
         reset: "auto_offset_reset",
+        start: None,
         time_unit: "",
         // 10 s before kafka-python 3.0.
         session_ms: 45_000,
@@ -365,6 +380,34 @@ impl ClientLibrary {
             Program::Python => Self::KafkaPython,
             _ => return None,
         })
+    }
+
+    /// The library whose default client id a member id or a client id starts with.
+    #[doc(hidden)]
+    pub fn of_id(id: &str) -> Option<Self> {
+        let defaults = [
+            ("rdkafka", Self::Librdkafka),
+            ("kafkajs", Self::Kafkajs),
+            ("sarama", Self::Sarama),
+            ("kgo", Self::FranzGo),
+            ("kafka-python", Self::KafkaPython),
+            ("aiokafka", Self::Aiokafka),
+            ("connector-consumer", Self::ConnectTask),
+            ("consumer", Self::Java),
+        ];
+        let parts = [
+            ("-StreamThread-", Self::Streams),
+            ("segmentio/kafka-go", Self::KafkaGo),
+        ];
+        let is_start = |start: &str| {
+            id.strip_prefix(start)
+                .is_some_and(|rest| rest.starts_with('-'))
+        };
+        let mut found = parts
+            .into_iter()
+            .filter(|(part, _)| id.contains(part))
+            .chain(defaults.into_iter().filter(|(start, _)| is_start(start)));
+        found.next().map(|(_, library)| library)
     }
 
     /// The library or framework whose markers a line has.

@@ -458,6 +458,7 @@ diagnose-no-group = (group not named)
 diagnose-member = Member: { $value }
 diagnose-coordinator = Coordinator in the volume or table: { $value }
 diagnose-fix = Fix: { $value }
+diagnose-alternative = Also: { $value }
 diagnose-confirm = To confirm: { $value }
 diagnose-evidence = { $count ->
     [one] Evidence:

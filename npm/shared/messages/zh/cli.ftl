@@ -455,6 +455,7 @@ diagnose-no-group = （未指明消费者组）
 diagnose-member = 成员：{ $value }
 diagnose-coordinator = 卷或表格中的协调器：{ $value }
 diagnose-fix = 修复：{ $value }
+diagnose-alternative = 另外：{ $value }
 diagnose-confirm = 确认方法：{ $value }
 diagnose-evidence = 证据（{ $count } 行）：
 diagnose-consequences = 后果：

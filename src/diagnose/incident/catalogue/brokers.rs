@@ -29,7 +29,7 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
         ),
         (keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS]),
         (
-            keys::COORDINATOR_MOVED_ADVICE_IF_KAAS,
+            keys::COORDINATOR_MOVED_ADVICE_CHECK,
             &[UNKNOWN_SYSTEM, Not(&WORKER)],
         ),
     ],
@@ -61,6 +61,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
                 KAFKA,
                 Not(&Variant(Detail::Unreachable)),
                 Not(&Variant(Detail::MissingOffsetsTopic)),
+                Not(&Variant(Detail::NoBrokerAlive)),
                 Not(&Variant(Detail::WriteRejected)),
                 Not(&Variant(Detail::SameBrokerRefuses)),
                 Not(&Variant(Detail::LoadFailed)),
@@ -77,6 +78,10 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         (
             keys::COORDINATOR_UNAVAILABLE_ADVICE_TOPIC,
             &[KAFKA, Variant(Detail::MissingOffsetsTopic)],
+        ),
+        (
+            keys::COORDINATOR_UNAVAILABLE_ADVICE_NO_BROKER,
+            &[KAFKA, Variant(Detail::NoBrokerAlive)],
         ),
         (
             keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE,

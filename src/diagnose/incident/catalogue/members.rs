@@ -60,15 +60,26 @@ pub(super) const SESSION_TIMEOUT: Entry = Entry {
         "FENCED_MEMBER_EPOCH",
     ],
     remedies: &[
+        (
+            keys::SESSION_TIMEOUT_ADVICE_BROKER,
+            &[Variant(Detail::OneBroker)],
+        ),
         (keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
         (keys::SESSION_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
         (keys::SESSION_TIMEOUT_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
         (keys::SESSION_TIMEOUT_ADVICE_PROCESS, &[]),
         (
             keys::SESSION_TIMEOUT_ADVICE_CLASSIC,
-            &[CLASSIC, Not(&KAFKAJS)],
+            &[CLASSIC, Not(&KAFKAJS), Not(&Variant(Detail::OneBroker))],
         ),
-        (keys::SESSION_TIMEOUT_ADVICE_CONSUMER, &[CONSUMER]),
+        (
+            keys::SESSION_TIMEOUT_ADVICE_CONSUMER,
+            &[CONSUMER, NoVariant],
+        ),
+        (
+            keys::SESSION_TIMEOUT_ADVICE_STREAMS,
+            &[Variant(Detail::StreamsProtocol)],
+        ),
     ],
 };
 
@@ -92,19 +103,23 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
         (keys::MEMBER_CHURN_ADVICE_SARAMA, &[SARAMA]),
         (
             keys::MEMBER_CHURN_ADVICE_STATIC,
-            &[JAVA, KAFKA, Not(&WORKER), Not(&TASK)],
+            &[JAVA, KAFKA, CLASSIC, Not(&WORKER), Not(&TASK)],
         ),
-        (keys::MEMBER_CHURN_ADVICE_STATIC, &[LIBRDKAFKA, KAFKA]),
+        (
+            keys::MEMBER_CHURN_ADVICE_STATIC,
+            &[LIBRDKAFKA, KAFKA, CLASSIC],
+        ),
         (keys::MEMBER_CHURN_ADVICE_STATIC_SARAMA, &[SARAMA, KAFKA]),
         (
             keys::MEMBER_CHURN_ADVICE_STATIC_FRANZ_GO,
-            &[FRANZ_GO, KAFKA],
+            &[FRANZ_GO, KAFKA, CLASSIC],
         ),
         (
             keys::MEMBER_CHURN_ADVICE_STATIC_PYTHON,
             &[KAFKA_PYTHON, KAFKA],
         ),
         (keys::MEMBER_CHURN_ADVICE_STATIC_PYTHON, &[AIOKAFKA, KAFKA]),
+        (keys::MEMBER_CHURN_ADVICE_UNRELEASED, &[CONSUMER]),
     ],
 };
 

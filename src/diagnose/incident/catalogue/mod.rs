@@ -95,3 +95,5 @@ const CONSUMER: Condition = Condition::Protocol(Protocol::Consumer);
 const KAFKA: Condition = Condition::System(Flavor::Kafka);
 const KAAS: Condition = Condition::System(Flavor::Kaas);
 const UNKNOWN_SYSTEM: Condition = Condition::UnknownSystem;
+const UNKNOWN_CLIENT: Condition = Condition::UnknownClient;
+const KEEPS_OFFSETS: Condition = Condition::KeepsOffsets;

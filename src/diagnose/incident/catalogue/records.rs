@@ -29,6 +29,7 @@ pub(super) const METADATA_CHANGED: Entry = Entry {
             keys::METADATA_CHANGED_ADVICE_LIBRDKAFKA,
             &[LIBRDKAFKA, CLASSIC],
         ),
+        (keys::METADATA_CHANGED_ADVICE_SARAMA, &[SARAMA]),
         (keys::METADATA_CHANGED_ADVICE_KAFKA_GO, &[KAFKA_GO]),
     ],
 };
@@ -48,7 +49,8 @@ pub(super) const OFFSETS_EXPIRED: Entry = Entry {
         "tombstone records while cleaning up group metadata",
     ],
     remedies: &[
-        (keys::OFFSETS_EXPIRED_ADVICE_RESET, &[]),
+        (keys::OFFSETS_EXPIRED_ADVICE_RESET, &[Not(&KEEPS_OFFSETS)]),
+        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
         (keys::OFFSETS_EXPIRED_ADVICE_RETENTION, &[]),
     ],
 };
@@ -70,16 +72,13 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
     ],
     remedies: &[
         (
-            keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION,
-            &[Not(&Variant(Detail::Truncated))],
-        ),
-        (
             keys::OFFSET_OUT_OF_RANGE_ADVICE_RESET,
             &[
                 KAFKA,
                 Not(&Variant(Detail::Truncated)),
                 Not(&WORKER),
                 Not(&KAFKA_GO),
+                Not(&KEEPS_OFFSETS),
             ],
         ),
         (
@@ -89,19 +88,31 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
                 Not(&Variant(Detail::Truncated)),
                 Not(&WORKER),
                 Not(&KAFKA_GO),
+                Not(&KEEPS_OFFSETS),
             ],
         ),
         (keys::OFFSET_OUT_OF_RANGE_ADVICE_KAFKA_GO, &[KAFKA_GO]),
         (
             keys::OFFSET_OUT_OF_RANGE_ADVICE_TRUNCATED,
-            &[Variant(Detail::Truncated)],
+            &[Variant(Detail::Truncated), Not(&KEEPS_OFFSETS)],
+        ),
+        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        (
+            keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION,
+            &[Not(&Variant(Detail::Truncated))],
         ),
         (
             keys::OFFSET_OUT_OF_RANGE_ADVICE_ELECTION,
             &[KAFKA, Variant(Detail::Truncated)],
         ),
-        (keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&WORKER)]),
-        (keys::ADVICE_RESET_IF_KAAS, &[UNKNOWN_SYSTEM, Not(&WORKER)]),
+        (
+            keys::ADVICE_RESET_ON_KAAS,
+            &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)],
+        ),
+        (
+            keys::ADVICE_RESET_SAVE,
+            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS), Not(&WORKER)],
+        ),
     ],
 };
 
@@ -117,9 +128,19 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
         "GROUP_ID_NOT_FOUND",
     ],
     remedies: &[
-        (keys::OFFSETS_EXPIRED_ADVICE_RESET, &[KAFKA]),
-        (keys::OFFSETS_DELETED_ADVICE_KAAS, &[KAAS]),
-        (keys::ADVICE_RESET_IF_KAAS, &[UNKNOWN_SYSTEM]),
+        (
+            keys::OFFSETS_EXPIRED_ADVICE_RESET,
+            &[KAFKA, Not(&KEEPS_OFFSETS)],
+        ),
+        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        (
+            keys::OFFSETS_DELETED_ADVICE_KAAS,
+            &[KAAS, Not(&KEEPS_OFFSETS)],
+        ),
+        (
+            keys::ADVICE_RESET_SAVE,
+            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
+        ),
         (keys::OFFSETS_DELETED_ADVICE_SOURCE, &[]),
     ],
 };
@@ -183,6 +204,7 @@ pub(super) const POISON_RECORD: Entry = Entry {
             keys::POISON_RECORD_ADVICE_STREAMS_FORMAT,
             &[STREAMS, Variant(Detail::Deserialization)],
         ),
+        (keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS]),
         (keys::POISON_RECORD_ADVICE_TASK, &[TASK]),
         (
             keys::POISON_RECORD_ADVICE_SMALLRYE,
@@ -193,10 +215,20 @@ pub(super) const POISON_RECORD: Entry = Entry {
             &[SMALLRYE, Variant(Detail::Deserialization)],
         ),
         (keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (keys::POISON_RECORD_ADVICE_SKIP, &[KAFKA]),
-        (keys::POISON_RECORD_ADVICE_SKIP_KAAS, &[KAAS]),
-        (keys::ADVICE_RESET_ON_KAAS, &[KAAS]),
-        (keys::ADVICE_RESET_IF_KAAS, &[UNKNOWN_SYSTEM]),
+        (
+            keys::POISON_RECORD_ADVICE_SKIP,
+            &[KAFKA, Not(&KEEPS_OFFSETS)],
+        ),
+        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        (
+            keys::POISON_RECORD_ADVICE_SKIP_KAAS,
+            &[KAAS, Not(&KEEPS_OFFSETS)],
+        ),
+        (keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
+        (
+            keys::ADVICE_RESET_SAVE,
+            &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
+        ),
     ],
 };
 

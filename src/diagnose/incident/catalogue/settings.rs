@@ -34,7 +34,17 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
         ),
         (
             keys::PROTOCOL_MISMATCH_ADVICE_OTHER,
-            &[NoVariant, Not(&JAVA), Not(&LIBRDKAFKA), Not(&KAFKAJS)],
+            &[
+                NoVariant,
+                Not(&JAVA),
+                Not(&LIBRDKAFKA),
+                Not(&KAFKAJS),
+                Not(&UNKNOWN_CLIENT),
+            ],
+        ),
+        (
+            keys::PROTOCOL_MISMATCH_ADVICE_UNKNOWN,
+            &[UNKNOWN_CLIENT, NoVariant],
         ),
         (keys::PROTOCOL_MISMATCH_ADVICE_SARAMA, &[SARAMA, NoVariant]),
         (
@@ -86,7 +96,11 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
         ),
         (
             keys::PROTOCOL_MISMATCH_ADVICE_VERSION,
-            &[Variant(Detail::UnsupportedProtocol)],
+            &[KAFKA, Variant(Detail::UnsupportedProtocol)],
+        ),
+        (
+            keys::PROTOCOL_MISMATCH_ADVICE_VERSION_KAAS,
+            &[KAAS, Variant(Detail::UnsupportedProtocol)],
         ),
         (
             keys::PROTOCOL_MISMATCH_ADVICE_MIGRATION,
@@ -94,7 +108,11 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
         ),
         (
             keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED,
-            &[Variant(Detail::MalformedResponse)],
+            &[KAFKA, Variant(Detail::MalformedResponse)],
+        ),
+        (
+            keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED_KAAS,
+            &[KAAS, Variant(Detail::MalformedResponse)],
         ),
     ],
 };
@@ -112,7 +130,11 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
         "Group authorization failed",
     ],
     remedies: &[
-        (keys::NOT_AUTHORIZED_ADVICE_ACL, &[]),
+        (keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant]),
+        (
+            keys::NOT_AUTHORIZED_ADVICE_CHANGED,
+            &[Variant(Detail::HasWorked)],
+        ),
         (keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
         (keys::NOT_AUTHORIZED_ADVICE_STREAMS, &[STREAMS]),
     ],

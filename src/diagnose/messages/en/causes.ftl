@@ -3,56 +3,69 @@
 poll-timeout-title = A consumer took too long between polls
 poll-timeout-explanation = The application did not call `poll()` within `max.poll.interval.ms`, so the consumer gave up its membership. Its partitions go to other members, its next commit fails, and the uncommitted records are processed again.
 poll-timeout-confirmation = The consumer logs `poll timeout has expired` (Java) or `MAXPOLL` (librdkafka), and the coordinator logs a LeaveGroup unless the member is static. The Java metric `time-between-poll-max` gives the longest gap.
-poll-timeout-advice-batch = Lower `{ $batch }`, or raise `{ $poll }` above the time of the slowest batch. A hung consumer then keeps its partitions longer.
-poll-timeout-advice-librdkafka = Raise `{ $poll }` above the longest processing time, or pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
+poll-timeout-advice-batch = Lower { $batch }, or raise { $poll } above the time of the slowest batch. A hung consumer then keeps its partitions longer.
+poll-timeout-advice-librdkafka = Raise { $poll } above the longest processing time, or pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
 poll-timeout-advice-kafkajs = Call `heartbeat()` during long work in `eachMessage` or `eachBatch`, and raise `rebalanceTimeout` above the longest processing time.
-poll-timeout-advice-sarama = Return from `ConsumeClaim` as soon as `session.Context()` is done, and keep `{ $poll }` above the longest processing time.
-poll-timeout-advice-kafka-go = There is no poll interval. Functions passed to `Generation.Start` must return within `{ $poll }` after their context ends.
-poll-timeout-advice-franz-go = With `kgo.BlockRebalanceOnPoll`, limit each batch with `PollRecords` and call `AllowRebalance` within `{ $poll }`.
-poll-timeout-advice-aiokafka = `getmany()` returns any number of records unless you set `{ $batch }` or pass `max_records`.
+poll-timeout-advice-sarama = Return from `ConsumeClaim` as soon as `session.Context()` is done, and keep { $poll } above the longest processing time.
+poll-timeout-advice-kafka-go = There is no poll interval. Functions passed to `Generation.Start` must return within { $poll } after their context ends.
+poll-timeout-advice-franz-go = With `kgo.BlockRebalanceOnPoll`, limit each batch with `PollRecords` and call `AllowRebalance` within { $poll }.
+poll-timeout-advice-aiokafka = `getmany()` returns any number of records unless you set { $batch } or pass `max_records`.
 poll-timeout-advice-spring = The error handler's back-off also counts. For long delays use `ContainerPausingBackOffHandler`, which keeps polling.
 poll-timeout-advice-streams = Look for blocking calls in processors and punctuators; they run on the polling thread.
-poll-timeout-advice-worker = Take a thread dump to find the connector or task that blocks the herder thread while it starts or stops. If it is only slow, raise `{ $poll }` in the worker's configuration.
+poll-timeout-advice-worker = Take a thread dump to find the connector or task that blocks the herder thread while it starts or stops. If it is only slow, raise { $poll } in the worker's configuration.
 poll-timeout-advice-task = Set these in the connector's configuration, and check the system that `put()` writes to.
 
 session-timeout-title = A consumer stopped sending heartbeats
 session-timeout-explanation = The coordinator received no heartbeat for a whole session timeout and removed the member. The process was killed, frozen or cut off from the network. Its partitions were not consumed until the session expired.
-session-timeout-confirmation = The coordinator's log shows `heartbeat expiration` or `session expired`; kaas logs neither. The consumer's log has a gap or connection errors just before that time.
+session-timeout-confirmation = The coordinator's log shows `heartbeat expiration` or `session expired`{ $system ->
+    [kafka] {""}
+   *[any] ; kaas logs neither
+}. The consumer's log has a gap or connection errors just before that time.
 session-timeout-advice-kafkajs = The client sends no heartbeats while a handler runs. Call `heartbeat()` during long work, or raise `sessionTimeout` above the longest processing time.
 session-timeout-advice-aiokafka = Heartbeats share the event loop with your code. Set `enable_auto_commit=False`, move blocking calls to `run_in_executor`, await them, and then call `commit()`. Auto-commit would run during the work and cover all that `getmany()` returned, so a crash would lose the unprocessed records.
 session-timeout-advice-kafka-python = Heartbeats come from a Python thread. Look for native code that holds the GIL, and do not use a consumer across `fork()`.
+session-timeout-advice-broker = If the sessions time out towards one broker only, check that broker and the network to it first. A longer session timeout would only hide the fault.
 session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault. Close the consumer on shutdown; static members and, by default, Kafka Streams stay in the group even then.
-session-timeout-advice-classic = To tolerate pauses, raise `{ $session }`. A crash then takes longer to detect.
+session-timeout-advice-classic = To tolerate pauses, raise { $session }. A crash then takes longer to detect.
 session-timeout-advice-consumer = To tolerate pauses, run `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`. For more than 60 s, first raise `group.consumer.max.session.timeout.ms` on the brokers.
+session-timeout-advice-streams = With `group.protocol=streams`, to tolerate pauses, run `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`. For more than 60 s, first raise `group.streams.max.session.timeout.ms` on the brokers. `kafka-streams-groups.sh` describes such a group.
 
 member-churn-title = Consumers keep joining and leaving
 member-churn-explanation = Every join and every leave starts a rebalance. Typical sources are a restart loop, an autoscaler, and a health check or script that uses the same `group.id`. A few rebalances during a deployment are normal.
-member-churn-confirmation = The coordinator's log shows which client id joins repeatedly, and that client's log shows why it closes. On kaas, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members` several times.
+member-churn-confirmation = The coordinator's log shows which client id joins repeatedly, and that client's log shows why it closes.{ $system ->
+    [kafka] {""}
+   *[any] {" "}On kaas, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members` several times.
+}
 member-churn-advice-source = Keep the consumer running instead of recreating it. Give health checks and scripts their own group id; a new group starts without offsets.
 member-churn-advice-worker = Find out why the workers restart. The tasks of a departed worker stay unassigned for up to `scheduled.rebalance.max.delay.ms`, 5 min by default.
 member-churn-advice-kafkajs = An error thrown by a handler restarts the consumer once the retries are used up. Look for `Crash` in its log.
 member-churn-advice-sarama = When one `ConsumeClaim` returns, the whole session ends and the group rebalances. Retry a failed record, or save it to a dead-letter topic, before you continue: marking a later record commits past the failed one and loses it. If neither succeeds, return without marking it.
-member-churn-advice-static = With its own consumer property `group.instance.id`, a consumer that returns within the session timeout, with the same topics, causes no rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance. Start the new topic at its earliest offset, or the group skips the records written until then. When all members have the new topics, stop one for longer than the session timeout to force a rebalance.
-member-churn-advice-static-sarama = With its own `Consumer.Group.InstanceId`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance. Start the new topic at its earliest offset, or the group skips the records written until then. When all members have the new topics, stop one for longer than the session timeout to force a rebalance.
-member-churn-advice-static-franz-go = With its own `kgo.InstanceID`, a consumer can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance. Start the new topic at its earliest offset, or the group skips the records written until then. When all members have the new topics, stop one for longer than the session timeout to force a rebalance.
-member-churn-advice-static-python = In recent releases, a consumer with its own `group_instance_id` can restart within the session timeout without a rebalance. Its partitions are not consumed meanwhile. Under the classic protocol, a topic added in a restart can stay unassigned until the next rebalance. Start the new topic at its earliest offset, or the group skips the records written until then. When all members have the new topics, stop one for longer than the session timeout to force a rebalance.
+member-churn-advice-static = With its own consumer property `group.instance.id`, a consumer can restart within the session timeout without a rebalance; its partitions wait meanwhile. Under the classic protocol, a topic added in such a restart can stay unassigned: start it at its earliest offset, or the group skips the records, and force a rebalance by stopping one member for longer than that timeout.
+member-churn-advice-static-sarama = With its own `Consumer.Group.InstanceId` and a `Config.Version` of 2.3 or later, a consumer can restart within the session timeout without a rebalance; its partitions wait meanwhile. Under the classic protocol, a topic added in such a restart can stay unassigned: start it at its earliest offset, or the group skips the records, and force a rebalance by stopping one member for longer than that timeout.
+member-churn-advice-static-franz-go = With its own `kgo.InstanceID`, a consumer can restart within the session timeout without a rebalance; its partitions wait meanwhile. Under the classic protocol, a topic added in such a restart can stay unassigned: start it at its earliest offset, or the group skips the records, and force a rebalance by stopping one member for longer than that timeout.
+member-churn-advice-static-python = In recent releases, a consumer with its own `group_instance_id` can restart within the session timeout without a rebalance; its partitions wait meanwhile. Under the classic protocol, a topic added in such a restart can stay unassigned: start it at its earliest offset, or the group skips the records, and force a rebalance by stopping one member for longer than that timeout.
+member-churn-advice-unreleased = Static members do not help against crashes: a restart fails with `UNRELEASED_INSTANCE_ID` until the old session has expired.
 
 coordinator-moved-title = The coordinator moved to another broker
 coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can erase the offsets of the other partitions.
 coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. The consumer's log names both brokers in `Discovered group coordinator`; librdkafka needs `debug=cgrp`.
-coordinator-moved-advice-offsets = Check for lost offsets: look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where `{ $reset }` says, and skips or repeats records. To reset it, stop the consumers and list every partition with `--from-file`: kaas can drop those left out.
+coordinator-moved-advice-offsets = Check for lost offsets: look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records. To reset it, stop the consumers and list every partition with `--from-file`: kaas can drop those left out.
 coordinator-moved-advice-wait = Consumers reconnect without a restart. If the move was unplanned, find out why the previous coordinator stopped.
 coordinator-moved-advice-kafka = Stop brokers with SIGTERM and allow time for a controlled shutdown. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
 coordinator-moved-advice-kaas = Before restarting the next broker, copy the offsets files and check that the group is Stable with one member per consumer: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`.
-coordinator-moved-advice-if-kaas = This assumes Apache Kafka. On kaas a move can lose committed offsets: see `kaas-orrery runbook coordinator-moved`.
+coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
 
 coordinator-unavailable-title = The group has no working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
-coordinator-unavailable-confirmation = To confirm on Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`. On kaas, run `kaas-orrery analyze /data/__cluster`.
+coordinator-unavailable-confirmation = To confirm on Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`.{ $system ->
+    [kafka] {""}
+   *[any] {" "}On kaas, run `kaas-orrery analyze /data/__cluster`.
+}
 coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition; `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` lists them. Restarting consumers does not help.
 coordinator-unavailable-advice-replication = If the topic has one replica, add two with `kafka-reassign-partitions.sh`. If it does not exist, check `offsets.topic.replication.factor`.
 coordinator-unavailable-advice-min-isr = Writes need `min.insync.replicas` replicas in sync. Keep that setting below the replication factor of `__consumer_offsets`. Lowering it to 1 can lose commits in the next failure.
 coordinator-unavailable-advice-topic = If `__consumer_offsets` cannot be created, start more brokers or set `offsets.topic.replication.factor` to at most their number. A single broker needs `offsets.topic.replication.factor=1`.
+coordinator-unavailable-advice-no-broker = If no broker counts as alive, check each broker's `listeners` and `advertised.listeners`, and whether it reaches the controller or ZooKeeper. No replication factor helps then.
 coordinator-unavailable-advice-size = If the assignment cannot be stored, read the exception in the coordinator's log. For `RecordTooLargeException`, raise `max.message.bytes` of `__consumer_offsets`, or use fewer members or topics.
 coordinator-unavailable-advice-network = If the coordinator does not respond, check that the consumer can reach the address in its `advertised.listeners`. Restart the broker if it is frozen.
 coordinator-unavailable-advice-refuses = If the broker that FindCoordinator names keeps answering `NOT_COORDINATOR`, check that each address in `advertised.listeners` leads to that one broker, not to a shared load balancer. Then look for a failed load of `__consumer_offsets` in its log, and restart it.
@@ -64,8 +77,8 @@ rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
 rebalance-timeout-confirmation = The coordinator's log names the removed member. That consumer's log shows what it was doing, as does a thread dump while it is still stuck.
 rebalance-timeout-advice-work = Process smaller batches and keep rebalance callbacks short. Stop a consumer that is stuck.
-rebalance-timeout-advice-limit = The rebalance timeout is `{ $poll }`. Raising it keeps the member, but the others wait longer.
-rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_ms`, by default equal to `{ $session }`. Raising it keeps the member, but the others wait longer.
+rebalance-timeout-advice-limit = The rebalance timeout is { $poll }. Raising it keeps the member, but the others wait longer.
+rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_ms`, by default equal to { $session }. Raising it keeps the member, but the others wait longer.
 
 coordinator-loading-title = The coordinator is still loading the group
 coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
@@ -76,13 +89,14 @@ metadata-changed-title = Topics, partitions or subscriptions changed
 metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
 metadata-changed-confirmation = The group leader's log lists the old and new partition counts in `cached metadata has changed`. With `group.protocol=consumer`, the coordinator's log shows the change.
 metadata-changed-advice-expected = One rebalance per change needs no action. If it repeats, narrow the subscription pattern and give all members the same topics.
-metadata-changed-advice-new-partitions = A new partition has no offset: if `{ $reset }` starts at the end, its first records are skipped.
-metadata-changed-advice-cooperative = With `CooperativeStickyAssignor` in `{ $assignor }`, members keep consuming the partitions that do not move. To change to it, deploy twice, first with both assignors. Unlike `range`, it does not keep co-partitioned topics together.
-metadata-changed-advice-librdkafka = With `cooperative-sticky` in `{ $assignor }`, members keep consuming the partitions that do not move. Stop all members to change to it; rebalance callbacks must then use `incremental_assign` and `incremental_unassign`. Unlike `range`, it does not keep co-partitioned topics together.
+metadata-changed-advice-new-partitions = A new partition has no offset: if { $start } starts at the end, its first records are skipped.
+metadata-changed-advice-cooperative = With `CooperativeStickyAssignor` in { $assignor }, members keep consuming the partitions that do not move. To change to it, deploy twice, first with both assignors. Unlike `range`, it does not keep co-partitioned topics together.
+metadata-changed-advice-librdkafka = With `cooperative-sticky` in { $assignor }, members keep consuming the partitions that do not move. Stop all members to change to it; rebalance callbacks must then use `incremental_assign` and `incremental_unassign`. Unlike `range`, it does not keep co-partitioned topics together.
+metadata-changed-advice-sarama = Since Sarama 1.61, with `NewBalanceStrategyCooperativeSticky()` members keep consuming the partitions that do not move. Deploy twice, first with both strategies. `ConsumeClaim` must return when `Messages()` closes.
 metadata-changed-advice-kafka-go = Added partitions trigger a rebalance only with `WatchPartitionChanges`.
 
 offsets-expired-title = The committed offsets expired
-offsets-expired-explanation = The group had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. Its consumers now start at `auto.offset.reset` and skip or repeat records. A new group has no offsets either, and since Kafka 4.0 describing any unknown group gives `GROUP_ID_NOT_FOUND`. Older releases could also delete an empty group during its first transactional commit (KAFKA-19163).
+offsets-expired-explanation = The group had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. Its consumers now start at `auto.offset.reset` and skip or repeat records. Offsets also expire that long after their last commit for a topic that a live group has left, and for consumers that use `assign()`. A new group has no offsets either, and since Kafka 4.0 describing any unknown group gives `GROUP_ID_NOT_FOUND`. Older releases could also delete an empty group during its first transactional commit (KAFKA-19163).
 offsets-expired-confirmation = One retention period after the last consumer stopped, the coordinator's log shows `expired offsets` (Kafka 3) or `tombstone records while cleaning up group metadata` (Kafka 4).
 offsets-expired-advice-reset = Stop the consumers and preview a reset to a UTC time before the oldest unprocessed record of any partition: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-datetime YYYY-MM-DDTHH:mm:SS.sss --dry-run`. A later time skips records; an earlier one repeats them. If the offsets are right, repeat it with `--execute` in place of `--dry-run`.
 offsets-expired-advice-retention = Raise `offsets.retention.minutes` on the brokers above the longest time between runs. It applies to every group.
@@ -97,45 +111,49 @@ duplicate-instance-id-advice-crash = After a crash, restart the consumer once th
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
 protocol-mismatch-confirmation = To confirm, compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
-protocol-mismatch-advice-java = Add the group's current assignor to `{ $assignor }`. To change assignors, deploy twice: first with both, then with only the new one.
+protocol-mismatch-advice-java = Add the group's current assignor to { $assignor }. To change assignors, deploy twice: first with both, then with only the new one.
 protocol-mismatch-advice-librdkafka = Set `partition.assignment.strategy` to the group's current assignor. librdkafka cannot combine eager and cooperative assignors, so stop all members to change between them.
 protocol-mismatch-advice-kafkajs = Give all members the same `partitionAssigners`. Other client libraries do not have the default one, `RoundRobinAssigner`.
 protocol-mismatch-advice-other = With the Go and Python clients, add the group's current assignor to the consumer's list. If the library lacks it, give all members one that they have in common, such as range.
-protocol-mismatch-advice-sarama = The list is `{ $assignor }`; the default is range only.
-protocol-mismatch-advice-kafka-go = The list is `{ $assignor }`; there is no cooperative assignor.
-protocol-mismatch-advice-franz-go = The list is `{ $assignor }`; the default is cooperative-sticky only.
-protocol-mismatch-advice-kafka-python = The list is `{ $assignor }`; cooperative-sticky needs release 3.0.
-protocol-mismatch-advice-aiokafka = The list is `{ $assignor }`; the default is roundrobin only.
+protocol-mismatch-advice-unknown = Add the group's current assignor to the consumer's list. If its library lacks it, give all members one that they have in common, such as range.
+protocol-mismatch-advice-sarama = The list is { $assignor }; the default is range only, and cooperative-sticky needs release 1.61.
+protocol-mismatch-advice-kafka-go = The list is { $assignor }; there is no cooperative assignor.
+protocol-mismatch-advice-franz-go = The list is { $assignor }; the default is cooperative-sticky only.
+protocol-mismatch-advice-kafka-python = The list is { $assignor }; cooperative-sticky needs release 3.0.
+protocol-mismatch-advice-aiokafka = The list is { $assignor }; the default is roundrobin only.
 protocol-mismatch-advice-streams = No plain consumer may use the `application.id` as its group id.
 protocol-mismatch-advice-worker = No consumer may use the workers' `group.id`, including a sink connector's group `connect-NAME`.
 protocol-mismatch-advice-group = If a different application uses the same group id, give it its own. The new group starts without offsets, so set them before its first run.
 protocol-mismatch-advice-assignor = For `UNSUPPORTED_ASSIGNOR`, the consumer must request no server-side assignor, or one of the broker's `group.consumer.assignors`.
 protocol-mismatch-advice-remote = Remove or correct the consumer property `group.remote.assignor`. The default, `uniform`, does not co-partition topics; `range` does.
 protocol-mismatch-advice-classic = For `UNSUPPORTED_VERSION`, set the consumer property `group.protocol=classic`.
-protocol-mismatch-advice-version = Use the classic protocol unless the cluster runs Kafka 4.0 or later with the feature `group.version=1`. kaas does not have the consumer protocol.
+protocol-mismatch-advice-version = Use the classic protocol unless the cluster runs Kafka 4.0 or later with the feature `group.version=1`.
+protocol-mismatch-advice-version-kaas = Use the classic protocol, because kaas does not have the consumer protocol.
 protocol-mismatch-advice-migration = If the broker refuses to convert the group, its log gives the reason: `group.consumer.migration.policy`, the group's size, or a custom assignor's data. Correct that, or stop all members and start them with the same protocol. An empty group converts and keeps its offsets.
-protocol-mismatch-advice-malformed = If the broker is kaas, use the Java client: librdkafka and kafkajs cannot parse its responses to older request versions. With other brokers, check the port, the TLS and SASL settings, and any proxy.
+protocol-mismatch-advice-malformed = If the client cannot parse a response, check the port, the TLS and SASL settings, and any proxy. If those are right, try the Java client against the same broker.
+protocol-mismatch-advice-malformed-kaas = Use the Java client: librdkafka and kafkajs cannot parse kaas' responses to older request versions.
 
 not-authorized-title = The consumer is not authorized for the group
 not-authorized-explanation = The consumer's principal lacks the Read permission on the group. A permission on the topic is not enough.
 not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `kafka-acls.sh --bootstrap-server HOST:9092 --list --group GROUP --resource-pattern-type match`.
 not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-changed = If the consumer has worked before, find what changed: an ACL, its credentials or its principal. If nothing did, look in the brokers' logs for an authorizer that is down or still loading.
 not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
 not-authorized-advice-streams = The group id is the `application.id`.
 
 invalid-session-timeout-title = The session timeout is outside the broker's range
 invalid-session-timeout-explanation = The broker rejects a consumer whose session timeout is below `group.min.session.timeout.ms` or above `group.max.session.timeout.ms`. The defaults are 6 s and 30 min.
 invalid-session-timeout-confirmation = To confirm, compare the consumer's session timeout with these two settings in the broker's `server.properties`. `kaas-orrery diagnose` does so when given both configurations.
-invalid-session-timeout-advice-range = Set `{ $session }` between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
+invalid-session-timeout-advice-range = Set { $session } between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
 invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
 
 conflicting-settings-title = The consumer's settings conflict or have no effect
 conflicting-settings-explanation = With settings that contradict each other, the client either refuses to start or keeps losing its membership. A key that its framework ignores leaves the default in force.
 conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. `kaas-orrery diagnose` checks it.
-conflicting-settings-advice-heartbeat = Set `{ $heartbeat }` to at most a third of `{ $session }`.
-conflicting-settings-advice-classic = With the consumer protocol, remove `{ $session }` and `{ $heartbeat }`. The broker controls them.
-conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove `{ $assignor }`.
-conflicting-settings-advice-poll = Set `{ $poll }` to at least `{ $session }`; librdkafka does not start otherwise.
+conflicting-settings-advice-heartbeat = Set { $heartbeat } to at most a third of { $session }.
+conflicting-settings-advice-classic = With the consumer protocol, remove { $session } and { $heartbeat }. The broker controls them.
+conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove { $assignor }.
+conflicting-settings-advice-poll = Set { $poll } to at least { $session }; librdkafka does not start otherwise.
 conflicting-settings-advice-ignored = Move an ignored key to where the framework reads it: `spring.kafka.consumer.properties.` in Spring Boot, `consumer.override.` in a connector, `consumer.` in a Connect worker, and `kafka.` or the channel in Quarkus and Micronaut. Spring Cloud Stream takes the group id from the binding's `group`; a changed group id starts without offsets, so set them first.
 
 sync-timeout-title = A consumer joined but never sent SyncGroup
@@ -161,10 +179,10 @@ duplicate-member-id-advice-restart = Restart one of the two consumers, which giv
 offset-out-of-range-title = A consumer's offset is no longer in the log
 offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
 offset-out-of-range-confirmation = To confirm, compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest`, and again with `--time latest`.
-offset-out-of-range-advice-retention = Deleted records can only be produced again from their source. Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog.
-offset-out-of-range-advice-reset = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records read since the jump are repeated.
-offset-out-of-range-advice-backlog = If `{ $reset }` starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
-offset-out-of-range-advice-kafka-go = The reader ignores `{ $reset }` here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, stop the readers and reset the group: preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records already read from the new topic are repeated.
+offset-out-of-range-advice-retention = Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog. Deleted records can only be produced again from their source.
+offset-out-of-range-advice-reset = To read the remaining backlog, which is skipped if { $reset } starts at the end, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records read since the jump are repeated.
+offset-out-of-range-advice-backlog = If { $reset } starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
+offset-out-of-range-advice-kafka-go = The reader ignores { $reset } here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, stop the readers and reset the group: preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records already read from the new topic are repeated.
 offset-out-of-range-advice-truncated = After a truncation, new records reuse the offsets of the lost ones. Reconcile what was processed with the source. If the group is past the truncation point, stop it and reset it to that offset.
 offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
 
@@ -195,7 +213,7 @@ commit-during-rebalance-confirmation = The consumer's log shows the failed commi
 commit-during-rebalance-advice-repeat = An occasional failure needs no action if processing tolerates repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
 commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before the next `commitSync()`. To commit sooner, pass explicit offsets of processed records for the partitions that are still assigned, and process the new records afterwards. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them. Also commit the processed offsets in `onPartitionsRevoked`.
 commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
-commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within `{ $poll }`.
+commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within { $poll }.
 commit-during-rebalance-advice-python = Commit processed records in the listener's `on_partitions_revoked`.
 
 rebalance-loop-title = The group rebalances again and again
@@ -216,6 +234,7 @@ poison-record-advice-spring = Use `DefaultErrorHandler` with a finite back-off a
 poison-record-advice-spring-format = Wrap the deserializer in `ErrorHandlingDeserializer`. Add a `DeadLetterPublishingRecoverer`, or the record is only logged. A batch listener receives the record with a null key or value instead. It must check the deserialization exception header and throw `BatchListenerFailedException` for that record, or the offset is committed and the record is lost.
 poison-record-advice-streams = Since Kafka 3.9, `processing.exception.handler` can continue, which drops the record.
 poison-record-advice-streams-format = `LogAndContinueExceptionHandler` in `deserialization.exception.handler` (prefixed with `default.` before Kafka 4.0) drops such records.
+poison-record-advice-streams-dead-letter = Since Kafka 4.2, the built-in handlers keep the record in the topic that `errors.dead.letter.queue.topic.name` names.
 poison-record-advice-task = `errors.tolerance=all` skips records that fail in converters or transforms. They are lost unless you set `errors.deadletterqueue.topic.name`.
 poison-record-advice-smallrye = Set the channel's `failure-strategy=dead-letter-queue`; `ignore` drops the record.
 poison-record-advice-smallrye-format = Give the channel a `DeserializationFailureHandler` that saves the record.
@@ -225,17 +244,20 @@ poison-record-advice-skip-kaas = To skip it unprocessed, copy it and reset its p
 
 processing-stalled-title = The application does not keep up or has stopped processing
 processing-stalled-explanation = The client has fetched records, but the application does not take, acknowledge or flush them in time. The member can stay in the group while its committed offsets fall behind.
-processing-stalled-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` twice and compare CURRENT-OFFSET; on kaas, compare the group's offsets file. A thread or goroutine dump shows what the handler waits for.
+processing-stalled-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` twice and compare CURRENT-OFFSET{ $system ->
+    [kafka] {""}
+   *[any] ; on kaas, compare the group's offsets file
+}. A thread or goroutine dump shows what the handler waits for.
 processing-stalled-advice-handler = Find what the handler waits for, usually a database or a remote call, and give that call a timeout. A restart repeats the uncommitted records.
 processing-stalled-advice-sarama = The client pauses a partition whose records are not taken within `Consumer.MaxProcessingTime`, 100 ms by default, and resumes it without loss. Raise that value if slow processing is expected.
 processing-stalled-advice-smallrye = Ack or nack every message on every path; one open message blocks its partition's commits. Raise the channel's `throttled.unprocessed-record-max-age.ms`, 60 s by default, only for slow processing. Disabling the check can exhaust memory.
-processing-stalled-advice-task = Check the system that the sink writes to. Lower `{ $batch }`, or raise the worker's `offset.flush.timeout.ms`, 5 s by default.
+processing-stalled-advice-task = Check the system that the sink writes to. Lower { $batch }, or raise the worker's `offset.flush.timeout.ms`, 5 s by default.
 
 topic-missing-title = A subscribed topic does not exist
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
 topic-missing-confirmation = To confirm, run `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
 topic-missing-advice-create = Check the topic name and the bootstrap address. If both are right, create the topic explicitly; automatic creation uses the broker's default partition count.
-topic-missing-advice-reset = If `{ $reset }` starts at the end, records produced before the first assignment are skipped.
+topic-missing-advice-reset = If { $start } starts at the end, records produced before the first assignment are skipped.
 topic-missing-advice-streams = Create all source topics first, then restart the application.
 topic-missing-advice-kafka-go = Restart the readers afterwards; they can keep an empty assignment.
 topic-missing-advice-smallrye = Without the `topic` attribute, the channel's name is the topic.
@@ -253,14 +275,17 @@ assignor-failed-title = The group leader's assignor failed
 assignor-failed-explanation = The assignor failed while it computed the assignment, so no member receives a new one. Under the classic protocol it runs in the group leader, and the next leader usually fails in the same way. Under the consumer protocol it runs in the coordinator.
 assignor-failed-confirmation = The group leader's log has the assignor's exception, just after it joined. With `group.protocol=consumer`, the coordinator's log shows `Failed to compute a new target assignment`.
 assignor-failed-advice-exception = Read the assignor's exception. If it began when a member with another library, version or subscription joined, stop that member.
-assignor-failed-advice-replace = Otherwise upgrade the client, or set `{ $assignor }` to another built-in assignor. Stop all members for that change; partitions will move.
+assignor-failed-advice-replace = Otherwise upgrade the client, or set { $assignor } to another built-in assignor. Stop all members for that change; partitions will move.
 assignor-failed-advice-consumer = Check any custom class in the broker's `group.consumer.assignors`.
 assignor-failed-advice-streams = Joined topics need equal partition counts; use `repartition()` to match them. Adding partitions is irreversible, remaps keys and invalidates existing state.
 
 group-id-shared-title = Different applications use the same group.id
 group-id-shared-explanation = Consumers of different applications are members of one group. Each one's restarts rebalance the others. If they subscribe to the same topic, each receives only some partitions and they share one set of offsets.
-group-id-shared-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose` and compare the members' client ids, hosts and topics. kaas reports neither hosts nor topics.
-group-id-shared-advice-separate = Give each application its own group id. A new group starts without offsets, where `{ $reset }` says, and skips or repeats records: set them with `kafka-consumer-groups.sh --reset-offsets` before its first run. On a shared topic, each application has missed the records that the other consumed.
+group-id-shared-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
+    [kafka] {""}
+   *[any] {" "}kaas reports neither hosts nor topics.
+}
+group-id-shared-advice-separate = Give each application its own group id. A new group starts without offsets, where { $start } says, and skips or repeats records: set them with `kafka-consumer-groups.sh --reset-offsets` before its first run. On a shared topic, each application has missed the records that the other consumed.
 group-id-shared-advice-worker = Give each Connect cluster its own `group.id` and its own config, offset and status topics. With new topics, it starts without connectors and without source offsets.
 group-id-shared-advice-streams = The group id is the `application.id`. A new one also starts with empty state stores.
 group-id-shared-advice-task = Connectors with the same name in two Connect clusters share `connect-NAME`. Set `consumer.override.group.id` in one.
@@ -276,7 +301,21 @@ producer-fenced-advice-streams = The thread rejoins by itself. The timeout is `p
 producer-fenced-advice-spring = `spring.kafka.producer.transaction-id-prefix` must differ between instances.
 producer-fenced-advice-worker = With exactly-once source support, Connect fences old tasks and leaders on purpose. Act only if it repeats.
 
-advice-unknown-client = This assumes the Java client; `kaas-orrery runbook` also covers other libraries, Spring, Streams, Connect and SmallRye.
+advice-unknown-client = The input does not show which client library this is. Add the consumer's log for the names of its settings, or see `kaas-orrery runbook`.
+advice-concept = { $setting ->
+    [session] the session timeout
+    [heartbeat] the heartbeat interval
+    [poll] the consumer's limit on the time between polls
+    [batch] the number of records per poll
+    [assignor] the consumer's assignor
+   *[reset] the consumer's reset policy
+}
+advice-own-offsets = { $keeper ->
+    [Druid] Set the offsets in Druid's supervisor: it keeps its own, so a reset of the group has no effect. A hard reset moves all partitions, and skips or repeats records.
+    [Spark] Start the query with a new checkpoint and `startingOffsets`: Spark keeps its own offsets, so a reset of the group has no effect. That loses the query's state, and skips or repeats records.
+    [Flink] Start the job without the source's state, and set its starting offsets: Flink restores its own, so a reset of the group has no effect on a restored job. That skips or repeats records.
+   *[any] Druid, Spark and Flink keep their own offsets, so a reset of the group has no effect on them. Change the offsets in the supervisor, checkpoint or savepoint; that can lose state, and skips or repeats records.
+}
 advice-reset-on-kaas = A reset on kaas can erase the offsets of the partitions that it leaves out. Save the group's offsets file, stop the consumers, list every partition as `TOPIC,PARTITION,OFFSET` and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`, then use `--execute`.
-advice-reset-if-kaas = This assumes Apache Kafka. On kaas a reset can erase the offsets of the partitions that it leaves out: save the offsets file, and list them all with `--from-file`.
+advice-reset-save = Before a reset, save the offsets of all partitions. Afterwards, check that the other partitions still have theirs, and restore any that are gone with `--from-file`.
 advice-suggestion = Suggested value: `{ $setting }`.

@@ -29,6 +29,7 @@ commit-rejected = A commit was rejected because the group had rebalanced without
 left-and-returned = A consumer left and joined again without restarting. It polled too late, or the application unsubscribed.
 session-expired = The coordinator received no heartbeat for a session timeout and removed the member.
 heartbeat-timeout = The consumer had no heartbeat response for a session timeout. Its process was paused, or the network or the coordinator was silent.
+heartbeat-timeout-one-broker = Sessions timed out { $count } times, always towards broker { $broker }.
 evicted = The coordinator no longer knew the member, and the log shows neither a poll timeout nor a change of coordinator.
 sync-timeout = The member joined, but sent no SyncGroup request within the rebalance timeout.
 rejoin-timeout = The member did not rejoin or release its partitions within the rebalance timeout.
@@ -58,6 +59,7 @@ not-available = No coordinator was available{ $seconds ->
    *[other] {" "}for at least { $seconds } s
 }.
 missing-offsets-topic = __consumer_offsets could not be created, because there are fewer brokers than offsets.topic.replication.factor.
+no-broker-alive = __consumer_offsets could not be created, because the broker sees no broker alive, not even itself.
 assignment-not-stored = The coordinator could not store the group's assignment.
 writes-failed = The coordinator could not write to __consumer_offsets{ $seconds ->
     [0] {""}

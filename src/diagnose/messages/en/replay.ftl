@@ -76,9 +76,9 @@ measure-errors = Failed requests
 ## Changes that a replay or a drill can try
 
 fix-setting = Set `{ $setting }`.
-fix-raise = Raise `{ $setting }`.
-fix-lower = Lower `{ $setting }`.
-fix-within-range = Set `{ $setting }` within the broker's range.
+fix-raise = Raise { $setting }.
+fix-lower = Lower { $setting }.
+fix-within-range = Set { $setting } within the broker's range.
 fix-smaller-batches = Process smaller batches, each within a tenth of the poll interval.
 fix-keep-running = Keep each consumer running instead of recreating it.
 fix-controlled-shutdown = Stop the broker with a controlled shutdown.
@@ -87,7 +87,7 @@ fix-compact-offsets = Compact `__consumer_offsets`, so that it loads at once.
 fix-cooperative-assignor = Use the cooperative sticky assignor, unless you rely on co-partitioned topics. With librdkafka, a rebalance callback must then call `incremental_assign`.
 fix-common-assignor = Give all consumers the group's assignor.
 fix-classic-protocol = Set `group.protocol=classic`.
-fix-unique-instance-ids = Give each static member its own `group.instance.id`.
+fix-unique-instance-ids = Give each static member its own instance id.
 fix-delay-restart = Restart a crashed consumer only after its session has expired.
 fix-close-consumer = Close the consumer before its process ends.
 fix-restart-consumer = Restart `{ $member }`.

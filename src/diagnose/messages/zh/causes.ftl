@@ -3,56 +3,69 @@
 poll-timeout-title = 消费者两次 poll 的间隔过长
 poll-timeout-explanation = 应用未在 `max.poll.interval.ms` 之内调用 `poll()`，消费者因此放弃了成员身份。它的分区转给其他成员，下一次提交失败，未提交的记录会被再次处理。
 poll-timeout-confirmation = 消费者会记录 `poll timeout has expired`（Java）或 `MAXPOLL`（librdkafka）；除静态成员外，协调器会记录一次 LeaveGroup。Java 指标 `time-between-poll-max` 给出最长间隔。
-poll-timeout-advice-batch = 调低 `{ $batch }`，或把 `{ $poll }` 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
-poll-timeout-advice-librdkafka = 把 `{ $poll }` 调到高于最长处理时间，或暂停分区并继续 poll，由另一个线程处理记录。后一种做法须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
+poll-timeout-advice-batch = 调低 { $batch }，或把 { $poll } 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
+poll-timeout-advice-librdkafka = 把 { $poll } 调到高于最长处理时间，或暂停分区并继续 poll，由另一个线程处理记录。后一种做法须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
 poll-timeout-advice-kafkajs = 在 `eachMessage` 或 `eachBatch` 的耗时处理中调用 `heartbeat()`，并把 `rebalanceTimeout` 调到高于最长处理时间。
-poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 `{ $poll }` 高于最长处理时间。
-poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 `{ $poll }` 之内返回。
-poll-timeout-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll` 时，请用 `PollRecords` 限制每批的大小，并在 `{ $poll }` 之内调用 `AllowRebalance`。
-poll-timeout-advice-aiokafka = 除非设置 `{ $batch }` 或传入 `max_records`，否则 `getmany()` 返回的记录数没有上限。
+poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 { $poll } 高于最长处理时间。
+poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 { $poll } 之内返回。
+poll-timeout-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll` 时，请用 `PollRecords` 限制每批的大小，并在 { $poll } 之内调用 `AllowRebalance`。
+poll-timeout-advice-aiokafka = 除非设置 { $batch } 或传入 `max_records`，否则 `getmany()` 返回的记录数没有上限。
 poll-timeout-advice-spring = 错误处理器的退避时间也计算在内。延迟较长时请使用 `ContainerPausingBackOffHandler`，它会继续 poll。
 poll-timeout-advice-streams = 检查 processor 和 punctuator 中的阻塞调用；它们在执行 poll 的线程上运行。
-poll-timeout-advice-worker = 通过线程转储找出在启动或停止时阻塞 herder 线程的 connector 或任务。如果只是较慢，请在 worker 配置中调高 `{ $poll }`。
+poll-timeout-advice-worker = 通过线程转储找出在启动或停止时阻塞 herder 线程的 connector 或任务。如果只是较慢，请在 worker 配置中调高 { $poll }。
 poll-timeout-advice-task = 请在 connector 配置中设置这些项，并检查 `put()` 写入的目标系统。
 
 session-timeout-title = 消费者停止发送心跳
 session-timeout-explanation = 协调器在整个会话超时内没有收到心跳，于是移除了该成员。进程可能被终止、冻结或与网络断开。会话过期之前，它的分区无人消费。
-session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` 或 `session expired`；kaas 不记录这两者。在此之前，消费者日志会有一段空白或连接错误。
+session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` 或 `session expired`{ $system ->
+    [kafka] {""}
+   *[any] ；kaas 不记录这两者
+}。在此之前，消费者日志会有一段空白或连接错误。
 session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`，或把 `sessionTimeout` 调到高于最长处理时间。
 session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
 session-timeout-advice-kafka-python = 心跳由 Python 线程发送。请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
+session-timeout-advice-broker = 如果会话只在连接某一个 broker 时超时，请先检查该 broker 以及到它的网络。调高会话超时只会掩盖故障。
 session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。退出时请关闭消费者；即便如此，静态成员以及默认配置的 Kafka Streams 仍会留在组内。
-session-timeout-advice-classic = 如需容忍停顿，请调高 `{ $session }`。发现崩溃所需的时间也会随之变长。
+session-timeout-advice-classic = 如需容忍停顿，请调高 { $session }。发现崩溃所需的时间也会随之变长。
 session-timeout-advice-consumer = 如需容忍停顿，请运行 `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.consumer.max.session.timeout.ms`。
+session-timeout-advice-streams = 使用 `group.protocol=streams` 时，如需容忍停顿，请运行 `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`。超过 60 秒时，须先调高 broker 的 `group.streams.max.session.timeout.ms`。这类组用 `kafka-streams-groups.sh` 查看。
 
 member-churn-title = 消费者反复加入和离开
 member-churn-explanation = 每次加入和离开都会触发重平衡。常见来源是反复重启、自动扩缩容，以及使用相同 `group.id` 的健康检查或脚本。发布期间出现几次重平衡是正常的。
-member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加入，该客户端的日志会显示它关闭的原因。在 kaas 上，请多次运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members`。
+member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加入，该客户端的日志会显示它关闭的原因。{ $system ->
+    [kafka] {""}
+   *[any] 在 kaas 上，请多次运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members`。
+}
 member-churn-advice-source = 让消费者持续运行，不要反复创建。健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
 member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
 member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
 member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
-member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内以相同的主题返回，不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
-member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
-member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
-member-churn-advice-static-python = 在较新的版本中，设置了各自 `group_instance_id` 的消费者在会话超时内重启不会触发重平衡。在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配。请让新主题从最早的 Offset 开始消费，否则消费者组会跳过此前写入的记录。所有成员都订阅了新主题之后，让其中一个停止超过会话超时，以强制重平衡。
+member-churn-advice-static = 设置各自的消费者属性 `group.instance.id` 后，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-sarama = 设置各自的 `Consumer.Group.InstanceId` 且 `Config.Version` 不低于 2.3 时，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-franz-go = 设置各自的 `kgo.InstanceID` 后，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-static-python = 在较新的版本中，设置各自的 `group_instance_id` 后，消费者在会话超时内重启不会触发重平衡，在此期间它的分区无人消费。在 classic 协议下，重启时新增的主题可能直到下一次重平衡才被分配：请让它从最早的 Offset 开始，否则消费者组会跳过记录；再让一个成员停止超过会话超时，以强制重平衡。
+member-churn-advice-unreleased = 静态成员无法应对崩溃：旧会话过期之前，重启会因 `UNRELEASED_INSTANCE_ID` 而失败。
 
 coordinator-moved-title = 协调器迁移到了另一个 broker
 coordinator-moved-explanation = 某个 broker 停止、崩溃或恢复，该组改由另一个 broker 协调。消费者找到它之前，提交会失败。Kafka 会保留成员和已提交的 Offset。在 kaas 上，所有消费者都会收到 `UNKNOWN_MEMBER_ID` 并重新加入，而先于第一个 JoinGroup 到达的提交可能抹掉其他分区的 Offset。
 coordinator-moved-confirmation = 原协调器的日志会显示它为何停止。消费者日志中的 `Discovered group coordinator` 会给出两个 broker；librdkafka 需要设置 `debug=cgrp`。
-coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的副本比较。受影响的分区会从 `{ $reset }` 指定的位置重新开始，跳过或重复处理记录。如需重置，请停止消费者，并用 `--from-file` 列出每个分区：kaas 可能丢弃未列出的分区。
+coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的副本比较。受影响的分区会从 { $start } 指定的位置重新开始，跳过或重复处理记录。如需重置，请停止消费者，并用 `--from-file` 列出每个分区：kaas 可能丢弃未列出的分区。
 coordinator-moved-advice-wait = 消费者无需重启即可重新连接。如果这次迁移不在计划之内，请查明原协调器停止的原因。
 coordinator-moved-advice-kafka = 用 SIGTERM 停止 broker，并留出受控关闭的时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
 coordinator-moved-advice-kaas = 重启下一个 broker 之前，请备份 Offset 文件，并确认该组为 Stable 且每个消费者对应一个成员：`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`。
-coordinator-moved-advice-if-kaas = 以上假定使用 Apache Kafka。在 kaas 上，协调器迁移可能丢失已提交的 Offset：见 `kaas-orrery runbook coordinator-moved`。
+coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 Offset。没有 Offset 的分区会跳过或重复处理记录。
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
 coordinator-unavailable-explanation = 消费者既无法加入，也无法提交。在 Kafka 中，该组所在的 `__consumer_offsets` 分区没有 leader，或同步副本不足。在两种系统中，协调器也可能被冻结或无法连接。
-coordinator-unavailable-confirmation = 如需确认，在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。在 kaas 上，运行 `kaas-orrery analyze /data/__cluster`。
+coordinator-unavailable-confirmation = 如需确认，在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。{ $system ->
+    [kafka] {""}
+   *[any] 在 kaas 上，运行 `kaas-orrery analyze /data/__cluster`。
+}
 coordinator-unavailable-advice-replicas = 启动持有该组 Offset 分区副本的 broker；`kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 会列出它们。重启消费者没有作用。
 coordinator-unavailable-advice-replication = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。如果它不存在，请检查 `offsets.topic.replication.factor`。
 coordinator-unavailable-advice-min-isr = 写入需要 `min.insync.replicas` 个同步副本。请让该设置小于 `__consumer_offsets` 的副本数。把它降到 1 可能在下次故障时丢失提交。
 coordinator-unavailable-advice-topic = 如果无法创建 `__consumer_offsets`，请启动更多 broker，或把 `offsets.topic.replication.factor` 设为不超过 broker 的数量。单个 broker 需要 `offsets.topic.replication.factor=1`。
+coordinator-unavailable-advice-no-broker = 如果没有任何 broker 被视为存活，请检查每个 broker 的 `listeners` 和 `advertised.listeners`，以及它能否连接控制器或 ZooKeeper。此时调整副本因子没有用。
 coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看协调器日志中的异常。若为 `RecordTooLargeException`，请调高 `__consumer_offsets` 的 `max.message.bytes`，或减少成员或主题。
 coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。如果 broker 被冻结，请重启它。
 coordinator-unavailable-advice-refuses = 如果 FindCoordinator 给出的 broker 持续返回 `NOT_COORDINATOR`，请确认 `advertised.listeners` 中的每个地址只指向对应的 broker，而不是共用的负载均衡器。然后在其日志中查找 `__consumer_offsets` 加载失败的记录，并重启它。
@@ -64,8 +77,8 @@ rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
 rebalance-timeout-confirmation = 协调器日志会给出被移除的成员。该消费者的日志会显示它当时在做什么；如果它仍然卡住，也可以查看线程转储。
 rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。请停止卡住的消费者。
-rebalance-timeout-advice-limit = 重平衡超时即 `{ $poll }`。调高它可以保留该成员，但其他成员要等得更久。
-rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 `{ $session }`。调高它可以保留该成员，但其他成员要等得更久。
+rebalance-timeout-advice-limit = 重平衡超时即 { $poll }。调高它可以保留该成员，但其他成员要等得更久。
+rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 { $session }。调高它可以保留该成员，但其他成员要等得更久。
 
 coordinator-loading-title = 协调器仍在加载消费者组
 coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
@@ -76,13 +89,14 @@ metadata-changed-title = 主题、分区或订阅发生了变化
 metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。
 metadata-changed-confirmation = 组 leader 日志中的 `cached metadata has changed` 会列出变化前后的分区数。使用 `group.protocol=consumer` 时，协调器日志会显示该变化。
 metadata-changed-advice-expected = 每次变化引起一次重平衡，无需处理。如果反复发生，请收窄订阅模式，并让所有成员订阅相同的主题。
-metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 `{ $reset }` 从末尾开始，它最初的记录会被跳过。
-metadata-changed-advice-cooperative = 在 `{ $assignor }` 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
-metadata-changed-advice-librdkafka = 在 `{ $assignor }` 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 { $start } 从末尾开始，它最初的记录会被跳过。
+metadata-changed-advice-cooperative = 在 { $assignor } 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-librdkafka = 在 { $assignor } 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-sarama = 自 Sarama 1.61 起，使用 `NewBalanceStrategyCooperativeSticky()` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种策略。`Messages()` 关闭时 `ConsumeClaim` 必须返回。
 metadata-changed-advice-kafka-go = 只有设置了 `WatchPartitionChanges`，新增分区才会触发重平衡。
 
 offsets-expired-title = 已提交的 Offset 已过期
-offsets-expired-explanation = 该组没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了它及其 Offset。消费者现在从 `auto.offset.reset` 开始，会跳过或重复处理记录。新建的组同样没有 Offset；自 Kafka 4.0 起，查询任何不存在的组都会得到 `GROUP_ID_NOT_FOUND`。较早的版本还可能在空组的首次事务提交期间将其删除（KAFKA-19163）。
+offsets-expired-explanation = 该组没有成员的时间超过了 `offsets.retention.minutes`（默认 7 天），Kafka 因此删除了它及其 Offset。消费者现在从 `auto.offset.reset` 开始，会跳过或重复处理记录。对于仍在运行的组已不再订阅的主题，以及使用 `assign()` 的消费者，Offset 也会在最后一次提交之后经过同样的时间过期。新建的组同样没有 Offset；自 Kafka 4.0 起，查询任何不存在的组都会得到 `GROUP_ID_NOT_FOUND`。较早的版本还可能在空组的首次事务提交期间将其删除（KAFKA-19163）。
 offsets-expired-confirmation = 最后一个消费者停止并经过一个保留期后，协调器日志会显示 `expired offsets`（Kafka 3）或 `tombstone records while cleaning up group metadata`（Kafka 4）。
 offsets-expired-advice-reset = 停止消费者，选一个早于所有分区中最旧的未处理记录的 UTC 时间，预览重置结果：`kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-datetime YYYY-MM-DDTHH:mm:SS.sss --dry-run`。时间偏晚会跳过记录，偏早会重复处理。确认 Offset 无误后，把 `--dry-run` 换成 `--execute` 再运行一次。
 offsets-expired-advice-retention = 把 broker 的 `offsets.retention.minutes` 调到高于两次运行之间的最长间隔。该设置对所有组生效。
@@ -97,45 +111,49 @@ duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
 protocol-mismatch-confirmation = 如需确认，请将消费者的配置与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 给出的分配器比较。
-protocol-mismatch-advice-java = 把该组当前的分配器加入 `{ $assignor }`。更换分配器需要发布两次：先同时配置两者，再只保留新的。
+protocol-mismatch-advice-java = 把该组当前的分配器加入 { $assignor }。更换分配器需要发布两次：先同时配置两者，再只保留新的。
 protocol-mismatch-advice-librdkafka = 把 `partition.assignment.strategy` 设为该组当前的分配器。librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。
 protocol-mismatch-advice-kafkajs = 让所有成员使用相同的 `partitionAssigners`。其他客户端库没有默认的 `RoundRobinAssigner`。
 protocol-mismatch-advice-other = 使用 Go 或 Python 客户端时，请把该组当前的分配器加入消费者的分配器列表。如果客户端库没有该分配器，请让所有成员使用一种共有的分配器，例如 range。
-protocol-mismatch-advice-sarama = 该列表即 `{ $assignor }`，默认只有 range。
-protocol-mismatch-advice-kafka-go = 该列表即 `{ $assignor }`；没有 cooperative 分配器。
-protocol-mismatch-advice-franz-go = 该列表即 `{ $assignor }`，默认只有 cooperative-sticky。
-protocol-mismatch-advice-kafka-python = 该列表即 `{ $assignor }`；cooperative-sticky 需要 3.0 版本。
-protocol-mismatch-advice-aiokafka = 该列表即 `{ $assignor }`，默认只有 roundrobin。
+protocol-mismatch-advice-unknown = 把该组当前的分配器加入消费者的列表。如果客户端库没有它，请让所有成员使用共同支持的分配器，例如 range。
+protocol-mismatch-advice-sarama = 该列表即 { $assignor }，默认只有 range；cooperative-sticky 需要 1.61 版本。
+protocol-mismatch-advice-kafka-go = 该列表即 { $assignor }；没有 cooperative 分配器。
+protocol-mismatch-advice-franz-go = 该列表即 { $assignor }，默认只有 cooperative-sticky。
+protocol-mismatch-advice-kafka-python = 该列表即 { $assignor }；cooperative-sticky 需要 3.0 版本。
+protocol-mismatch-advice-aiokafka = 该列表即 { $assignor }，默认只有 roundrobin。
 protocol-mismatch-advice-streams = 普通消费者不能把 `application.id` 用作自己的组 ID。
 protocol-mismatch-advice-worker = 任何消费者都不能使用 worker 的 `group.id`，包括 sink connector 的组 `connect-NAME`。
 protocol-mismatch-advice-group = 如果另一个应用使用了相同的组 ID，请为它单独设置一个。新的组没有 Offset，请在首次运行前设置好。
 protocol-mismatch-advice-assignor = 遇到 `UNSUPPORTED_ASSIGNOR` 时，消费者应不指定服务端分配器，或指定 broker 的 `group.consumer.assignors` 之一。
 protocol-mismatch-advice-remote = 去掉或改正消费者属性 `group.remote.assignor`。默认的 `uniform` 不保证多个主题的同号分区分给同一成员，`range` 可以。
 protocol-mismatch-advice-classic = 遇到 `UNSUPPORTED_VERSION` 时，请设置消费者属性 `group.protocol=classic`。
-protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本并启用了特性 `group.version=1`，否则请使用 classic 协议。kaas 不支持 consumer 协议。
+protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本并启用了特性 `group.version=1`，否则请使用 classic 协议。
+protocol-mismatch-advice-version-kaas = 请使用 classic 协议，因为 kaas 不支持 consumer 协议。
 protocol-mismatch-advice-migration = 如果 broker 拒绝转换该组，其日志会给出原因：`group.consumer.migration.policy`、组的大小或自定义分配器的数据。请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
-protocol-mismatch-advice-malformed = 如果 broker 是 kaas，请使用 Java 客户端：librdkafka 和 kafkajs 无法解析它对较旧请求版本的响应。对于其他 broker，请检查端口、TLS 与 SASL 设置以及代理。
+protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。如果都正确，请用 Java 客户端连接同一个 broker 试试。
+protocol-mismatch-advice-malformed-kaas = 请使用 Java 客户端：librdkafka 和 kafkajs 无法解析 kaas 对较旧请求版本的响应。
 
 not-authorized-title = 消费者没有该组的权限
 not-authorized-explanation = 消费者的 principal 没有该组的 Read 权限。只有主题的权限是不够的。
 not-authorized-confirmation = broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `kafka-acls.sh --bootstrap-server HOST:9092 --list --group GROUP --resource-pattern-type match`。
 not-authorized-advice-acl = 检查组 ID 是否拼写有误。如果无误，请授权：`kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-changed = 如果消费者此前工作正常，请查明发生了什么变化：ACL、凭据还是 principal。如果都没有变，请在 broker 日志中查看授权器是否不可用或仍在加载。
 not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
 not-authorized-advice-streams = 组 ID 即 `application.id`。
 
 invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
 invalid-session-timeout-explanation = 会话超时低于 `group.min.session.timeout.ms` 或高于 `group.max.session.timeout.ms` 的消费者会被 broker 拒绝。默认值分别为 6 秒和 30 分钟。
 invalid-session-timeout-confirmation = 如需确认，请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较。同时传入两份配置时，`kaas-orrery diagnose` 会进行该比较。
-invalid-session-timeout-advice-range = 把 `{ $session }` 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
+invalid-session-timeout-advice-range = 把 { $session } 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
 invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
 
 conflicting-settings-title = 消费者的配置相互矛盾或不起作用
 conflicting-settings-explanation = 配置相互矛盾时，客户端要么拒绝启动，要么不断失去成员资格。被框架忽略的键不会改变默认值。
 conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。`kaas-orrery diagnose` 可以检查该配置。
-conflicting-settings-advice-heartbeat = 把 `{ $heartbeat }` 设为不超过 `{ $session }` 的三分之一。
-conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 `{ $session }` 和 `{ $heartbeat }`。它们由 broker 控制。
-conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 `{ $assignor }`。
-conflicting-settings-advice-poll = 把 `{ $poll }` 设为不小于 `{ $session }`；否则 librdkafka 无法启动。
+conflicting-settings-advice-heartbeat = 把 { $heartbeat } 设为不超过 { $session } 的三分之一。
+conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 { $session } 和 { $heartbeat }。它们由 broker 控制。
+conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 { $assignor }。
+conflicting-settings-advice-poll = 把 { $poll } 设为不小于 { $session }；否则 librdkafka 无法启动。
 conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取的位置：Spring Boot 中是 `spring.kafka.consumer.properties.`，connector 中是 `consumer.override.`，Connect worker 中是 `consumer.`，Quarkus 和 Micronaut 中是 `kafka.` 或对应的 channel。Spring Cloud Stream 从 binding 的 `group` 读取组 ID；更改后的组没有 Offset，请先设置好。
 
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
@@ -161,10 +179,10 @@ duplicate-member-id-advice-restart = 重启其中一个消费者，使它获得�
 offset-out-of-range-title = 消费者的 Offset 已不在日志中
 offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
 offset-out-of-range-confirmation = 如需确认，请将消费者报错中的 Offset 与 `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest` 及 `--time latest` 的结果比较。
-offset-out-of-range-advice-retention = 已删除的记录只能从数据源重新写入。请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。
-offset-out-of-range-advice-reset = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-backlog = 如果 `{ $reset }` 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
-offset-out-of-range-advice-kafka-go = 此时 reader 不使用 `{ $reset }`。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并重置消费者组：预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。已从新主题读取的记录会被重复处理。
+offset-out-of-range-advice-retention = 请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。已删除的记录只能从数据源重新写入。
+offset-out-of-range-advice-reset = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
+offset-out-of-range-advice-backlog = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
+offset-out-of-range-advice-kafka-go = 此时 reader 不使用 { $reset }。低于第一个 Offset 时，它会跳到第一个 Offset。超出最后一个 Offset 时，它会保留自己的 Offset 并等待日志增长到该位置，因此会跳过低于该 Offset 的新记录。如果主题被重建过，请停止 reader，并重置消费者组：预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。已从新主题读取的记录会被重复处理。
 offset-out-of-range-advice-truncated = 日志被截断后，新记录会复用已丢失记录的 Offset。请将已处理的数据与数据源核对。如果该组已越过截断点，请停止该组并重置到该 Offset。
 offset-out-of-range-advice-election = 为避免截断，请保持 `unclean.leader.election.enable=false`，并以 `acks=all` 写入。此时没有同步副本的分区会保持离线。
 
@@ -195,7 +213,7 @@ commit-during-rebalance-confirmation = 消费者日志会显示提交失败，�
 commit-during-rebalance-advice-repeat = 如果处理逻辑能容忍重复的记录，偶尔失败无需处理。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
 commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset。
 commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
-commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 `{ $poll }` 之内处理完。
+commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 { $poll } 之内处理完。
 commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中提交已处理的记录。
 
 rebalance-loop-title = 消费者组反复重平衡
@@ -216,6 +234,7 @@ poison-record-advice-spring = 使用 `DefaultErrorHandler`，并配置有限的�
 poison-record-advice-spring-format = 用 `ErrorHandlingDeserializer` 包装反序列化器。请添加 `DeadLetterPublishingRecoverer`，否则该记录只会写入日志。批量监听器则会收到键或值为 null 的记录，必须检查消息头中的反序列化异常，并针对该记录抛出 `BatchListenerFailedException`，否则 Offset 会被提交，该记录随之丢失。
 poison-record-advice-streams = 自 Kafka 3.9 起，`processing.exception.handler` 可以选择继续，该记录会被丢弃。
 poison-record-advice-streams-format = 把 `deserialization.exception.handler`（Kafka 4.0 之前带 `default.` 前缀）设为 `LogAndContinueExceptionHandler` 会丢弃这类记录。
+poison-record-advice-streams-dead-letter = 自 Kafka 4.2 起，内置的处理器会把该记录保存到 `errors.dead.letter.queue.topic.name` 指定的主题。
 poison-record-advice-task = `errors.tolerance=all` 会跳过在 converter 或 transform 中失败的记录。除非设置 `errors.deadletterqueue.topic.name`，否则这些记录会丢失。
 poison-record-advice-smallrye = 为该 channel 设置 `failure-strategy=dead-letter-queue`；`ignore` 会丢弃该记录。
 poison-record-advice-smallrye-format = 为该 channel 配置一个保存该记录的 `DeserializationFailureHandler`。
@@ -225,17 +244,20 @@ poison-record-advice-skip-kaas = 如需不经处理直接跳过，请先复制�
 
 processing-stalled-title = 应用处理过慢或已停止处理
 processing-stalled-explanation = 客户端已拉取记录，但应用没有及时取走、确认或刷写它们。该成员可能仍留在组内，而已提交的 Offset 不断落后。
-processing-stalled-confirmation = 如需确认，请运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`，比较 CURRENT-OFFSET；在 kaas 上请比较该组的 Offset 文件。线程或 goroutine 转储会显示处理函数在等待什么。
+processing-stalled-confirmation = 如需确认，请运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`，比较 CURRENT-OFFSET{ $system ->
+    [kafka] {""}
+   *[any] ；在 kaas 上请比较该组的 Offset 文件
+}。线程或 goroutine 转储会显示处理函数在等待什么。
 processing-stalled-advice-handler = 查明处理函数在等待什么（通常是数据库或远程调用），并为该调用设置超时。重启会重复处理未提交的记录。
 processing-stalled-advice-sarama = 记录未在 `Consumer.MaxProcessingTime`（默认 100 毫秒）内被取走时，客户端会暂停该分区，之后恢复，不会丢失记录。如果处理本来就慢，请调高该值。
 processing-stalled-advice-smallrye = 在每条代码路径上对每条消息执行 ack 或 nack；一条未确认的消息就会阻塞其分区的提交。仅在处理较慢时才调高该 channel 的 `throttled.unprocessed-record-max-age.ms`（默认 60 秒）。关闭该检查可能耗尽内存。
-processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 `{ $batch }`，或调高 worker 的 `offset.flush.timeout.ms`（默认 5 秒）。
+processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 { $batch }，或调高 worker 的 `offset.flush.timeout.ms`（默认 5 秒）。
 
 topic-missing-title = 订阅的主题不存在
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
 topic-missing-confirmation = 如需确认，请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC`。主题刚创建时出现少量错误是正常的。
 topic-missing-advice-create = 检查主题名称和引导地址。如果两者无误，请显式创建该主题；自动创建会使用 broker 默认的分区数。
-topic-missing-advice-reset = 如果 `{ $reset }` 从末尾开始，首次分配之前写入的记录会被跳过。
+topic-missing-advice-reset = 如果 { $start } 从末尾开始，首次分配之前写入的记录会被跳过。
 topic-missing-advice-streams = 先创建所有源主题，再重启应用。
 topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保持空的分配方案。
 topic-missing-advice-smallrye = 未设置 `topic` 属性时，channel 的名称即主题名称。
@@ -253,14 +275,17 @@ assignor-failed-title = 组 leader 的分配器执行失败
 assignor-failed-explanation = 分配器在计算分配方案时出错，因此所有成员都得不到新的方案。在 classic 协议下，它在组 leader 中运行，下一个 leader 通常也会以同样的方式失败。在 consumer 协议下，它在协调器中运行。
 assignor-failed-confirmation = 组 leader 的日志在其加入之后会有分配器的异常。使用 `group.protocol=consumer` 时，协调器日志会显示 `Failed to compute a new target assignment`。
 assignor-failed-advice-exception = 查看分配器的异常。如果问题始于某个使用其他客户端库、版本或订阅的成员加入，请停止该成员。
-assignor-failed-advice-replace = 否则请升级客户端，或把 `{ $assignor }` 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
+assignor-failed-advice-replace = 否则请升级客户端，或把 { $assignor } 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
 assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` 中的自定义类。
 assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
 
 group-id-shared-title = 不同的应用使用了同一个 group.id
 group-id-shared-explanation = 不同应用的消费者成了同一个组的成员。任何一方重启都会使其他方重平衡。如果它们订阅同一个主题，每一方只能收到部分分区，并且共用一套 Offset。
-group-id-shared-confirmation = 如需确认，请运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose`，比较各成员的客户端 ID、主机和主题。kaas 不报告主机和主题。
-group-id-shared-advice-separate = 为每个应用设置各自的组 ID。新的组没有 Offset，会从 `{ $reset }` 指定的位置开始，跳过或重复处理记录：请在首次运行前用 `kafka-consumer-groups.sh --reset-offsets` 设置好。对于共用的主题，每个应用都漏掉了被对方消费的记录。
+group-id-shared-confirmation = 如需确认，请运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose`，比较各成员的客户端 ID、主机和主题。{ $system ->
+    [kafka] {""}
+   *[any] kaas 不报告主机和主题。
+}
+group-id-shared-advice-separate = 为每个应用设置各自的组 ID。新的组没有 Offset，会从 { $start } 指定的位置开始，跳过或重复处理记录：请在首次运行前用 `kafka-consumer-groups.sh --reset-offsets` 设置好。对于共用的主题，每个应用都漏掉了被对方消费的记录。
 group-id-shared-advice-worker = 为每个 Connect 集群设置各自的 `group.id` 以及各自的配置、Offset 和状态主题。使用新主题时，集群启动后没有 connector，也没有 source Offset。
 group-id-shared-advice-streams = 组 ID 即 `application.id`。更换后，状态存储也是空的。
 group-id-shared-advice-task = 两个 Connect 集群中同名的 connector 会共用 `connect-NAME`。请为其中一个设置 `consumer.override.group.id`。
@@ -276,7 +301,21 @@ producer-fenced-advice-streams = 线程会自行重新加入。该超时即 `pro
 producer-fenced-advice-spring = 各实例的 `spring.kafka.producer.transaction-id-prefix` 必须不同。
 producer-fenced-advice-worker = 启用 exactly-once source 支持后，Connect 会有意隔离旧的任务和 leader。仅在反复发生时才需处理。
 
-advice-unknown-client = 以上假定使用 Java 客户端；其他客户端库以及 Spring、Streams、Connect 和 SmallRye 的处理方法见 `kaas-orrery runbook`。
+advice-unknown-client = 输入没有显示使用的是哪个客户端库。请加入消费者的日志以得到其配置项的名称，或查看 `kaas-orrery runbook`。
+advice-concept = { $setting ->
+    [session] 会话超时
+    [heartbeat] 心跳间隔
+    [poll] 消费者两次 poll 的最长间隔
+    [batch] 每次 poll 的记录数
+    [assignor] 消费者的分配器
+   *[reset] 消费者的重置策略
+}
+advice-own-offsets = { $keeper ->
+    [Druid] 请在 Druid 的 supervisor 中设置 Offset：它自行保存 Offset，因此重置消费者组不起作用。hard reset 会移动所有分区，并跳过或重复处理记录。
+    [Spark] 请用新的 checkpoint 和 `startingOffsets` 启动查询：Spark 自行保存 Offset，因此重置消费者组不起作用。这会丢失查询的状态，并跳过或重复处理记录。
+    [Flink] 请在不带 source 状态的情况下启动作业，并设置起始 Offset：Flink 会恢复自己保存的 Offset，因此重置消费者组对恢复的作业不起作用。这会跳过或重复处理记录。
+   *[any] Druid、Spark 和 Flink 自行保存 Offset，因此重置消费者组对它们不起作用。请在 supervisor、checkpoint 或 savepoint 中修改 Offset；这可能丢失状态，并会跳过或重复处理记录。
+}
 advice-reset-on-kaas = 在 kaas 上，重置可能清除未列出分区的 Offset。请先保存该组的 Offset 文件，停止消费者，按 `TOPIC,PARTITION,OFFSET` 列出每个分区，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`，再改用 `--execute`。
-advice-reset-if-kaas = 以上假定使用 Apache Kafka。在 kaas 上，重置可能清除未列出分区的 Offset：请先保存 Offset 文件，并用 `--from-file` 列出所有分区。
+advice-reset-save = 重置之前请保存所有分区的 Offset。重置之后请确认其他分区的 Offset 仍在，丢失的用 `--from-file` 恢复。
 advice-suggestion = 建议值：`{ $setting }`。

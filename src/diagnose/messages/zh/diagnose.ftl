@@ -32,6 +32,7 @@ commit-rejected = 消费者组已在没有该消费者的情况下完成重平�
 left-and-returned = 某个消费者未重启却离开后又加入。可能是 poll 太迟，也可能是应用取消了订阅。
 session-expired = 协调器在会话超时时间内未收到心跳，因此移除了该成员。
 heartbeat-timeout = 消费者在会话超时时间内未收到心跳响应。可能是进程暂停，也可能是网络或协调器没有响应。
+heartbeat-timeout-one-broker = 会话超时了 { $count } 次，每次连接的都是 broker { $broker }。
 evicted = 协调器已不认识该成员，而日志中既没有 poll 超时，也没有协调器变更。
 sync-timeout = 该成员已加入，但未在重平衡超时时间内发送 SyncGroup 请求。
 rejoin-timeout = 该成员未在重平衡超时时间内重新加入或释放分区。
@@ -61,6 +62,7 @@ not-available = 没有可用的协调器{ $seconds ->
    *[other] ，至少持续 { $seconds } 秒
 }。
 missing-offsets-topic = broker 数量少于 offsets.topic.replication.factor，因此无法创建 __consumer_offsets。
+no-broker-alive = 无法创建 __consumer_offsets，因为该 broker 看不到任何存活的 broker，包括它自己。
 assignment-not-stored = 协调器无法保存消费者组的分配方案。
 writes-failed = 协调器无法写入 __consumer_offsets{ $seconds ->
     [0] {""}

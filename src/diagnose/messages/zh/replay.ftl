@@ -76,9 +76,9 @@ measure-errors = 失败的请求数
 ## Changes that a replay or a drill can try
 
 fix-setting = 设置 `{ $setting }`。
-fix-raise = 调高 `{ $setting }`。
-fix-lower = 调低 `{ $setting }`。
-fix-within-range = 将 `{ $setting }` 设在 broker 允许的范围内。
+fix-raise = 调高 { $setting }。
+fix-lower = 调低 { $setting }。
+fix-within-range = 将 { $setting } 设在 broker 允许的范围内。
 fix-smaller-batches = 缩小每批的处理量，使其在 poll 间隔的十分之一内完成。
 fix-keep-running = 让每个消费者持续运行，不再反复创建。
 fix-controlled-shutdown = 以受控关闭的方式停止 broker。
@@ -87,7 +87,7 @@ fix-compact-offsets = 压缩 `__consumer_offsets`，使其能立即加载完毕�
 fix-cooperative-assignor = 使用 cooperative sticky 分配器，除非应用依赖多个主题的同号分区位于同一成员。使用 librdkafka 时，重平衡回调必须改为调用 `incremental_assign`。
 fix-common-assignor = 让所有消费者使用该组的分配器。
 fix-classic-protocol = 设置 `group.protocol=classic`。
-fix-unique-instance-ids = 为每个静态成员设置各自的 `group.instance.id`。
+fix-unique-instance-ids = 为每个静态成员设置各自的实例 ID。
 fix-delay-restart = 等会话过期后再重启崩溃的消费者。
 fix-close-consumer = 在进程结束前关闭消费者。
 fix-restart-consumer = 重启 `{ $member }`。

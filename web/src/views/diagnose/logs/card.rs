@@ -67,6 +67,7 @@ pub fn DiagnosisCard(props: &CardProps) -> Html {
 fn Details(props: &CardProps) -> Html {
     let diagnosis = props.diagnosis();
     let (cause, on_navigate) = (diagnosis.cause, props.on_navigate.clone());
+    let mut advice = advice(cause, &diagnosis.facts).into_iter();
     let evidence = diagnosis
         .evidence
         .iter()
@@ -76,7 +77,8 @@ fn Details(props: &CardProps) -> Html {
             <IncidentFigure ..props.clone() />
             <div class="logs-part">
                 <h3>{ t(keys::LEARN_REMEDY) }</h3>
-                <ul class="bullets">for step in advice(cause, &diagnosis.facts) { <li>{ prose(&step) }</li> }</ul>
+                if let Some(action) = advice.next() { <p><b>{ prose(&action) }</b></p> }
+                if advice.len() > 0 { <ul class="bullets">for step in advice { <li>{ prose(&step) }</li> }</ul> }
                 if let Some(fetch) = &diagnosis.fetch { <h3>{ t(keys::LEARN_CHECKS) }</h3><p>{ prose(fetch) }</p> }
                 <h3>{ t(keys::LOGS_EVIDENCE) }</h3>
                 <ol class="logs-evidence">{ for evidence }</ol>
