@@ -4,7 +4,6 @@ use bytes::{Buf, BufMut, Bytes};
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::{BatchDecodeInfo, Compression, RecordBatchDecoder, TimestampType};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::time::Millis;
 
 use super::codec::read_varint;
 
@@ -31,10 +30,6 @@ pub(super) type Producer = (i64, i16);
 pub(super) struct Batch {
     pub(super) header: BatchDecodeInfo,
     pub(super) bytes: Vec<u8>,
-    /// When the log took it.
-    pub(super) stored_at: Millis,
-    /// Whether it is part of a transaction that was aborted.
-    pub(super) is_aborted: bool,
 }
 
 impl Batch {
@@ -52,8 +47,6 @@ impl Batch {
         Ok(Self {
             header: header.ok_or(ResponseError::InvalidRecord)?,
             bytes: bytes.to_vec(),
-            stored_at: 0,
-            is_aborted: false,
         })
     }
 
@@ -102,14 +95,7 @@ impl Batch {
         Some(Self {
             header: headers.pop()?,
             bytes,
-            stored_at: 0,
-            is_aborted: false,
         })
-    }
-
-    /// Whether a consumer of committed records passes it to the application.
-    pub(super) const fn has_data(&self) -> bool {
-        !self.header.control && !self.is_aborted
     }
 
     /// Gives all records this timestamp, as `message.timestamp.type=LogAppendTime` does.
@@ -134,13 +120,6 @@ impl Batch {
         if let Some(field) = self.bytes.get_mut(at..at + value.len()) {
             field.copy_from_slice(value);
         }
-    }
-
-    /// The offset after its last record.
-    pub(super) fn end(&self) -> i64 {
-        self.header
-            .min_offset
-            .saturating_add(self.header.record_count.into())
     }
 
     /// Some producers leave the header's field unset, and rely on the broker to compute it.
@@ -172,9 +151,14 @@ impl Batch {
             })
             .unwrap_or_default();
         let deltas = std::iter::from_fn(move || next_timestamp_delta(&mut records));
-        (header.min_offset..self.end())
+        (header.min_offset..end_of(header))
             .zip(deltas.map(|delta| header.min_timestamp.saturating_add(delta)))
     }
+}
+
+/// The offset after a batch's last record.
+pub(super) fn end_of(header: &BatchDecodeInfo) -> i64 {
+    header.min_offset.saturating_add(header.record_count.into())
 }
 
 /// A batch without records, as Kafka's log cleaner leaves one. A consumer continues after its offset.

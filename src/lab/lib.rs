@@ -20,6 +20,7 @@
 mod api;
 mod backend;
 mod batch;
+mod blocks;
 mod codec;
 mod connection;
 mod dispatch;

@@ -52,8 +52,8 @@ pub const RECORD_RATE: u32 = 10_000;
 pub const RECORD_VALUE_BYTES: usize = 10_000;
 /// Events that have not been taken.
 pub const EVENTS: usize = 10_000;
-/// Compressed bytes of history for the page.
-pub const JOURNAL_BYTES: usize = 16 << 20;
+/// Compressed bytes of history for the page. One that falls further behind starts from a checkpoint.
+pub const JOURNAL_BYTES: usize = 2 << 20;
 
 pub(super) fn exceeded(key: Key, limit: usize) -> Message {
     Message::new(key).with("limit", u64_of(limit))

@@ -14,8 +14,7 @@ const LEVEL: Compression = Compression::new(2);
 #[derive(Default)]
 pub(super) struct Lines {
     blocks: VecDeque<Block>,
-    /// The blocks' text. Separate allocations would split the gaps that deleted record batches
-    /// leave in the heap, so that new batches no longer fit and the heap grows.
+    /// The blocks' text, in one allocation so that dropping a block leaves no gap in the heap.
     compressed: VecDeque<u8>,
     /// The most compressed bytes to keep.
     limit: Option<usize>,

@@ -5,8 +5,9 @@ use std::ops::Range;
 
 use kafka_protocol::ResponseError;
 use kafka_protocol::records::BatchDecodeInfo;
+use orrery_model::base::time::Millis;
 
-use super::batch::Batch;
+use super::batch::end_of;
 
 /// Kafka recognises a retry of this many of a producer's latest batches.
 const RETRY_WINDOW: usize = 5;
@@ -15,12 +16,39 @@ const RETRY_WINDOW: usize = 5;
 pub(super) struct Log {
     pub(super) start: i64,
     pub(super) end: i64,
-    batches: VecDeque<Batch>,
+    batches: VecDeque<StoredBatch>,
     producers: BTreeMap<i64, ProducerState>,
     /// The first offset of each producer's open transaction.
     open: BTreeMap<i64, i64>,
     /// Each aborted transaction's producer and offsets, up to its marker. In the order of the markers.
     aborted: VecDeque<(i64, Range<i64>)>,
+}
+
+pub(super) struct StoredBatch {
+    pub(super) header: BatchDecodeInfo,
+    /// Where its bytes are in the [blocks](crate::blocks).
+    pub(super) positions: Range<u64>,
+    pub(super) max_timestamp: i64,
+    pub(super) stored_at: Millis,
+    /// Whether it is part of a transaction that was aborted.
+    pub(super) is_aborted: bool,
+}
+
+impl StoredBatch {
+    /// The offset after its last record.
+    pub(super) fn end(&self) -> i64 {
+        end_of(&self.header)
+    }
+
+    /// Its number of bytes.
+    pub(super) fn size(&self) -> usize {
+        usize::try_from(self.positions.end - self.positions.start).unwrap_or_default()
+    }
+
+    /// Whether a consumer of committed records passes it to the application.
+    const fn has_data(&self) -> bool {
+        !self.header.control && !self.is_aborted
+    }
 }
 
 #[derive(Default)]
@@ -43,7 +71,7 @@ pub(super) static EMPTY: Log = Log {
 
 impl Log {
     /// The batches that have records at or after an offset.
-    pub(super) fn batches_from(&self, offset: i64) -> impl Iterator<Item = &Batch> {
+    pub(super) fn batches_from(&self, offset: i64) -> impl Iterator<Item = &StoredBatch> {
         self.batches.range(self.position(offset)..)
     }
 
@@ -73,7 +101,7 @@ impl Log {
     }
 
     /// The first batch from an offset on that is neither a marker nor aborted.
-    pub(super) fn next_data(&self, offset: i64) -> Option<&Batch> {
+    pub(super) fn next_data(&self, offset: i64) -> Option<&StoredBatch> {
         self.batches_from(offset.max(self.start))
             .find(|batch| batch.has_data())
     }
@@ -118,8 +146,8 @@ impl Log {
         }
     }
 
-    pub(super) fn push(&mut self, mut batch: Batch) {
-        batch.place_at(self.end);
+    /// The batch must start at the log's end.
+    pub(super) fn push(&mut self, batch: StoredBatch) {
         self.end = batch.end();
         let header = &batch.header;
         if header.producer_id >= 0 {
@@ -161,7 +189,7 @@ impl Log {
             ..self
                 .batches
                 .front()
-                .map_or(self.start, Batch::end)
+                .map_or(self.start, StoredBatch::end)
                 .max(self.start)
     }
 

@@ -7,8 +7,9 @@ use kafka_protocol::ResponseError;
 use orrery_model::base::time::Millis;
 
 use super::batch::{Batch, Producer};
+use super::blocks::Blocks;
 use super::limits::RECORD_BYTES;
-use super::log::{EMPTY, Log};
+use super::log::{EMPTY, Log, StoredBatch};
 
 /// The memory of a batch apart from its bytes.
 const BATCH_OVERHEAD: usize = 256;
@@ -19,8 +20,9 @@ pub(super) type PartitionKey = (Arc<str>, i32);
 #[derive(Default)]
 pub(super) struct Records {
     logs: BTreeMap<PartitionKey, Log>,
-    /// The partition and size of each batch, oldest first.
-    order: VecDeque<(PartitionKey, usize)>,
+    blocks: Blocks,
+    /// Oldest first.
+    order: VecDeque<Entry>,
     bytes: usize,
     producer_ids: i64,
     /// The Unix time in ms at virtual time 0.
@@ -29,7 +31,29 @@ pub(super) struct Records {
     pub(super) appended: BTreeSet<PartitionKey>,
 }
 
+/// A batch's place in the order in which batches are dropped.
+struct Entry {
+    /// `None` once its topic is deleted.
+    partition: Option<PartitionKey>,
+    /// With its overhead.
+    size: usize,
+    /// The position after its bytes.
+    end: u64,
+}
+
 impl Records {
+    /// Appends the bytes of a batch to `output`.
+    pub(super) fn read(&self, batch: &StoredBatch, output: &mut Vec<u8>) {
+        self.blocks.read(&batch.positions, output);
+    }
+
+    pub(super) fn load(&self, batch: &StoredBatch) -> Batch {
+        let mut bytes = Vec::new();
+        self.read(batch, &mut bytes);
+        let header = batch.header.clone();
+        Batch { header, bytes }
+    }
+
     pub(super) fn log(&self, key: &PartitionKey) -> &Log {
         self.logs.get(key).unwrap_or(&EMPTY)
     }
@@ -69,15 +93,24 @@ impl Records {
         }
     }
 
-    pub(super) fn store(&mut self, key: &PartitionKey, batch: Batch, now: Millis) -> i64 {
+    pub(super) fn store(&mut self, key: &PartitionKey, mut batch: Batch, now: Millis) -> i64 {
         let log = self.logs.entry(key.clone()).or_default();
         let (offset, size) = (log.end, batch.bytes.len() + BATCH_OVERHEAD);
-        log.push(Batch {
-            stored_at: now,
-            ..batch
-        });
+        batch.place_at(offset);
+        let positions = self.blocks.push(&batch.bytes);
         self.bytes += size;
-        self.order.push_back((key.clone(), size));
+        self.order.push_back(Entry {
+            partition: Some(key.clone()),
+            size,
+            end: positions.end,
+        });
+        log.push(StoredBatch {
+            positions,
+            max_timestamp: batch.max_timestamp(),
+            header: batch.header,
+            stored_at: now,
+            is_aborted: false,
+        });
         self.appended.insert(key.clone());
         offset
     }
@@ -85,13 +118,16 @@ impl Records {
     /// Drops the oldest batches beyond the limit. `before` sees each log just before it loses one.
     pub(super) fn trim(&mut self, before: &mut dyn FnMut(&PartitionKey, &Log)) {
         while self.bytes > RECORD_BYTES
-            && let Some((key, size)) = self.order.pop_front()
+            && let Some(oldest) = self.order.pop_front()
         {
-            self.bytes -= size;
-            if let Some(log) = self.logs.get_mut(&key) {
+            self.bytes -= oldest.size;
+            if let Some(key) = oldest.partition
+                && let Some(log) = self.logs.get_mut(&key)
+            {
                 before(&key, log);
                 log.drop_oldest();
             }
+            self.blocks.release_before(oldest.end);
         }
     }
 
@@ -108,9 +144,11 @@ impl Records {
         log.end = log.end.max(offset.unwrap_or_default());
     }
 
+    /// The memory is freed in its turn.
     pub(super) fn delete_topic(&mut self, name: &Arc<str>) {
         self.logs.retain(|(topic, _), _| topic != name);
-        self.order.retain(|((topic, _), _)| topic != name);
-        self.bytes = self.order.iter().map(|(_, size)| size).sum();
+        for entry in &mut self.order {
+            entry.partition.take_if(|(topic, _)| topic == name);
+        }
     }
 }

@@ -15,8 +15,7 @@ use crate::backend::Backend;
 use crate::batch::empty_batch;
 use crate::codec::{Frame, Header};
 use crate::limits::FETCH_BYTES;
-use crate::log::Log;
-use crate::records::PartitionKey;
+use crate::records::{PartitionKey, Records};
 use crate::topology::Topology;
 use crate::verdict::Delivery;
 
@@ -120,7 +119,7 @@ impl PendingFetch {
             let partitions = topic.partitions.iter().map(|wanted| {
                 let data = self.key(&backend.topology, topic, wanted).and_then(|key| {
                     let (data, end) =
-                        read_log(backend.records.log(&key), wanted, is_committed, budget)?;
+                        read_log(&backend.records, &key, wanted, is_committed, budget)?;
                     deliveries.extend(
                         (end > wanted.fetch_offset).then_some((key, wanted.fetch_offset..end)),
                     );
@@ -145,11 +144,13 @@ impl PendingFetch {
 
 /// Returns the data and the offset after it.
 fn read_log(
-    log: &Log,
+    stored: &Records,
+    key: &PartitionKey,
     wanted: &FetchPartition,
     is_committed: bool,
     budget: &mut Budget,
 ) -> Result<(PartitionData, i64), ResponseError> {
+    let log = stored.log(key);
     let (first, last_stable_offset) = (wanted.fetch_offset, log.last_stable_offset());
     if !(log.start..=log.end).contains(&first) {
         return Err(ResponseError::OffsetOutOfRange);
@@ -161,12 +162,12 @@ fn read_log(
     let batches = log.batches_from(first);
     for batch in batches.take_while(|batch| !is_committed || batch.end() <= last_stable_offset) {
         // The first batch may exceed the limits, so that the consumer makes progress.
-        if budget.used > 0 && budget.used + batch.bytes.len() > limit {
+        if budget.used > 0 && budget.used + batch.size() > limit {
             budget.is_final = true;
             break;
         }
-        budget.used += batch.bytes.len();
-        records.extend_from_slice(&batch.bytes);
+        budget.used += batch.size();
+        stored.read(batch, &mut records);
         end = batch.end();
     }
     // A log that ends in a gap. The batch does not count towards `min_bytes`, because a client that

@@ -11,9 +11,8 @@ use orrery_scenario::Flavor;
 
 use super::{Handled, READ_COMMITTED, respond};
 use crate::backend::Backend;
-use crate::batch::Batch;
 use crate::codec::Frame;
-use crate::log::Log;
+use crate::records::{PartitionKey, Records};
 
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
@@ -36,7 +35,7 @@ pub(super) fn list(backend: &mut Backend, frame: &Frame) -> Handled {
             {
                 Ok(key) if seen.insert(key.clone()) => {
                     let (offset, timestamp) =
-                        find(backend.records.log(&key), wanted.timestamp, is_committed)
+                        find(&backend.records, &key, wanted.timestamp, is_committed)
                             .unwrap_or((NONE, NONE));
                     response.with_offset(offset).with_timestamp(timestamp)
                 }
@@ -55,7 +54,13 @@ pub(super) fn list(backend: &mut Backend, frame: &Frame) -> Handled {
 }
 
 /// Returns an offset and its timestamp.
-fn find(log: &Log, time: i64, is_committed: bool) -> Option<(i64, i64)> {
+fn find(
+    records: &Records,
+    key: &PartitionKey,
+    time: i64,
+    is_committed: bool,
+) -> Option<(i64, i64)> {
+    let log = records.log(key);
     let end = if is_committed {
         log.last_stable_offset()
     } else {
@@ -68,11 +73,10 @@ fn find(log: &Log, time: i64, is_committed: bool) -> Option<(i64, i64)> {
     let time = match time {
         LATEST => return Some((end, NONE)),
         EARLIEST => return Some((log.start, NONE)),
-        MAX_TIMESTAMP => batches().map(Batch::max_timestamp).max()?,
+        MAX_TIMESTAMP => batches().map(|batch| batch.max_timestamp).max()?,
         time => time,
     };
-    let (offset, timestamp) = batches()
-        .find(|batch| batch.max_timestamp() >= time)?
-        .find(time);
+    let batch = batches().find(|batch| batch.max_timestamp >= time)?;
+    let (offset, timestamp) = records.load(batch).find(time);
     Some((offset.max(log.start), timestamp))
 }
