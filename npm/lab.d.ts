@@ -1,5 +1,5 @@
 // `kaas-orrery/lab`: a simulated cluster that real Kafka clients can connect to. Node.js only.
-import type { ClusterEvent, RuleVariants, VolumeFile } from "./types.js";
+import type { ClusterEvent, Coverage, RuleVariants, VolumeFile } from "./types.js";
 
 export interface LabOptions {
   /** The simulated system. Defaults to the scenario's, and otherwise to `kaas`. */
@@ -60,7 +60,7 @@ export interface SavedScenario {
 
 /** See docs/LAB.md, The verdict. */
 export type LabProblemCode =
-  "stalled" | "unrecovered" | "unconsumed" | "skipped" | "lost" | "exited" | "repeated" | "two-owners" | "lag";
+  "stalled" | "unrecovered" | "unconsumed" | "skipped" | "lost" | "exited" | "repeated" | "two-owners" | "lag" | "unclean-stop";
 
 export type LabCondition = Exclude<LabProblemCode, "lag"> | `lag>${number}` | "default" | "none";
 
@@ -80,7 +80,7 @@ export interface LabGroupReport {
   isStable: boolean;
   /** Whether it has yet to recover from a fault. */
   isRecovering: boolean;
-  /** Whether it has been `stalled`, `unrecovered` or `unconsumed`, or an open transaction has long held it up. */
+  /** Whether it has been `stalled`, `unrecovered` or `unconsumed`, or has long waited for a transaction or not committed. */
   isStuck: boolean;
   /** Whether it is done with all records, or with those from before the lab's producer stopped. */
   isCaughtUp: boolean;
@@ -119,6 +119,10 @@ export interface LabReport {
   problems: LabProblem[];
   /** What the lab cannot know. */
   notes: string[];
+  /** What the status rests on. It is `passed` only if nothing is `missing`, or no condition is checked. */
+  coverage: Coverage;
+  /** The topics that clients have asked for, and that do not exist. At most 20. */
+  missingTopics: string[];
   /** All of it, as the command prints it. */
   text: string;
 }
@@ -159,7 +163,7 @@ export interface RunOptions {
   /** Whether the command prints each record's value to stdout, unbuffered, once it has processed it. */
   printsRecords?: boolean;
   failOn?: LabCondition | LabCondition[];
-  /** For the whole run; 600,000 by default. */
+  /** For the whole run. By default 600,000, of which the group has 120,000 to become stable. */
   timeoutMs?: number;
   signal?: AbortSignal;
   /** Receives the instances' other output. The default writes it to stderr. */
@@ -195,7 +199,7 @@ export interface Lab {
    * In `value`, `{id}` stands for the record's id. The default is `{"id":"{id}"}`.
    */
   produce(rates: Record<string, number>, options?: { value?: string }): void;
-  /** Reports a record as processed: by this group, or by any that has fetched it. */
+  /** Reports a record as processed. `group` is needed if several groups read it. */
   processed(record: { group?: string; topic: string; partition: number; offset: number | string | bigint }): void;
   /** Plays a fault such as `kill coordinator`. Resolves when it is over and each group has recovered or failed. */
   play(fault: string, options?: { group?: string; signal?: AbortSignal }): Promise<void>;

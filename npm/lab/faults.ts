@@ -2,11 +2,10 @@
 import * as check from "../lib/arguments.js";
 import { ask, refuse } from "../lib/error.js";
 import { sentence } from "../lib/messages.js";
-import type { Driver } from "./driver.ts";
 import type { Instances } from "./instances.ts";
 import type { Listeners } from "./listeners.ts";
 import { parseFaultJson } from "./module.ts";
-import { sleep, until } from "./verdict.ts";
+import { until, type Watch } from "./verdict.ts";
 
 export interface Fault {
   text: string;
@@ -16,14 +15,11 @@ export interface Fault {
   lastsMs: number | null;
 }
 
-export interface Stage {
-  driver: Driver;
+export interface Stage extends Watch {
   listeners: Listeners;
   instances?: Instances;
-  group?: string;
   /** How many members a group must have again. */
   members?: number;
-  signal?: AbortSignal;
 }
 
 /** Returns a fault, or one for each instance that it rolls. */
@@ -40,7 +36,7 @@ export function parseFault(text: unknown, instances: number): Fault[] {
 
 /** Resolves when the fault is over, and each group has recovered or failed. */
 export async function play(fault: Fault, stage: Stage): Promise<void> {
-  const { driver, listeners, instances, group, members = 0, signal } = stage;
+  const { driver, listeners, instances, group, members = 0 } = stage;
   const { text, action, instance = 0, lastsMs } = fault;
   const recovery = (ms?: number) =>
     until(stage, (groups) => groups.every((own) => own.isStuck || !own.isRecovering), ms);
@@ -51,7 +47,7 @@ export async function play(fault: Fault, stage: Stage): Promise<void> {
     if (ends) await instances?.stop(instance, action === "crash" ? "SIGKILL" : "SIGTERM");
     await listeners.update();
     // A group that needs the stopped broker would wait for ever.
-    await (lastsMs === null ? recovery(driver.run((core) => core.recoveryMs())) : sleep(lastsMs, signal));
+    await (lastsMs === null ? recovery(driver.run((core) => core.recoveryMs())) : until(stage, () => false, lastsMs));
   } finally {
     if (action === "pause") instances?.signal(instance, "SIGCONT");
     ask(() => driver.run((core) => core.finish()));

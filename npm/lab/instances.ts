@@ -11,6 +11,8 @@ const GRACE_MS = 10_000;
 const HAS_GROUPS = process.platform !== "win32";
 /** The names under which common frameworks and images look for the brokers. */
 const ADDRESS_VARIABLES = ["KAFKA_BOOTSTRAP_SERVERS", "KAFKA_BROKERS", "SPRING_KAFKA_BOOTSTRAP_SERVERS"];
+/** A shell or the JVM that ends on SIGTERM exits with 128 + 15. */
+const CLEAN_EXIT_CODES = [0, 143];
 
 export interface Service {
   command: string[];
@@ -19,6 +21,8 @@ export interface Service {
   onLine(instance: number, line: string, stream: "stdout" | "stderr"): void;
   /** An instance has ended without being told to. */
   onExit(instance: number, status: string): void;
+  /** An instance that was told to stop has ended with this error or, without one, had to be killed. */
+  onUncleanStop(instance: number, status?: string): void;
 }
 
 interface Running {
@@ -44,7 +48,8 @@ export class Instances {
     );
     const addresses = Object.fromEntries(ADDRESS_VARIABLES.map((name) => [name, bootstrapServers]));
     const child = spawn(program, args, {
-      env: { ...process.env, ...addresses, ORRERY_INSTANCE: String(instance), ...env },
+      // Python buffers what it prints to a pipe, and a crash would discard the reports of processed records.
+      env: { PYTHONUNBUFFERED: "1", ...process.env, ...addresses, ORRERY_INSTANCE: String(instance), ...env },
       // Some clients stop at the end of their input, so it stays open.
       stdio: "pipe",
       detached: HAS_GROUPS,
@@ -73,14 +78,20 @@ export class Instances {
   async stop(instance: number, signal: "SIGTERM" | "SIGKILL"): Promise<void> {
     const running = this.#running.get(instance);
     if (!running) return;
+    const { child } = running;
+    const isAsked = signal === "SIGTERM" && child.exitCode === null && child.signalCode === null;
     running.isEnding = true;
     send(running, signal);
     if (HAS_GROUPS) send(running, "SIGCONT");
-    await within(GRACE_MS, running.closed);
+    const hasEnded = await within(GRACE_MS, running.closed);
+    if (isAsked && !hasEnded) this.#service.onUncleanStop(instance);
+    if (isAsked && hasEnded && !isClean(child)) {
+      this.#service.onUncleanStop(instance, child.signalCode ?? `exit code ${child.exitCode}`);
+    }
     send(running, "SIGKILL");
     // A process that has left the group may hold the output open.
     await within(1000, running.closed);
-    for (const stream of running.child.stdio) stream?.destroy();
+    for (const stream of child.stdio) stream?.destroy();
     this.#running.delete(instance);
   }
 
@@ -107,8 +118,14 @@ function send({ child }: Running, signal: NodeJS.Signals): void {
   }
 }
 
-async function within(ms: number, promise: Promise<unknown>): Promise<void> {
+function isClean({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode === null ? signalCode === "SIGTERM" : CLEAN_EXIT_CODES.includes(exitCode);
+}
+
+/** Resolves with whether the promise has resolved in time. */
+async function within(ms: number, promise: Promise<unknown>): Promise<boolean> {
   const timer = new AbortController();
-  await Promise.race([promise, setTimeout(ms, undefined, { signal: timer.signal })]);
+  const isInTime = await Promise.race([promise.then(() => true), setTimeout(ms, false, { signal: timer.signal })]);
   timer.abort();
+  return isInTime;
 }

@@ -35,25 +35,36 @@ export async function run(lab: Lab, stage: Stage, given: RunOptions): Promise<La
     bootstrapServers: lab.bootstrapServers,
     onLine(instance, line, stream) {
       const isReport = options.printsRecords && stream === "stdout" && !driver.isClosed;
-      if (!(isReport && driver.run((core) => core.processedIn(group, line)))) output(line, instance);
+      if (!(isReport && driver.run((core) => core.processedIn(undefined, line)))) output(line, instance);
     },
     onExit(instance, status) {
       hasExit = true;
       if (isStarting) end("lab-exited-early", { instance, status });
       if (!driver.isClosed) driver.run((core) => core.exited(instance, status));
     },
+    onUncleanStop(instance, status) {
+      if (!driver.isClosed) driver.run((core) => core.stoppedUncleanly(instance, status));
+    },
   });
-  const playing = { ...stage, instances, group, members, signal };
-  const timer = setTimeout(() => end("lab-timeout", { seconds: timeoutMs / 1000 }), timeoutMs);
+  const playing = { ...stage, instances, group, members, signal, hasExit: () => hasExit };
+  const [deadline, seconds] = [performance.now() + timeoutMs, timeoutMs / 1000];
+  let timer: NodeJS.Timeout | undefined;
+  const stable = () => lab.waitUntilStable({ group, members, signal, timeoutMs: given.timeoutMs });
   const release = guard(instances, () => end("lab-interrupted"));
   const isStuck = (groups: LabGroupReport[]) => groups.some((own) => own.isStuck);
   try {
     lab.produce(options.produce, { value: options.value });
     for (let instance = 1; instance <= options.instances; instance++) await instances.start(instance);
     driver.log(sentence("lab-waiting", { group: nameOf(group), members }));
-    await lab.waitUntilStable({ group, members, signal });
+    // The first wait has its own limit, because its error says what the service has done so far.
+    await stable().catch((error) => {
+      if (error?.code !== "lab-not-stable" || given.timeoutMs === undefined) throw error;
+      refuse("lab-timeout-at-start", { seconds, reason: error.message }, { code: "lab-timeout" });
+    });
+    timer = setTimeout(() => end("lab-timeout", { seconds }), Math.max(0, deadline - performance.now()));
     await until(playing, (groups) => groups.every((own) => own.hasCommitted), FIRST_COMMIT_MS);
-    await lab.waitUntilStable({ group, members, signal });
+    await stable();
+    signal.throwIfAborted();
     isStarting = false;
     for (const fault of options.faults) {
       if (hasExit || isStuck(lab.report({ group }).groups)) {
@@ -64,7 +75,7 @@ export async function run(lab: Lab, stage: Stage, given: RunOptions): Promise<La
     }
     lab.produce({});
     driver.log(sentence("lab-draining"));
-    await until(playing, (groups) => hasExit || groups.every((own) => own.isStuck || own.isCaughtUp));
+    await until(playing, (groups) => groups.every((own) => own.isStuck || own.isCaughtUp));
   } finally {
     clearTimeout(timer);
     isStarting = false;

@@ -18,22 +18,31 @@ export function report(driver: Driver, options?: ReportOptions): LabReport {
   return { ...JSON.parse(json), text };
 }
 
-/** Resolves with true once the condition holds for the group or for all, or with false after the time. */
+export interface Watch {
+  driver: Driver;
+  group?: string;
+  signal?: AbortSignal;
+  /** Whether an instance has ended by itself, after which no wait can change the verdict. */
+  hasExit?: () => boolean;
+}
+
+/** Resolves with true once the condition holds for the group or for all, or with false after the time or an exit. */
 export async function until(
-  { driver, group, signal }: { driver: Driver; group?: string; signal?: AbortSignal },
+  { driver, group, signal, hasExit }: Watch,
   condition: (groups: LabGroupReport[]) => boolean,
   ms = Infinity,
 ): Promise<boolean> {
   const end = performance.now() + ms;
   while (!condition(report(driver, { group }).groups)) {
-    if (performance.now() >= end) return false;
-    await sleep(POLL_MS, signal);
+    const left = end - performance.now();
+    if (left <= 0 || hasExit?.()) return false;
+    await sleep(Math.min(POLL_MS, left), signal);
   }
   return true;
 }
 
 /** Rejects with the signal's own reason. */
-export async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
+async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   await setTimeout(ms, undefined, { signal }).catch(() => signal?.throwIfAborted());
 }
 
@@ -53,5 +62,9 @@ export async function waitUntilStable(driver: Driver, given?: StableOptions): Pr
   };
   if (await until({ driver, signal }, isStable, timeoutMs)) return;
   const found = seen.map(({ groupId, members }) => `${JSON.stringify(groupId)}: ${members}`).join(", ") || "-";
-  refuse("lab-not-stable", { group: nameOf(group), members, seconds: timeoutMs / 1000, found });
+  const { missingTopics } = report(driver);
+  const advice = missingTopics.length
+    ? sentence("lab-check-topics", { names: missingTopics.map((name) => JSON.stringify(name)).join(", ") })
+    : sentence(seen.length ? "lab-check-members" : "lab-check-connection");
+  refuse("lab-not-stable", { group: nameOf(group), members, seconds: timeoutMs / 1000, found, advice });
 }

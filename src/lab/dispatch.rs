@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 use std::mem;
 
+use kafka_protocol::messages::ApiKey;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::json::{quoted, shortened};
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 use orrery_model::client::Direction;
 
 use super::api::{self, Held, Pending, Reply};
@@ -15,6 +17,11 @@ use super::connection::Connection;
 use super::verdict::Delivery;
 use super::{ConnectionId, Lab, Output, limits};
 use crate::keys;
+
+/// How long a client with default settings may wait for a response, with 5 s to spare. The longest
+/// is librdkafka's `socket.timeout.ms` and, in a rebalance, `max.poll.interval.ms`.
+const REQUEST_TIMEOUT_MS: Millis = 65_000;
+const REBALANCE_REQUEST_TIMEOUT_MS: Millis = 305_000;
 
 impl Lab {
     /// Handles a connection's requests until it has to wait.
@@ -149,7 +156,16 @@ impl Lab {
                 }
                 *deadline
             }
-            Pending::Lost => None,
+            Pending::Lost => {
+                let timeout = match connection.api {
+                    Some(ApiKey::JoinGroup | ApiKey::SyncGroup) => REBALANCE_REQUEST_TIMEOUT_MS,
+                    _ => REQUEST_TIMEOUT_MS,
+                };
+                let client = connection.client_id.clone().unwrap_or_default();
+                let until = self.backend.simulation().now() + timeout;
+                self.backend.observer.hung.insert(id, (client, until));
+                None
+            }
         };
         connection.timer = deadline.map(|deadline| self.timers.set(deadline, id));
         connection.pending = Some(pending);

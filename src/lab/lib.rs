@@ -224,6 +224,7 @@ impl Lab {
             self.waiting.remove(&request.id);
             self.backend.abandon(request.id);
         }
+        self.backend.observer.hung.remove(&id);
         if let Some(connection) = self.connections.remove(&id) {
             self.buffered -= connection.buffered();
         }

@@ -18,6 +18,7 @@ const TICK_MS: Millis = 100;
 /// A process that was suspended does not make up for more than this.
 const CATCH_UP_MS: Millis = 1_000;
 const ID_PREFIX: &str = "orrery:";
+const GROUP_PREFIX: &str = "orrery-group:";
 const PLACEHOLDER: &str = "{id}";
 const DEFAULT_VALUE: &str = r#"{"id":"{id}"}"#;
 
@@ -123,6 +124,7 @@ impl Backend {
                     && let Some(batch) = Batch::of_records(&records, self.records.timestamp(now))
                 {
                     self.records.store(&key, batch, now);
+                    self.observer.written.insert(key);
                 }
             }
             stream.next_partition = (stream.next_partition + count) % partitions;
@@ -142,4 +144,11 @@ pub(super) fn records_in(text: &str) -> impl Iterator<Item = (PartitionKey, i64)
             .next()?;
         Some((key, offset.parse().ok()?))
     })
+}
+
+/// The group that a text names as the one that has processed its records.
+pub(super) fn group_in(text: &str) -> Option<&str> {
+    let (_, rest) = text.split_once(GROUP_PREFIX)?;
+    rest.split(|ch: char| ch.is_whitespace() || ch == '"')
+        .next()
 }

@@ -9,8 +9,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
 use super::backend::fault_label;
-use super::producer::records_in;
-use super::{Conditions, Fault, Lab, Limits, Report};
+use super::producer::{group_in, records_in};
+use super::verdict::Reporter;
+use super::{Conditions, Fault, Lab, Limits, ProblemCode, Report};
 use crate::keys;
 
 /// A fault between [`Lab::begin`] and [`Lab::finish`].
@@ -39,7 +40,10 @@ impl Lab {
     /// Notes that a record has been processed: by this group, or by any that has fetched it.
     pub fn processed(&mut self, group: Option<&str>, topic: &str, partition: i32, offset: i64) {
         self.backend.observer.process(
-            group,
+            Reporter {
+                group,
+                gives_offsets: true,
+            },
             &(topic.into(), partition),
             offset,
             self.backend.simulation().now(),
@@ -47,20 +51,42 @@ impl Lab {
     }
 
     /// Like [`Lab::processed`], for each record id in a text. Returns whether there was any.
+    /// Without `group`, `orrery-group:ID` in the text names it.
     pub fn processed_in(&mut self, group: Option<&str>, text: &str) -> bool {
+        let reporter = Reporter {
+            group: group.or_else(|| group_in(text)),
+            gives_offsets: false,
+        };
         let mut has_any = false;
         for (key, offset) in records_in(text) {
             has_any = true;
             self.backend
                 .observer
-                .process(group, &key, offset, self.backend.simulation().now());
+                .process(reporter, &key, offset, self.backend.simulation().now());
         }
         has_any
     }
 
     /// Notes that an instance of the service has ended by itself, with this exit code or signal.
     pub fn exited(&mut self, instance: u32, status: &str) {
-        self.backend.observer.add_exit(instance, status);
+        let text = Message::new(keys::LAB_PROBLEM_EXITED).with("status", status);
+        self.add_exit(ProblemCode::Exited, text.with("instance", instance));
+    }
+
+    /// Notes that an instance that was told to stop has ended with this error or, without one, had
+    /// to be killed.
+    pub fn stopped_uncleanly(&mut self, instance: u32, status: Option<&str>) {
+        let text = match status {
+            Some(status) => Message::new(keys::LAB_PROBLEM_FAILED_STOP).with("status", status),
+            None => Message::new(keys::LAB_PROBLEM_KILLED),
+        };
+        self.add_exit(ProblemCode::UncleanStop, text.with("instance", instance));
+    }
+
+    fn add_exit(&mut self, code: ProblemCode, text: Message) {
+        let notice = Message::new(keys::LAB_PROBLEM_NOTICE).with("reason", vec![text.clone()]);
+        self.backend.notices.push(notice);
+        self.backend.observer.add_exit(code, text);
     }
 
     /// Starts a fault and the measurement of the recovery. Returns its name in the report.

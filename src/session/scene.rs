@@ -401,7 +401,7 @@ pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<st
         EventKind::GroupCreated | EventKind::ClientStarted | EventKind::EntryRetired { .. } => {
             Some((event.group.clone()?, true))
         }
-        EventKind::GroupRemoved => Some((event.group.clone()?, false)),
+        _ if event.deletes_group() => Some((event.group.clone()?, false)),
         EventKind::FileRemoved { path } => Some((offsets_group(path)?.into(), false)),
         _ => None,
     });

@@ -152,6 +152,11 @@ impl Lab {
         self.0.exited(instance, status);
     }
 
+    #[wasm_bindgen(js_name = stoppedUncleanly)]
+    pub fn stopped_uncleanly(&mut self, instance: u32, status: Option<String>) {
+        self.0.stopped_uncleanly(instance, status.as_deref());
+    }
+
     pub fn begin(
         &mut self,
         fault: &str,

@@ -132,7 +132,7 @@ pub(super) fn offset_losses(events: &[Event], group: &str) -> Vec<(Millis, Optio
     for event in events {
         let is_own = event.group.as_deref() == Some(group);
         match &event.what {
-            EventKind::GroupRemoved if is_own => losses.push((event.at, None)),
+            _ if is_own && event.deletes_group() => losses.push((event.at, None)),
             EventKind::FileRemoved { path } if offsets_group(path) == Some(group) => {
                 losses.push((event.at, None));
             }

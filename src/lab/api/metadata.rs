@@ -15,18 +15,24 @@ use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, MetadataRequest, MetadataResponse,
 };
+use orrery_model::base::json::{quoted, shortened};
+use orrery_model::base::messages::Message;
 use uuid::Uuid;
 
 use super::{Handled, respond, topics};
 use crate::backend::Backend;
 use crate::codec::{Frame, text};
+use crate::keys;
 use crate::topology::{OFFSETS_TOPIC, Partition, Topology};
+use crate::verdict::listed;
 
 const CLUSTER_ID: &str = "kaas-orrery-lab";
 /// DescribeCluster's endpoint type for brokers, as opposed to controllers.
 const BROKER_ENDPOINTS: i8 = 1;
 /// The default of `max.request.partition.size.limit`.
 const PAGE_PARTITIONS: i32 = 2_000;
+/// Further missing topics get no notice.
+const MISSING_TOPICS_MAX: usize = 20;
 
 pub(super) fn metadata(backend: &mut Backend, frame: &Frame) -> Handled {
     let request: MetadataRequest = frame.decode()?;
@@ -37,7 +43,11 @@ pub(super) fn metadata(backend: &mut Backend, frame: &Frame) -> Handled {
     {
         Some(topics) => {
             let creates = request.allow_auto_topic_creation && backend.settings.creates_topics;
-            requested(backend, &topics, creates && frame.error.is_none())
+            let topics = requested(backend, &topics, creates && frame.error.is_none());
+            if frame.error.is_none() && !creates {
+                note_missing(backend, &topics, &frame.client_id);
+            }
+            topics
         }
         None => {
             let names = backend.topology.topics.keys();
@@ -81,6 +91,23 @@ fn requested(
     named
         .chain(ids.into_iter().map(|id| topic_by_id(topology, id)))
         .collect()
+}
+
+/// A consumer of a missing topic waits without an error, so the user is told.
+fn note_missing(backend: &mut Backend, topics: &[MetadataResponseTopic], client: &str) {
+    let unknown = ResponseError::UnknownTopicOrPartition.code();
+    let missing = topics.iter().filter(|topic| topic.error_code == unknown);
+    for name in missing.filter_map(|topic| topic.name.as_ref()) {
+        let known = &mut backend.observer.missing_topics;
+        if known.len() < MISSING_TOPICS_MAX && known.insert(name.as_str().into()) {
+            let existing = backend.simulation().cluster().partition_counts().keys();
+            let notice = Message::new(keys::LAB_MISSING_TOPIC)
+                .with("client", quoted(&shortened(client)))
+                .with("name", quoted(name))
+                .with("names", listed(existing));
+            backend.notices.push(notice);
+        }
+    }
 }
 
 fn topic_by_id(topology: &Topology, id: Uuid) -> MetadataResponseTopic {

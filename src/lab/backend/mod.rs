@@ -13,8 +13,10 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
+use orrery_model::kaas;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::Simulation;
 use orrery_scenario::value::{brief_text, text_of};
 use orrery_scenario::written::{RequestStep, WrittenStep};
@@ -380,6 +382,12 @@ impl Backend {
         }
         if std::mem::take(&mut self.markers.has_merged) {
             self.hint(keys::LAB_KAAS_MARKER_REPLACED.into());
+        }
+        if event.rule == RuleId::Coordinator(kaas::rules::STAGED_ELSEWHERE)
+            && matches!(event.what, EventKind::TransactionEnded { commit: true, .. })
+        {
+            self.observer.has_lost_transactional_offsets = true;
+            self.hint(keys::LAB_KAAS_TRANSACTIONAL_OFFSETS.into());
         }
         let lab = LabState {
             simulation: &self.simulation,

@@ -30,9 +30,11 @@ pub enum ProblemCode {
     TwoOwners,
     /// The lag is above the given limit.
     Lag,
+    /// An instance that was told to stop had to be killed, or ended with an error.
+    UncleanStop,
 }
 
-/// The problems that fail. By default, all but those that at-least-once delivery allows.
+/// The problems that fail. By default, all but those that do not break at-least-once delivery.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Conditions {
     /// `None` if no condition was given.
@@ -71,7 +73,9 @@ impl Conditions {
     pub(super) fn fails_on(&self, code: ProblemCode) -> bool {
         match code {
             ProblemCode::Lag => self.lag.is_some(),
-            ProblemCode::Repeated | ProblemCode::TwoOwners => self.names(code),
+            ProblemCode::Repeated | ProblemCode::TwoOwners | ProblemCode::UncleanStop => {
+                self.names(code)
+            }
             _ => self.names(code) || self.has_defaults || self.named.is_none(),
         }
     }

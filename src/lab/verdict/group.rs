@@ -25,6 +25,10 @@ pub(super) struct Group {
     pub(super) shares_client_id: bool,
     /// The topics of which it has reported a record as processed.
     pub(super) reported_topics: BTreeSet<Arc<str>>,
+    /// Whether a report could have been another group's.
+    pub(super) shares_reports: bool,
+    /// Whether it reports records by their offsets, and so can report those that the lab did not write.
+    pub(super) reports_offsets: bool,
     /// The counts of partitions that are no longer tracked.
     past: Counts,
     pub(super) recoveries: VecDeque<Recovery>,
@@ -114,7 +118,7 @@ impl Group {
         total
     }
 
-    /// A service may read topics whose records it does not report, such as its own repartition topics.
+    /// Nothing is known to be lost in a topic without reports. The verdict names such a topic.
     fn counts_of(&self, key: &PartitionKey, progress: &Progress, lab: &LabState<'_>) -> Counts {
         let counts = progress.counts(lab.records.log(key));
         let lost = if self.reported_topics.contains(&key.0) {
@@ -161,6 +165,30 @@ impl Group {
             progress.waiting_since(lab.records.log(key), self.commits)
         });
         Some(lab.now().saturating_sub(waits.min()?))
+    }
+
+    /// The longest that reported records have waited for their commit while no fault was in the way.
+    pub(super) fn uncommitted_ms(&self, lab: &LabState<'_>) -> Option<Millis> {
+        let partitions = self.partitions.iter().filter(|_| self.commits);
+        let since = partitions
+            .filter_map(|(key, progress)| progress.behind_since(lab.records.log(key), true))
+            .min()?;
+        Some(
+            lab.now()
+                .saturating_sub(since.max(self.deadlines_suspended_until)),
+        )
+    }
+
+    /// Notes that a client still waits for a response that was lost. If it is a member, the
+    /// group has not recovered.
+    pub(super) fn wait_for(&mut self, client: &str, now: Millis) {
+        self.deadlines_suspended_until = self.deadlines_suspended_until.max(now);
+        if self.members.values().any(|own| *own.client == *client) {
+            let open = self.recoveries.iter_mut();
+            for recovery in open.filter(|recovery| recovery.took_ms.is_none()) {
+                recovery.heard_after = recovery.heard_after.max(now);
+            }
+        }
     }
 
     pub(super) fn is_stable(&self, lab: &LabState<'_>) -> bool {
@@ -281,7 +309,7 @@ impl Group {
             self.partitions.get(key).is_none_or(|progress| {
                 let is_idle = || {
                     progress
-                        .waiting_since(lab.records.log(key), self.commits)
+                        .behind_since(lab.records.log(key), self.commits)
                         .is_none()
                 };
                 progress.is_released

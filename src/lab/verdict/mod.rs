@@ -1,6 +1,7 @@
 //! What the lab sees of real consumers, and its verdict on them. See docs/LAB.md, The verdict.
 
 mod conditions;
+mod coverage;
 mod group;
 mod history;
 mod offsets;
@@ -22,6 +23,7 @@ use orrery_model::sim::Simulation;
 use serde::Deserialize;
 
 pub use self::conditions::{Conditions, ProblemCode};
+pub(crate) use self::coverage::listed;
 use self::group::Group;
 pub use self::report::{FaultReport, GroupReport, Problem, Report, Status};
 use super::ConnectionId;
@@ -59,6 +61,15 @@ impl Default for Limits {
     }
 }
 
+/// Who has reported a record as processed, and how.
+#[derive(Clone, Copy)]
+pub(super) struct Reporter<'r> {
+    /// `None` for any that has fetched the record.
+    pub(super) group: Option<&'r str>,
+    /// Whether it gave the offset itself, and not an id from a value of the lab's producer.
+    pub(super) gives_offsets: bool,
+}
+
 /// The member that has sent a request.
 pub(super) struct Sender {
     pub(super) group: Arc<str>,
@@ -82,8 +93,16 @@ pub(super) struct Observer {
     pub(super) limits: Limits,
     /// When [`Self::check`] next has work.
     pub(super) due: Option<Millis>,
-    /// The instances that have ended by themselves, each with its exit code or signal.
-    exits: Vec<(u32, String)>,
+    /// How instances have ended, if by themselves or badly.
+    exits: Vec<(ProblemCode, Message)>,
+    /// The partitions that the lab's producer has written to.
+    pub(super) written: BTreeSet<PartitionKey>,
+    /// The topics that clients have asked for in vain.
+    pub(super) missing_topics: BTreeSet<Arc<str>>,
+    /// The client of each connection that waits for a lost response, and until when it may wait.
+    pub(super) hung: BTreeMap<ConnectionId, (Arc<str>, Millis)>,
+    /// Whether kaas has lost offsets that were committed in a transaction.
+    pub(super) has_lost_transactional_offsets: bool,
     pub(super) has_dropped_records: bool,
     /// The first fault that has tested nothing.
     pub(super) untested: Option<Message>,
@@ -109,6 +128,7 @@ impl Observer {
             partitions: 0,
         } = &event.what
         {
+            self.written.retain(|key| key.0 != *topic);
             for (key, groups) in self.readers.extract_if(.., |key, _| key.0 == *topic) {
                 for id in groups {
                     self.groups
@@ -154,7 +174,7 @@ impl Observer {
                 }
                 return;
             }
-            EventKind::GroupRemoved => {
+            _ if event.deletes_group() => {
                 return self.remove(&event.group.clone().unwrap_or_default());
             }
             _ => return,
@@ -238,20 +258,24 @@ impl Observer {
         });
     }
 
-    /// Notes that the application of a group, or of any that has fetched it, has processed a record.
+    /// Notes that a record has been processed.
     pub(super) fn process(
         &mut self,
-        id: Option<&str>,
+        reporter: Reporter<'_>,
         key: &PartitionKey,
         offset: i64,
         now: Millis,
     ) {
+        let readers = self.readers.get(key).map_or(0, BTreeSet::len);
+        let is_shared = reporter.group.is_none() && readers > 1;
         self.for_readers(key, &mut |group| {
-            if id.is_none_or(|id| *id == *group.id)
+            if reporter.group.is_none_or(|id| *id == *group.id)
                 && let Some(progress) = group.partitions.get_mut(key)
-                && progress.process(offset, now)
+                && progress.process(offset, is_shared, now)
             {
                 group.reported_topics.insert(key.0.clone());
+                group.shares_reports |= is_shared;
+                group.reports_offsets |= reporter.gives_offsets;
             }
         });
     }
@@ -315,18 +339,23 @@ impl Observer {
         }
     }
 
-    pub(super) fn add_exit(&mut self, instance: u32, status: &str) {
-        self.exits
-            .extend((self.exits.len() < EXITS_MAX).then(|| (instance, status.to_owned())));
+    pub(super) fn add_exit(&mut self, code: ProblemCode, text: Message) {
+        if self.exits.iter().filter(|(own, _)| *own == code).count() < EXITS_MAX {
+            self.exits.push((code, text));
+        }
     }
 
     pub(super) fn check(&mut self, lab: &LabState<'_>) {
         self.due = None;
+        self.hung.retain(|_, (_, until)| lab.now() < *until);
         for group in self
             .groups
             .values_mut()
             .filter(|group| !group.partitions.is_empty())
         {
+            for (client, _) in self.hung.values() {
+                group.wait_for(client, lab.now());
+            }
             group.check(lab, self.limits);
             group.sample(lab, self.limits);
             let is_urgent = group

@@ -43,6 +43,8 @@ pub(super) struct Progress {
     pub(super) fetched_at: Option<Millis>,
     /// When its position last changed.
     advanced_at: Millis,
+    /// The offset after the highest record that is known to be its own report, and when that came.
+    reported: Option<(i64, Millis)>,
     delivered: Offsets,
     processed: Offsets,
     /// Without the skipped and lost records that are still stored.
@@ -121,14 +123,16 @@ impl Progress {
         self.delivered.insert(range);
     }
 
-    /// Returns whether the group has fetched the record.
-    pub(super) fn process(&mut self, offset: i64, now: Millis) -> bool {
+    /// Returns whether the group has fetched the record. A shared report may be another group's,
+    /// so it is progress only where there is no commit to go by.
+    pub(super) fn process(&mut self, offset: i64, is_shared: bool, now: Millis) -> bool {
         let is_fetched = self.delivered.contains(offset);
         if is_fetched {
             self.counts.processed_again += u64::from(self.processed.contains(offset));
             self.processed.insert(offset..offset + 1);
-            if self.committed.is_none() {
-                self.advanced_at = now;
+            let is_new = self.reported.is_none_or(|(end, _)| offset >= end);
+            if is_new && (!is_shared || self.committed.is_none()) {
+                self.reported = Some((offset + 1, now));
             }
         }
         is_fetched
@@ -169,9 +173,23 @@ impl Progress {
 
     /// Since when records have waited without progress, if any do.
     pub(super) fn waiting_since(&self, log: &Log, commits: bool) -> Option<Millis> {
-        let next = log
-            .next_data(self.position(commits))
-            .filter(|_| !self.is_released)?;
+        let (end, at) = self.reported.unwrap_or_default();
+        let since = self.unread_since(self.position(commits).max(end), log)?;
+        Some(since.max(at))
+    }
+
+    /// Since when its position has stood before a record, whatever it has reported meanwhile.
+    pub(super) fn behind_since(&self, log: &Log, commits: bool) -> Option<Millis> {
+        self.unread_since(self.position(commits), log)
+    }
+
+    /// Whether a Fetch response has carried records of it to the group.
+    pub(super) const fn has_fetched(&self) -> bool {
+        self.counts.fetched > 0
+    }
+
+    fn unread_since(&self, offset: i64, log: &Log) -> Option<Millis> {
+        let next = log.next_data(offset).filter(|_| !self.is_released)?;
         (next.header.min_offset < log.last_stable_offset())
             .then(|| next.stored_at.max(self.advanced_at))
     }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::coverage::{Conclusion, Coverage};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration::tenths;
 use orrery_model::base::json::{quoted, shortened};
@@ -10,13 +11,10 @@ use orrery_model::base::time::Millis;
 use serde::Serialize;
 
 use super::conditions::{Conditions, ProblemCode};
-use super::group::{Group, Recovery, Wait};
-use super::{LabState, Limits, Observer};
+use super::group::{Group, Wait};
+use super::{LabState, Observer};
 use crate::keys;
 use crate::records::PartitionKey;
-
-/// A wait of this length may be the start of a stall.
-const DOUBTFUL_WAIT_MS: Millis = 10_000;
 
 /// How the real consumers have done so far. `npm/lab.d.ts` describes the fields.
 #[derive(Clone, Debug, Serialize)]
@@ -31,6 +29,8 @@ pub struct Report {
     pub problems: Vec<Problem>,
     #[serde(serialize_with = "Message::as_texts")]
     pub notes: Vec<Message>,
+    pub coverage: Coverage,
+    pub missing_topics: Vec<Arc<str>>,
 }
 
 /// Whether the conditions hold, worst first.
@@ -106,81 +106,48 @@ impl Observer {
                 .as_deref()
                 .is_none_or(|id| *id == *group.id)
         });
-        let groups = Vec::from_iter(judged.map(|group| group.report(conditions, self.limits, lab)));
-        let problems = Vec::from_iter(self.exits.iter().map(|(instance, status)| {
-            let text = Message::new(keys::LAB_PROBLEM_EXITED).with("instance", *instance);
-            Problem::new(
-                ProblemCode::Exited,
-                text.with("status", status.as_str()),
-                conditions,
-            )
-        }));
-        let has_consumed = |group: &&GroupReport| group.fetched != Some(0);
-        let failure = groups
-            .iter()
-            .find_map(|group| {
-                Some(group.named(
-                    keys::LAB_VERDICT_GROUP,
-                    &group.problems.iter().find(|own| own.fails)?.text,
-                ))
+        let groups = Vec::from_iter(judged.map(|group| group.report(conditions, self, lab)));
+        let exits = self.exits.iter();
+        let problems =
+            Vec::from_iter(exits.map(|(code, text)| Problem::new(*code, text.clone(), conditions)));
+        // An exit explains what its group has suffered since.
+        let exit = problems.iter().find(|own| own.fails);
+        let failure = exit.map(|own| own.text.clone()).or_else(|| {
+            groups.iter().find_map(|group| {
+                let problem = group.problems.iter().find(|own| own.fails)?;
+                Some(group.named(keys::LAB_VERDICT_GROUP, &problem.text))
             })
-            .or_else(|| Some(problems.iter().find(|own| own.fails)?.text.clone()));
-        let doubt = match groups.iter().any(|group| has_consumed(&group)) {
-            true => groups.iter().find_map(|group| {
-                Some(group.named(keys::LAB_VERDICT_GROUP, group.unknown.first()?))
-            }),
-            false => Some(keys::LAB_UNKNOWN_NO_RECORDS.into()),
+        });
+        let missing_topics = self.missing_topics.iter();
+        let missing_topics = missing_topics.filter(|name| !lab.topology.topics.contains_key(*name));
+        let missing_topics = Vec::from_iter(missing_topics.cloned());
+        let coverage = self.coverage(&groups, &missing_topics, conditions, lab);
+        let because = |key, reason: Option<&Message>| {
+            Message::new(key).with("reason", Vec::from_iter(reason.cloned()))
         };
-        let (status, exit_code, headline) = match (failure, doubt.or_else(|| self.untested.clone()))
-        {
-            (Some(reason), _) => (
+        let (status, exit_code, headline) = match coverage.conclude(failure.is_some()) {
+            _ if conditions.is_empty() => (Status::Passed, 0, keys::LAB_VERDICT_UNCHECKED.into()),
+            Conclusion::Failed => (
                 Status::Failed,
                 1,
-                Message::new(keys::LAB_VERDICT_FAILED).with("reason", vec![reason]),
+                because(keys::LAB_VERDICT_FAILED, failure.as_ref()),
             ),
-            _ if conditions.is_empty() => (Status::Passed, 0, keys::LAB_VERDICT_UNCHECKED.into()),
-            (_, Some(reason)) => (
+            Conclusion::Unknown => (
                 Status::Unknown,
                 2,
-                Message::new(keys::LAB_VERDICT_UNKNOWN).with("reason", vec![reason]),
+                because(keys::LAB_VERDICT_UNKNOWN, coverage.missing.first()),
             ),
-            _ => (Status::Passed, 0, keys::LAB_VERDICT_PASSED.into()),
+            Conclusion::Passed(_) => (Status::Passed, 0, keys::LAB_VERDICT_PASSED.into()),
         };
-        let notes = [
-            (
-                groups
-                    .iter()
-                    .filter(has_consumed)
-                    .any(|group| group.lost.is_none())
-                    && !conditions.names(ProblemCode::Lost),
-                keys::LAB_NOTE_FETCHED,
-            ),
-            (
-                groups.iter().any(|group| group.lost == Some(0)),
-                keys::LAB_NOTE_CHANCE,
-            ),
-            (
-                groups.iter().any(|group| group.fetched.is_none()),
-                keys::LAB_NOTE_SHARED_CLIENT,
-            ),
-            (
-                self.groups
-                    .values()
-                    .any(|group| !group.commits && !group.partitions.is_empty()),
-                keys::LAB_NOTE_NO_COMMITS,
-            ),
-            (self.has_dropped_records, keys::LAB_RECORDS_DROPPED),
-        ];
         Report {
             status,
             exit_code,
             headline,
-            notes: notes
-                .into_iter()
-                .filter_map(|(applies, key)| applies.then_some(Message::new(key)))
-                .collect(),
             groups,
             problems,
+            notes: coverage.assumed.clone(),
+            coverage,
+            missing_topics,
         }
     }
 }
@@ -196,7 +163,7 @@ impl Problem {
 }
 
 impl GroupReport {
-    fn named(&self, key: Key, reason: &Message) -> Message {
+    pub(super) fn named(&self, key: Key, reason: &Message) -> Message {
         Message::new(key)
             .with("group", quoted(&shortened(&self.group_id)))
             .with("reason", vec![reason.clone()])
@@ -204,7 +171,13 @@ impl GroupReport {
 }
 
 impl Group {
-    fn report(&self, conditions: &Conditions, limits: Limits, lab: &LabState<'_>) -> GroupReport {
+    fn report(
+        &self,
+        conditions: &Conditions,
+        observer: &Observer,
+        lab: &LabState<'_>,
+    ) -> GroupReport {
+        let limits = observer.limits;
         let (counts, blocked_ms) = (self.counts(lab), self.blocked_ms(lab));
         let known = (!self.shares_client_id).then_some(counts);
         let processed = known.filter(|_| !self.reported_topics.is_empty());
@@ -227,7 +200,7 @@ impl Group {
                 .partitions
                 .iter()
                 .all(|(key, own)| own.is_caught_up(lab.records.log(key), self.commits)),
-            is_stuck: blocked_ms >= Some(limits.recovery_ms)
+            is_stuck: blocked_ms.max(self.uncommitted_ms(lab)) >= Some(limits.recovery_ms)
                 || self.stall.is_some()
                 || self.longest_unconsumed.is_some()
                 || self.recoveries.iter().any(|own| own.is_overdue),
@@ -242,8 +215,13 @@ impl Group {
             fetched: known.map(|counts| counts.fetched),
             fetched_again: known.map(|counts| counts.fetched_again),
             skipped: known.map(|counts| counts.skipped),
-            processed_again: processed.map(|counts| counts.processed_again),
-            lost: processed.map(|counts| counts.lost),
+            processed_again: processed
+                .filter(|_| !self.shares_reports)
+                .map(|counts| counts.processed_again),
+            // A record that no group has reported is lost, whoever has reported the others.
+            lost: processed
+                .map(|counts| counts.lost)
+                .filter(|lost| *lost > 0 || !self.shares_reports),
             dropped: counts.dropped,
             two_owners: known.map(|_| contested.map(|(key, _)| name(key)).collect()),
             faults: faults.collect(),
@@ -254,7 +232,7 @@ impl Group {
         report.problems = problems
             .filter_map(|(code, text)| Some(Problem::new(code, text?, conditions)))
             .collect();
-        report.unknown = self.doubts(&report, conditions, blocked_ms);
+        report.unknown = self.doubts(&report, conditions, observer, lab);
         if report.problems.iter().any(|problem| problem.fails) {
             report.status = Status::Failed;
         } else if !report.unknown.is_empty() {
@@ -334,56 +312,8 @@ impl Group {
             ),
         ]
     }
-
-    /// Why the conditions cannot be said to hold.
-    fn doubts(
-        &self,
-        report: &GroupReport,
-        conditions: &Conditions,
-        blocked_ms: Option<Millis>,
-    ) -> Vec<Message> {
-        use ProblemCode::{Lost, Repeated, Skipped, Stalled, TwoOwners, Unconsumed, Unrecovered};
-        let checks = |codes: &[ProblemCode]| codes.iter().any(|code| conditions.fails_on(*code));
-        let is_open = |recovery: &Recovery| recovery.took_ms.is_none() && !recovery.is_overdue;
-        let is_waiting = report.waiting_ms >= Some(DOUBTFUL_WAIT_MS)
-            && self.stall.is_none()
-            && self.longest_unconsumed.is_none();
-        // librdkafka keeps fetching for an application that hangs.
-        let only_fetches =
-            report.fetched != Some(0) && !self.commits && self.reported_topics.is_empty();
-        let doubts = [
-            (
-                only_fetches && checks(&[Stalled]),
-                keys::LAB_UNKNOWN_ONLY_FETCHES,
-            ),
-            (
-                blocked_ms >= Some(DOUBTFUL_WAIT_MS) && checks(&[Stalled, Unconsumed]),
-                keys::LAB_UNKNOWN_TRANSACTION,
-            ),
-            (
-                self.recoveries.iter().any(is_open) && checks(&[Unrecovered]),
-                keys::LAB_UNKNOWN_RECOVERING,
-            ),
-            (
-                is_waiting && !self.is_recovering() && checks(&[Stalled, Unconsumed]),
-                keys::LAB_UNKNOWN_WAITING,
-            ),
-            (
-                self.shares_client_id && checks(&[Skipped, Lost, Repeated, TwoOwners]),
-                keys::LAB_UNKNOWN_COUNTS,
-            ),
-            (
-                self.reported_topics.is_empty() && conditions.names(Lost),
-                keys::LAB_UNKNOWN_PROCESSING,
-            ),
-        ];
-        doubts
-            .into_iter()
-            .filter_map(|(applies, key)| applies.then_some(Message::new(key)))
-            .collect()
-    }
 }
 
-fn name((topic, index): &PartitionKey) -> String {
+pub(super) fn name((topic, index): &PartitionKey) -> String {
     format!("{topic}-{index}")
 }

@@ -17,6 +17,13 @@ impl Report {
         self.problems
             .iter()
             .for_each(|own| add("  ", &problem(own)));
+        // Each group's paragraph has its own doubts, and the headline has the first of all.
+        let reasons = self.coverage.missing.iter();
+        for reason in reasons.skip(usize::from(self.status == Status::Unknown)) {
+            if self.status != Status::Passed && reason.key != keys::LAB_VERDICT_GROUP {
+                add("  ", &unknown(reason));
+            }
+        }
         for group in &self.groups {
             let title = Message::new(keys::LAB_TEXT_GROUP)
                 .with("group", quoted(&shortened(&group.group_id)));
@@ -59,17 +66,21 @@ fn lines(group: &GroupReport) -> impl Iterator<Item = Message> {
         line.with("fault", quoted(&fault.fault))
             .with("at", tenths_passed(fault.at_ms))
     });
-    let unknown = group
+    let doubts = group
         .unknown
         .iter()
         .filter(|_| group.status != Status::Failed)
-        .map(|reason| Message::new(keys::LAB_VERDICT_UNKNOWN).with("reason", vec![reason.clone()]));
+        .map(unknown);
     figures
         .into_iter()
         .flatten()
         .chain(faults)
         .chain(group.problems.iter().map(problem))
-        .chain(unknown)
+        .chain(doubts)
+}
+
+fn unknown(reason: &Message) -> Message {
+    Message::new(keys::LAB_VERDICT_UNKNOWN).with("reason", vec![reason.clone()])
 }
 
 fn problem(problem: &Problem) -> Message {

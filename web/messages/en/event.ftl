@@ -38,6 +38,7 @@ event-group-lost = dropped the group; new coordinator: { $to }
 event-group-dropped = dropped the group from memory
 event-group-gained = became the coordinator; previous: { $from }
 event-group-deleted = deleted the group
+event-group-replaced = replaced the empty group with a classic one, and kept its offsets
 event-group-loaded = loaded the group: { $state }, generation { $generation }
 event-partition-leader = new leader of { $count ->
     [one] 1 partition

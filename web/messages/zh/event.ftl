@@ -37,6 +37,7 @@ event-group-lost = 清除该组；新协调器：{ $to }
 event-group-dropped = 从内存中清除该组
 event-group-gained = 成为协调器；原协调器：{ $from }
 event-group-deleted = 删除该组
+event-group-replaced = 用 classic 组替换了这个空组，并保留其 Offset
 event-group-loaded = 加载该组：{ $state }，第 { $generation } 代
 event-partition-leader = __consumer_offsets 的 { $count } 个分区的新 leader：{ $to }
 event-topic = 主题 { $topic } { $count ->

@@ -14,8 +14,9 @@ use crate::kafka::group::{self as classic, Group};
 use crate::kafka::rules;
 use crate::kafka::shard::Shard;
 use crate::protocol::api::consumer_group::{GroupType, PROTOCOL_TYPE};
-use crate::protocol::event::EventKind;
+use crate::protocol::event::{Event, EventKind};
 use crate::protocol::group::GroupState;
+use crate::protocol::rules::RuleId;
 
 impl ConsumerGroup {
     /// Returns whether the group becomes classic when these members leave and `joining` classic
@@ -133,6 +134,15 @@ impl Shard {
     ) {
         self.consumers.forget(id, self.store.position());
         context.emit(Some(id), EventKind::GroupRemoved, rules::DOWNGRADE);
+    }
+}
+
+impl Event {
+    /// Whether a group is gone, and with it its offsets. An empty consumer group that gives way to
+    /// a classic one is removed too, but keeps them.
+    #[must_use]
+    pub fn deletes_group(&self) -> bool {
+        self.what == EventKind::GroupRemoved && self.rule != RuleId::Coordinator(rules::DOWNGRADE)
     }
 }
 

@@ -93,7 +93,7 @@ pub(super) fn known_groups(
     {
         match (&event.what, &event.group) {
             (EventKind::GroupCreated, Some(group)) => groups.insert(group.clone()),
-            (EventKind::GroupRemoved, Some(group)) => groups.remove(group),
+            (_, Some(group)) if event.deletes_group() => groups.remove(group),
             _ => continue,
         };
     }

@@ -56,7 +56,8 @@ pub fn event_sentence(event: &Event) -> Say {
         Kind::GroupLost { to, .. } => say(keys::EVENT_GROUP_LOST).name("to", &broker(to)),
         Kind::GroupRelinquished { .. } | Kind::GroupUnloaded => say(keys::EVENT_GROUP_DROPPED),
         Kind::GroupGained { from, .. } => say(keys::EVENT_GROUP_GAINED).name("from", &broker(from)),
-        Kind::GroupRemoved => say(keys::EVENT_GROUP_DELETED),
+        Kind::GroupRemoved if event.deletes_group() => say(keys::EVENT_GROUP_DELETED),
+        Kind::GroupRemoved => say(keys::EVENT_GROUP_REPLACED),
         Kind::GroupLoaded { state, generation } => say(keys::EVENT_GROUP_LOADED)
             .arg("state", state)
             .arg("generation", generation),
