@@ -14,6 +14,9 @@ use crate::keys;
 
 const VALUE_BYTES_MAX: usize = 1_000;
 const LONG_MAX: &str = "9223372036854775807";
+const MAX_COMPACTION_LAG: &str = "max.compaction.lag.ms";
+const MIN_COMPACTION_LAG: &str = "min.compaction.lag.ms";
+const REMOTE_STORAGE: &str = "remote.storage.enable";
 const MAX_MESSAGE_BYTES: &str = "max.message.bytes";
 const MIN_ISR: &str = "min.insync.replicas";
 const TIMESTAMP_TYPE: &str = "message.timestamp.type";
@@ -24,38 +27,43 @@ pub(super) enum Kind {
     Flag,
     /// With its least value.
     Int(i64),
+    /// A compression level from the first value to the second, or the default.
+    Level(i32, i32),
     Long(i64),
     Ratio,
     OneOf(&'static str),
-    /// Any words, if none are given.
     List(&'static str),
+    /// `*`, or a list of `PARTITION:BROKER`.
+    Replicas,
 }
 
 /// Each topic setting with its default. Source: Apache Kafka 4.4.0, LogConfig.java.
-pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 33] = [
+pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 37] = [
     ("cleanup.policy", "delete", Kind::List("compact delete")),
-    ("compression.gzip.level", "-1", Kind::Int(-1)),
-    ("compression.lz4.level", "9", Kind::Int(1)),
+    ("compression.gzip.level", "-1", Kind::Level(1, 9)),
+    ("compression.lz4.level", "9", Kind::Level(1, 17)),
     (
         "compression.type",
         "producer",
         Kind::OneOf("uncompressed zstd lz4 snappy gzip producer"),
     ),
-    ("compression.zstd.level", "3", Kind::Int(-131_072)),
+    ("compression.zstd.level", "3", Kind::Level(-131_072, 22)),
     ("delete.retention.ms", "86400000", Kind::Long(0)),
+    ("errors.deadletterqueue.group.enable", "false", Kind::Flag),
     ("file.delete.delay.ms", "60000", Kind::Long(0)),
     ("flush.messages", LONG_MAX, Kind::Long(1)),
     ("flush.ms", LONG_MAX, Kind::Long(0)),
     (
         "follower.replication.throttled.replicas",
         "",
-        Kind::List(""),
+        Kind::Replicas,
     ),
     ("index.interval.bytes", "4096", Kind::Int(0)),
-    ("leader.replication.throttled.replicas", "", Kind::List("")),
+    ("leader.replication.throttled.replicas", "", Kind::Replicas),
     ("local.retention.bytes", "-2", Kind::Long(-2)),
     ("local.retention.ms", "-2", Kind::Long(-2)),
-    ("max.compaction.lag.ms", LONG_MAX, Kind::Long(1)),
+    (MAX_COMPACTION_LAG, LONG_MAX, Kind::Long(1)),
+    ("max.decompressed.message.bytes", "2147483639", Kind::Int(1)),
     (MAX_MESSAGE_BYTES, "", Kind::Int(0)),
     ("message.timestamp.after.max.ms", "3600000", Kind::Long(0)),
     ("message.timestamp.before.max.ms", LONG_MAX, Kind::Long(0)),
@@ -65,12 +73,14 @@ pub(super) const TOPIC_SETTINGS: [(&str, &str, Kind); 33] = [
         Kind::OneOf("CreateTime LogAppendTime"),
     ),
     ("min.cleanable.dirty.ratio", "0.5", Kind::Ratio),
-    ("min.compaction.lag.ms", "0", Kind::Long(0)),
+    (MIN_COMPACTION_LAG, "0", Kind::Long(0)),
     (MIN_ISR, "", Kind::Int(1)),
     ("preallocate", "false", Kind::Flag),
+    ("remote.copy.lag.bytes", "-1", Kind::Long(-1)),
+    ("remote.copy.lag.ms", "0", Kind::Long(-1)),
     ("remote.log.copy.disable", "false", Kind::Flag),
     ("remote.log.delete.on.disable", "false", Kind::Flag),
-    ("remote.storage.enable", "false", Kind::Flag),
+    (REMOTE_STORAGE, "false", Kind::Flag),
     ("retention.bytes", "-1", Kind::Long(i64::MIN)),
     ("retention.ms", "604800000", Kind::Long(-1)),
     ("segment.bytes", "1073741824", Kind::Int(1 << 20)),
@@ -197,7 +207,7 @@ pub(super) fn find(name: &str) -> Result<(&'static str, &'static str, Kind), Mes
 
 /// Checks a topic's setting.
 pub(super) fn checked(name: &str, value: Option<&str>) -> Result<(&'static str, String), Message> {
-    let (name, _, kind) = find(name)?;
+    let (name, default, kind) = find(name)?;
     let is_among = |words: &str, word: &str| words.split(' ').any(|own| own == word);
     let is_valid = |value: &&str| match kind {
         _ if value.len() > VALUE_BYTES_MAX => false,
@@ -205,12 +215,19 @@ pub(super) fn checked(name: &str, value: Option<&str>) -> Result<(&'static str, 
         Kind::Int(least) => value
             .parse::<i32>()
             .is_ok_and(|number| i64::from(number) >= least),
+        Kind::Level(least, most) => {
+            *value == default
+                || value
+                    .parse()
+                    .is_ok_and(|level| (least..=most).contains(&level))
+        }
         Kind::Long(least) => value.parse::<i64>().is_ok_and(|number| number >= least),
         Kind::Ratio => value
             .parse::<f64>()
             .is_ok_and(|ratio| (0.0..=1.0).contains(&ratio)),
         Kind::OneOf(words) => is_among(words, value),
-        Kind::List(words) => words.is_empty() || items(value).all(|item| is_among(words, item)),
+        Kind::List(words) => items(value).all(|item| is_among(words, item)),
+        Kind::Replicas => *value == "*" || items(value).all(is_replica),
     };
     let valid = value.map(str::trim).filter(is_valid);
     valid.map(|value| (name, value.to_owned())).ok_or_else(|| {
@@ -218,6 +235,26 @@ pub(super) fn checked(name: &str, value: Option<&str>) -> Result<(&'static str, 
             .with("name", name)
             .with("value", value.map_or_else(|| "null".to_owned(), brief_text))
     })
+}
+
+fn is_replica(item: &str) -> bool {
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    item.split_once(':')
+        .is_some_and(|(partition, broker)| is_number(partition) && is_number(broker))
+}
+
+/// Checks what only a topic's settings together, or the broker's, can show.
+pub(super) fn check_together(overrides: &Overrides) -> Result<(), Message> {
+    let number = |name| overrides.get(name)?.parse::<i64>().ok();
+    let lags = number(MIN_COMPACTION_LAG).zip(number(MAX_COMPACTION_LAG));
+    if lags.is_some_and(|(least, most)| least > most) {
+        return Err(keys::LAB_TOPIC_COMPACTION_LAG.into());
+    }
+    let remote = overrides.get(REMOTE_STORAGE);
+    if remote.is_some_and(|value| value.eq_ignore_ascii_case("true")) {
+        return Err(keys::LAB_TOPIC_REMOTE_STORAGE.into());
+    }
+    Ok(())
 }
 
 /// The items of a setting that is a list.

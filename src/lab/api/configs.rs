@@ -93,10 +93,10 @@ pub(super) fn of_topic(
         entry.with_config_type(match kind {
             Kind::Flag => 1,
             Kind::OneOf(_) => 2,
-            Kind::Int(_) => 3,
+            Kind::Int(_) | Kind::Level(..) => 3,
             Kind::Long(_) => 5,
             Kind::Ratio => 6,
-            Kind::List(_) => 7,
+            Kind::List(_) | Kind::Replicas => 7,
         })
     })
 }
@@ -167,7 +167,7 @@ fn change(overrides: &mut Overrides, config: &AlterableConfig) -> Result<(), Mes
             return Ok(());
         }
         (SET, _, value) => value.map(str::to_owned),
-        (operation @ (APPEND | SUBTRACT), Kind::List(_), Some(value)) => {
+        (operation @ (APPEND | SUBTRACT), Kind::List(_) | Kind::Replicas, Some(value)) => {
             let current = settings::items(overrides.get(name).map_or(default, String::as_str));
             let others = current.filter(|item| settings::items(value).all(|given| given != *item));
             let added = settings::items(value).filter(|_| operation == APPEND);
@@ -186,6 +186,7 @@ fn store(
     overrides: Result<Overrides, Message>,
     validate_only: bool,
 ) -> (i16, Option<StrBytes>) {
+    let overrides = overrides.and_then(|all| settings::check_together(&all).map(|()| all));
     let (error, reason) = match overrides {
         _ if resource != TOPIC_RESOURCE => (
             ResponseError::InvalidRequest,

@@ -84,6 +84,7 @@ fn create_one(
         let checked = settings::checked(&config.name, config.value.as_deref());
         checked.map(|setting| overrides.extend([setting])).err()
     });
+    let invalid = invalid.or_else(|| settings::check_together(&overrides).err());
     let change = check_replication(backend, topic)
         .and_then(|()| creation(backend, name, count))
         .and_then(|step| {
@@ -178,7 +179,12 @@ fn creation(backend: &Backend, name: &str, partitions: i32) -> Change {
     if backend.topology.topics.contains_key(name) {
         return Err(ResponseError::TopicAlreadyExists);
     }
-    if name == OFFSETS_TOPIC || check_topic_name(name).is_err() {
+    // Kafka's metric names have `_` for both characters.
+    let metric = |name: &str| name.replace('.', "_");
+    let collides = backend.flavor == Flavor::Kafka
+        && name.contains(['.', '_'])
+        && (backend.topology.topics.keys()).any(|other| metric(other) == metric(name));
+    if collides || name == OFFSETS_TOPIC || check_topic_name(name).is_err() {
         return Err(ResponseError::InvalidTopicException);
     }
     within_limits(

@@ -1,4 +1,4 @@
-//! Apache Kafka's transaction coordinator, with `transaction.version=1`.
+//! Apache Kafka's transaction coordinator, as a default broker answers the request versions before KIP-890.
 //!
 //! Its state survives the failure of any broker. The simulation sees only the offsets of a
 //! transaction and their marker.
