@@ -298,7 +298,7 @@ fn advice_does_not_go_beyond_the_facts() {
     };
     let stall = text(&advice(Cause::PollTimeout, &hours));
     assert!(
-        stall.contains("assumes the Java client") && !stall.contains("Suggested"),
+        stall.contains("does not show which client") && !stall.contains("Suggested"),
         "{stall}"
     );
     for detail in [Detail::MissingOffsetsTopic, Detail::WriteRejected] {
@@ -316,7 +316,10 @@ fn advice_does_not_go_beyond_the_facts() {
 fn a_value_is_given_only_if_the_facts_determine_it() {
     const DAY_MS: u64 = 86_400_000;
     let facts = |change: fn(&mut Facts)| {
-        let mut facts = Facts::default();
+        let mut facts = Facts {
+            client: Some(ClientLibrary::Java),
+            ..Facts::default()
+        };
         change(&mut facts);
         facts
     };

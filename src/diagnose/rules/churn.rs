@@ -32,12 +32,13 @@ pub(super) fn check(group: &mut Group<'_>) {
     for chain in memberships.chunk_by(|one, next| next.joined.at - one.left.at <= SHORT_MS) {
         let [first, .., last] = chain else { continue };
         // A start, a crash, a roll and the final stop are three memberships, but two restarts.
+        // The last end counts as a third if another join follows, or if a loop has timed them all.
         let next = group.index.next(
             &[Signal::Added, Signal::Joined, Signal::Joining],
             &last.left,
         );
         let has_returned = next.is_some_and(|next| next.at - last.left.at <= SHORT_MS);
-        if chain.len() + usize::from(has_returned) <= CHAIN_MIN {
+        if chain.len() + usize::from(has_returned || are_alike(chain)) <= CHAIN_MIN {
             continue;
         }
         let is_one_client = first.joined.client().is_some()
@@ -69,6 +70,15 @@ pub(super) fn check(group: &mut Group<'_>) {
                 .lasting(period_ms),
         );
     }
+}
+
+/// Whether the memberships differ in length by at most a quarter.
+fn are_alike(chain: &[Membership<'_>]) -> bool {
+    let lengths = chain.iter().map(|one| one.left.at - one.joined.at);
+    let (shortest, longest) = (lengths.clone().min(), lengths.max());
+    shortest
+        .zip(longest)
+        .is_some_and(|(shortest, longest)| 4 * longest <= 5 * shortest)
 }
 
 /// The most short memberships that do not overlap.

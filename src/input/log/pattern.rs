@@ -1,5 +1,6 @@
 //! The table of known messages, and the prefilter that selects the rows to try on a line.
 
+use std::ops::Range;
 use std::sync::LazyLock;
 
 use aho_corasick::Anchored;
@@ -174,6 +175,7 @@ impl Pattern {
                 .unwrap_or(before);
             let after = text.get(range.end..)?;
             after.starts_with(|mark: char| mark.is_ascii_lowercase() || mark == '=')
+                || self.is_within_longer_name(text, &range)
                 || self.text.starts_with(char::is_lowercase)
                     && before
                         .ends_with(|mark: char| mark.is_ascii_alphanumeric() || "_-".contains(mark))
@@ -183,6 +185,19 @@ impl Pattern {
             captures,
             range,
         })
+    }
+
+    /// Whether the word around a match spells another error, as `NoReassignmentInProgress` does.
+    fn is_within_longer_name(&self, text: &str, range: &Range<usize>) -> bool {
+        let is_word = |mark: char| mark.is_ascii_alphanumeric() || mark == '_';
+        let (before, after) = (text.get(..range.start), text.get(range.end..));
+        let start = before.unwrap_or_default().trim_end_matches(is_word).len();
+        let end = text.len() - after.unwrap_or_default().trim_start_matches(is_word).len();
+        let word = text.get(start..end).unwrap_or_default();
+        let mut spellings = kafka_errors().iter().flat_map(|error| &error.spellings);
+        word != self.text
+            && spellings
+                .any(|own| own != self.text && own.contains(self.text) && word.contains(own))
     }
 
     /// Whether it is the name of an error in another spelling than Kafka's.

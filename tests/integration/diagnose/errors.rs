@@ -225,7 +225,8 @@ fn advice_suits_the_system_and_the_client() {
         );
         assert!(!text(cause, &on(Some(Flavor::Kaas))).contains("--topic TOPIC:PARTITION"));
     }
-    assert!(text(Cause::CoordinatorMoved, &on(None)).contains("can lose committed offsets"));
+    let on_kaas = text(Cause::CoordinatorMoved, &on(Some(Flavor::Kaas)));
+    assert!(on_kaas.contains("can lose committed offsets"));
 
     let of = |client| Facts {
         client: Some(client),
