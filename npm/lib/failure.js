@@ -35,7 +35,8 @@ export function asFailure(thrown) {
  */
 export function notLoaded(url, cause) {
   const message =
-    `${url} could not be loaded as WebAssembly. Serve the package's core.wasm at that address, ` +
+    `${url} could not be loaded as WebAssembly (${cause instanceof Error ? cause.message : cause}). ` +
+    "Serve the package's core.wasm at that address, " +
     'or import "kaas-orrery/inline". With Vite, add optimizeDeps: { exclude: ["kaas-orrery"] } to its configuration.';
   return Object.assign(new OrreryError(message, { code: "wasm-load" }), { cause });
 }

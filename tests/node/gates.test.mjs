@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { analyze, diff, readVolume } from "kaas-orrery";
+import { analyze, diff, plan, readVolume } from "kaas-orrery";
 import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = folder();
@@ -115,4 +115,21 @@ test("messages claim no more than is known", () => {
   assert.match(run("analyze", "--explain=broker-stopped-committing").stdout, /<BROKER> may be.*stand for values/s);
   writeFileSync(join(cwd, "cut.tgz"), readFileSync(FROZEN).subarray(0, 20));
   assert.match(run("analyze", "cut.tgz").stderr, /cut off or damaged; copy/);
+});
+
+test("--fail-on no-go passes only a plan that is a go, in command and library", async () => {
+  const cases = [
+    [HEALTHY, { restart: "kaas-1" }, 0],
+    [HEALTHY, { down: "kaas-0,kaas-1,kaas-2" }, 1],
+    [FROZEN, { restart: "kaas-0" }, 2],
+  ];
+  for (const [path, change, status] of cases) {
+    const [[name, brokers]] = Object.entries(change);
+    const flags = brokers.split(",").map((broker) => `--${name}=${broker}`);
+    const result = run("plan", path, ...flags, "--fail-on=no-go");
+    assert.equal(result.status, status, result.stdout + result.stderr);
+    const steps = brokers.split(",").map((broker) => ({ [name]: broker }));
+    const [gate] = plan(await readVolume(path), steps, { failOn: "no-go" }).gates;
+    assert.deepEqual([gate.metric, gate.passed], ["no-go", status === 0]);
+  }
 });

@@ -133,6 +133,22 @@ test("diff compares the lag in two tables", () => {
   assert.throws(() => diff([], after), { code: "diff-mixed" });
 });
 
+test("diff fails on a stalled group only if asked to, and passes only what it has compared", () => {
+  const before = described(0, 9000);
+  const path = join(folder(), "before.json");
+  writeFileSync(path, before);
+  for (const [after, status] of [
+    [described(4000, 10_000), 0],
+    [described(0, 10_000), 1],
+    [described(4000, 10_000).replaceAll("billing", "audit"), 2],
+  ]) {
+    const command = (...flags) => cli(["diff", path, "-", ...flags], { input: after }).status;
+    assert.deepEqual([command(), command("--fail-on", "stalled")], [0, status]);
+    assert.equal(diff(before, after, { failOn: "stalled" }).gate.exitCode, status);
+  }
+  assert.throws(() => diff(before, before, { failOn: "lag>1" }), { code: "gate-trend-invalid" });
+});
+
 test("a path in place of content names the function that reads it", () => {
   const calls = [
     () => analyze("/data"),

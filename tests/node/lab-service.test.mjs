@@ -108,6 +108,55 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
     assert.match(logs.join("\n"), /"crash instance" was not played/);
   });
 
+  test("that exits is failed at once", async (t) => {
+    const faults = ["fail OffsetCommit with GROUP_AUTHORIZATION_FAILED for 1h", "wait 1h"];
+    const { report, logs } = await judge(t, "exits-on-error", { faults });
+    assert.equal(report.headline, "Failed: instance 1 ended by itself (exit code 3).");
+    assert.match(logs.join("\n"), /^Problem: instance 1 ended by itself.*"wait 1h" was not played/ms);
+  });
+
+  for (const [defect, text] of [
+    ["ignores-sigterm", "instance 1 did not stop on SIGTERM in time, and was killed."],
+    ["fails-to-stop", "instance 1 failed while it stopped (exit code 1)."],
+  ]) {
+    test(`that ${defect} has that said`, async (t) => {
+      const { lab, report, logs } = await judge(t, defect, {});
+      assert.deepEqual(report.problems, [{ code: "unclean-stop", fails: false, text }]);
+      assert.ok(logs.includes(`Problem: ${text}`), logs.join("\n"));
+      assert.equal(lab.report({ failOn: "unclean-stop" }).status, "failed");
+      await assert.rejects(lab.run({ command: SERVICE }), { code: "lab-second-run" });
+    });
+  }
+
+  test("that asks for a missing topic is told so, and waited for until the timeout", async (t) => {
+    const config = { "auto.create.topics.enable": false };
+    const { lab, logs, admin } = await labWithClients(t, { ...CLUSTER, config });
+    await assert.rejects((await admin()).fetchTopicMetadata({ topics: ["event"] }));
+    assert.match(logs[0], /asked for the topic "event", which does not exist\. The lab has \["events"\]/);
+    const idle = [process.execPath, "-e", "setInterval(() => {}, 1000)"];
+    const message = /not stable after 0\.5 s.*do not exist: "event"/;
+    await assert.rejects(lab.run({ command: idle, timeoutMs: 500 }), { code: "lab-timeout", message });
+  });
+
+  test("that needs the stopped broker is not waited for without end", async (t) => {
+    const config = { ...CLUSTER.config, "min.insync.replicas": 3 };
+    const { lab, consumer } = await labWithClients(t, { ...CLUSTER, config, recoveryMs: 1000 });
+    await consumer("billing", "a");
+    lab.produce({ events: 20 });
+    await until(t, () => lab.report().groups[0].hasCommitted);
+    await lab.play("shutdown coordinator");
+    assert.ok(lab.brokers.every(({ up }) => up));
+  });
+
+  test("in Python prints without a buffer, and one that prints nothing cannot pass", async (t) => {
+    const { lab } = await labWithClients(t, CLUSTER);
+    const lines = [];
+    const output = (line) => lines.push(line);
+    const report = await lab.run({ command: [...SERVICE, "silent"], printsRecords: true, output });
+    assert.ok(lines.includes(`PYTHONUNBUFFERED=${process.env.PYTHONUNBUFFERED ?? 1}`));
+    assert.match(report.headline, /^Unknown: .*has not reported any record/);
+  });
+
   test("in this process has its repeated and skipped records counted", async (t) => {
     const { lab, ...clients } = await labWithClients(t, { ...CLUSTER, topics: { events: 1 } });
     const seen = [];
@@ -145,7 +194,8 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
   });
 
   for (const [name, flags, exitCode, message] of [
-    ["an interrupt", [], 130, /interrupted, so there is no verdict/],
+    ["SIGINT", [], 130, /interrupted, so there is no verdict/],
+    ["SIGQUIT", [], 130, /interrupted, so there is no verdict/],
     ["the timeout", ["--timeout", "8s"], 2, /did not end within 8 s/],
   ]) {
     test(`is ended at ${name}`, async () => {
@@ -153,7 +203,7 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
       const [exit, lines] = [once(lab, "exit"), []];
       for await (const line of createInterface(lab.stderr)) {
         lines.push(line);
-        if (flags.length === 0 && line.startsWith("Playing")) lab.kill("SIGINT");
+        if (flags.length === 0 && line.startsWith("Playing")) lab.kill(name);
       }
       assert.equal((await exit)[0], exitCode);
       assert.match(lines.join("\n"), message);

@@ -53,6 +53,34 @@ test("a topic's settings are validated, kept, altered and applied", async (t) =>
   assert.equal((await send(1))[0].baseOffset, "2");
 });
 
+test("topics and settings are accepted and rejected as by Kafka 4.4.0", async (t) => {
+  const admin = await (await labWithClients(t, { flavor: "kafka" })).admin();
+  const create = (topic, settings = {}) => admin.createTopics({ topics: [{ topic, configEntries: entries(settings) }] });
+  for (const settings of [
+    { "compression.gzip.level": "0" },
+    { "compression.gzip.level": "10" },
+    { "compression.lz4.level": "18" },
+    { "compression.zstd.level": "23" },
+    { "min.compaction.lag.ms": "2", "max.compaction.lag.ms": "1" },
+    { "remote.storage.enable": "true" },
+    { "leader.replication.throttled.replicas": "0-1" },
+  ]) {
+    await assert.rejects(create("x.y", settings), hasType("INVALID_CONFIG"), JSON.stringify(settings));
+  }
+  await create("x.y", {
+    "compression.gzip.level": "-1",
+    "errors.deadletterqueue.group.enable": "false",
+    "follower.replication.throttled.replicas": "*",
+    "leader.replication.throttled.replicas": "0:1,1:2",
+    "max.decompressed.message.bytes": "1000000",
+    "remote.copy.lag.bytes": "-1",
+    "remote.copy.lag.ms": "0",
+  });
+  await assert.rejects(create("x_y"), hasType("INVALID_TOPIC_EXCEPTION"));
+  const { resources } = await admin.describeConfigs({ resources: [{ type: TOPIC, name: "x.y" }] });
+  assert.equal(resources[0].configEntries.length, 37);
+});
+
 test("member ids differ between labs, unless the saved seed is given", async (t) => {
   async function join(seed) {
     const config = { "group.initial.rebalance.delay.ms": 0 };

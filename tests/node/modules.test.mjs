@@ -66,12 +66,13 @@ test("browser.js fetches the module once, however often init() is called", () =>
 test("browser.js can repeat init() after a failed fetch", () => {
   const script = `
     globalThis.fetch = async () => { throw new Error("offline"); };
-    seen.failure = await orrery.init().catch((error) => error.message);
+    const { code, message, cause } = await orrery.init().catch((error) => error);
+    seen.failure = [code, cause.message, /\\(offline\\).*optimizeDeps/.test(message)];
     ${MOCK_FETCH}
     await orrery.init();
     ${USE}
   `;
-  assert.deepEqual(run("browser.js", script), { ...USED, failure: "offline", fetched: ["core.wasm"] });
+  assert.deepEqual(run("browser.js", script), { ...USED, failure: ["wasm-load", "offline", true], fetched: ["core.wasm"] });
 });
 
 test("browser.js asks for init() in every call before it", () => {

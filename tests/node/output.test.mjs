@@ -70,6 +70,7 @@ test("a terminal gets colour, wrapped lines and progress", () => {
   assert.ok(!plain.includes(ESCAPE));
   assert.doesNotMatch(plain.split("\nBrokers\n")[0], /.{81}/);
   assert.ok(!run(`analyze ${FROZEN} --format md`, env).stdout.includes(ESCAPE));
+  assert.match(run("deploy --consumers 2 --partitions 2", env).stderr, /\b1 of \d+/);
 });
 
 test("commands pass names to the shell unchanged", () => {

@@ -46,6 +46,17 @@ test("a report narrows by its system, and is still a Report", () => {
   ]);
 });
 
+test("an explanation of tables narrows by its system, and is still an Explanation", () => {
+  assertCompiles([
+    `const { explain } = {} as typeof api;
+    const answer = explain("g", "GROUP TOPIC");
+    const old: api.Explanation = answer;
+    if (answer.system === "kafka") answer.partition satisfies number;
+    else answer.tier satisfies api.Tier;
+    explain("g", [], { flavor: "kaas" }).system satisfies "kaas";`,
+  ]);
+});
+
 test("the string unions have exactly the core's values", () => {
   const { assignors, coordinatorRules, findingCodes, ruleVariants, variants } = vocabulary;
   const designRules = variants.rule.filter((name) => name !== "Coordinator").map(kebab);
@@ -80,6 +91,7 @@ test("every export is declared, and its results satisfy the declaration", async 
   samples.call("groupFromTables", readFileSync(join(tests, "cases/kafka-tables/faults/idle.txt"), "utf8"));
   sampleTables(samples);
   samples.call("figure", { kind: "deploy", options: { consumers: 1, partitions: 2 } }, { theme: "dark" });
+  samples.call("exportWalkthrough", json("../src/content/walkthroughs/design-stable-divisor.json"));
   samples.call("runbook");
   for (const { id } of orrery.drill(1).fixes) samples.call("drill", 1, { fix: id });
   assert.deepEqual([...samples.exports].sort(), Object.keys(orrery).sort(), "every export needs a sample");
@@ -134,6 +146,7 @@ function sampleTables(samples) {
   const tables = text("offsets-topic") + text("describe");
   samples.add("analyze", orrery.analyze(tables), "api.KafkaReport");
   samples.add("explain", orrery.explain("42", tables), "api.KafkaExplanation");
+  samples.add("diff", orrery.diff(tables, tables, { failOn: "stalled" }), "api.KafkaDiff");
   samples.add("diff", orrery.diff(tables, tables.replaceAll("Leader: 2", "Leader: 3")), "api.KafkaDiff");
 }
 

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { exportWalkthrough } from "kaas-orrery";
 import { cli, folder, tests } from "./support/project.mjs";
 
 const FILE = join(tests, "../src/content/walkthroughs/design-stable-divisor.json");
@@ -35,4 +36,18 @@ test("a missing group, time or walkthrough is an error before anything is writte
       assert.match(stderr, message);
     }
   }
+});
+
+test("the library gives the files that the command writes", () => {
+  const directory = folder();
+  cli(["export", FILE, "--markdown", directory]);
+  const { passed, warnings, files } = exportWalkthrough(scenario);
+  assert.deepEqual([passed, warnings, files.length], [true, [], scenario.walkthrough.length + 1]);
+  for (const { name, text } of files) assert.equal(text, readFileSync(join(directory, name), "utf8"));
+});
+
+test("an export fails when its scenario does", () => {
+  const path = join(tests, "cases/overclaims/failed-expectation.json");
+  const { passed, failures } = exportWalkthrough(readFileSync(path, "utf8"));
+  assert.deepEqual([passed, failures.length, cli(["export", path, "--html"]).status], [false, 1, 1]);
 });

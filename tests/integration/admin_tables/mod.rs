@@ -1,6 +1,7 @@
 //! Apache Kafka's admin tables: reading, findings, plans and the simulated cluster.
 
 mod analysis;
+mod cells;
 mod lag;
 mod other_tools;
 mod reading;

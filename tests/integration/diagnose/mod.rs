@@ -1,6 +1,8 @@
 //! Diagnosis of logs and settings.
 
+mod coverage;
 mod errors;
+mod evidence;
 mod field;
 mod layouts;
 mod limits;

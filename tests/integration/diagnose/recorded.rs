@@ -80,6 +80,14 @@ fn second_recorded_set() {
 }
 
 #[test]
+fn librdkafka_with_debug_output_is_healthy_from_start_to_close() {
+    for path in children(&tests().join("cases/logs/librdkafka")) {
+        let report = diagnose(&[std::fs::read(&path).unwrap()]);
+        assert_eq!(outline(&report), "Healthy", "{}", stem(&path));
+    }
+}
+
+#[test]
 fn whole_kafka_clusters_show_only_their_fault() {
     let mut wrong = Vec::new();
     for directory in children(&tests().join("cases/kafka-runs"))

@@ -18,8 +18,12 @@ const EARLIEST: i64 = -2;
 
 /// Two records of producer 1, each with its sequence number in seconds as its timestamp.
 pub fn batch(epoch: i16, sequence: i32, value_bytes: usize) -> Vec<u8> {
+    batch_in(false, epoch, sequence, value_bytes)
+}
+
+pub fn batch_in(transactional: bool, epoch: i16, sequence: i32, value_bytes: usize) -> Vec<u8> {
     let records = [0, 1].map(|index| Record {
-        transactional: false,
+        transactional,
         control: false,
         delete_horizon: false,
         partition_leader_epoch: 0,

@@ -26,11 +26,15 @@ pub struct Request(Vec<u8>);
 impl Request {
     /// The API key is also the correlation id.
     pub fn new(key: i16, version: i16) -> Self {
+        Self::of_client("test", key, version)
+    }
+
+    pub fn of_client(client: &str, key: i16, version: i16) -> Self {
         Self(Vec::new())
             .i16(key)
             .i16(version)
             .i32(key.into())
-            .text("test")
+            .text(client)
     }
 
     pub fn raw(mut self, bytes: &[u8]) -> Self {

@@ -27,12 +27,14 @@ const report = (partition, { value, offset }) => writeSync(1, `${value}\ndone ${
 async function eachMessage({ partition, message, heartbeat }) {
   while (defect === "hangs" && Number(message.offset) >= 2) await setTimeout(300).then(heartbeat);
   if (defect === "commits-first") setTimeout(1500).then(() => report(partition, message));
-  else report(partition, message);
+  else if (defect !== "silent") report(partition, message);
 }
 
-console.log(`pid ${process.pid}`);
+console.log(`pid ${process.pid}\nPYTHONUNBUFFERED=${process.env.PYTHONUNBUFFERED}`);
 // The process stays, as one with a health check does.
 setInterval(() => {}, 1000);
-if (defect !== "hangs") process.on("SIGTERM", () => consumer.disconnect().finally(() => process.exit()));
+const stop = () => consumer.disconnect().finally(() => process.exit(defect === "fails-to-stop" ? 1 : 0));
+if (defect !== "hangs") process.on("SIGTERM", defect === "ignores-sigterm" ? () => {} : stop);
+if (defect === "exits-on-error") consumer.on(consumer.events.CRASH, () => process.exit(3));
 await consumer.subscribe({ topic: "events", fromBeginning: true });
 await consumer.run({ eachMessage });

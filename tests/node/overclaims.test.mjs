@@ -1,0 +1,34 @@
+// Inputs that are easy to pass, misread or say too much about. tests/cases/overclaims/cases.json says what is right.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, folder, json, tests } from "./support/project.mjs";
+
+const cwd = join(tests, "cases/overclaims");
+
+for (const { name, args, exit, mustSay, mustNotSay, right } of json("cases/overclaims/cases.json")) {
+  test(`${name}: ${right}`, () => {
+    const { status, stdout, stderr } = cli(
+      args.map((word) => (word === "$OUT" ? join(folder(), "out") : word)),
+      { cwd },
+    );
+    const output = stdout + stderr;
+    assert.ok((exit ?? [0, 1, 2]).includes(status), `exit code ${status}\n${output}`);
+    if (mustSay) assert.match(output, new RegExp(mustSay));
+    if (mustNotSay) assert.doesNotMatch(output, new RegExp(mustNotSay));
+  });
+}
+
+test("grouped digits and a totals row give the lag of the clean table", () => {
+  const lag = (file) => JSON.parse(cli(["analyze", file, "--format", "json"], { cwd }).stdout).lag.total;
+  assert.deepEqual(["thousands.csv", "totals-row.csv"].map(lag), [12_000, 13_500]);
+});
+
+test("an emoji and a Persian word keep their joiners in an exported walkthrough", () => {
+  const directory = folder();
+  cli(["export", "--markdown", directory, "joiners.json"], { cwd });
+  const document = readFileSync(join(directory, "walkthrough.md"), "utf8");
+  assert.ok(document.includes("👩\u200d💻") && document.includes("می\u200cخواهم"), document);
+});
