@@ -88,7 +88,7 @@ fn the_evidence_chooses_the_action() {
         ([4, 5, 6].map(timed_out).join("\n"), "check that broker"),
     ];
     for (log, action) in cases {
-        let report = serde_json::to_value(diagnose(&[&log])).unwrap();
+        let report = serde_json::to_value(diagnose(&[&log]).advised()).unwrap();
         let found = report["diagnoses"][0]["action"].to_string();
         assert!(found.contains(action), "{log}\n{found}");
     }
@@ -106,7 +106,8 @@ fn a_member_id_names_the_client() {
     let log =
         format!("09:00:00 INFO Member {member} in group g has failed, removing it from the group");
     let advice =
-        serde_json::to_value(diagnose(&[log])).unwrap()["diagnoses"][0]["advice"].to_string();
+        serde_json::to_value(diagnose(&[log]).advised()).unwrap()["diagnoses"][0]["advice"]
+            .to_string();
     assert!(
         advice.contains("session.timeout.ms") && !advice.contains("which client"),
         "{advice}"
