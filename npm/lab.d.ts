@@ -60,7 +60,16 @@ export interface SavedScenario {
 
 /** See docs/LAB.md, The verdict. */
 export type LabProblemCode =
-  "stalled" | "unrecovered" | "unconsumed" | "skipped" | "lost" | "exited" | "repeated" | "two-owners" | "lag" | "unclean-stop";
+  | "stalled"
+  | "unrecovered"
+  | "unconsumed"
+  | "skipped"
+  | "lost"
+  | "exited"
+  | "repeated"
+  | "two-owners"
+  | "lag"
+  | "unclean-stop";
 
 export type LabCondition = Exclude<LabProblemCode, "lag"> | `lag>${number}` | "default" | "none";
 

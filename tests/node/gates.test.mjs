@@ -130,6 +130,6 @@ test("--fail-on no-go passes only a plan that is a go, in command and library", 
     assert.equal(result.status, status, result.stdout + result.stderr);
     const steps = brokers.split(",").map((broker) => ({ [name]: broker }));
     const [gate] = plan(await readVolume(path), steps, { failOn: "no-go" }).gates;
-    assert.deepEqual([gate.metric, gate.status], ["no-go", ["passed", "failed", "unknown"][status]]);
+    assert.deepEqual([gate.metric, gate.status], ["no-go", ["passed", "exceeded", "unknown"][status]]);
   }
 });

@@ -55,7 +55,8 @@ test("a topic's settings are validated, kept, altered and applied", async (t) =>
 
 test("topics and settings are accepted and rejected as by Kafka 4.4.0", async (t) => {
   const admin = await (await labWithClients(t, { flavor: "kafka" })).admin();
-  const create = (topic, settings = {}) => admin.createTopics({ topics: [{ topic, configEntries: entries(settings) }] });
+  const create = (topic, settings = {}) =>
+    admin.createTopics({ topics: [{ topic, configEntries: entries(settings) }] });
   for (const settings of [
     { "compression.gzip.level": "0" },
     { "compression.gzip.level": "10" },

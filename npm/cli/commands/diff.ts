@@ -8,7 +8,15 @@ import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
-import { allOption, collect, formatOption, parseConditions, parseDuration, redactOption, UsageError } from "../usage.ts";
+import {
+  allOption,
+  collect,
+  formatOption,
+  parseConditions,
+  parseDuration,
+  redactOption,
+  UsageError,
+} from "../usage.ts";
 import { diffDocument, kafkaDiffDocument } from "../views/diff.ts";
 import { safe } from "../words.js";
 
