@@ -166,6 +166,10 @@ impl Fault {
         })
     }
 
+    pub(super) const fn is_crash(&self) -> bool {
+        matches!(self.action, Action::Crash { .. })
+    }
+
     pub(super) const fn affects_instances(&self) -> bool {
         matches!(
             self.action,

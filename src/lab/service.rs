@@ -108,6 +108,7 @@ impl Lab {
         self.backend.command(&Vec::from_iter(steps.begin))?;
         if let Some(label) = &steps.label {
             self.backend.observer.add_fault(label, members, now);
+            self.backend.observer.has_crashes |= fault.is_crash();
             if fault.affects_instances() {
                 self.backend.observer.require_members_after(Millis::MAX);
             }

@@ -52,12 +52,12 @@ impl Observer {
         let notes = [
             (
                 consuming().any(|group| group.lost.is_none())
-                    && !judged().any(|group| group.shares_reports)
+                    && judged().any(|group| group.reported_topics.is_empty())
                     && !conditions.names(ProblemCode::Lost),
                 keys::LAB_NOTE_FETCHED,
             ),
             (
-                groups.iter().any(|group| group.lost == Some(0)),
+                self.has_crashes && groups.iter().any(|group| group.lost == Some(0)),
                 keys::LAB_NOTE_CHANCE,
             ),
             (
@@ -67,6 +67,16 @@ impl Observer {
             (
                 judged().any(|group| !group.commits && !group.partitions.is_empty()),
                 keys::LAB_NOTE_NO_COMMITS,
+            ),
+            (
+                !self.has_crashes && groups.iter().any(|group| group.lost == Some(0)),
+                keys::LAB_NOTE_NO_CRASH,
+            ),
+            (
+                groups
+                    .iter()
+                    .any(|group| group.lost > Some(0) && group.processed_again.is_none()),
+                keys::LAB_NOTE_SHARED_REPORTS,
             ),
             (self.has_dropped_records, keys::LAB_RECORDS_DROPPED),
             (
@@ -104,10 +114,14 @@ impl Observer {
 
     /// A printed value has an id only if the lab wrote it. Kafka Streams starts the names of its
     /// internal topics with the group id, and the application never sees their offsets.
-    fn needs_reports(&self, group: &Group, topic: &Arc<str>) -> bool {
+    pub(super) fn needs_reports(&self, group: &Group, topic: &Arc<str>) -> bool {
         let partitions = (topic.clone(), i32::MIN)..=(topic.clone(), i32::MAX);
         let is_internal = (topic.strip_prefix(&*group.id)).is_some_and(|rest| {
-            rest.starts_with('-') && (rest.ends_with("-repartition") || rest.ends_with("-topic"))
+            let rest = rest.to_ascii_lowercase();
+            let is_of_join = ["-subscription-registration-", "-subscription-response-"]
+                .iter()
+                .any(|part| rest.contains(part) && rest.ends_with("-topic"));
+            rest.starts_with('-') && (rest.ends_with("-repartition") || is_of_join)
         });
         self.written.range(partitions).next().is_some() || group.reports_offsets && !is_internal
     }
@@ -187,7 +201,7 @@ impl Group {
     }
 
     /// The topics that it has fetched without a report, although it reports others.
-    fn unreported_topics(&self) -> BTreeSet<&Arc<str>> {
+    pub(super) fn unreported_topics(&self) -> BTreeSet<&Arc<str>> {
         let mut topics = self.fetched_topics();
         let reported = &self.reported_topics;
         topics.retain(|topic| !reported.is_empty() && !reported.contains(*topic));

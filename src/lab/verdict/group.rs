@@ -179,11 +179,15 @@ impl Group {
         )
     }
 
+    pub(super) fn has_client(&self, client: &str) -> bool {
+        self.members.values().any(|own| *own.client == *client)
+    }
+
     /// Notes that a client still waits for a response that was lost. If it is a member, the
     /// group has not recovered.
     pub(super) fn wait_for(&mut self, client: &str, now: Millis) {
         self.deadlines_suspended_until = self.deadlines_suspended_until.max(now);
-        if self.members.values().any(|own| *own.client == *client) {
+        if self.has_client(client) {
             let open = self.recoveries.iter_mut();
             for recovery in open.filter(|recovery| recovery.took_ms.is_none()) {
                 recovery.heard_after = recovery.heard_after.max(now);

@@ -104,6 +104,8 @@ pub(super) struct Observer {
     /// Whether kaas has lost offsets that were committed in a transaction.
     pub(super) has_lost_transactional_offsets: bool,
     pub(super) has_dropped_records: bool,
+    /// Whether a fault has crashed an instance.
+    pub(super) has_crashes: bool,
     /// The first fault that has tested nothing.
     pub(super) untested: Option<Message>,
 }
@@ -348,14 +350,19 @@ impl Observer {
     pub(super) fn check(&mut self, lab: &LabState<'_>) {
         self.due = None;
         self.hung.retain(|_, (_, until)| lab.now() < *until);
+        for (client, _) in self.hung.values() {
+            // A producer belongs to no group, and any consumer may be waiting for it.
+            let is_member = self.groups.values().any(|group| group.has_client(client));
+            let groups = self.groups.values_mut();
+            for group in groups.filter(|group| !is_member || group.has_client(client)) {
+                group.wait_for(client, lab.now());
+            }
+        }
         for group in self
             .groups
             .values_mut()
             .filter(|group| !group.partitions.is_empty())
         {
-            for (client, _) in self.hung.values() {
-                group.wait_for(client, lab.now());
-            }
             group.check(lab, self.limits);
             group.sample(lab, self.limits);
             let is_urgent = group

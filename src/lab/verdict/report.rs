@@ -181,6 +181,8 @@ impl Group {
         let (counts, blocked_ms) = (self.counts(lab), self.blocked_ms(lab));
         let known = (!self.shares_client_id).then_some(counts);
         let processed = known.filter(|_| !self.reported_topics.is_empty());
+        let mut unreported = self.unreported_topics().into_iter();
+        let lacks_reports = unreported.any(|topic| observer.needs_reports(self, topic));
         let contested = self
             .partitions
             .iter()
@@ -221,7 +223,7 @@ impl Group {
             // A record that no group has reported is lost, whoever has reported the others.
             lost: processed
                 .map(|counts| counts.lost)
-                .filter(|lost| *lost > 0 || !self.shares_reports),
+                .filter(|lost| *lost > 0 || !self.shares_reports && !lacks_reports),
             dropped: counts.dropped,
             two_owners: known.map(|_| contested.map(|(key, _)| name(key)).collect()),
             faults: faults.collect(),

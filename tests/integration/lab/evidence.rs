@@ -187,6 +187,20 @@ fn a_client_may_wait_for_a_lost_response_until_its_default_timeout() {
 }
 
 #[test]
+fn a_lost_response_of_one_group_hides_no_stall_of_another() {
+    let mut service = billing(&["orders"], &["orders"]);
+    service.join("audit", &["orders"]);
+    service.apply(&json!({"cluster": "lose", "what": "answer", "rpc": "OffsetCommit", "times": 1}));
+    assert!(!service.commit("audit"));
+    service.run(55, |_| {});
+    let groups = service.report(&[]).groups;
+    assert_eq!(
+        Vec::from_iter(groups.iter().map(|group| group.is_stuck)),
+        [false, true]
+    );
+}
+
+#[test]
 fn a_group_has_not_recovered_while_a_member_waits_for_a_lost_response() {
     let mut service = billing(&["orders"], &["orders"]);
     service.run(2, work);
@@ -278,6 +292,7 @@ fn a_verdict_outlasts_the_change_from_the_consumer_protocol_to_the_classic_one()
 fn a_topic_that_the_lab_did_not_write_needs_reports_only_if_the_service_can_give_them() {
     for (topic, gives_offsets, status) in [
         ("billing-by-customer-repartition", true, Status::Passed),
+        ("billing-topic", true, Status::Unknown),
         ("retries", false, Status::Passed),
         ("retries", true, Status::Unknown),
     ] {
@@ -289,7 +304,8 @@ fn a_topic_that_the_lab_did_not_write_needs_reports_only_if_the_service_can_give
             service.lab.processed(None, "orders", 0, 0);
         }
         let report = service.report(&["default", "lost"]);
-        assert_eq!((report.status, report.groups[0].lost), (status, Some(0)));
+        let lost = (status == Status::Passed).then_some(0);
+        assert_eq!((report.status, report.groups[0].lost), (status, lost));
         let is_assumed = report.notes.iter().any(|note| note.text().contains(topic));
         assert_eq!(is_assumed, status == Status::Passed, "{topic}");
     }
@@ -328,7 +344,10 @@ fn too_few_replicas_for_a_commit_are_no_stall_of_the_consumer() {
     service.apply(&json!({"cluster": "shutdown", "broker": other}));
     service.run(150, work);
     let group = service.report(&[]).groups.remove(0);
-    assert!(group.lag >= 140 && group.problems.is_empty(), "{group:#?}");
+    assert!(
+        group.lag >= 140 && !group.is_stuck && group.status != Status::Failed,
+        "{group:#?}"
+    );
 }
 
 #[test]

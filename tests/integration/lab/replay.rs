@@ -90,12 +90,12 @@ fn a_long_run_saves_its_beginning_and_the_page_keeps_its_end() {
 #[test]
 fn past_the_history_limit_only_the_newest_inputs_are_kept() {
     let mut lab = start("kafka");
-    // Incompressible, so that each request takes 1 MB of the 16 MiB.
+    // Incompressible, so that each request takes 1 MB of the 2 MiB.
     let noise: Vec<_> = (0..31_250_u32)
         .flat_map(|index| Sha256::digest(index.to_be_bytes()))
         .collect();
     for generation in 0..17 {
-        assert!(generation != 15 || lab.updates(0).is_some());
+        assert!(generation != 1 || lab.updates(0).is_some());
         let sync = Request::new(14, 0).text("g").i32(generation).text("m");
         sync.i32(1).text("m").bytes(&noise).call(&mut lab);
     }
