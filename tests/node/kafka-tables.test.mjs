@@ -146,6 +146,8 @@ test("diff fails on a stalled group only if asked to, and passes only what it ha
     assert.deepEqual([command(), command("--fail-on", "stalled")], [0, status]);
     assert.equal(diff(before, after, { failOn: "stalled" }).gate.exitCode, status);
   }
+  const lagging = `${described(0, 5)}billing orders 1 0 12000 12000 c-1 /h c\n`;
+  assert.equal(diff(lagging, described(10, 10)).groups[0].trend, "unknown");
   assert.throws(() => diff(before, before, { failOn: "lag>1" }), { code: "gate-trend-invalid" });
 });
 

@@ -191,7 +191,7 @@ impl GroupTrend {
             changes.retain(is_consumed);
         }
         if !changes.is_empty() {
-            group.judge(&changes, new);
+            group.judge(&changes, [old, new]);
         }
         let waiting = changes.iter().filter(|change| change.is_waiting());
         let remarks = [
@@ -220,7 +220,7 @@ impl GroupTrend {
         group
     }
 
-    fn judge(&mut self, changes: &[Change<'_>], group: &Group) {
+    fn judge(&mut self, changes: &[Change<'_>], [old, group]: [&Group; 2]) {
         let (whole, shares) = (Share(changes.iter().collect()), Share::all(changes));
         let (before, after, consumed) = (whole.before(), whole.after(), whole.consumed());
         let moved_back = Vec::from_iter(changes.iter().filter(|change| change.consumed < 0));
@@ -239,10 +239,10 @@ impl GroupTrend {
         let is_empty = changes.iter().all(|change| change.after <= 1);
         let had_no_lag = !group.is_stopped() && changes.iter().all(|change| change.before <= 1);
         let is_caught_up = is_empty || keeps_up || (consumed > 0 || had_no_lag) && after < LAG_MIN;
-        let not_compared = group
-            .lag()
-            .unwrap_or(0)
-            .saturating_sub(self.lag_after.unwrap_or(0));
+        let beyond = |group: &Group, compared: Option<u64>| {
+            (group.lag().unwrap_or(0)).saturating_sub(compared.unwrap_or(0))
+        };
+        let not_compared = beyond(old, self.lag_before).max(beyond(group, self.lag_after));
         let (trend, key, partitions): (_, Key, _) = if !moved_back.is_empty() {
             (Trend::Reset, keys::TABLES_TREND_RESET, moved_back)
         } else if is_caught_up && (group.is_partial || not_compared >= LAG_MIN) {

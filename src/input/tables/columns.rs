@@ -117,7 +117,7 @@ impl Header {
             let is_shifted = matches!(column, Column::Member | Column::Host)
                 && own
                     .first()
-                    .is_some_and(|(_, word)| word.parse::<u64>().is_ok());
+                    .is_some_and(|(_, word)| word.len() == 3 && word.parse::<u64>().is_ok());
             if !is_shifted && self.accepts(*column, cell.unwrap_or_default()) {
                 row.0.push((*column, cell.unwrap_or_default()));
                 self.match_words(line, rest, row, rows);
@@ -148,6 +148,15 @@ impl Header {
 
     /// Whether nothing shows that the row is cut off.
     fn is_whole(&self, row: &Row<'_>) -> bool {
+        // A spreadsheet may have read `12.000` as 12. A tool that prints the start offset counts from it.
+        let offsets = row.number(Column::End).zip(row.number(Column::Committed));
+        let lags = offsets.zip(row.number(Column::Lag));
+        if lags.is_some_and(|((end, committed), lag)| {
+            committed >= 0 && (0..end.saturating_sub(committed)).contains(&lag)
+        }) && row.cell(Column::Start).is_none()
+        {
+            return false;
+        }
         let member = row.cell(Column::Member).unwrap_or_default();
         if self.has_blank_cells {
             let is_blank = |column| row.cell(column).is_none_or(str::is_empty);
@@ -158,7 +167,6 @@ impl Header {
             };
         }
         if let Some((Column::Lag, printed)) = row.0.last() {
-            let offsets = row.number(Column::End).zip(row.number(Column::Committed));
             let lag = offsets.map(|(end, committed)| end.saturating_sub(committed).to_string());
             return lag.is_none_or(|lag| lag == *printed || !lag.starts_with(printed));
         }

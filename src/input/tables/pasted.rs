@@ -106,7 +106,12 @@ impl Markup {
         match row.len() {
             _ if row.iter().all(|cell| cell == "-") => "".into(),
             cells if cells == count => row.join("\t").into(),
-            cells if delimiter != '\t' && has_number && cells >= 3 && !line.contains(": ") => {
+            cells
+                if delimiter != '\t'
+                    && has_number
+                    && cells >= 3
+                    && (cells > count || !line.contains(": ")) =>
+            {
                 UNREAD_ROW.into()
             }
             _ => line.into(),

@@ -79,3 +79,24 @@ proptest! {
         prop_assert_eq!((exit_code(&text), lag(&text)), (0, lag(&table(layout, None))), "{}", text);
     }
 }
+
+#[test]
+fn a_line_that_may_hide_lag_is_named() {
+    let [spaces, csv] = [["", " ", ""], ["", ",", ""]].map(|layout| table(layout, None));
+    for (table, line, expected) in [
+        (&spaces, "Total 30", 0),
+        (&spaces, "billing orders 3 10 15 5 1234 /h app", 0),
+        (&spaces, "Total 90005", 2),
+        (&spaces, "Total - - 10 90015 90005", 2),
+        (&spaces, "search total 0 10 90010 90000", 2),
+        (&spaces, "\nsearch orders 0 1,0 90,01 9.0E4 m-2 /h app", 2),
+        (
+            &csv,
+            "\nsearch,orders,0,10,90010,90000,m-2,/h,app,note: x",
+            2,
+        ),
+        (&csv, "billing,orders,3,1000,13000,12,m-1,/h,app", 2),
+    ] {
+        assert_eq!(exit_code(&format!("{table}{line}\n")), expected, "{line}");
+    }
+}

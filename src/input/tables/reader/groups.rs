@@ -49,8 +49,14 @@ impl Table {
         let is_number = |word: &&&str| word.parse::<u64>().is_ok();
         let continues = words.first() == Some(&&*self.row_start)
             && words.iter().take(3).any(|word| is_number(&word));
+        let is_figure = |word: &&&str| {
+            word.starts_with(|ch: char| ch.is_ascii_digit())
+                && word
+                    .chars()
+                    .all(|ch| ch.is_ascii_digit() || ",.'+eEkKM".contains(ch))
+        };
         let has_offsets = self.layout == Layout::Offsets
-            && words.iter().skip(1).take(6).filter(is_number).count() >= 3
+            && words.iter().skip(1).take(6).filter(is_figure).count() >= 3
             && lines::time(line).is_none()
             && !lines::is_noise(line);
         let has_cells = self.header.has_cells_of(line) && self.header.columns.len() > 3;
@@ -154,12 +160,17 @@ impl Reader<'_, '_> {
             .as_ref()
             .filter(|table| table.layout == Layout::Offsets);
         let words = line.split_whitespace();
-        let mut label = words.filter(|word| *word != "-" && whole_number(word).is_none());
+        // A line that is no row has its lag last, if it has one.
+        let last = || words.clone().rev().find_map(whole_number);
+        let named_lag = lag.or_else(last);
+        let mut label = words
+            .clone()
+            .filter(|word| *word != "-" && whole_number(word).is_none());
         let is_named = label.next_back().is_some_and(|word| {
             TOTALS.contains(&&*word.trim_end_matches([':', '：']).to_lowercase())
         });
         table.is_some_and(|table| {
-            lag == Some(table.lag) || is_named && label.count() <= 1 && lag <= Some(table.lag)
+            lag == Some(table.lag) || is_named && label.count() <= 1 && named_lag <= Some(table.lag)
         })
     }
 
