@@ -96,7 +96,7 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
         found.refuse(Problem::Keys, 1);
         Vec::new()
     });
-    if !is_log && !owners.is_empty() {
+    if !is_log && (!owners.is_empty() || is_source_code(name)) {
         let lines = (1..).zip(start.lines());
         let unread = lines
             .filter(|(number, line)| !found.read_lines.contains(number) && !text::is_comment(line));
@@ -128,6 +128,14 @@ pub(crate) fn is_settings<'a>(lines: impl IntoIterator<Item = &'a str>) -> bool 
         }
     }
     pairs > others.max(1)
+}
+
+fn is_source_code(path: &str) -> bool {
+    let endings = [
+        "py", "java", "kt", "scala", "js", "mjs", "ts", "go", "cs", "rb", "rs",
+    ];
+    path.rsplit_once('.')
+        .is_some_and(|(_, ending)| endings.contains(&ending))
 }
 
 /// Whether a file, such as `application-prod.yml` or `values.eu.yaml`, overrides another.

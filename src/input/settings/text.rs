@@ -76,7 +76,14 @@ impl Found {
             return 1;
         }
         let is_continued = |line: &&&str| line.ends_with('\\') && !line.ends_with("\\\\");
-        let count = (lines.iter().take_while(is_continued).count() + 1).min(lines.len());
+        let mut count = (lines.iter().take_while(is_continued).count() + 1).min(lines.len());
+        // A formatter breaks a calculation before its operator.
+        let goes_on = |line: &&str| {
+            ["* ", "+ ", "/ "]
+                .iter()
+                .any(|mark| line.trim_start().starts_with(mark))
+        };
+        count += usize::from(!is_log && lines.get(count).is_some_and(goes_on));
         let parts = lines
             .iter()
             .take(count)

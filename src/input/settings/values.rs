@@ -68,14 +68,22 @@ impl Setting {
     pub(crate) fn is_whole(self, text: &str) -> bool {
         let text = text.trim_start().trim_start_matches(['"', '\'', '[']);
         let rest = text.get(token(text).len()..).unwrap_or_default();
-        let rest =
+        let after =
             rest.trim_start_matches(|ch: char| ch.is_whitespace() || "\"',;)]}\\".contains(ch));
+        let marks = rest.strip_suffix(after).unwrap_or_default();
         // Python divides with the mark that starts a comment in other languages.
-        let is_comment = rest
-            .strip_prefix("//")
-            .is_some_and(|comment| comment.contains(char::is_alphabetic));
+        let is_comment = after.strip_prefix("//").is_some_and(|comment| {
+            let words = comment.split_whitespace();
+            let is_prose = words.clone().count() > 1
+                && words
+                    .clone()
+                    .all(|word| word.chars().all(char::is_alphanumeric));
+            is_prose || !marks.trim().is_empty()
+        });
+        let is_comment = is_comment
+            || after.starts_with("/*") && after.trim_end_matches([',', ';', ' ']).ends_with("*/");
         let is_word = self.is_number() || self == Self::Protocol;
-        !is_word || rest.is_empty() || rest.starts_with('#') || is_comment
+        !is_word || after.is_empty() || after.starts_with('#') || marks.contains(';') || is_comment
     }
 
     /// The value at the start of the text.
