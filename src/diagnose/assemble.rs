@@ -108,6 +108,7 @@ fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
         ),
         settings,
         offset_keepers: &inputs.offset_keepers,
+        last_times: &inputs.last_times,
         last_join: entries
             .iter()
             .rfind(|entry| matches!(entry.signal(), Signal::Joined | Signal::Stable))

@@ -44,6 +44,8 @@ pub(super) struct Cluster<'a> {
     pub is_kaas: bool,
     /// The framework of each file that keeps offsets outside Kafka.
     pub offset_keepers: &'a BTreeMap<u32, &'static str>,
+    /// The time of the last line of each log.
+    pub last_times: &'a BTreeMap<u32, i64>,
     /// The time of the last event.
     pub end: i64,
     /// When a consumer of any group last joined.

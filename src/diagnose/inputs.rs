@@ -31,6 +31,8 @@ pub struct Inputs {
     pub(super) tables: Vec<(u32, String)>,
     /// The framework of each file that keeps offsets outside Kafka.
     pub(super) offset_keepers: BTreeMap<u32, &'static str>,
+    /// The time of the last line of each log.
+    pub(crate) last_times: BTreeMap<u32, i64>,
     /// The last file with a line that the report may quote although no pattern knows it.
     last_quoted: Option<u32>,
     current: Current,
@@ -188,6 +190,8 @@ impl Inputs {
         let (file, settings) = (self.next_index(), counts.settings + reading.count);
         self.offset_keepers
             .extend(counts.offset_keeper.map(|name| (file, name)));
+        self.last_times
+            .extend(counts.last_time.map(|time| (file, time.ms)));
         if counts.unknown + counts.occasional + counts.foreign > 0 {
             self.last_quoted = Some(file);
         }

@@ -268,6 +268,7 @@ impl<'e, 'a> Episode<'e, 'a> {
             .loading()
             .or_else(|| self.unavailable(group))
             .or_else(|| self.refused_again(group))
+            .or_else(|| self.keeps_refusing())
             .or_else(|| {
                 self.moved(cluster)
                     .filter(|_| !self.fails_after_move() && !self.may_be_first_join(group))
@@ -429,6 +430,22 @@ impl<'e, 'a> Episode<'e, 'a> {
         };
         let finding = Finding::new(Cause::CoordinatorUnavailable, confidence, summary, evidence);
         Some(finding.detailed(detail).lasting(ms.unsigned_abs()))
+    }
+
+    /// `NOT_COORDINATOR` outlasts any move, and the log shows none.
+    fn keeps_refusing(&self) -> Option<Finding<'a>> {
+        let refusals = self.select(&[Redirected, NotCoordinator]);
+        let ms = span(&refusals);
+        (ms >= 2 * MINUTE && !self.index.has(MOVES)).then(|| {
+            Finding::new(
+                Cause::CoordinatorUnavailable,
+                Medium,
+                keys::KEEPS_REFUSING,
+                refusals,
+            )
+            .detailed(Some(Detail::SameBrokerRefuses))
+            .lasting(ms.unsigned_abs())
+        })
     }
 
     fn moved(&self, cluster: &Cluster<'a>) -> Option<Finding<'a>> {

@@ -4,7 +4,7 @@ use orrery_input::log::{Field, Signal};
 
 use super::loops::at_high_generation;
 use super::members::removes_member;
-use super::{MINUTE, SECOND, STALL_MS};
+use super::{MINUTE, SECOND, STALL_MS, WORKING};
 use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
 use crate::keys;
@@ -27,6 +27,8 @@ const SETTLED: &[Signal] = &[Signal::Joined, Signal::Stable, Signal::Left, Signa
 
 /// A log that ends this soon after a rebalance began says nothing about its length.
 const EXCERPT_MS: i64 = 10 * SECOND;
+/// A program that goes on for this long after its consumer has left is not shutting down.
+const SHUTDOWN_MS: i64 = 5 * MINUTE;
 /// A consumer that joins this often without a long pause is hardly consuming.
 const STORM_JOINS: usize = 10;
 
@@ -37,6 +39,7 @@ pub(super) fn classify(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let errors = group.attribute(&signals, STALL_MS, removes_member);
     group.remark(Unexplained, keys::UNEXPLAINED_ERROR, &errors);
     rebalances(group, cluster);
+    stopped_consumer(group, cluster);
     kaas_controller(group);
     for (signal, key) in [
         (Signal::MemberIdRequired, keys::HARMLESS_MEMBER_ID),
@@ -69,6 +72,7 @@ fn rebalances(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         ];
         let is_first_join = first.is_from_broker() && first.number(Field::Generation) == Some(0);
         cluster.end - first.at < EXCERPT_MS
+            && time_after(first, cluster) <= MINUTE
             && (is_first_join
                 || group
                     .index
@@ -117,6 +121,25 @@ fn is_unfinished(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) ->
         None => !group
             .index
             .has_within(&[Signal::Left], entry.window(SECOND, 0)),
+    }
+}
+
+/// For how long the log of a line goes on after it, with the lines of any program.
+fn time_after(entry: &Entry<'_>, cluster: &Cluster<'_>) -> i64 {
+    let end = cluster.last_times.get(&entry.event.file);
+    end.zip(entry.record_time)
+        .map_or(0, |(end, time)| end.saturating_sub(time.ms))
+}
+
+fn stopped_consumer(group: &mut Group<'_>, cluster: &Cluster<'_>) {
+    let mut leaves = group.open(&[Signal::Left]);
+    leaves.retain(|entry| {
+        !entry.is_from_broker()
+            && time_after(entry, cluster) >= SHUTDOWN_MS
+            && group.index.next(WORKING, entry).is_none()
+    });
+    if group.findings.is_empty() {
+        group.remark(Unexplained, keys::UNEXPLAINED_STOPPED, &leaves);
     }
 }
 

@@ -32,7 +32,7 @@ impl Familiarity {
         let mut rows = hits.filter_map(|hit| rows.get(hit.pattern().as_usize()));
         match rows.find(|(_, template)| template.captures(text).is_some()) {
             Some((familiarity, _)) => *familiarity,
-            None if has_only_context(text) => Self::Normal,
+            None if has_only_context(text) || is_header(text) => Self::Normal,
             None => Self::Unknown,
         }
     }
@@ -54,4 +54,12 @@ fn has_only_context(text: &str) -> bool {
         .split_once("[Consumer ")
         .and_then(|(_, rest)| rest.split_once(']'));
     message.is_some_and(|(_, message)| message.trim_matches([' ', '"', '\n']).is_empty())
+}
+
+/// java.util.logging writes the time, the class and the method on a line above the message.
+fn is_header(text: &str) -> bool {
+    let source = text.split_once("M org.apache.kafka.");
+    source.is_some_and(|(time, source)| {
+        time.ends_with(['A', 'P']) && source.split_whitespace().count() <= 2
+    })
 }

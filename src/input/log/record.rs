@@ -265,6 +265,14 @@ fn is_relevant(
         // Applications log the records that they receive, and the exceptions that they would not retry.
         Signal::RecordFailed | Signal::Undeserializable => level != Some(Level::Info),
         _ if pattern.error.is_none() => true,
+        // An application may write "rebalance in progress" about anything.
+        _ if is_anyones
+            && level == Some(Level::Info)
+            && pattern.text.contains(' ')
+            && pattern.is_respelled() =>
+        {
+            false
+        }
         Signal::OtherError | Signal::LeaderChange if level == Some(Level::Info) => false,
         signal if signal.is_of_group() => true,
         _ => !is_anyones && !is_brokers_own(source.head),

@@ -8,7 +8,7 @@ use super::export::Export;
 use super::normal::Familiarity;
 use super::record::{Reader, Source, is_normal};
 use super::wrapped::{Wrapped, begins_record};
-use super::{Event, Field, Settings, Signal, Store, layout};
+use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
@@ -28,6 +28,8 @@ pub struct Counts {
     pub occasional: u64,
     /// The lines in which another part of the program logs trouble.
     pub foreign: u64,
+    /// The time of the last line that has one, whoever wrote it.
+    pub last_time: Option<Timestamp>,
     /// A framework in the log that keeps offsets outside Kafka.
     pub offset_keeper: Option<&'static str>,
 }
@@ -83,6 +85,7 @@ impl Scanner {
         self.add(None, store);
         self.end_settings(store);
         Counts {
+            last_time: Timestamp::find(&lossy(self.wrapped.head())),
             other_errors: self.reader.other_errors,
             offset_keeper: self.reader.candidates.offset_keeper,
             ..self.counts

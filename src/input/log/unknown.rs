@@ -11,9 +11,12 @@ const TEMPLATES_MAX: usize = 1_000;
 /// Messages differ within their first words, and end in lists and causes.
 const WORDS_MAX: usize = 14;
 
-/// Idle connections close minutes apart.
-const PAUSE_MS: u64 = 60_000;
+/// Idle connections close 240 s apart, or more.
+const PAUSE_MS: u64 = 230_000;
 const LASTING_MS: u64 = 120_000;
+/// One event can log a line for each partition or broker. Lines within a second are one burst.
+const LASTING_BURSTS: u32 = 3;
+const BURST_MS: u64 = 1_000;
 const LASTING_LINES: u64 = 100;
 
 /// The lines with one template.
@@ -26,8 +29,15 @@ pub struct Tally {
     pub span: Option<[Timestamp; 2]>,
     /// Whether they have kept coming for minutes or, without times, are many.
     pub is_lasting: bool,
-    /// The first and the latest time since the last pause.
-    run: Option<[i64; 2]>,
+    run: Option<Run>,
+}
+
+/// The lines since the last pause.
+#[derive(Clone, Copy)]
+struct Run {
+    start: i64,
+    latest: i64,
+    bursts: u32,
 }
 
 #[derive(Clone, Default)]
@@ -50,12 +60,18 @@ impl Tallies {
         tally.count += 1;
         tally.is_lasting |= tally.span.is_none() && tally.count >= LASTING_LINES;
         if let Some(time) = time {
-            let run = tally
+            tally
                 .run
-                .filter(|[_, latest]| latest.abs_diff(time.ms) <= PAUSE_MS);
-            let start = run.map_or(time.ms, |[start, _]| start);
-            tally.run = Some([start, time.ms]);
-            tally.is_lasting |= start.abs_diff(time.ms) >= LASTING_MS;
+                .take_if(|run| run.latest.abs_diff(time.ms) > PAUSE_MS);
+            let run = tally.run.get_or_insert(Run {
+                start: time.ms,
+                latest: time.ms,
+                bursts: 1,
+            });
+            run.bursts += u32::from(run.latest.abs_diff(time.ms) > BURST_MS);
+            run.latest = time.ms;
+            tally.is_lasting |=
+                run.bursts >= LASTING_BURSTS && run.start.abs_diff(time.ms) >= LASTING_MS;
             let [first, last] = tally.span.get_or_insert([time; 2]);
             *first = std::cmp::min_by_key(*first, time, |own| own.ms);
             *last = std::cmp::max_by_key(*last, time, |own| own.ms);

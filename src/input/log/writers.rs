@@ -7,9 +7,10 @@ use super::level::sets_a_logger;
 use super::wrapped::begins_record;
 
 /// Logging contexts and prefixes that nothing else writes.
-const CONTEXTS: [&str; 20] = [
+const CONTEXTS: [&str; 21] = [
     "[Consumer client",
     "[Consumer instance",
+    "[Consumer groupId",
     "[Producer client",
     "[AdminClient client",
     "[Worker clientId",
@@ -31,7 +32,7 @@ const CONTEXTS: [&str; 20] = [
 ];
 
 /// The names of loggers, which settings and stack traces have too.
-const LOGGERS: [&str; 31] = [
+const LOGGERS: [&str; 35] = [
     "apache.kafka.clients.",
     "apache.kafka.common.network.",
     "apache.kafka.common.security.",
@@ -43,6 +44,10 @@ const LOGGERS: [&str; 31] = [
     "o.a.kafka.clients.",
     "ConsumerCoordinator",
     "AbstractCoordinator",
+    " NetworkClient",
+    " Fetcher:",
+    " Fetcher - ",
+    "connect.runtime.WorkerSinkTask",
     "springframework.kafka.listener.",
     "o.s.k.l.",
     "KafkaMessageListenerContainer",

@@ -4,12 +4,17 @@ use orrery::diagnose::{Inputs, Options, Status};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
+use super::recorded::children;
 use super::{diagnose, sample};
+use crate::support::{stem, tests};
 
 const CONTEXT: &str = "[Consumer clientId=billing-1, groupId=billing]";
 
 /// The start of a line of each client and coordinator. `{}` stands for the message.
-const WRITERS: [&str; 9] = [
+const WRITERS: [&str; 12] = [
+    "INFO [Consumer groupId=g] {}",
+    "INFO NetworkClient - {}",
+    "INFO org.apache.kafka.connect.runtime.WorkerSinkTask - {}",
     "INFO [Consumer clientId=c, groupId=g] {}",
     "DEBUG [Consumer clientId=c, groupId=g] {}",
     "TRACE o.a.k.c.consumer.internals.Fetcher - {}",
@@ -45,9 +50,10 @@ fn with_lines<'l>(text: &'l str, added: impl IntoIterator<Item = (Index, &'l str
 
 /// The public reports whose log shows a fault.
 fn sick_logs() -> Vec<String> {
-    let logs = (1..=20).map(|number| sample(&format!("{number:02}")));
+    let reports = children(&tests().join("cases/logs/reports"));
+    let logs = reports.iter().map(|path| sample(stem(path)));
     let sick = Vec::from_iter(logs.filter(|log| !diagnose(&[log]).diagnoses.is_empty()));
-    assert!(sick.len() > 10);
+    assert!(sick.len() > 5);
     sick
 }
 

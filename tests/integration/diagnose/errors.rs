@@ -226,7 +226,7 @@ fn advice_suits_the_system_and_the_client() {
         assert!(!text(cause, &on(Some(Flavor::Kaas))).contains("--topic TOPIC:PARTITION"));
     }
     let on_kaas = text(Cause::CoordinatorMoved, &on(Some(Flavor::Kaas)));
-    assert!(on_kaas.contains("can lose committed offsets"));
+    assert!(on_kaas.contains("Check for lost offsets"));
 
     let of = |client| Facts {
         client: Some(client),
