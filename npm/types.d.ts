@@ -879,27 +879,25 @@ export function explain(groupId: string, assignment: Volume, options: AnalysisOp
  * @param assignment A volume, or assignment.json as text or object.
  * @throws OrreryError where brokers refuse the assignment, with path, line and column.
  */
-export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: RuleVariants; flavor: "kaas" }): KaasExplanation;
+export function explain(groupId: string, assignment: Volume, options: AnalysisOptions & { rules?: RuleVariants; flavor: "kaas" }): Explanation;
 /** The answer for either system, as the content decides. Test `system` before using a field that only one has. */
-export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): KaasExplanation | DetectedKafkaExplanation;
-export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): KaasExplanation;
-
-export interface KaasExplanation extends Explanation {
-  system: "kaas";
-}
+export function explain(groupId: string, tables: KafkaTables, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): DetectedExplanation;
+export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): Explanation;
 
 /**
- * A {@link KafkaExplanation} for tables that were given without a flavor. The fields of kaas are absent.
- * With `flavor: "kafka"`, the types also say that `served` may be null and that a step has only its `text`.
+ * The answer for content that may be of either system. It has the fields of an {@link Explanation} or those of a
+ * {@link KafkaExplanation}: test `system` first. With a `flavor`, the type is exact.
  */
-export type DetectedKafkaExplanation = KafkaExplanation &
-  Record<Exclude<keyof Explanation, keyof KafkaExplanation>, never> &
-  Pick<Explanation, "served" | "steps" | "findings">;
+export type DetectedExplanation = Omit<Explanation, "system"> &
+  Partial<Omit<KafkaExplanation, keyof Explanation>> & {
+    /** `"kaas"` or `"kafka"`. A union would break programs that assign the answer to an {@link Explanation}. */
+    system: any;
+  };
 
 /** See {@link explain}. */
 export interface Explanation {
-  /** The system that the answer is for. See {@link DetectedKafkaExplanation}. */
-  system: "kaas" | "kafka";
+  /** The system that the answer is for. For tables, see {@link DetectedExplanation}. */
+  system: "kaas";
   /** The findings of {@link analyze} that affect the group, worst first. They ignore the option `rules`. */
   findings: Finding[];
   /** Whether the volume knows the group, and when OffsetFetch answers -1 although offsets are stored. */

@@ -2,6 +2,7 @@
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask } from "./error.js";
+import { sentence } from "./messages.js";
 import { filesOf, play } from "./scenarios.js";
 
 /** @type {typeof import("./types.js").exportWalkthrough} */
@@ -13,5 +14,7 @@ export function exportWalkthrough(scenario, settings) {
   const [files, warnings] = ask(() => core().walkthroughFiles(text, volume), { scenario: written });
   const { passed, json } = play(scenario, { seed: undefined, snapshot, file: undefined, lines: false });
   const { failures } = JSON.parse(json);
-  return { passed, failures, warnings, files: files.map(([name, text]) => ({ name, text })) };
+  const notice = passed ? "" : `> ${sentence("export-failed")}\n\n`;
+  const marked = files.map(([name, text]) => ({ name, text: name.endsWith(".md") ? notice + text : text }));
+  return { passed, failures, warnings, files: marked };
 }

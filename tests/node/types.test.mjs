@@ -46,13 +46,15 @@ test("a report narrows by its system, and is still a Report", () => {
   ]);
 });
 
-test("an explanation of tables narrows by its system, and is still an Explanation", () => {
+test("an explanation of tables has the fields of Kafka, and is still an Explanation", () => {
   assertCompiles([
     `const { explain } = {} as typeof api;
     const answer = explain("g", "GROUP TOPIC");
     const old: api.Explanation = answer;
-    if (answer.system === "kafka") answer.partition satisfies number;
+    if (answer.system === "kafka") answer.partition satisfies number | undefined;
     else answer.tier satisfies api.Tier;
+    const either = {} as api.Explanation | api.KafkaExplanation;
+    if (either.system === "kafka") either.partition satisfies number;
     explain("g", [], { flavor: "kaas" }).system satisfies "kaas";`,
   ]);
 });

@@ -48,6 +48,7 @@ test("the library gives the files that the command writes", () => {
 
 test("an export fails when its scenario does", () => {
   const path = join(tests, "cases/overclaims/failed-expectation.json");
-  const { passed, failures } = exportWalkthrough(readFileSync(path, "utf8"));
+  const { passed, failures, files } = exportWalkthrough(readFileSync(path, "utf8"));
   assert.deepEqual([passed, failures.length, cli(["export", path, "--html"]).status], [false, 1, 1]);
+  assert.match(files.find(({ name }) => name === "walkthrough.md").text, /^> An expectation of this scenario fails/);
 });

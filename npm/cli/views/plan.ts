@@ -19,7 +19,7 @@ export function planDocument(plan: Plan, path: string, all: boolean, isKafka: bo
       ? [title(headline)]
       : [title(decisionText, DECISION_TONES[decision]), line(headline)]),
     line(path, "dim"),
-    ...plan.gates.map(({ text, status }) => line(text, GATE_TONES[status])),
+    ...plan.gates.filter(({ text }) => text !== decisionText).map(({ text, status }) => line(text, GATE_TONES[status])),
     ...warnings.map((text) => line(text, "warning")),
     ...list(effects),
     ...section(sentence("plan-assumptions"), list(assumptions)),

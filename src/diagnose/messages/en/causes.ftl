@@ -57,7 +57,7 @@ coordinator-moved-advice-check = Afterwards, check that every partition still ha
 
 coordinator-unavailable-title = The group has no working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
-coordinator-unavailable-confirmation = To confirm on Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`.{ $system ->
+coordinator-unavailable-confirmation = On Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`.{ $system ->
     [kafka] {""}
    *[any] {" "}On kaas, run `kaas-orrery analyze /data/__cluster`.
 }
@@ -110,7 +110,7 @@ duplicate-instance-id-advice-crash = After a crash, restart the consumer once th
 
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
-protocol-mismatch-confirmation = To confirm, compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
+protocol-mismatch-confirmation = Compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
 protocol-mismatch-advice-java = Add the group's current assignor to { $assignor }. To change assignors, deploy twice: first with both, then with only the new one.
 protocol-mismatch-advice-librdkafka = Set `partition.assignment.strategy` to the group's current assignor. librdkafka cannot combine eager and cooperative assignors, so stop all members to change between them.
 protocol-mismatch-advice-kafkajs = Give all members the same `partitionAssigners`. Other client libraries do not have the default one, `RoundRobinAssigner`.
@@ -143,7 +143,7 @@ not-authorized-advice-streams = The group id is the `application.id`.
 
 invalid-session-timeout-title = The session timeout is outside the broker's range
 invalid-session-timeout-explanation = The broker rejects a consumer whose session timeout is below `group.min.session.timeout.ms` or above `group.max.session.timeout.ms`. The defaults are 6 s and 30 min.
-invalid-session-timeout-confirmation = To confirm, compare the consumer's session timeout with these two settings in the broker's `server.properties`. `kaas-orrery diagnose` does so when given both configurations.
+invalid-session-timeout-confirmation = Compare the consumer's session timeout with these two settings in the broker's `server.properties`. `kaas-orrery diagnose` does so when given both configurations.
 invalid-session-timeout-advice-range = Set { $session } between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
 invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
 
@@ -163,7 +163,7 @@ sync-timeout-advice-restart = Restart that consumer; restarting the others does 
 
 group-full-title = The group has reached its maximum size
 group-full-explanation = The broker limits the number of members and rejects further consumers. A crashed member counts until its session expires.
-group-full-confirmation = To confirm, compare the limit in the broker's `server.properties` with #MEMBERS in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
+group-full-confirmation = Compare the limit in the broker's `server.properties` with #MEMBERS in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state`.
 group-full-advice-classic = Run fewer consumers, or raise `group.max.size` on the brokers.
 group-full-advice-consumer = Run fewer consumers, or raise `group.consumer.max.size` on the brokers.
 group-full-advice-idle = Members beyond the number of partitions are idle.
@@ -178,7 +178,7 @@ duplicate-member-id-advice-restart = Restart one of the two consumers, which giv
 
 offset-out-of-range-title = A consumer's offset is no longer in the log
 offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
-offset-out-of-range-confirmation = To confirm, compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest`, and again with `--time latest`.
+offset-out-of-range-confirmation = Compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest`, and again with `--time latest`.
 offset-out-of-range-advice-retention = Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog. Deleted records can only be produced again from their source.
 offset-out-of-range-advice-reset = To read the remaining backlog, which is skipped if { $reset } starts at the end, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records read since the jump are repeated.
 offset-out-of-range-advice-backlog = If { $reset } starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
@@ -244,7 +244,7 @@ poison-record-advice-skip-kaas = To skip it unprocessed, copy it and reset its p
 
 processing-stalled-title = The application does not keep up or has stopped processing
 processing-stalled-explanation = The client has fetched records, but the application does not take, acknowledge or flush them in time. The member can stay in the group while its committed offsets fall behind.
-processing-stalled-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` twice and compare CURRENT-OFFSET{ $system ->
+processing-stalled-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP` twice and compare CURRENT-OFFSET{ $system ->
     [kafka] {""}
    *[any] ; on kaas, compare the group's offsets file
 }. A thread or goroutine dump shows what the handler waits for.
@@ -255,7 +255,7 @@ processing-stalled-advice-task = Check the system that the sink writes to. Lower
 
 topic-missing-title = A subscribed topic does not exist
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
-topic-missing-confirmation = To confirm, run `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
+topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
 topic-missing-advice-create = Check the topic name and the bootstrap address. If both are right, create the topic explicitly; automatic creation uses the broker's default partition count.
 topic-missing-advice-reset = If { $start } starts at the end, records produced before the first assignment are skipped.
 topic-missing-advice-streams = Create all source topics first, then restart the application.
@@ -264,7 +264,7 @@ topic-missing-advice-smallrye = Without the `topic` attribute, the channel's nam
 
 broker-unreachable-title = The consumer cannot connect to the brokers
 broker-unreachable-explanation = The consumer cannot open or authenticate a connection. It first connects to a bootstrap address and then to the address that each broker advertises; either step can fail. Without them it cannot join, fetch or commit.
-broker-unreachable-confirmation = To confirm, run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
+broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
 broker-unreachable-advice-network = Check that the brokers run, and that the consumer's host can resolve and reach both the bootstrap address and every advertised address. Check that the port's listener matches the client's TLS and SASL settings.
 broker-unreachable-advice-loopback = If a broker advertises `localhost` or `127.0.0.1`, a consumer in another container or host connects to itself. Set `advertised.listeners` to an address that it can reach, and restart the broker. Add a second listener if other clients need the old address.
 broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach.
@@ -281,7 +281,7 @@ assignor-failed-advice-streams = Joined topics need equal partition counts; use 
 
 group-id-shared-title = Different applications use the same group.id
 group-id-shared-explanation = Consumers of different applications are members of one group. Each one's restarts rebalance the others. If they subscribe to the same topic, each receives only some partitions and they share one set of offsets.
-group-id-shared-confirmation = To confirm, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
+group-id-shared-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
     [kafka] {""}
    *[any] {" "}kaas reports neither hosts nor topics.
 }

@@ -57,7 +57,7 @@ coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 O
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
 coordinator-unavailable-explanation = 消费者既无法加入，也无法提交。在 Kafka 中，该组所在的 `__consumer_offsets` 分区没有 leader，或同步副本不足。在两种系统中，协调器也可能被冻结或无法连接。
-coordinator-unavailable-confirmation = 如需确认，在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。{ $system ->
+coordinator-unavailable-confirmation = 在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。{ $system ->
     [kafka] {""}
    *[any] 在 kaas 上，运行 `kaas-orrery analyze /data/__cluster`。
 }
@@ -110,7 +110,7 @@ duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 
 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
-protocol-mismatch-confirmation = 如需确认，请将消费者的配置与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 给出的分配器比较。
+protocol-mismatch-confirmation = 请将消费者的配置与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 给出的分配器比较。
 protocol-mismatch-advice-java = 把该组当前的分配器加入 { $assignor }。更换分配器需要发布两次：先同时配置两者，再只保留新的。
 protocol-mismatch-advice-librdkafka = 把 `partition.assignment.strategy` 设为该组当前的分配器。librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。
 protocol-mismatch-advice-kafkajs = 让所有成员使用相同的 `partitionAssigners`。其他客户端库没有默认的 `RoundRobinAssigner`。
@@ -143,7 +143,7 @@ not-authorized-advice-streams = 组 ID 即 `application.id`。
 
 invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
 invalid-session-timeout-explanation = 会话超时低于 `group.min.session.timeout.ms` 或高于 `group.max.session.timeout.ms` 的消费者会被 broker 拒绝。默认值分别为 6 秒和 30 分钟。
-invalid-session-timeout-confirmation = 如需确认，请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较。同时传入两份配置时，`kaas-orrery diagnose` 会进行该比较。
+invalid-session-timeout-confirmation = 请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较。同时传入两份配置时，`kaas-orrery diagnose` 会进行该比较。
 invalid-session-timeout-advice-range = 把 { $session } 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
 invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
 
@@ -163,7 +163,7 @@ sync-timeout-advice-restart = 重启该消费者；重启其他消费者没有�
 
 group-full-title = 消费者组已达到成员数上限
 group-full-explanation = broker 限制了成员数量，并拒绝更多的消费者。已崩溃的成员在会话过期前仍计入总数。
-group-full-confirmation = 如需确认，请将 broker 的 `server.properties` 中的上限与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 中的 #MEMBERS 比较。
+group-full-confirmation = 请将 broker 的 `server.properties` 中的上限与 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --state` 中的 #MEMBERS 比较。
 group-full-advice-classic = 减少消费者，或调高 broker 的 `group.max.size`。
 group-full-advice-consumer = 减少消费者，或调高 broker 的 `group.consumer.max.size`。
 group-full-advice-idle = 超出分区数的成员处于空闲状态。
@@ -178,7 +178,7 @@ duplicate-member-id-advice-restart = 重启其中一个消费者，使它获得�
 
 offset-out-of-range-title = 消费者的 Offset 已不在日志中
 offset-out-of-range-explanation = 消费者请求的 Offset 在分区中不存在。通常是记录在被读取之前已因保留策略被删除；也可能是日志被截断或主题被重建。消费者会重置位置，从而跳过或重复处理记录；没有重置策略时则会报错。
-offset-out-of-range-confirmation = 如需确认，请将消费者报错中的 Offset 与 `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest` 及 `--time latest` 的结果比较。
+offset-out-of-range-confirmation = 请将消费者报错中的 Offset 与 `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic TOPIC --time earliest` 及 `--time latest` 的结果比较。
 offset-out-of-range-advice-retention = 请让主题的 `retention.ms` 和 `retention.bytes` 足以容纳最大的积压。已删除的记录只能从数据源重新写入。
 offset-out-of-range-advice-reset = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请停止消费者，预览 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-earliest --dry-run`，再改用 `--execute`。跳转之后读过的记录会被重复处理。
 offset-out-of-range-advice-backlog = 如果 { $reset } 从末尾开始，剩余的积压也会被跳过。如需读取，请将该分区重置到第一个 Offset。跳转之后读过的记录会被重复处理。
@@ -244,7 +244,7 @@ poison-record-advice-skip-kaas = 如需不经处理直接跳过，请先复制�
 
 processing-stalled-title = 应用处理过慢或已停止处理
 processing-stalled-explanation = 客户端已拉取记录，但应用没有及时取走、确认或刷写它们。该成员可能仍留在组内，而已提交的 Offset 不断落后。
-processing-stalled-confirmation = 如需确认，请运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`，比较 CURRENT-OFFSET{ $system ->
+processing-stalled-confirmation = 请运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`，比较 CURRENT-OFFSET{ $system ->
     [kafka] {""}
    *[any] ；在 kaas 上请比较该组的 Offset 文件
 }。线程或 goroutine 转储会显示处理函数在等待什么。
@@ -255,7 +255,7 @@ processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 { $b
 
 topic-missing-title = 订阅的主题不存在
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
-topic-missing-confirmation = 如需确认，请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC`。主题刚创建时出现少量错误是正常的。
+topic-missing-confirmation = 请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic TOPIC`。主题刚创建时出现少量错误是正常的。
 topic-missing-advice-create = 检查主题名称和引导地址。如果两者无误，请显式创建该主题；自动创建会使用 broker 默认的分区数。
 topic-missing-advice-reset = 如果 { $start } 从末尾开始，首次分配之前写入的记录会被跳过。
 topic-missing-advice-streams = 先创建所有源主题，再重启应用。
@@ -264,7 +264,7 @@ topic-missing-advice-smallrye = 未设置 `topic` 属性时，channel 的名称�
 
 broker-unreachable-title = 消费者无法连接 broker
 broker-unreachable-explanation = 消费者无法建立连接或通过认证。它先连接引导地址，再连接各 broker 公布的地址；两步都可能失败。没有这些连接，它就无法加入、拉取或提交。
-broker-unreachable-confirmation = 如需确认，请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server HOST:9092`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
+broker-unreachable-confirmation = 请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server HOST:9092`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
 broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
 broker-unreachable-advice-loopback = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。请把 `advertised.listeners` 设为它能连接的地址并重启 broker。如果其他客户端仍需要原地址，请增加一个监听器。
 broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。
@@ -281,7 +281,7 @@ assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数�
 
 group-id-shared-title = 不同的应用使用了同一个 group.id
 group-id-shared-explanation = 不同应用的消费者成了同一个组的成员。任何一方重启都会使其他方重平衡。如果它们订阅同一个主题，每一方只能收到部分分区，并且共用一套 Offset。
-group-id-shared-confirmation = 如需确认，请运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose`，比较各成员的客户端 ID、主机和主题。{ $system ->
+group-id-shared-confirmation = 请运行 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP --members --verbose`，比较各成员的客户端 ID、主机和主题。{ $system ->
     [kafka] {""}
    *[any] kaas 不报告主机和主题。
 }
