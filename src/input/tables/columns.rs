@@ -153,7 +153,7 @@ impl Header {
         let lags = offsets.zip(row.number(Column::Lag));
         if lags.is_some_and(|((end, committed), lag)| {
             committed >= 0 && (0..end.saturating_sub(committed)).contains(&lag)
-        }) && row.cell(Column::Start).is_none()
+        }) && row.cell(Column::Number).is_none()
         {
             return false;
         }

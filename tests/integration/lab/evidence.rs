@@ -444,7 +444,7 @@ fn the_loss_of_transactional_offsets_on_kaas_is_named() {
         .i64(producer)
         .i16(epoch);
     let commit = commit.i32(1).text("orders").i32(1).i32(0).i64(1).text("");
-    service.to_coordinator("billing", &commit);
+    service.ask_coordinator("billing", &commit);
     service.send("test", &broker, &of_producer(26).raw(&[1]));
     let key = "lab-kaas-transactional-offsets";
     assert_eq!(service.notices, [key]);

@@ -63,7 +63,7 @@ impl Service {
             .i32(300_000)
             .i32(300_000);
         let join = join.text(&member).text("consumer").i32(1).text("range");
-        let at_once = self.to_coordinator(group, &join.bytes(b""));
+        let at_once = self.ask_coordinator(group, &join.bytes(b""));
         self.now += 3_000;
         self.lab.advance_to(self.now);
         let mut joined = at_once.or_else(|| self.response()).unwrap();
@@ -87,7 +87,7 @@ impl Service {
         );
         let sync = self.as_member(group, 14, 0).i32(1).text(&member);
         let mut synced = self
-            .to_coordinator(group, &sync.bytes(&assignment))
+            .ask_coordinator(group, &sync.bytes(&assignment))
             .unwrap();
         assert_eq!(synced.get_i16(), 0);
     }
@@ -95,7 +95,7 @@ impl Service {
     pub fn leave(&mut self, group: &'static str) {
         let member = self.consumers.remove(group).unwrap().member;
         let leave = Request::of_client(group, 13, 0).text(group).text(&member);
-        assert_eq!(self.to_coordinator(group, &leave).unwrap().get_i16(), 0);
+        assert_eq!(self.ask_coordinator(group, &leave).unwrap().get_i16(), 0);
     }
 
     /// Each second, every consumer sends a heartbeat, and then `work` runs.
@@ -104,7 +104,7 @@ impl Service {
             self.now += 1_000;
             self.lab.advance_to(self.now);
             for group in Vec::from_iter(self.consumers.keys().copied()) {
-                self.to_coordinator(group, &self.heartbeat(group));
+                self.ask_coordinator(group, &self.heartbeat(group));
             }
             work(self);
         }
@@ -164,7 +164,7 @@ impl Service {
         for (topic, position) in positions {
             request = request.text(topic).i32(1).i32(0).i64(position).text("");
         }
-        self.to_coordinator(group, &request).is_some()
+        self.ask_coordinator(group, &request).is_some()
     }
 
     /// Writes two records as a client's producer does, with `transaction` in one that stays open.
@@ -214,7 +214,7 @@ impl Service {
         )
     }
 
-    pub fn to_coordinator(&mut self, group: &str, request: &Request) -> Option<Bytes> {
+    pub fn ask_coordinator(&mut self, group: &str, request: &Request) -> Option<Bytes> {
         self.send(group, &self.coordinator(group)?, request)
     }
 
