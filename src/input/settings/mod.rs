@@ -97,6 +97,10 @@ pub fn read(text: &str, name: &str, is_log: bool) -> Reading {
         Vec::new()
     });
     if !is_log && (!owners.is_empty() || is_source_code(name)) {
+        // In source code, the value of an assignment may hold further settings.
+        if is_source_code(name) {
+            found.read_lines = found.mentions.iter().map(|own| own.line).collect();
+        }
         let lines = (1..).zip(start.lines());
         let unread = lines
             .filter(|(number, line)| !found.read_lines.contains(number) && !text::is_comment(line));

@@ -51,7 +51,10 @@ fn with_lines<'l>(text: &'l str, added: impl IntoIterator<Item = (Index, &'l str
 /// The public reports whose log shows a fault.
 fn sick_logs() -> Vec<String> {
     let reports = children(&tests().join("cases/logs/reports"));
-    let logs = reports.iter().map(|path| sample(stem(path)));
+    let plain = reports
+        .iter()
+        .filter(|path| path.join("input.log").exists());
+    let logs = plain.map(|path| sample(stem(path)));
     let sick = Vec::from_iter(logs.filter(|log| !diagnose(&[log]).diagnoses.is_empty()));
     assert!(sick.len() > 5);
     sick
