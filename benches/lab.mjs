@@ -83,7 +83,7 @@ async function throughput() {
 /**
  * In both flavours at once: 100 groups of 10, each member with its own connection.
  * Every 3 s each member sends a heartbeat and commits a new offset, and a producer appends 1.2 MB.
- * That reaches the limits on the recording and on records within three minutes, and that on history within twenty.
+ * That reaches the limits on the recording, on records and on history within about three minutes.
  */
 async function members() {
   await Promise.all(["kaas", "kafka"].map(sustainMembers));

@@ -140,12 +140,12 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
 
   test("that needs the stopped broker is not waited for without end", async (t) => {
     const config = { ...CLUSTER.config, "min.insync.replicas": 3 };
-    const { lab, consumer } = await labWithClients(t, { ...CLUSTER, config, recoveryMs: 1000 });
-    await consumer("billing", "a");
-    lab.produce({ events: 20 });
-    await until(t, () => lab.report().groups[0].hasCommitted);
-    await lab.play("shutdown coordinator");
-    assert.ok(lab.brokers.every(({ up }) => up));
+    const { lab } = await labWithClients(t, { ...CLUSTER, config, recoveryMs: 3000 });
+    const { groups } = await lab.run({ command: SERVICE, faults: ["shutdown coordinator"], output: () => {} });
+    assert.deepEqual(
+      groups[0].faults.map(({ fault }) => fault.split(" ")[0]),
+      ["shutdown", "restart"],
+    );
   });
 
   test("in Python prints without a buffer, and one that prints nothing cannot pass", async (t) => {

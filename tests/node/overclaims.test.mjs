@@ -14,10 +14,11 @@ for (const { name, args, exit, mustSay, mustNotSay, right } of json("cases/overc
       args.map((word) => (word === "$OUT" ? join(folder(), "out") : word)),
       { cwd },
     );
-    const output = stdout + stderr;
+    // A figure wraps a long text into spans.
+    const output = (stdout + stderr).replace(/<\/?tspan[^>]*>/g, "");
     assert.ok((exit ?? [0, 1, 2]).includes(status), `exit code ${status}\n${output}`);
-    if (mustSay) assert.match(output, new RegExp(mustSay));
-    if (mustNotSay) assert.doesNotMatch(output, new RegExp(mustNotSay));
+    if (mustSay) assert.match(output, new RegExp(mustSay, "i"));
+    if (mustNotSay) assert.doesNotMatch(output, new RegExp(mustNotSay, "i"));
   });
 }
 
