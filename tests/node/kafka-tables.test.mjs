@@ -148,6 +148,9 @@ test("diff fails on a stalled group only if asked to, and passes only what it ha
   }
   const lagging = `${described(0, 5)}billing orders 1 0 12000 12000 c-1 /h c\n`;
   assert.equal(diff(lagging, described(10, 10)).groups[0].trend, "unknown");
+  const advanced = lagging.replace("0 0 5 5", "0 5 5 0");
+  const gate = (intervalMs) => diff(lagging, advanced, { intervalMs, failOn: "stalled" }).gate.exitCode;
+  assert.deepEqual([60_000, 600_000].map(gate), [0, 1]);
   assert.throws(() => diff(before, before, { failOn: "lag>1" }), { code: "gate-trend-invalid" });
 });
 

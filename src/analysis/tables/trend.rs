@@ -15,6 +15,8 @@ use crate::keys;
 
 /// Twice the default of `auto.commit.interval.ms`.
 const BETWEEN_COMMITS_MS: u64 = 10_000;
+/// No partition waits this long for its turn: twice the default of `max.poll.interval.ms`.
+const TURN_MS: u64 = 600_000;
 
 /// What a group's offsets did, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::AsRefStr)]
@@ -224,7 +226,10 @@ impl GroupTrend {
         let (whole, shares) = (Share(changes.iter().collect()), Share::all(changes));
         let (before, after, consumed) = (whole.before(), whole.after(), whole.consumed());
         let moved_back = Vec::from_iter(changes.iter().filter(|change| change.consumed < 0));
-        let idle = shares.iter().filter(|share| share.consumed() == 0);
+        let has_had_turns = self.interval_ms >= Some(TURN_MS);
+        let idle = shares
+            .iter()
+            .filter(|share| share.consumed() == 0 || has_had_turns);
         let stuck = idle.flat_map(|share| share.0.iter().copied());
         let stuck = Vec::from_iter(stuck.filter(|change| change.is_waiting()));
         let behind = shares

@@ -30,7 +30,11 @@ impl Familiarity {
             .iter()
             .flat_map(|finder| finder.find_overlapping_iter(text));
         let mut rows = hits.filter_map(|hit| rows.get(hit.pattern().as_usize()));
-        match rows.find(|(_, template)| template.captures(text).is_some()) {
+        let is_message = |own: &Template| {
+            own.captures(text)
+                .is_some_and(|(_, range)| !is_quoted(text, range.start))
+        };
+        match rows.find(|(_, template)| is_message(template)) {
             Some((familiarity, _)) => *familiarity,
             None if has_only_context(text) || is_header(text) => Self::Normal,
             None => Self::Unknown,
@@ -62,4 +66,16 @@ fn is_header(text: &str) -> bool {
     source.is_some_and(|(time, source)| {
         time.ends_with(['A', 'P']) && source.split_whitespace().count() <= 2
     })
+}
+
+/// Whether a sentence starts in the middle of another, which may be about anything.
+fn is_quoted(text: &str, start: usize) -> bool {
+    let (before, sentence) = text.split_at_checked(start).unwrap_or_default();
+    let mut words = before
+        .split(' ')
+        .rev()
+        .skip(1)
+        .take(3)
+        .filter(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()));
+    sentence.starts_with(char::is_uppercase) && before.ends_with(' ') && words.nth(2).is_some()
 }
