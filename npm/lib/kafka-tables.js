@@ -90,7 +90,8 @@ export function analyzeTables(tables, settings) {
  */
 export function diffTables(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
-  if (!first && !second) return settings?.failOn === undefined ? undefined : refuse("diff-fail-on-volume", {});
+  if (!first && !second && settings?.failOn !== undefined) refuse("diff-fail-on-volume", {});
+  if (!first && !second) return undefined;
   if (!first || !second) {
     (first ?? second)?.free();
     return /** @type {never} */ (refuse("diff-mixed", { name: first ? "before" : "after" }));

@@ -54,7 +54,7 @@ function exported(file: string, text: string, snapshot?: VolumeFile[]): Walkthro
 }
 
 /** Fails as `run` does. The output is still written, because it shows the failure. */
-function reportFailures(file: string, text: string, snapshot?: VolumeFile[]): void {
+function reportFailures(file: string, text: string, snapshot: VolumeFile[] = []): void {
   const report = scenarios.play(text, { seed: undefined, snapshot, file, lines: false });
   if (report.passed) return;
   warn(report.text);
