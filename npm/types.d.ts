@@ -1394,13 +1394,18 @@ export interface DeploymentOptions {
 
 /** See {@link compareDeployment}. */
 export interface DeploymentComparison {
-  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. */
+  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. It ends with the turn. */
   headline: string;
   /** One for each protocol under which the group does not recover. */
   warnings: string[];
   assumptions: string[];
   /** Eager, cooperative and consumer, in this order. */
   outcomes: DeploymentOutcome[];
+  /**
+   * From about `assignMs` to take over a partition, the protocol `above` has a lower median than `below`, the best one
+   * if that is free. Null if the lead does not change up to 1,000 ms, and with `compareStatic`.
+   */
+  turn: { assignMs: number; below: DeploymentOutcome["protocol"]; above: DeploymentOutcome["protocol"] } | null;
 }
 
 /** The impact under one protocol from the first stop on: of several runs, the median one or one that did not recover. */

@@ -23,6 +23,7 @@ mod marks;
 pub mod offsets;
 mod options;
 pub mod plan;
+pub mod records;
 mod route;
 mod sheet;
 mod standalone;
@@ -40,6 +41,7 @@ pub mod keys {
 use std::sync::Arc;
 
 use orrery_model::base::messages::{Locale, Message};
+use orrery_scenario::walkthrough::Part;
 
 pub use self::draw::{Area, Element, Palette, Shape, patterns};
 pub use self::marks::Mark;
@@ -111,6 +113,18 @@ pub struct Frame {
     pub height: i32,
     /// The language.
     pub locale: Locale,
+}
+
+/// The optional parts that a figure shows. `None` stands for all.
+#[derive(Clone, Copy, Debug)]
+struct Parts<'a>(Option<&'a [Part]>);
+
+impl Parts<'_> {
+    const ALL: Self = Self(None);
+
+    fn has(self, part: Part) -> bool {
+        self.0.is_none_or(|parts| parts.contains(&part))
+    }
 }
 
 impl Figure {

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use orrery_analysis::offset_rows::{in_file, memory_rows};
+use orrery_analysis::ownership::commits;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
-use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::System;
 use orrery_session::Run;
 
@@ -87,44 +87,18 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
     rows
 }
 
-/// Replays the commits. A transactional one counts when its transaction commits.
 fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets> {
-    let (mut rows, mut open) = (
-        BTreeMap::<_, PartitionOffsets>::new(),
-        BTreeMap::<_, Vec<_>>::new(),
-    );
-    for event in run
-        .events()
-        .iter()
-        .filter(|event| event.group.as_deref() == Some(group))
-    {
-        let (offsets, is_removed) = match &event.what {
-            EventKind::OffsetsStored {
-                offsets,
-                producer: None,
-            } => (offsets.clone(), false),
-            EventKind::OffsetsStored { offsets, producer } => {
-                open.entry(*producer)
-                    .or_default()
-                    .extend_from_slice(offsets);
-                continue;
-            }
-            EventKind::TransactionEnded { producer, commit } => (
-                open.remove(producer)
-                    .filter(|_| *commit)
-                    .unwrap_or_default(),
-                false,
-            ),
-            EventKind::OffsetsRemoved { offsets } => (offsets.clone(), true),
-            _ => continue,
-        };
-        for commit in offsets {
-            let row = rows.entry((commit.topic, commit.partition)).or_default();
-            row.stored = commit.offset.filter(|_| !is_removed);
-            row.history.extend(row.stored);
-        }
-    }
-    rows
+    let rows = commits(run.events(), group)
+        .into_iter()
+        .map(|(own, commits)| {
+            let row = PartitionOffsets {
+                stored: commits.last().and_then(|last| last.offset),
+                history: commits.iter().filter_map(|commit| commit.offset).collect(),
+                ..PartitionOffsets::default()
+            };
+            ((own.topic, own.partition), row)
+        });
+    rows.collect()
 }
 
 /// Draws a row per partition. `title` names the run beside others.

@@ -77,7 +77,11 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
         content.add(title.wrap(label_width, 1).at(14, text_y));
         content.add(
             Text::new(frame.say(cost(step)))
-                .dim()
+                .colour(if step.unserved > 0 {
+                    Colour::ERROR
+                } else {
+                    Colour::DIM
+                })
                 .wrap(label_width, 1)
                 .at(14, text_y + 17),
         );
@@ -115,6 +119,9 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
 }
 
 fn cost(step: &PlanStep) -> Message {
+    if step.unserved > 0 {
+        return Message::new(keys::FIGURE_PLAN_OUTAGE).with("count", step.unserved);
+    }
     let moves = Message::new(keys::FIGURE_MOVES).with("count", u64_of(step.moved.len()));
     let key = match (step.bill.unmeasured_rebalances, step.bill.unowned_seconds) {
         (_, 0) => return moves,

@@ -24,7 +24,7 @@ use super::cluster::{self, ClusterOptions, ClusterState, Source};
 use super::draw::{Area, Shape};
 use super::group::{self, GroupOptions, GroupState};
 use super::route::{Route, RouteLayout};
-use super::{Figure, Options, Sheet, Subject, plan};
+use super::{Figure, Options, Parts, Sheet, Subject, plan};
 use crate::keys;
 
 const WARNINGS_MAX: usize = 8;
@@ -173,12 +173,8 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         .events()
         .get(..playback.events_before(position))
         .unwrap_or_default();
-    let scene = Scene::new(
-        simulation.system(),
-        playback.frame_state(0, None).system(),
-        events,
-        events,
-    );
+    let start = playback.frame_state(0, None);
+    let scene = Scene::new(simulation.system(), start.system(), events, events);
     let impact = playback.impact(playback.len());
     let worst = impact
         .iter()
@@ -195,10 +191,12 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     let consumers = status::consumers(&simulation);
     let state = ClusterState {
         scene: &scene,
-        source: Source::Simulation(&simulation),
+        source: Source::Simulation(&simulation, &start),
         consumers: &consumers,
         events,
         recent: events,
+        run: None,
+        parts: Parts::ALL,
     };
     let frame = options.frame(260);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);

@@ -292,7 +292,7 @@ impl Lab {
     }
 
     pub(super) fn close(&mut self, id: ConnectionId) {
-        self.disconnect(id);
+        self.forget(id);
         self.output.push(Output::Close(id));
     }
 

@@ -63,8 +63,13 @@ impl Journal {
         }
     }
 
-    /// The lab's time, the next entries, and the number that remain after them.
-    pub(super) fn read(&self, from: u64, now: Millis) -> Option<String> {
+    /// The lab's time, its stopped members, the next entries, and the number that remain after them.
+    pub(super) fn read(
+        &self,
+        from: u64,
+        now: Millis,
+        stopped: &serde_json::Value,
+    ) -> Option<String> {
         let entries = self.lines.read(from)?;
         let remaining = self
             .lines
@@ -72,7 +77,7 @@ impl Journal {
             .saturating_sub(from + u64_of(entries.len()));
         let entries = entries.join(",");
         Some(format!(
-            r#"{{"now":{now},"remaining":{remaining},"entries":[{entries}]}}"#
+            r#"{{"now":{now},"remaining":{remaining},"stopped":{stopped},"entries":[{entries}]}}"#
         ))
     }
 }

@@ -220,6 +220,14 @@ impl Lab {
 
     /// Forgets a connection that the client has closed.
     pub fn disconnect(&mut self, id: ConnectionId) {
+        if self.connections.contains_key(&id) {
+            let now = self.simulation().now();
+            self.backend.observer.hang_up(id, now);
+        }
+        self.forget(id);
+    }
+
+    fn forget(&mut self, id: ConnectionId) {
         if let Some(Pending::Coordinator(request)) = self.take_pending(id) {
             self.waiting.remove(&request.id);
             self.backend.abandon(request.id);
@@ -321,6 +329,10 @@ impl Lab {
     /// `None` if the entry with this index is no longer kept.
     #[must_use]
     pub fn updates(&self, from: u64) -> Option<String> {
-        self.backend.journal.read(from, self.simulation().now())
+        self.backend.journal.read(
+            from,
+            self.simulation().now(),
+            &serde_json::json!(self.backend.observer.stopped_members()),
+        )
     }
 }

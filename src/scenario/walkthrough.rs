@@ -34,12 +34,18 @@ pub struct Step {
     /// How many of the actions at exactly that time have started. By default all have.
     #[serde(skip_serializing_if = "is_default")]
     pub actions: Option<usize>,
+    /// The phase at that time. By default the step shows the end of the millisecond.
+    #[serde(skip_serializing_if = "is_default")]
+    pub phase: Option<PhaseKind>,
     /// The time from which it plays. By default it is that of the previous step.
     #[serde(skip_serializing_if = "is_default")]
     pub from: Option<Millis>,
     /// What it draws.
     #[serde(skip_serializing_if = "is_default")]
     pub figure: FigureKind,
+    /// The optional parts of the figure that it shows. By default it shows all.
+    #[serde(skip_serializing_if = "is_default")]
+    pub parts: Option<Vec<Part>>,
     /// The selected group.
     #[serde(skip_serializing_if = "is_default")]
     pub group: Option<String>,
@@ -91,6 +97,83 @@ pub enum FigureKind {
     Chart,
     /// A group's offsets in its consumers, its coordinator and storage.
     Offsets,
+    /// A group's partitions as numbered records.
+    Records,
+}
+
+/// A part of a figure that a step can leave out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Part {
+    /// Records: who has processed them, and each consumer's position.
+    Consumers,
+    /// Records: the committed offset.
+    Commits,
+    /// Records and group: the lag.
+    Lag,
+    /// Group: the time left in each session.
+    Sessions,
+    /// Group: the coordinator.
+    Coordinator,
+    /// Group: the requests to the coordinator.
+    Requests,
+    /// Group: the state diagram, the generation and the leader.
+    States,
+    /// Cluster: the route of one group.
+    Route,
+    /// Cluster: the volume or the offsets topic.
+    Storage,
+}
+
+/// A link in the chain of causes that an action starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
+pub enum PhaseKind {
+    /// The action itself.
+    Action,
+    /// kaas: another broker takes the controller's Lease.
+    Election,
+    /// The controller notices that a broker has changed.
+    Notice,
+    /// kaas: the controller writes `assignment.json`.
+    Write,
+    /// kaas: brokers reject the file.
+    Ignore,
+    /// kaas: brokers load the file, which moves groups.
+    Load,
+    /// Kafka: partitions of `__consumer_offsets` get new leaders, which moves groups.
+    Leaders,
+    /// kaas: the old coordinators drop their copies.
+    Sweep,
+    /// Kafka: the new coordinators load groups and offsets.
+    Restore,
+    /// kaas: a commit overwrites offsets that the new coordinator has not loaded.
+    Loss,
+    /// Consumers find their new coordinator, without a rebalance.
+    Reconnect,
+    /// Consumers join their group again.
+    Rejoin,
+    /// Consumers resume at their committed offsets.
+    Offsets,
+    /// Consumers resume, and have no committed offsets.
+    Resume,
+    /// A member's timer expires.
+    Timer,
+    /// A request changes the members of a group.
+    Request,
+    /// A group changes its state.
+    State,
+    /// Heartbeat responses tell the members to rejoin.
+    Heartbeat,
+    /// A consumer gives up partitions.
+    Revoke,
+    /// Consumers receive partitions.
+    Owners,
+    /// The coordinator stores a commit.
+    Commit,
+    /// A broker's error stops a consumer.
+    Rejection,
 }
 
 /// Plain text, in one language or in both.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::base::json::JsonError;
+use orrery_model::base::names::likely;
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::cluster::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
@@ -13,6 +14,8 @@ use super::{Scene, Session, SessionError};
 
 /// The largest edit distance at which an id counts as misspelt.
 const TYPO_MAX: usize = 3;
+/// Each suggestion compares an id with those of all groups.
+const SUGGESTIONS_MAX: usize = 3;
 
 /// What writing a text to `assignment.json` would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,8 +28,13 @@ pub struct AssignmentCheck {
     pub ignored: Option<RejectionReason>,
     /// The pins to brokers that do not exist.
     pub unknown_brokers: Vec<UnknownBroker>,
-    /// The number of groups that move once brokers load it.
+    /// The number of groups that the text routes elsewhere. The controller may react to the text
+    /// and move others, which only a run of the edit shows.
     pub moves: usize,
+    /// The paths of the fields that brokers ignore, each with the name that it most likely stands for.
+    pub unknown_fields: Vec<(String, Option<&'static str>)>,
+    /// The pinned groups that the cluster does not know, each with the one that it most likely stands for.
+    pub unknown_groups: Vec<(Arc<str>, Option<Arc<str>>)>,
 }
 
 /// A pin to a broker that does not exist.
@@ -61,6 +69,8 @@ impl Session {
             raised_version: cluster.map_or(version, |cluster| cluster.next_version().max(version)),
             ignored: cluster.and_then(|cluster| cluster.rejection_of(&file)),
             unknown_brokers: unknown.collect(),
+            unknown_fields: file.unknown_fields(),
+            unknown_groups: unknown_groups(scene, &file),
             moves: scene.moves_under(&View::new(file, &self.rules())),
         })
     }
@@ -88,6 +98,23 @@ impl Session {
         steps.extend(is_accepted.then_some(ClusterStep::ReloadController));
         Ok(steps)
     }
+}
+
+fn unknown_groups(scene: &Scene, file: &Assignment) -> Vec<(Arc<str>, Option<Arc<str>>)> {
+    let pinned = file.consumer_groups.iter().map(|entry| &entry.group_id);
+    let unknown = pinned.filter(|id| scene.group(id).is_none()).enumerate();
+    let known = || scene.groups.iter().map(|group| &*group.id);
+    unknown
+        .map(|(index, id)| {
+            (
+                id.clone(),
+                (index < SUGGESTIONS_MAX)
+                    .then(|| likely(id, known()))
+                    .flatten()
+                    .map(Arc::from),
+            )
+        })
+        .collect()
 }
 
 fn likely_broker(scene: &Scene, typed: &str) -> Option<Arc<str>> {

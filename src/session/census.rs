@@ -7,6 +7,7 @@ use orrery_model::client::Consumer;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::Simulation;
 
+use super::real_members::Stopped;
 use super::status::{self, ByGroup};
 use super::{ConsumerCounts, ConsumerStatus, real_members};
 
@@ -71,6 +72,7 @@ impl Census {
         before: &Simulation,
         now: &Simulation,
         events: &[Event],
+        stopped: &Stopped,
     ) {
         // Real clients leave when they choose to, so only a timeout counts as an effect.
         let timed = events
@@ -83,7 +85,8 @@ impl Census {
                 .get(&group)
                 .map(Vec::as_slice)
                 .unwrap_or_default();
-            if let Some((statuses, counts)) = real_members::of_group(before, now, &group, simulated)
+            if let Some((statuses, counts)) =
+                real_members::of_group(before, now, &group, simulated, stopped)
             {
                 self.statuses
                     .entry(group.clone())

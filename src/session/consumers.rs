@@ -14,7 +14,7 @@ use super::{Edit, Session, SessionError};
 /// How much of a group id goes into the ids of its consumers, which have at most 100 characters.
 const PREFIX_MAX: usize = 80;
 
-/// The settings of a group's first consumer.
+/// The settings of a consumer that does not commit.
 #[must_use]
 pub fn default_settings(group: &Arc<str>) -> Settings {
     Settings::new(group.clone())
@@ -27,6 +27,7 @@ impl Session {
         groups: &BTreeSet<&Arc<str>>,
         count: u32,
         settings: Option<&Settings>,
+        protocol: Option<GroupProtocol>,
     ) -> Result<Vec<WrittenStep>, SessionError> {
         // Later actions keep their ids.
         let clients = self.primary().playback.last_state().clients().iter();
@@ -35,10 +36,11 @@ impl Session {
         within("consumers", total, CLIENTS_MAX)?;
         let mut steps = Vec::new();
         for &group in groups {
-            let template = Settings {
-                group: group.clone(),
-                ..settings.cloned().unwrap_or_else(|| self.settings_of(group))
-            };
+            let mut template = settings
+                .cloned()
+                .unwrap_or_else(|| self.settings_of(group, total));
+            template.group = group.clone();
+            template.group_protocol = protocol.unwrap_or(template.group_protocol);
             let prefix = id_prefix(group);
             let numbers = (1..).filter(|number| taken.insert(numbered(&prefix, *number)));
             for number in numbers.take(usize_of(count)) {
@@ -56,11 +58,12 @@ impl Session {
     /// The edit that starts one more consumer like the group's first, but with this protocol.
     #[must_use]
     pub fn add_consumer(&self, group: &Arc<str>, group_protocol: GroupProtocol) -> Edit {
+        let total = u64_of(self.primary().simulation().clients().iter().count()) + 1;
         let settings = Settings {
             group_protocol,
             instance: None,
             transactional_id: None,
-            ..self.settings_of(group)
+            ..self.settings_of(group, total)
         };
         Edit::AddConsumers {
             group: group.clone(),
@@ -69,7 +72,7 @@ impl Session {
         }
     }
 
-    fn settings_of(&self, group: &Arc<str>) -> Settings {
+    fn settings_of(&self, group: &Arc<str>, total: u64) -> Settings {
         let run = self.primary();
         let own = run
             .consumers(group)
@@ -81,7 +84,7 @@ impl Session {
             .find(|consumer| consumer.member_state().is_some() && consumer.state() != State::Dead);
         let first = migrated.or(own.clone().next());
         first.map_or_else(
-            || default_settings(group),
+            || self.new_settings(group, total),
             |consumer| consumer.settings().clone(),
         )
     }

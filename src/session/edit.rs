@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::ownership::Workload;
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
@@ -103,6 +104,8 @@ pub enum Edit {
     MoveAction { index: usize, at: Millis },
     /// Replaces the steps of an action.
     ReplaceAction { index: usize, steps: Vec<Json> },
+    /// Replays the session with other rates for the consumers that have a [workload](Session::workload).
+    SetWorkload(Workload),
 }
 
 /// The state in which [`Edit::AddGroups`] adds groups.
@@ -159,7 +162,7 @@ impl Session {
             }
             _ => current.here(),
         };
-        let settles = !matches!(change, Change::Rule { .. })
+        let settles = !matches!(change, Change::Rule { .. } | Change::Workload(_))
             && script
                 .actions
                 .last()
@@ -271,6 +274,7 @@ impl Session {
                 }
                 Change::Rule { rule, variant }
             }
+            Edit::SetWorkload(workload) => Change::Workload(*workload),
             Edit::RemoveAction(index) => existing(*index).map(|_| replace(*index, Vec::new()))?,
             Edit::MoveAction { index, at } => replace(
                 *index,

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::files::offsets_path;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::api::consumer_group::MemberState;
@@ -27,6 +28,8 @@ pub struct SideEffects {
     pub election_ms: Option<Millis>,
     /// kaas: the moved groups whose offsets cannot be stored or loaded. `None` if not checked.
     pub offsets_at_risk: Option<Vec<Arc<str>>>,
+    /// kaas: whether none of the moved groups had an offsets file.
+    pub has_no_offsets: bool,
     /// kaas: the groups that lost offsets, because a broker wrote their file without loading it.
     pub offsets_overwritten: Vec<Arc<str>>,
     /// The first consumer that exceeded its `max.poll.interval.ms`, and that setting.
@@ -51,6 +54,7 @@ impl SideEffects {
             rehashed_over: rehashed_over(run),
             election_ms: election_ms(events),
             offsets_at_risk: offsets_at_risk(run),
+            has_no_offsets: has_no_offsets(run),
             offsets_overwritten: offsets_overwritten(run),
             poll_timeout: poll_timeout(run),
             failed_consumers: failed_consumers(run),
@@ -131,6 +135,18 @@ fn offsets_at_risk(run: &Run) -> Option<Vec<Arc<str>>> {
     let moved = scene.groups.iter().filter(|group| group.moved);
     let at_risk = moved.filter(|group| !before.has_durable_offsets(&group.id));
     (scene.moved <= CHECKED_GROUPS_MAX).then(|| at_risk.map(|group| group.id.clone()).collect())
+}
+
+fn has_no_offsets(run: &Run) -> bool {
+    let mut moved = run.scene().groups.iter().filter(|group| group.moved);
+    let before = run.before().system().kaas();
+    before.is_ok_and(|before| {
+        moved.all(|group| {
+            offsets_path(&group.id)
+                .and_then(|path| before.file_text(&path))
+                .is_none()
+        })
+    })
 }
 
 fn offsets_overwritten(run: &Run) -> Vec<Arc<str>> {

@@ -8,7 +8,7 @@ use orrery_model::base::error::ModelError;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
 use orrery_model::base::messages::Message;
-use orrery_model::client::{GroupProtocol, Settings};
+use orrery_model::client::GroupProtocol;
 use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::command::{Clock, Command};
 use orrery_model::protocol::Elections;
@@ -89,7 +89,12 @@ impl Session {
                 count,
                 settings,
             } => {
-                return self.start_consumers(&BTreeSet::from([group]), *count, settings.as_deref());
+                return self.start_consumers(
+                    &BTreeSet::from([group]),
+                    *count,
+                    settings.as_deref(),
+                    None,
+                );
             }
             Edit::Consumer { id, command } => return Ok(vec![ClientStep::new(id, command).into()]),
             Edit::RestartConsumer { id, settings } => {
@@ -120,6 +125,7 @@ impl Session {
             }],
             Edit::Sweep => vec![ClusterStep::Sweep],
             Edit::SetRule { .. }
+            | Edit::SetWorkload(_)
             | Edit::Steps(_)
             | Edit::Wait(_)
             | Edit::RemoveAction(_)
@@ -284,14 +290,10 @@ impl Session {
             return Err(Message::new(keys::SESSION_NO_NEW_GROUP).into());
         }
         if let NewGroups::Consumers(count @ 1..) = kind {
-            return self.start_consumers(&groups, count, None);
+            return self.start_consumers(&groups, count, None, None);
         }
         if let NewGroups::ConsumerProtocol(count @ 1..) = kind {
-            let settings = Settings {
-                group_protocol: GroupProtocol::Consumer,
-                ..Settings::new(Arc::default())
-            };
-            return self.start_consumers(&groups, count, Some(&settings));
+            return self.start_consumers(&groups, count, None, Some(GroupProtocol::Consumer));
         }
         let inactive = (kind == NewGroups::Inactive).then_some(true);
         let groups = groups.into_iter().collect();

@@ -15,6 +15,7 @@ use serde::de::DeserializeOwned;
 use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::projection::Projection;
+use super::real_members::Stopped;
 use super::record::Verbatim;
 use super::script::{EditHistory, Script};
 use super::timeline::{Position, Timeline};
@@ -40,12 +41,15 @@ pub struct Follower {
     until: Millis,
     received: usize,
     remaining: usize,
+    stopped: Stopped,
 }
 
 #[derive(Deserialize)]
 struct Updates {
     now: Millis,
     remaining: usize,
+    #[serde(default)]
+    stopped: Stopped,
     entries: Vec<(Millis, Vec<Verbatim>)>,
 }
 
@@ -70,6 +74,7 @@ impl Follower {
             until: 0,
             received: 0,
             remaining: 0,
+            stopped: Stopped::new(),
         })
     }
 
@@ -108,7 +113,7 @@ impl Follower {
         let updates: Updates = parse(updates)?;
         let last = updates.entries.last().filter(|_| updates.remaining > 0);
         self.until = self.until.max(last.map_or(updates.now, |(at, _)| *at));
-        self.remaining = updates.remaining;
+        (self.remaining, self.stopped) = (updates.remaining, updates.stopped);
         for (at, steps) in updates.entries {
             let steps: Vec<_> = steps.into_iter().map(|step| step.0).collect();
             for step in &steps {
@@ -152,6 +157,7 @@ impl Follower {
         let projection = Projection {
             steps,
             is_live: true,
+            stopped: self.stopped.clone(),
             has_real_clients: true,
             ..Projection::default()
         };
@@ -192,6 +198,7 @@ impl Session {
             }
             Edit::Steps(_)
             | Edit::SetRule { .. }
+            | Edit::SetWorkload(_)
             | Edit::Wait(_)
             | Edit::RemoveAction(_)
             | Edit::MoveAction { .. }

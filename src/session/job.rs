@@ -140,10 +140,7 @@ impl Job {
     pub fn to_record(&self) -> Record {
         let mut record = self.session.record_at(match self.destination {
             Destination::Exactly(position) => position,
-            _ => Position {
-                stop: usize::MAX,
-                now: self.session.end(),
-            },
+            _ => Position::new(usize::MAX, self.session.end()),
         });
         record.settles = self.settles;
         let branches = self.branches.iter();

@@ -37,8 +37,10 @@ mod origin;
 mod outcome;
 mod overlap;
 mod pacing;
+mod phase;
 mod prelude;
 mod projection;
+mod ranking;
 mod real_members;
 mod record;
 mod run;
@@ -53,6 +55,7 @@ mod transport;
 mod variation;
 pub mod view;
 mod walkthrough;
+mod workload;
 
 /// The keys of the messages in `messages/`.
 #[doc(hidden)]
@@ -87,8 +90,10 @@ pub use follower::Follower;
 pub use job::{Job, Progress};
 pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
+pub use phase::{Phase, PhaseKind, Trigger};
 #[doc(hidden)]
 pub use prelude::{InitialState, Prelude};
+pub use ranking::Ranking;
 pub use record::Record;
 pub use run::Run;
 pub use scene::{Scene, SceneBroker, SceneGroup};
@@ -96,6 +101,7 @@ pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
 pub use tables::TABLE_CONSUMERS_MAX;
+pub use workload::COMMITTING_CONSUMERS_MAX;
 
 use self::job::Destination;
 use self::script::{EditHistory, Script};

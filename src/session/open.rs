@@ -1,5 +1,6 @@
 //! The ways to start a session other than from a file.
 
+use orrery_analysis::ownership::Workload;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Settings, numbered};
 use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
@@ -8,6 +9,7 @@ use serde_json::json;
 use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::script::EditHistory;
+use super::workload::committing;
 use super::{Job, Session, SessionError};
 use crate::view::inspect::groups_pinned_to_running_brokers;
 
@@ -27,13 +29,13 @@ const EXAMPLE_GROUPS: [&str; 10] = [
 const EXAMPLE_END_MS: Millis = 10_000;
 
 impl Session {
-    /// Three healthy brokers and ten stable groups with two consumers each.
+    /// Three healthy brokers and ten stable groups with two committing consumers each.
     ///
     /// # Errors
     /// None in practice, because the input is constant.
     pub fn example() -> Result<Self, SessionError> {
         let starts = EXAMPLE_GROUPS.iter().flat_map(|group| {
-            let settings = Settings::new((*group).into());
+            let settings = committing(Settings::new((*group).into()), Workload::default());
             [1, 2].map(|number| WrittenStep::from(Start::new(&numbered(group, number), &settings)))
         });
         let origin = three_brokers()?.with_steps(starts.map(|step| step.at(0)).collect());

@@ -1,10 +1,10 @@
-//! Maps playing time to positions, so that every change is visible and idle time is skipped.
+//! Maps playing time to positions, so that each phase can be read and idle time is skipped.
 
 use orrery_model::base::time::Millis;
 
-use super::Run;
 use super::settle::is_significant;
 use super::timeline::{Position, Stop};
+use super::{Phase, Run};
 
 /// Playing time in µs per ms of virtual time.
 const MICROS_PER_MS: u64 = 330;
@@ -12,8 +12,10 @@ const MICROS_PER_MS: u64 = 330;
 const IDLE_MAX_MICROS: u64 = 900_000;
 /// The playing time between simultaneous changes.
 const CHANGE_MICROS: u64 = 60_000;
-/// The longest playing time of one action.
-const ACTION_MAX_MICROS: u64 = 6_000_000;
+/// The longest playing time of one action, apart from its phases.
+const ACTION_MAX_MICROS: u64 = 2_500_000;
+/// How long a phase is held.
+const PHASE_MICROS: u64 = 1_100_000;
 
 /// Playing time is linear between keyframes.
 #[derive(Debug, Default)]
@@ -24,14 +26,21 @@ pub(super) struct Pacing {
 #[derive(Clone, Copy, Debug)]
 struct Keyframe {
     position: Position,
-    /// The playing time at which it is reached, and from there to the next keyframe.
+    /// The playing time at which it is reached, for which it is held, and from then to the next keyframe.
     micros: u64,
+    hold: u64,
     duration: u64,
 }
 
 impl Pacing {
-    pub(super) fn new(stops: &[Stop], runs: &[Run], end: Millis) -> Self {
-        let positions = changes(stops, runs, end);
+    pub(super) fn new(stops: &[Stop], phases: &[Phase], runs: &[Run], end: Millis) -> Self {
+        // An action without consequences is not held.
+        let chains = phases.chunk_by(|one, next| one.action == next.action);
+        let held = chains.filter(|chain| chain.len() > 1).flatten();
+        let held = Vec::from_iter(held.map(|phase| phase.position));
+        let mut positions = [changes(stops, runs, end), held.clone()].concat();
+        positions.sort();
+        positions.dedup();
         let next_times = positions.iter().skip(1).map(|next| next.now).chain([end]);
         let keyframes = positions
             .iter()
@@ -39,6 +48,7 @@ impl Pacing {
             .map(|(&position, next)| Keyframe {
                 position,
                 micros: 0,
+                hold: held.binary_search(&position).map_or(0, |_| PHASE_MICROS),
                 duration: CHANGE_MICROS
                     + ((next - position.now) * MICROS_PER_MS).min(IDLE_MAX_MICROS),
             });
@@ -52,19 +62,25 @@ impl Pacing {
                 keyframe.duration =
                     (keyframe.duration * total.min(ACTION_MAX_MICROS) / total).max(1);
                 keyframe.micros = micros;
-                micros += keyframe.duration;
+                micros += keyframe.hold + keyframe.duration;
             }
         }
         Self { keyframes }
     }
 
-    /// The playing time at a position.
-    pub(super) fn micros_at(&self, position: Position) -> u64 {
+    /// The playing time at a position. At a phase, it is the start of its hold if `holds`, and else the end.
+    pub(super) fn micros_at(&self, position: Position, holds: bool) -> u64 {
         let Some((from, to)) = self.around(|keyframe| keyframe.position <= position) else {
             return u64::MAX;
         };
         let passed = (position.now - from.position.now) * from.duration;
+        let held = if holds && position == from.position {
+            0
+        } else {
+            from.hold
+        };
         from.micros
+            + held
             + passed
                 .checked_div(to.now - from.position.now)
                 .unwrap_or_default()
@@ -74,10 +90,13 @@ impl Pacing {
     pub(super) fn position_at(&self, micros: u64, stops: &[Stop]) -> Option<Position> {
         let (from, to) = self.around(|keyframe| keyframe.micros <= micros)?;
         let start = from.position;
-        let now = start.now + (to.now - start.now) * (micros - from.micros) / from.duration;
+        let Some(passed) = (micros - from.micros).checked_sub(from.hold) else {
+            return Some(start);
+        };
+        let now = start.now + (to.now - start.now) * passed / from.duration;
         let due = stops.partition_point(|stop| stop.at <= now);
         let stop = due.min(to.stop).saturating_sub(1).max(start.stop);
-        Some(Position { stop, now })
+        Some(Position::new(stop, now).min(to))
     }
 
     /// The last keyframe that has passed, and the position of the next.
@@ -96,15 +115,9 @@ fn changes(stops: &[Stop], runs: &[Run], end: Millis) -> Vec<Position> {
         let frames = stop.new_frames(*previous, runs);
         let mut events = frames.flat_map(|(run, frame)| run.playback.events_of(frame));
         if index == last || stop.actions > previous.actions || events.any(is_significant) {
-            positions.push(Position {
-                stop: index,
-                now: stop.at,
-            });
+            positions.push(Position::new(index, stop.at));
         }
     }
-    positions.push(Position {
-        stop: last,
-        now: end,
-    });
+    positions.push(Position::new(last, end));
     positions
 }

@@ -9,6 +9,7 @@ use orrery_scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
 use super::SessionError;
 use super::action::is_mode_switch;
 use super::origin::Origin;
+use super::real_members::Stopped;
 use super::script::Script;
 
 /// Relates actions to the steps of their scenario.
@@ -22,6 +23,7 @@ pub(super) struct Projection {
     pub(super) is_live: bool,
     /// Whether it is a running or saved lab.
     pub(super) has_real_clients: bool,
+    pub(super) stopped: Stopped,
 }
 
 /// Leaves out steps that the system does not have, or that an edit before them has made invalid.

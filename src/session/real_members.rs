@@ -1,14 +1,18 @@
 //! The consumers of a lab that are not simulated. Only their coordinator's view of them is known.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::time::Millis;
 use orrery_model::client::State;
 use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::Simulation;
 
 use super::{ConsumerCounts, ConsumerStatus};
 use crate::view::inspect::Activity;
+
+/// The members whose process a running lab has seen end, each with the time.
+pub(super) type Stopped = BTreeMap<Arc<str>, Millis>;
 
 /// A group of either protocol.
 struct Group {
@@ -24,6 +28,7 @@ pub(super) fn of_group(
     now: &Simulation,
     group: &str,
     simulated: &[ConsumerStatus],
+    stopped: &Stopped,
 ) -> Option<(Vec<ConsumerStatus>, ConsumerCounts)> {
     let current = Group::of(now, group).or_else(|| Group::last_known(before, now, group))?;
     let simulated: BTreeSet<_> = simulated
@@ -33,12 +38,23 @@ pub(super) fn of_group(
         .collect();
     let members = current.members.into_iter();
     let real = members.filter(|(client_id, _)| !simulated.contains(client_id));
-    let statuses: Vec<_> = real.map(|(_, status)| status).collect();
+    let statuses = Vec::from_iter(real.map(|(_, status)| match stopped.get(&status.id) {
+        Some(at) if *at <= now.now() => ConsumerStatus {
+            state: State::Dead,
+            reading: false,
+            activity: Activity::Stopped,
+            ..status
+        },
+        _ => status,
+    }));
     let mut counts = ConsumerCounts::default();
     if let Some(earlier) = Group::of(before, group) {
         let has_moved = before.cluster().coordinator(group) != now.cluster().coordinator(group);
         let reading = statuses.iter().filter(|status| status.reading).count();
-        counts.rejoining = statuses.len() - reading;
+        counts.rejoining = statuses
+            .iter()
+            .filter(|status| !status.reading && status.activity != Activity::Stopped)
+            .count();
         // kaas keeps no members when a group moves, and its generations start again.
         if earlier.generation != current.generation || (has_moved && now.system().kaas().is_ok()) {
             counts.rejoined = reading;

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::ownership::Workload;
 use orrery_model::base::json::{self, Json};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -48,6 +49,7 @@ enum StoredChange {
     Insert(usize, Vec<StoredAction>),
     Replace(usize, Vec<StoredAction>),
     Rule(String, String),
+    Workload(u32, u32),
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -67,7 +69,7 @@ impl Session {
         self.record_at(self.resting_position())
     }
 
-    pub(super) fn record_at(&self, Position { stop, now }: Position) -> Record {
+    pub(super) fn record_at(&self, Position { stop, now, .. }: Position) -> Record {
         let history = &self.history;
         let changes = history.changes.entries().iter();
         Record {
@@ -169,10 +171,7 @@ impl Record {
         history.changes.seek(self.applied);
         let destination = match self.settles {
             true => Destination::END,
-            false => Destination::Exactly(Position {
-                stop: self.stop,
-                now: self.now,
-            }),
+            false => Destination::Exactly(Position::new(self.stop, self.now)),
         };
         let mut job = Job::new(history, self.systems, None, destination)?.settling(self.settles);
         for branch in self.branches {
@@ -192,6 +191,7 @@ impl From<&Change> for StoredChange {
             Change::Insert { index, .. } => Self::Insert(*index, actions.collect()),
             Change::Replace { index, .. } => Self::Replace(*index, actions.collect()),
             Change::Rule { rule, variant } => Self::Rule(rule.clone(), variant.clone()),
+            Change::Workload(rates) => Self::Workload(rates.produced, rates.processed),
         }
     }
 }
@@ -214,6 +214,10 @@ impl From<StoredChange> for Change {
                 actions: restored(actions),
             },
             StoredChange::Rule(rule, variant) => Self::Rule { rule, variant },
+            StoredChange::Workload(produced, processed) => Self::Workload(Workload {
+                produced,
+                processed,
+            }),
         }
     }
 }

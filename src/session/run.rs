@@ -17,7 +17,7 @@ use super::origin::Origin;
 use super::projection::{Projection, project};
 use super::script::Script;
 use super::status::{self, ConsumerStatus};
-use super::{Scene, SessionError};
+use super::{Scene, SessionError, phase};
 
 /// One system's playback of a session, and its state at the position.
 #[derive(Clone, Debug)]
@@ -34,6 +34,7 @@ pub struct Run {
     before: Arc<Simulation>,
     scene: Arc<OnceLock<Arc<Scene>>>,
     census: Arc<OnceLock<Census>>,
+    pub(super) progress: phase::Progress,
 }
 
 impl Run {
@@ -69,6 +70,7 @@ impl Run {
             before: start,
             scene: Arc::default(),
             census: Arc::default(),
+            progress: phase::Progress::default(),
         }
     }
 
@@ -251,7 +253,12 @@ impl Run {
         self.census.get_or_init(|| {
             let mut census = Census::new(&self.before, &self.simulation, self.recent_events());
             if self.projection.has_real_clients {
-                census.add_real_members(&self.before, &self.simulation, self.recent_events());
+                census.add_real_members(
+                    &self.before,
+                    &self.simulation,
+                    self.recent_events(),
+                    &self.projection.stopped,
+                );
             }
             census
         })

@@ -11,7 +11,7 @@ use orrery_model::kaas::cluster::{self as kaas, ASSIGNMENT, offsets_group};
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::api::node_id;
-use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::System;
 
 /// The brokers of one system and the groups on each of them.
@@ -108,6 +108,14 @@ impl Scene {
         };
         scene.sort_brokers();
         scene.mark_moves(before);
+        if recent.iter().any(is_manual_write) {
+            scene.unmark_new_groups(&known_groups(
+                before,
+                events
+                    .get(..events.len().saturating_sub(recent.len()))
+                    .unwrap_or_default(),
+            ));
+        }
         scene.mark_sweeps(recent);
         scene.distribute();
         scene
@@ -268,6 +276,17 @@ impl Scene {
         }
     }
 
+    /// A pin for a group that did not exist moves nothing.
+    fn unmark_new_groups(&mut self, known: &BTreeSet<Arc<str>>) {
+        for group in self
+            .groups
+            .iter_mut()
+            .filter(|group| !known.contains(&group.id))
+        {
+            (group.moved, group.moved_from) = (false, None);
+        }
+    }
+
     fn mark_sweeps(&mut self, events: &[Event]) {
         let sweeps = events.iter().filter(|event| {
             matches!(
@@ -410,6 +429,11 @@ pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<st
         .into_iter()
         .filter_map(|(id, exists)| exists.then_some(id));
     existing.chain(system.cluster().all_groups()).collect()
+}
+
+fn is_manual_write(event: &Event) -> bool {
+    event.because == Cause::Command
+        && matches!(&event.what, EventKind::FileWritten { path } if **path == *ASSIGNMENT)
 }
 
 /// The broker that serves a slot whose own broker is not alive. There is none under a rule variant

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_analysis::ownership::Workload;
 use orrery_model::base::time::Millis;
 use orrery_model::base::undo::UndoStack;
 use orrery_model::protocol::rules::Rules;
@@ -9,6 +10,7 @@ use orrery_scenario::walkthrough;
 
 use super::Action;
 use super::origin::Origin;
+use super::workload::with_rates;
 
 /// What one undo step changes.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,6 +36,8 @@ pub enum Change {
         /// The variant.
         variant: String,
     },
+    /// Sets the rates of all consumers so far that have a workload.
+    Workload(Workload),
 }
 
 #[derive(Clone, Debug)]
@@ -99,6 +103,11 @@ impl Script {
             Change::Rule { rule, variant } => {
                 self.rules.set(rule, variant);
             }
+            Change::Workload(workload) => {
+                for action in &mut self.actions {
+                    *action = with_rates(action, *workload);
+                }
+            }
         }
     }
 
@@ -128,7 +137,7 @@ impl Change {
     pub fn actions(&self) -> &[Arc<Action>] {
         match self {
             Self::Insert { actions, .. } | Self::Replace { actions, .. } => actions,
-            Self::Rule { .. } => &[],
+            Self::Rule { .. } | Self::Workload(_) => &[],
         }
     }
 }

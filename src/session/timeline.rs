@@ -1,18 +1,22 @@
 //! Merges the frames of the simulated systems into one sequence of stops.
 
+use std::cmp::Reverse;
+use std::sync::Arc;
+
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::time::Millis;
 
-use super::Run;
 use super::overlap::baselines;
 use super::pacing::Pacing;
 use super::script::Script;
+use super::{Phase, Run, phase};
 
 /// Every point at which the position can stop.
 #[derive(Debug, Default)]
 pub(super) struct Timeline {
     pub(super) stops: Vec<Stop>,
     pub(super) pacing: Pacing,
+    pub(super) phases: Arc<[Phase]>,
     baselines: Vec<usize>,
 }
 
@@ -31,6 +35,18 @@ pub(super) struct Stop {
 pub(super) struct Position {
     pub(super) stop: usize,
     pub(super) now: Millis,
+    /// The number of further phases at the same stop and time.
+    pub(super) remaining: Reverse<u8>,
+}
+
+impl Position {
+    pub(super) const fn new(stop: usize, now: Millis) -> Self {
+        Self {
+            stop,
+            now,
+            remaining: Reverse(0),
+        }
+    }
 }
 
 impl Timeline {
@@ -55,13 +71,13 @@ impl Timeline {
         while stop.advance(runs, |run| run.playback.len()) {
             stops.push(stop);
         }
-        let pacing = Pacing::new(&stops, runs, script.end);
         let mut timeline = Self {
             stops,
-            pacing,
-            baselines: Vec::new(),
+            ..Self::default()
         };
         timeline.baselines = baselines(script, runs, &timeline);
+        timeline.phases = phase::all(script, runs, &timeline).into();
+        timeline.pacing = Pacing::new(&timeline.stops, &timeline.phases, runs, script.end);
         timeline
     }
 
@@ -79,7 +95,7 @@ impl Timeline {
     pub(super) fn position(&self, stop: usize) -> Position {
         let stop = stop.min(self.stops.len().saturating_sub(1));
         let now = self.stop(stop).at;
-        Position { stop, now }
+        Position::new(stop, now)
     }
 
     /// The last stop by a time at which at most this many actions have started.

@@ -7,7 +7,7 @@ use orrery_scenario::{Flavor, Stride};
 
 use super::job::Destination;
 use super::timeline::Position;
-use super::{Session, Systems};
+use super::{Session, Systems, phase};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Playing {
@@ -54,6 +54,10 @@ impl Session {
         let until = self.position;
         self.move_to(earlier.position.min(until));
         self.play_until(until, true);
+        // That position has been shown already.
+        if let Some(playing) = &mut self.playing {
+            playing.micros = self.timeline.pacing.micros_at(self.position, false);
+        }
     }
 
     /// Pauses at a time, after this many of the actions at exactly that time.
@@ -180,7 +184,12 @@ impl Session {
             }
             Destination::Play(action) => {
                 let at = self.actions().get(action).map_or(0, |action| action.at);
-                self.move_to(self.latest(action + 1, at));
+                let first = self
+                    .timeline
+                    .phases
+                    .iter()
+                    .find(|phase| phase.action == action);
+                self.move_to(first.map_or(self.latest(action + 1, at), |first| first.position));
                 self.play_until(self.settled_after(action + 1), true);
             }
         }
@@ -195,10 +204,7 @@ impl Session {
             .actions()
             .get(actions)
             .map_or(self.end(), |action| action.at);
-        Position {
-            stop: self.timeline.last_stop(actions, at),
-            now: at.min(next),
-        }
+        Position::new(self.timeline.last_stop(actions, at), at.min(next))
     }
 
     fn shows(&self, stop: usize, stride: Stride) -> bool {
@@ -209,13 +215,13 @@ impl Session {
 
     fn play_until(&mut self, until: Position, is_automatic: bool) {
         self.playing = (self.position < until).then(|| Playing {
-            micros: self.timeline.pacing.micros_at(self.position),
+            micros: self.timeline.pacing.micros_at(self.position, is_automatic),
             until,
             is_automatic,
         });
     }
 
-    fn seek(&mut self, position: Position) {
+    pub(super) fn seek(&mut self, position: Position) {
         self.playing = None;
         self.move_to(position);
         for run in self.runs.as_mut_slice() {
@@ -235,6 +241,7 @@ impl Session {
         let runs = self.runs.as_mut_slice().iter_mut();
         for ((run, frames), baseline) in runs.zip(stop.frames).zip(baselines) {
             run.seek(frames, baseline);
+            run.progress = phase::Progress::at(&self.timeline.phases, position);
         }
         self.position = position;
     }

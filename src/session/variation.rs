@@ -60,7 +60,7 @@ impl Session {
             .collect()
     }
 
-    fn first_settings(&self, group: Option<&str>) -> Option<&Settings> {
+    pub(super) fn first_settings(&self, group: Option<&str>) -> Option<&Settings> {
         let clients = self.primary().playback.last_state().clients().iter();
         let mut settings = clients.map(|(_, consumer)| consumer.settings());
         settings.find(|settings| group.is_none_or(|group| *settings.group == *group))

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery_analysis::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 use orrery_scenario::value::{array, with, without};
 use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step};
 use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
@@ -15,8 +16,11 @@ use super::job::Destination;
 use super::origin::time_of;
 use super::script::EditHistory;
 use super::variation::{real_rules, varied, varied_starts};
-use super::{ActionKind, Change, Job, Session, SessionError, Variation};
+use super::{ActionKind, Change, Job, Phase, Session, SessionError, Variation};
 use crate::keys;
+
+/// A history with more phases is presented with one step per action.
+const PHASE_STEPS_MAX: usize = 40;
 
 impl Session {
     /// The captioned steps.
@@ -188,6 +192,68 @@ impl Session {
                 position.clone(),
             )
         })
+    }
+
+    /// Like [`Session::suggested_steps`], with a step per phase. The last phase of an action is
+    /// shown at the action's end. A long history keeps one step per action.
+    pub fn suggested_phases(&self) -> impl Iterator<Item = (Step, Self)> {
+        let is_short = self.timeline.phases.len() <= PHASE_STEPS_MAX;
+        let actions = self.suggested_steps().enumerate();
+        actions.flat_map(move |(index, (mut last, end))| {
+            let phases = if index == 0 { &[] } else { end.phases() };
+            if let Some(first) = phases.first() {
+                let scene = end.primary().scene();
+                let group = first
+                    .group
+                    .as_deref()
+                    .filter(|id| scene.group(id).is_some());
+                last.group = group.map(str::to_owned).or(last.group);
+            }
+            let is_own =
+                |phase: &Phase| phase.flavor.is_none_or(|own| own == end.primary().flavor());
+            let mut own = Vec::from_iter(
+                phases
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, phase)| is_short && is_own(phase)),
+            );
+            own.pop();
+            let steps = own.into_iter().map(|(index, phase)| {
+                let mut session = end.clone();
+                session.seek_phase(index);
+                let exists = |id: &String| session.primary().scene().group(id).is_some();
+                let group = last.group.clone().filter(exists);
+                let figure = group.as_ref().map_or(FigureKind::Cluster, |_| last.figure);
+                (
+                    Step {
+                        phase: Some(phase.kind),
+                        figure,
+                        group,
+                        ..session.step_here()
+                    },
+                    session,
+                )
+            });
+            let mut steps = Vec::from_iter(steps);
+            steps.push((last, end));
+            steps
+        })
+    }
+
+    /// Pauses where a step is shown.
+    pub fn seek_step(&mut self, step: &Step) {
+        self.seek_within(
+            step.at.unwrap_or(Millis::MAX),
+            step.actions.filter(|_| step.at.is_some()),
+        );
+        let (now, flavor) = (self.now(), self.primary().flavor());
+        let is_same = |phase: &Phase| {
+            (Some(phase.kind), phase.at) == (step.phase, now)
+                && phase.flavor.is_none_or(|own| own == flavor)
+        };
+        if let Some(index) = self.phases().iter().position(is_same) {
+            self.seek_phase(index);
+        }
     }
 
     /// A step without a caption that shows the cluster at the position.

@@ -37,12 +37,14 @@ function stepTable(plan: Plan, labels: string[], all: boolean, isKafka: boolean)
   const groups = (loads: Load[]) =>
     brokers.map((id) => {
       const load = loads.find(({ broker }) => broker === id);
-      return load === undefined ? "-" : count(load.entries + load.hash);
+      if (load === undefined) return "-";
+      const groups = load.entries + load.hash;
+      return load.isAlive || groups === 0 ? count(groups) : `(${count(groups)})`;
     });
   const rows = plan.steps.map(({ moved, bill, unserved, load }, index) => [
     labels[index],
     ...[moved.length, bill.rebalances, unserved].map(count),
-    unconsumed(bill),
+    unconsumed(bill, unserved),
     ...groups(load),
   ]);
   const names = columns("step", ">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed");
@@ -53,8 +55,9 @@ function stepTable(plan: Plan, labels: string[], all: boolean, isKafka: boolean)
   ];
 }
 
-function unconsumed({ unownedSeconds, unmeasuredRebalances }: PlanBill): string {
-  if (unmeasuredRebalances === 0) return count(unownedSeconds);
+/** A plan does not know how long an outage lasts. */
+function unconsumed({ unownedSeconds, unmeasuredRebalances }: PlanBill, unserved: number): string {
+  if (unmeasuredRebalances === 0 && unserved === 0) return count(unownedSeconds);
   return unownedSeconds === 0 ? sentence("plan-unknown") : `${count(unownedSeconds)}+`;
 }
 

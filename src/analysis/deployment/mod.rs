@@ -13,7 +13,10 @@
 mod measure;
 mod parse;
 mod script;
+mod turn;
 mod verdict;
+
+use std::cell::Cell;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::error::ModelError;
@@ -28,6 +31,7 @@ use serde::Serialize;
 
 pub use self::parse::parse_deployment;
 pub use self::script::GROUP;
+pub use self::turn::{Turn, find_turn};
 use crate::keys;
 use crate::ownership::{Ownership, Workload};
 
@@ -101,7 +105,7 @@ impl Default for Deployment {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DeploymentComparison {
     /// Names the protocols with the least unconsumed time, of those under which the group recovers.
-    /// Protocols whose ranges overlap are a tie.
+    /// Protocols whose ranges overlap are a tie. It ends with the [turn](Self::turn).
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// One for each protocol under which the group does not recover.
@@ -113,12 +117,26 @@ pub struct DeploymentComparison {
     /// Eager, cooperative and consumer, in this order. With `compare_static`, first with dynamic
     /// members and then with static ones.
     pub outcomes: Vec<Outcome>,
+    /// Where the ranking by median turns. `None` if it does not up to 1 s, and with `compare_static`.
+    pub turn: Option<ProtocolTurn>,
     /// The deployment that was simulated.
     #[serde(skip)]
     pub deployment: Deployment,
 }
 
 localize_fields!(DeploymentComparison: headline, warnings, assumptions);
+
+/// The time to take over a partition at which another protocol becomes the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ProtocolTurn {
+    /// The value of [`Deployment::assign_ms`], interpolated between runs at 0, 100 and 1,000 ms.
+    pub assign_ms: u32,
+    /// The best protocol below it.
+    pub below: RebalanceProtocol,
+    /// The protocol that beats that one above it.
+    pub above: RebalanceProtocol,
+}
 
 /// The impact under one protocol, from the first stop to the end of the simulation.
 ///
@@ -227,7 +245,8 @@ pub async fn compare_with_progress<P: Progress>(
     compare_counting(deployment, progress, &|_, _| {}).await
 }
 
-/// Like [`compare`]. Before each simulation, `on_run` gets its number from 1 and the total.
+/// Like [`compare`]. Before each simulation, `on_run` gets its number from 1 and the total,
+/// which grows if the search for the turn needs further runs.
 ///
 /// # Errors
 /// The deployment exceeds a limit.
@@ -244,22 +263,65 @@ async fn compare_counting<P: Progress>(
     on_run: &impl Fn(u64, u64),
 ) -> Result<DeploymentComparison, P::Error> {
     deployment.check()?;
-    let phases = deployment.phases();
-    let variants = deployment.memberships().len();
-    let total = phases * u64_of(variants * RebalanceProtocol::ALL.len());
-    let mut outcomes = Vec::new();
-    for variant in deployment.memberships() {
-        for protocol in RebalanceProtocol::ALL {
-            let done = phases * u64_of(outcomes.len());
-            let on_phase = |phase| on_run(done + phase + 1, total);
-            outcomes.push(measure::simulate(&variant, protocol, progress, on_phase).await?);
+    let runs_of = |own: &Deployment| {
+        own.phases() * u64_of(own.memberships().len() * RebalanceProtocol::ALL.len())
+    };
+    // The search for the turn usually takes one more comparison.
+    let expected = runs_of(deployment) * if deployment.compare_static { 1 } else { 2 };
+    let done = Cell::new(0);
+    let simulate = async |own: Deployment| {
+        let (total, mut outcomes) = (expected.max(done.get() + runs_of(&own)), Vec::new());
+        for variant in own.memberships() {
+            for protocol in RebalanceProtocol::ALL {
+                let on_phase = |_| on_run(done.replace(done.get() + 1) + 1, total);
+                outcomes.push(measure::simulate(&variant, protocol, progress, on_phase).await?);
+            }
         }
-    }
+        Ok::<_, P::Error>(outcomes)
+    };
+    let outcomes = simulate(*deployment).await?;
+    let medians = |outcomes: &[Outcome]| {
+        Vec::from_iter(
+            outcomes
+                .iter()
+                .map(|own| own.recovered.then_some(own.unconsumed_ms)),
+        )
+    };
+    let turn = find_turn(async |assign_ms| {
+        let probe = Deployment {
+            assign_ms,
+            ..*deployment
+        };
+        Ok::<_, P::Error>(match () {
+            () if probe.compare_static || probe.check().is_err() => Vec::new(),
+            () if probe == *deployment => medians(&outcomes),
+            () => medians(&simulate(probe).await?),
+        })
+    })
+    .await?;
+    let protocol = |index: usize| RebalanceProtocol::ALL.get(index).copied();
+    let name = |index| {
+        Some(Message::new(keys::DEPLOYMENT_PROTOCOL).with("protocol", protocol(index)?.as_str()))
+    };
     Ok(DeploymentComparison {
         deployment: *deployment,
-        headline: verdict::headline(&outcomes),
+        headline: turn.after(verdict::headline(&outcomes), deployment.assign_ms, name),
         warnings: outcomes.iter().filter_map(verdict::warning).collect(),
         assumptions: verdict::assumptions(deployment),
+        turn: match turn {
+            Turn::At {
+                assign_ms,
+                below,
+                above,
+            } => protocol(below)
+                .zip(protocol(above))
+                .map(|(below, above)| ProtocolTurn {
+                    assign_ms,
+                    below,
+                    above,
+                }),
+            Turn::NotUpTo(_) | Turn::Unknown => None,
+        },
         outcomes,
     })
 }

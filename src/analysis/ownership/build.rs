@@ -1,17 +1,18 @@
 //! Turns the clients' log into one row per partition.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::assignor::Partition;
-use orrery_model::base::cast::u32_of;
+use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
 use orrery_model::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
-use orrery_model::client::ownership_log::{Entry, OwnedPartitions, OwnershipLog};
+use orrery_model::client::ownership_log::{Cursors, Entry, OwnedPartitions, OwnershipLog};
 use orrery_model::client::{Topics, partitions_of};
 
-use super::{Consumption, Owner, Ownership, Row, Span};
+use super::records::LoggedCursor;
+use super::{Consumption, Owner, Ownership, Row, Span, Workload};
 
 #[derive(Default)]
 struct Builder<'l> {
@@ -22,12 +23,17 @@ struct Builder<'l> {
     consumers: Vec<Arc<str>>,
     /// Each consumer's index and partitions.
     owned: BTreeMap<&'l str, (u32, &'l OwnedPartitions)>,
+    /// Each consumer's last positions.
+    reads: BTreeMap<&'l str, &'l Cursors>,
+    /// The different rates of the consumers.
+    rates: BTreeSet<Option<(u32, u32)>>,
     rows: BTreeMap<Partition, OpenRow>,
 }
 
 #[derive(Default)]
 struct OpenRow {
     spans: Vec<Span>,
+    cursors: Vec<LoggedCursor>,
     owners: Vec<Owner>,
     was_assigned: bool,
     is_deleted: bool,
@@ -47,7 +53,15 @@ pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership 
                 builder.subscribed = topics;
                 builder.add_rows(*at);
             }
-            Entry::Owned(id, owned) if *owned.group == *group => builder.set_owned(id, owned, *at),
+            Entry::Owned(id, owned) if *owned.group == *group => {
+                builder.rates.insert(owned.status.rates);
+                builder.set_owned(id, owned, *at);
+            }
+            Entry::Reads(id, reads) => builder.set_reads(
+                id,
+                Some(&**reads).filter(|reads| *reads.group == *group),
+                *at,
+            ),
             // The consumer has restarted in another group.
             Entry::Owned(id, _) if builder.owned.contains_key(&**id) => {
                 builder.set_owned(id, &nothing, *at);
@@ -58,6 +72,8 @@ pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership 
     let row = |(partition, row): (Partition, OpenRow)| Row {
         partition,
         spans: row.spans,
+        cursors: row.cursors,
+        commits: Vec::new(),
     };
     let mut rows: Vec<_> = builder.rows.into_iter().map(row).collect();
     rows.sort_by_cached_key(|row| natural_key(&row.partition.topic));
@@ -67,11 +83,48 @@ pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership 
         is_truncated: builder.start.is_some() && builder.start == log.truncated_at(),
         consumers: builder.consumers,
         rows,
+        workload: workload(&builder.rates),
         ..Ownership::default()
     }
 }
 
+/// The rates of the slowest consumer, if all agree on the end offsets.
+fn workload(rates: &BTreeSet<Option<(u32, u32)>>) -> Option<Workload> {
+    let ((produced, processed), (most, _)) = (*rates.first()?).zip(*rates.last()?)?;
+    (produced == most).then_some(Workload {
+        produced,
+        processed,
+    })
+}
+
 impl<'l> Builder<'l> {
+    fn set_reads(&mut self, id: &'l str, after: Option<&'l Cursors>, at: Millis) {
+        let Some(consumer) = self.owned.get(id).map(|(index, _)| usize_of(*index)) else {
+            return;
+        };
+        for (partition, _) in self
+            .reads
+            .remove(id)
+            .into_iter()
+            .flat_map(|before| &before.cursors)
+        {
+            let mut cursors = self.row(partition, at).cursors.iter_mut();
+            if let Some(own) = cursors.rfind(|own| own.consumer == consumer) {
+                own.end = Some(at);
+            }
+        }
+        self.reads.extend(after.map(|after| (id, after)));
+        for (partition, cursor) in after.into_iter().flat_map(|after| &after.cursors) {
+            let logged = LoggedCursor {
+                consumer,
+                cursor: *cursor,
+                start: at,
+                end: None,
+            };
+            self.row(partition, at).cursors.push(logged);
+        }
+    }
+
     fn set_topics(&mut self, topics: &Arc<Topics>, at: Millis) {
         self.topics = topics.clone();
         for (partition, row) in &mut self.rows {

@@ -1,8 +1,11 @@
-//! Who consumed each partition of a group over time, and the lag that follows from a workload.
+//! Who consumed each partition of a group over time, what they read and committed, and the lag.
 
+mod assumed;
 mod build;
+mod commits;
 mod lag;
 mod observed;
+mod records;
 mod timers;
 
 use std::sync::Arc;
@@ -12,11 +15,15 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::time::Millis;
 use orrery_model::client::ownership_log::{OwnerStatus, OwnershipLog};
 use orrery_model::protocol::event::Event;
+use orrery_model::sim::Simulation;
 use orrery_scenario::Playback;
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use self::commits::{Commit, Commits, commits, is_fenced};
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
+pub use self::records::{Read, Records};
 pub use self::timers::TimerWait;
 
 const RECOVERY_MS_MAX: Millis = 60_000;
@@ -40,6 +47,9 @@ pub struct Ownership {
     pub waits: Vec<TimerWait>,
     /// What a lab has seen, if this is the history of real consumers.
     pub observed: Option<Arc<Observed>>,
+    /// The rates of the run, if all consumers read partitions that have an end offset. Positions
+    /// and commits are then those of the simulation. Otherwise they are assumed.
+    pub workload: Option<Workload>,
     /// When committed offsets were deleted: of one partition, or else of all.
     offset_losses: Vec<(Millis, Option<Partition>)>,
 }
@@ -51,6 +61,8 @@ pub struct Row {
     pub partition: Partition,
     /// Each span lasts until the next one starts, which may be at the same time.
     spans: Vec<Span>,
+    cursors: Vec<records::LoggedCursor>,
+    commits: Vec<Commit>,
 }
 
 /// What happens to a partition.
@@ -102,7 +114,9 @@ impl Ownership {
     #[must_use]
     pub fn of(playback: &Playback, group: &str) -> Self {
         let log = playback.last_state().clients().ownership_log();
-        Self::of_log(log, group, playback.end()).with_events(playback.events(), group)
+        Self::of_log(log, group, playback.end())
+            .with_events(playback.events(), group)
+            .with_commits(playback.events(), playback.last_state(), group)
     }
 
     /// Like [`Self::of`]. A run ends as soon as it has recovered, so this simulates a little longer
@@ -123,12 +137,26 @@ impl Ownership {
             return history;
         }
         let end = history.end + ((history.end - history.start) / 3).min(RECOVERY_MS_MAX);
-        let is_steady = later.advance_to(end).is_ok()
-            && Self::of_log(later.clients().ownership_log(), group, end).rows == history.rows;
+        if later.advance_to(end).is_err() {
+            return history;
+        }
+        let longer = Self::of_log(later.clients().ownership_log(), group, end);
+        let spans = |row: &Row| row.spans.clone();
+        if longer
+            .rows
+            .iter()
+            .map(spans)
+            .ne(history.rows.iter().map(spans))
+        {
+            return history;
+        }
+        let events = later.drain_events();
         Self {
-            end: if is_steady { end } else { history.end },
+            end,
+            rows: longer.rows,
             ..history
         }
+        .with_commits(playback.events().iter().chain(&events), &later, group)
     }
 
     /// Leaves out the time before `start`.
@@ -157,9 +185,26 @@ impl Ownership {
     fn with_events(self, events: &[Event], group: &str) -> Self {
         Self {
             waits: timers::waits(&self, events, group),
-            offset_losses: lag::offset_losses(events, group),
+            offset_losses: assumed::offset_losses(events, group),
             ..self
         }
+    }
+
+    /// `events` are those that led to `last`.
+    fn with_commits<'e>(
+        mut self,
+        events: impl IntoIterator<Item = &'e Event>,
+        last: &Simulation,
+        group: &str,
+    ) -> Self {
+        if self.workload.is_some() {
+            let mut all = commits(events, group);
+            commits::add_overwrites(&mut all, last.system(), group);
+            for row in &mut self.rows {
+                row.commits = all.remove(&row.partition).unwrap_or_default();
+            }
+        }
+        self
     }
 
     /// The intervals of a row, in order.

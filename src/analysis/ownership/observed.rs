@@ -34,6 +34,9 @@ pub struct ObservedMember {
     pub id: Arc<str>,
     /// The client id, with the end of the member id if members share it.
     pub name: Arc<str>,
+    /// When its process ended, if its coordinator still counts it as a member.
+    #[serde(default)]
+    pub stopped_at: Option<Millis>,
 }
 
 /// One partition.
@@ -84,6 +87,8 @@ impl From<Arc<Observed>> for Ownership {
                 partition: row.partition,
             },
             spans: row.spans.iter().map(span).collect(),
+            cursors: Vec::new(),
+            commits: Vec::new(),
         };
         Self {
             start: observed.lag.first().map_or(observed.end, |(at, _)| *at),

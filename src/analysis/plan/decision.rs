@@ -58,12 +58,24 @@ pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active, restarts:
         start.health.restart_doubt(),
         lacks_times.then(|| Message::new(keys::PLAN_UNKNOWN_TIMES)),
     ];
-    let go = match plan.moves {
-        0 => keys::PLAN_GO,
-        _ => keys::PLAN_GO_WITH_MOVES,
-    };
     let harm = outage(plan).or_else(|| start.health.restart_harm().filter(|_| restarts));
-    Decided::new(harm, coverage(plan, missing), go.into())
+    Decided::new(harm, coverage(plan, missing), go(plan, plan.moves > 0))
+}
+
+/// The reason for a go. It is not plain if a broker is out of service before the first step.
+pub(super) fn go(plan: &Plan, can_lose_offsets: bool) -> Message {
+    let down = plan
+        .load
+        .iter()
+        .filter(|load| load.is_listed && !load.is_alive)
+        .count();
+    match (down, can_lose_offsets) {
+        (0, false) => keys::PLAN_GO.into(),
+        (0, true) => keys::PLAN_GO_WITH_MOVES.into(),
+        _ => Message::new(keys::PLAN_GO_DEGRADED)
+            .with("count", u32_of(down))
+            .with("offsets", if can_lose_offsets { "exposed" } else { "safe" }),
+    }
 }
 
 /// Names the first step that leaves the most groups unserved.

@@ -119,7 +119,11 @@ impl Chart {
             SUMMARY_WIDTH
         } else {
             0
-        } + if frame.width > 600 { 84 } else { 44 };
+        } + if frame.width > 600 {
+            rows::label_width(tracks).clamp(84, frame.width / 5)
+        } else {
+            44
+        };
         Self {
             figure: Figure::default(),
             axis: Axis::new(start, end, left, frame.width - left - 14),
@@ -218,7 +222,9 @@ impl Chart {
             Some(if is_observed {
                 keys::FIGURE_OBSERVED.into()
             } else {
-                workload.assumption()
+                tracks.first().map_or(workload.assumption(), |track| {
+                    track.ownership.lag_source(workload)
+                })
             }),
             (shows(keys::FIGURE_SKIPPED) && !is_observed).then(|| keys::FIGURE_WHY_SKIPPED.into()),
             (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))

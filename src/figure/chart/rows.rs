@@ -76,6 +76,17 @@ pub(super) fn colour_key(frame: Frame, consumers: &[Arc<str>], y: i32, figure: &
     TAG_HEIGHT + 4
 }
 
+/// The room that the longest name of a partition needs.
+pub(super) fn label_width(tracks: &[Track]) -> i32 {
+    let rows = tracks.iter().flat_map(|track| &track.ownership.rows);
+    let names = rows
+        .map(|row| &row.partition)
+        .map(|own| format!("{}/{}", own.topic, own.partition));
+    names
+        .max_by_key(String::len)
+        .map_or(0, |name| Text::name(&name).width() + 16)
+}
+
 pub(super) fn draw(
     frame: Frame,
     ownership: &Ownership,

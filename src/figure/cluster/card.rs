@@ -6,14 +6,13 @@ use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
-use orrery_session::SceneBroker;
-use orrery_session::view::inspect::is_isolated;
+use orrery_session::{PhaseKind, SceneBroker};
 
 use super::cells::CellBlock;
 use super::entries::{self, Entry};
 use super::layout::Layout;
 use super::{Context, Density};
-use crate::draw::{Area, Colour, Pattern, Shape, Text, px};
+use crate::draw::{Area, Colour, Shape, Text, px};
 use crate::keys;
 use crate::{Figure, Mark, Subject};
 
@@ -35,7 +34,7 @@ impl Card {
         let card = |index: Option<usize>| {
             let broker = index.and_then(|index| scene.brokers.get(index));
             let notes = broker
-                .map(|broker| notes(context, broker))
+                .map(|broker| notes(context, layout, broker))
                 .unwrap_or_default()
                 .into_iter();
             Self {
@@ -84,13 +83,13 @@ impl Card {
             .broker
             .and_then(|index| Some((index, context.scene.brokers.get(index)?)));
         let mut card = match broker {
-            Some((index, broker)) => header(context, layout, area, index, broker),
+            Some((index, broker)) => layout.header.draw(context, area, index, broker),
             None => unplaced_header(context, area),
         };
         let (x, width, mut y) = (
             area.x + PADDING,
             area.width - 2 * PADDING,
-            area.y + layout.header_height,
+            area.y + layout.header.height(),
         );
         for entry in &self.entries {
             let row = Area::new(
@@ -115,80 +114,6 @@ impl Card {
     }
 }
 
-fn header(
-    context: &Context<'_>,
-    layout: &Layout,
-    area: Area,
-    index: usize,
-    broker: &SceneBroker,
-) -> Figure {
-    let mut card = Figure::new(Subject::Broker(index), area);
-    let is_isolated = is_isolated(context.state.events, &broker.id);
-    let listed = listed_health(context, broker);
-    let colour = match broker.health {
-        Health::Dead => Colour::ERROR,
-        Health::Alive if !is_isolated && listed.is_none() => Colour::OK,
-        _ => Colour::WARNING,
-    };
-    card.add(match (broker.health, colour) {
-        (Health::Dead, _) => Shape::rect(area, 10)
-            .pattern(Pattern::Dead)
-            .stroke(Colour::OUTLINE, 1)
-            .dashed(),
-        (_, Colour::OK) => Shape::panel(area),
-        _ => Shape::panel(area).stroke(colour, 1),
-    });
-    let is_wide = layout.header_height < 50;
-    let actions = match (context.options.has_controls, is_wide) {
-        (false, _) => 0,
-        (true, true) => 104,
-        (true, false) => 72,
-    };
-    let (x, right) = (area.x + PADDING, area.right() - actions - 6);
-    let middle = area.y + if is_wide { 23 } else { 19 };
-    let name = Text::name(&broker.id)
-        .size(if is_wide { 17 } else { 14 })
-        .bold();
-    let name = name.fit(if is_wide {
-        (right - x) * 3 / 5
-    } else {
-        right - x
-    });
-    let mut title = Figure::new(
-        Subject::BrokerName(index),
-        Area::new(x, middle - 12, name.width().max(24), 24),
-    );
-    title.add(name.at(x, middle));
-    let words = [
-        Some(Message::new(keys::FIGURE_HEALTH).with("health", broker.health.as_str())),
-        listed.map(|health| Message::new(keys::FIGURE_LISTED).with("health", health.as_str())),
-        is_isolated.then(|| keys::FIGURE_ISOLATED.into()),
-        broker.controller.then(|| keys::FIGURE_CONTROLLER.into()),
-    ];
-    let words: Vec<_> = words
-        .into_iter()
-        .flatten()
-        .map(|word| context.frame.say(word))
-        .collect();
-    let status = Text::new(words.join(", ")).colour(colour);
-    card.add(match is_wide {
-        true => status
-            .wrap(right - title.area.right() - 10, 1)
-            .at(title.area.right() + 10, middle + 1),
-        false => status
-            .wrap(area.width - 2 * PADDING + 4, 1)
-            .at(x, middle + 24),
-    });
-    card.parts.push(title);
-    if actions > 0 {
-        card.parts.push(Figure::new(
-            Subject::BrokerActions(index),
-            Area::new(right, middle - 16, actions, 32),
-        ));
-    }
-    card
-}
-
 fn unplaced_header(context: &Context<'_>, area: Area) -> Figure {
     let title = context.frame.say(keys::FIGURE_NO_COORDINATOR);
     let mut card = Figure::new(Subject::Unplaced, area);
@@ -204,28 +129,24 @@ fn unplaced_header(context: &Context<'_>, area: Area) -> Figure {
     }
 }
 
-/// The health in the loaded assignment or in the file, where it is not that of the process.
-fn listed_health(context: &Context<'_>, broker: &SceneBroker) -> Option<Health> {
-    let in_file = context
-        .state
-        .file()
-        .and_then(|file| file.health(&broker.id));
-    [broker.listed, in_file]
-        .into_iter()
-        .flatten()
-        .find(|listed| *listed != broker.health)
-}
-
-fn notes(context: &Context<'_>, broker: &SceneBroker) -> Vec<Text> {
+fn notes(context: &Context<'_>, layout: &Layout, broker: &SceneBroker) -> Vec<Text> {
     let text = |message: Message| Text::new(context.frame.say(message)).dim();
     let warning = |message| text(message).bold().colour(Colour::WARNING);
     let count = |key: Key, count: usize| Message::new(key).with("count", u64_of(count));
     if context.state.is_kafka() {
         let led = broker.offsets_partitions.len();
         let awaits_election = broker.health == Health::Dead && led > 0;
-        return Vec::from_iter(
-            awaits_election.then(|| warning(count(keys::FIGURE_STILL_LEADS, led))),
-        );
+        let has_expired = context.state.phase() == Some(PhaseKind::Notice);
+        let notes = [
+            has_expired.then(|| keys::FIGURE_SESSION_EXPIRED.into()),
+            Some(count(keys::FIGURE_STILL_LEADS, led)),
+        ];
+        return notes
+            .into_iter()
+            .flatten()
+            .filter(|_| awaits_election)
+            .map(warning)
+            .collect();
     }
     let mut notes = Vec::from_iter(placement_note(context, broker).map(text));
     let running = context.state.system().and_then(|system| system.kaas().ok());
@@ -239,13 +160,25 @@ fn notes(context: &Context<'_>, broker: &SceneBroker) -> Vec<Text> {
             placements.with("resident", u64_of(cluster.resident(&broker.id).len())),
         ));
     }
-    let version = |key, version: i64| Message::new(key).with("version", version.to_string());
-    notes.push(match broker.version {
-        Some(own) if broker.version == context.scene.file_version => {
-            text(version(keys::FIGURE_LOADED, own))
+    // Above the volume, the lane has the exchanges.
+    let exchanges = super::exchange::of(context, broker).filter(|_| !layout.is_aligned);
+    notes.extend(exchanges.map(|exchange| exchange.text(context)));
+    notes.extend(match broker.version {
+        Some(own) if context.options.memory && broker.version == context.scene.file_version => {
+            Some(text(
+                Message::new(keys::FIGURE_LOADED).with("version", own.to_string()),
+            ))
         }
-        Some(own) => warning(version(keys::FIGURE_BEHIND, own)),
-        None => warning(keys::FIGURE_NO_ASSIGNMENT.into()),
+        Some(own)
+            if broker.version != context.scene.file_version
+                && context.state.phase() != Some(PhaseKind::Write) =>
+        {
+            Some(warning(
+                Message::new(keys::FIGURE_BEHIND).with("version", own.to_string()),
+            ))
+        }
+        Some(_) => None,
+        None => Some(warning(keys::FIGURE_NO_ASSIGNMENT.into())),
     });
     notes
 }

@@ -1,11 +1,12 @@
 //! Many groups as dots or pixels, in runs of the same mark.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{ConsumerStatus, SceneBroker};
 
@@ -18,6 +19,8 @@ use crate::{Figure, Mark, Subject};
 const HEIGHT_MAX: i32 = 400;
 /// The number of selected groups that are outlined.
 const OUTLINES_MAX: usize = 500;
+/// Further brokers that groups come from are one count.
+const ORIGINS_MAX: usize = 3;
 const ORDER: [Mark; 7] = [
     Mark::TwoOwners,
     Mark::Needless,
@@ -67,19 +70,20 @@ impl CellBlock {
             })
         };
         let groups = broker.map_or(&scene.unplaced, |broker| &broker.groups);
-        let (gained, lost) = broker.map_or((0, 0), |broker| (broker.gained, broker.lost));
-        let counts = [
-            say(keys::FIGURE_GROUP_COUNT, groups.len()),
-            say(keys::FIGURE_GAINED, gained),
-            say(keys::FIGURE_LOST, lost),
-        ];
-        let mut own = Self::new(
-            context,
-            counts.into_iter().flatten().collect(),
-            groups,
-            false,
-            width,
-        );
+        let counts = [say(keys::FIGURE_GROUP_COUNT, groups.len())]
+            .into_iter()
+            .chain(
+                broker
+                    .map(|broker| arrivals(context, broker))
+                    .into_iter()
+                    .flatten()
+                    .map(Some),
+            )
+            .chain([say(
+                keys::FIGURE_LOST,
+                broker.map_or(0, |broker| broker.lost),
+            )]);
+        let mut own = Self::new(context, counts.flatten().collect(), groups, false, width);
         let is_here = |id: &str| {
             scene
                 .group(id)
@@ -164,7 +168,7 @@ impl CellBlock {
             .enumerate()
             .filter(|(_, index)| is_outlined(index));
         Self {
-            heading: Text::new(heading.join(", ")).dim().wrap(width, 4),
+            heading: Text::new(heading.join(", ")).dim().wrap(width, 7),
             consumers: Vec::new(),
             outlined: outlined.map(|(cell, _)| cell).take(OUTLINES_MAX).collect(),
             cells: Cells {
@@ -251,6 +255,30 @@ impl CellBlock {
         }
         data
     }
+}
+
+/// A broker's new groups, counted by their most frequent origins.
+fn arrivals(context: &Context<'_>, broker: &SceneBroker) -> Vec<String> {
+    let mut counts = BTreeMap::<_, usize>::new();
+    let moved = broker.groups.iter().take(broker.gained);
+    for from in moved.filter_map(|index| context.scene.groups.get(*index)?.moved_from.as_ref()) {
+        *counts.entry(from).or_default() += 1;
+    }
+    let mut counts = Vec::from_iter(counts);
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    counts.truncate(ORIGINS_MAX);
+    let others = broker.gained - counts.iter().map(|(_, count)| count).sum::<usize>();
+    let named = counts.into_iter().map(|(from, count)| {
+        Message::new(keys::FIGURE_ARRIVALS)
+            .with("count", u64_of(count))
+            .with("broker", shown(from))
+    });
+    let others = (others > 0)
+        .then(|| Message::new(keys::FIGURE_OTHER_ARRIVALS).with("count", u64_of(others)));
+    named
+        .chain(others)
+        .map(|message| context.frame.say(message))
+        .collect()
 }
 
 impl Cells {

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{natural_key, shown};
 use orrery_model::protocol::group::GroupState;
-use orrery_session::{ConsumerStatus, SceneBroker, SceneGroup};
+use orrery_session::{ConsumerStatus, PhaseKind, SceneBroker, SceneGroup};
 
 use super::Context;
 use crate::draw::{Area, Colour, Point, Shape, Text};
@@ -44,7 +44,10 @@ pub(super) fn of(context: &Context<'_>, broker: Option<&SceneBroker>) -> Vec<Ent
             () if group.coordinator.as_ref() == here => Role::Coordinated,
             () if context.state.rivals(group).contains(&broker.id) => Role::Accepted,
             () if group.stale_on.contains(&broker.id) => Role::Stale,
-            () if group.swept_from.as_ref() == here => Role::Swept,
+            () if group.swept_from.as_ref() == here => match context.state.is_sweep_imminent() {
+                true => Role::Stale,
+                false => Role::Swept,
+            },
             () if group.moved_from.as_ref() == here => Role::Left,
             () => return None,
         })
@@ -138,11 +141,9 @@ impl Entry {
             .fit(right - left - 2);
         let name_end = left + name.width();
         row.add(name.at(left, middle));
-        if let Some((note, colour)) = self.note(context, group, mark) {
-            let note = Text::new(context.frame.say(note)).colour(colour).right();
-            row.shapes
-                .extend((name_end + note.width() + 6 <= right).then(|| note.at(right - 4, middle)));
-        }
+        let note = self.note(context, group, mark, right - name_end - 6);
+        row.shapes
+            .extend(note.map(|note| note.right().at(right - 4, middle)));
 
         if matches!(self.role, Role::Accepted | Role::Stale) {
             let now_on = Message::new(keys::FIGURE_COPY)
@@ -155,41 +156,100 @@ impl Entry {
         Some(row)
     }
 
+    /// The longest form of the row's note that fits. The last one names only the other broker.
     fn note(
         &self,
         context: &Context<'_>,
         group: &SceneGroup,
         mark: Option<Mark>,
-    ) -> Option<(Message, Colour)> {
-        let state = context
-            .state
-            .system()
-            .filter(|_| context.options.memory)
-            .map(|system| system.cluster().group_state(&group.id));
-        Some(match (self.role, mark) {
-            (_, Some(Mark::TwoOwners)) => (keys::FIGURE_TWO_OWNERS.into(), Colour::ERROR),
-            (_, Some(Mark::Needless)) => (keys::FIGURE_NEEDLESS.into(), Colour::ERROR),
-            (Role::Stale, _) => (Mark::Stale.label(), Colour::WARNING),
-            (Role::Swept, _) => (keys::FIGURE_SWEPT.into(), Colour::FAINT),
-            (Role::Accepted | Role::Left, _) => return None,
-            _ if !group.pinned && context.state.removed_pins().any(|id| *id == group.id) => {
-                (keys::FIGURE_LOST_PIN.into(), Colour::ERROR)
+        room: i32,
+    ) -> Option<Text> {
+        let (arrow, other) = match self.role {
+            Role::Coordinated => ("←", group.moved_from.as_deref()),
+            _ => ("→", group.coordinator.as_deref().filter(|_| group.moved)),
+        };
+        let (notes, colour) = self.notes(context, group, mark, other);
+        let notes = notes
+            .into_iter()
+            .map(|note| Text::new(context.frame.say(note)));
+        let shortest = other.map(|id| {
+            let name = Text::name(id)
+                .fit_among(room - 18, context.broker_ids())
+                .plain();
+            Text::new(format!("{arrow} {name}"))
+        });
+        let mut fitting = notes
+            .chain(shortest.filter(|_| room >= 36))
+            .filter(|note| note.width() <= room);
+        Some(fitting.next()?.colour(colour))
+    }
+
+    fn notes(
+        &self,
+        context: &Context<'_>,
+        group: &SceneGroup,
+        mark: Option<Mark>,
+        other: Option<&str>,
+    ) -> (Vec<Message>, Colour) {
+        let state = context.state.system().filter(|_| context.options.memory);
+        let state = state.map(|system| system.cluster().group_state(&group.id));
+        let naming = |key| other.map(|broker| Message::new(key).with("broker", shown(broker)));
+        let plain = |key: Key| Some(key.into());
+        let (notes, colour) = match (self.role, mark) {
+            (_, Some(Mark::TwoOwners)) => ([plain(keys::FIGURE_TWO_OWNERS), None], Colour::ERROR),
+            (_, Some(Mark::Needless)) => (
+                [
+                    naming(keys::FIGURE_NEEDLESS_FROM),
+                    plain(keys::FIGURE_NEEDLESS),
+                ],
+                Colour::ERROR,
+            ),
+            (Role::Stale, _) => (
+                [naming(keys::FIGURE_STALE_TO), Some(Mark::Stale.label())],
+                Colour::WARNING,
+            ),
+            (Role::Swept, _)
+                if context.options.memory || context.state.phase() == Some(PhaseKind::Sweep) =>
+            {
+                (
+                    [naming(keys::FIGURE_SWEPT_TO), plain(keys::FIGURE_SWEPT)],
+                    Colour::DIM,
+                )
             }
-            _ if let Some(state) = state.filter(|state| *state != Some(GroupState::Stable)) => (
-                Message::new(keys::FIGURE_STATE)
-                    .with("state", state.map_or("none", GroupState::as_str)),
-                Colour::FAINT,
+            (Role::Swept | Role::Accepted | Role::Left, _) => {
+                ([naming(keys::FIGURE_TO), None], Colour::FAINT)
+            }
+            _ if !group.pinned && context.state.removed_pins().any(|id| *id == group.id) => (
+                [
+                    naming(keys::FIGURE_LOST_PIN_FROM),
+                    plain(keys::FIGURE_LOST_PIN),
+                ],
+                Colour::ERROR,
             ),
-            _ if let Some(from) = &group.moved_from => (
-                Message::new(keys::FIGURE_FROM).with("broker", shown(from)),
-                Colour::MOVE,
-            ),
-            _ if context.state.is_kafka() => (
-                Message::new(keys::FIGURE_PARTITION).with("partition", group.slot?),
-                Colour::FAINT,
-            ),
-            _ => return None,
-        })
+            _ if let Some(state) = state.filter(|state| *state != Some(GroupState::Stable)) => {
+                let name = state.map_or("none", GroupState::as_str);
+                (
+                    [
+                        Some(Message::new(keys::FIGURE_STATE).with("state", name)),
+                        None,
+                    ],
+                    Colour::FAINT,
+                )
+            }
+            _ if other.is_some() => ([naming(keys::FIGURE_FROM), None], Colour::MOVE),
+            _ => {
+                let partition = group.slot.filter(|_| context.state.is_kafka());
+                (
+                    [
+                        partition
+                            .map(|own| Message::new(keys::FIGURE_PARTITION).with("partition", own)),
+                        None,
+                    ],
+                    Colour::FAINT,
+                )
+            }
+        };
+        (notes.into_iter().flatten().collect(), colour)
     }
 }
 

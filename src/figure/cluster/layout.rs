@@ -1,13 +1,17 @@
 //! Where the route, the slots and the cards go.
 
+use orrery_scenario::walkthrough::Part;
+
 use super::Context;
 use super::card::Card;
+use super::header::Header;
 use crate::draw::{Area, px, slots};
 use crate::route::RouteLayout;
 
 pub(super) const SLOT_HEIGHT: i32 = 24;
-/// The room for flows and arrows, below the cards or below the slots.
+/// The room for arrows below the cards.
 pub(super) const LANE_HEIGHT: i32 = 28;
+pub(super) const PANEL_GAP: i32 = 12;
 const CAPTION_HEIGHT: i32 = 36;
 const CARD_WIDTH_MIN: i32 = 132;
 const GAP_MIN: i32 = 12;
@@ -24,7 +28,7 @@ pub(super) struct Layout {
     pub(super) card_width: i32,
     /// The distance between named groups.
     pub(super) row_height: i32,
-    pub(super) header_height: i32,
+    pub(super) header: Header,
     pub(super) cards: Vec<Area>,
     /// One per broker, unless they do not fit.
     pub(super) slots: Vec<Area>,
@@ -61,12 +65,15 @@ impl Layout {
         let route = RouteLayout::new(width, top);
         let mut layout = Self {
             top,
-            panel_bottom: route.bottom + SLOT_HEIGHT + if is_aligned { 8 } else { LANE_HEIGHT + 4 },
+            panel_bottom: match context.state.parts.has(Part::Route) {
+                true => route.bottom + SLOT_HEIGHT + 6,
+                false => top - PANEL_GAP,
+            },
             route,
             is_aligned,
             card_width,
             row_height: 26,
-            header_height: if card_width >= 300 { 44 } else { 56 },
+            header: Header::of(context, card_width),
             cards: Vec::new(),
             slots: Vec::new(),
             columns,
@@ -87,7 +94,7 @@ impl Layout {
         } else {
             8 + pitch / 2
         };
-        let size = (pitch - 4).min(110);
+        let size = (pitch - 4).min(if self.is_aligned { 110 } else { 260 });
         let area = |index| {
             Area::new(
                 first + px(index) * pitch - size / 2,
@@ -101,9 +108,9 @@ impl Layout {
 
     /// Makes each row of cards as tall as its fullest needs.
     pub(super) fn place(&mut self, context: &Context<'_>, cards: &[Card]) {
-        let mut y = self.panel_bottom + 14;
+        let mut y = self.panel_bottom + PANEL_GAP;
         if self.is_aligned && context.options.caption.is_none() {
-            let room = context.frame.height - y - BELOW_CARDS - self.header_height - 28;
+            let room = context.frame.height - y - BELOW_CARDS - self.header.height() - 10;
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
             self.row_height = (room / px(rows).max(7)).clamp(26, 36);
         }
@@ -117,7 +124,7 @@ impl Layout {
                 .iter()
                 .map(|card| card.content_height(self))
                 .fold(least, i32::max);
-            let height = self.header_height + content;
+            let height = self.header.height() + content;
             let area = |column| {
                 Area::new(
                     px(column) * (self.card_width + self.gap),

@@ -3,6 +3,8 @@
 mod card;
 mod cells;
 mod entries;
+mod exchange;
+mod header;
 mod layout;
 mod slots;
 mod state;
@@ -15,6 +17,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_scenario::walkthrough::Part;
 use orrery_session::Scene;
 use serde::{Deserialize, Serialize};
 
@@ -150,7 +153,9 @@ pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
         ..Figure::default()
     };
     context.draw_caption(&mut figure);
-    slots::draw(&context, &layout, route.as_ref(), &mut figure);
+    if state.parts.has(Part::Route) {
+        slots::draw(&context, &layout, route.as_ref(), &mut figure);
+    }
     let mut marks = BTreeSet::new();
     let drawn = cards
         .iter()
@@ -159,7 +164,10 @@ pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
     let drawn: Vec<_> = drawn.collect();
     let trails = trails::draw(&context, &layout, &drawn);
     figure.parts.extend(drawn);
-    let bottom = storage::draw(&context, &layout, &mut figure);
+    let bottom = match state.parts.has(Part::Storage) {
+        true => storage::draw(&context, &layout, &mut figure),
+        false => layout.cards_bottom(),
+    };
     figure.parts.push(trails);
     context.draw_legend(bottom + 6, &marks, &mut figure);
     let height = figure
@@ -206,6 +214,10 @@ impl<'a> Context<'a> {
             frame: options.frame,
             group,
         }
+    }
+
+    fn broker_ids(&self) -> impl Iterator<Item = &'a str> {
+        self.scene.brokers.iter().map(|broker| &*broker.id)
     }
 
     fn is_shown(&self, group: usize) -> bool {

@@ -2,12 +2,12 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::{shown, split_number};
+use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::SceneBroker;
 
 use super::Context;
-use super::layout::Layout;
+use super::layout::{Layout, PANEL_GAP};
 use crate::Figure;
 use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::keys;
@@ -35,7 +35,7 @@ pub(super) fn draw(
         if layout.is_aligned {
             let line = Line::straight(
                 (slot.centre_x(), slot.bottom()),
-                (slot.centre_x(), layout.panel_bottom + 13),
+                (slot.centre_x(), layout.panel_bottom + PANEL_GAP - 1),
             );
             match is_chosen {
                 true => figure.shapes.extend(line.style(colour, 2).arrow("")),
@@ -45,7 +45,19 @@ pub(super) fn draw(
         let pill = Shape::rect(*slot, 12)
             .fill(fill)
             .stroke(colour, 1 + i32::from(is_chosen));
-        figure.add(if is_skipped { pill.dashed() } else { pill });
+        let is_previous = route.is_some_and(|route| route.previous.as_ref() == Some(&broker.id));
+        figure.add(if is_skipped || is_previous {
+            pill.dashed()
+        } else {
+            pill
+        });
+        if is_previous && layout.is_aligned && layout.card_width >= slot.width + 100 {
+            figure.add(
+                Text::new(frame.say(keys::FIGURE_BEFORE))
+                    .dim()
+                    .at(slot.right() + 6, slot.centre_y()),
+            );
+        }
         let text = label(context, layout, broker, slot.width)
             .bold_if(is_chosen)
             .colour(colour);
@@ -73,12 +85,16 @@ pub(super) fn draw(
 
 /// A slot that is not above its card names the broker.
 fn label(context: &Context<'_>, layout: &Layout, broker: &SceneBroker, width: i32) -> Text {
+    let name = Text::name(&broker.id).bold();
     let message = match context.state.slot_of(broker) {
-        _ if !layout.is_aligned && width < 56 => return Text::name(split_number(&broker.id).1),
-        Some(slot) if !layout.is_aligned && width >= 84 => Message::new(keys::FIGURE_SLOT_OF)
-            .with("slot", slot)
-            .with("broker", shown(&broker.id)),
-        _ if !layout.is_aligned => return Text::name(&broker.id),
+        Some(slot) if !layout.is_aligned && width >= name.width() + 30 => {
+            Message::new(keys::FIGURE_SLOT_OF)
+                .with("slot", slot)
+                .with("broker", shown(&broker.id))
+        }
+        // The hash leads to a slot, whose number can differ from that of its broker.
+        Some(slot) if !layout.is_aligned && width < 56 => return Text::new(slot.to_string()),
+        _ if !layout.is_aligned => return name.fit_among(width - 4, context.broker_ids()),
         _ if context.state.is_kafka() => Message::new(keys::FIGURE_PARTITION_COUNT)
             .with("count", u64_of(broker.offsets_partitions.len())),
         Some(slot) => Message::new(keys::FIGURE_SLOT).with("slot", slot),

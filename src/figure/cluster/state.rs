@@ -8,8 +8,10 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
-use orrery_session::{ConsumerStatus, Run, Scene, SceneBroker, SceneGroup};
+use orrery_scenario::walkthrough::Part;
+use orrery_session::{ConsumerStatus, PhaseKind, Run, Scene, SceneBroker, SceneGroup};
 
+use crate::Parts;
 use crate::route::Route;
 
 static NO_CONSUMERS: BTreeMap<Arc<str>, Vec<ConsumerStatus>> = BTreeMap::new();
@@ -23,11 +25,15 @@ pub struct ClusterState<'a> {
     pub(crate) events: &'a [Event],
     /// The events since the state from which moves are counted.
     pub(crate) recent: &'a [Event],
+    /// The run whose phase it shows.
+    pub(crate) run: Option<&'a Run>,
+    pub(crate) parts: Parts<'a>,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Source<'a> {
-    Simulation(&'a Simulation),
+    /// The present state, and the one from which moves are counted.
+    Simulation(&'a Simulation, &'a Simulation),
     /// A volume, which does not say what brokers have loaded or have in memory.
     Assignment(&'a View),
 }
@@ -38,10 +44,40 @@ impl<'a> ClusterState<'a> {
     pub fn of_run(run: &'a Run) -> Self {
         Self {
             scene: run.scene(),
-            source: Source::Simulation(run.simulation()),
+            source: Source::Simulation(run.simulation(), run.before()),
             consumers: run.all_consumers(),
             events: run.events(),
             recent: run.recent_events(),
+            run: Some(run),
+            parts: Parts::ALL,
+        }
+    }
+
+    /// Leaves out the optional parts that are not among these.
+    #[must_use]
+    pub const fn showing(self, parts: Option<&'a [Part]>) -> Self {
+        Self {
+            parts: Parts(parts),
+            ..self
+        }
+    }
+
+    /// The phase that the figure brings out.
+    pub(super) fn phase(&self) -> Option<PhaseKind> {
+        Some(self.run?.phase()?.kind)
+    }
+
+    /// Whether the sweep is the next phase, so that swept groups are still drawn in memory.
+    pub(super) fn is_sweep_imminent(&self) -> bool {
+        self.run
+            .is_some_and(|run| run.imminent(PhaseKind::Sweep).is_some())
+    }
+
+    /// The state from which moves are counted.
+    pub(super) const fn before(&self) -> Option<&'a Simulation> {
+        match self.source {
+            Source::Simulation(_, before) => Some(before),
+            Source::Assignment(_) => None,
         }
     }
 
@@ -52,10 +88,13 @@ impl<'a> ClusterState<'a> {
             consumers: &NO_CONSUMERS,
             events: &[],
             recent: &[],
+            run: None,
+            parts: Parts::ALL,
         }
     }
 
-    /// The group whose route says most: one that has lost its pin, has moved or lacks a coordinator.
+    /// The group whose route says most: that of the phases, or one that has lost its pin,
+    /// has moved or lacks a coordinator.
     #[must_use]
     pub fn notable_group(&self) -> Option<&'a Arc<str>> {
         let scene = self.scene;
@@ -73,7 +112,9 @@ impl<'a> ClusterState<'a> {
             .iter()
             .max_by_key(|broker| broker.groups.len());
         let first = || scene.groups.get(*busiest?.groups.first()?);
-        let group = unpinned
+        let phased = self.run.and_then(|run| scene.group(run.phase_group()?));
+        let group = phased
+            .or(unpinned)
             .or_else(changed)
             .or_else(|| scene.unavailable().next())
             .or_else(first);
@@ -106,16 +147,16 @@ impl<'a> ClusterState<'a> {
 
     pub(super) fn route(&self, group: &str) -> Route {
         match self.source {
-            Source::Simulation(simulation) => {
-                Route::of_system(simulation.system(), group, self.recent)
+            Source::Simulation(simulation, before) => {
+                Route::of_system(simulation.system(), before.system(), group, self.recent)
             }
-            Source::Assignment(view) => Route::of_assignment(view, group, None),
+            Source::Assignment(view) => Route::of_assignment(view, None, group, &[]),
         }
     }
 
     pub(super) const fn system(&self) -> Option<&'a System> {
         match self.source {
-            Source::Simulation(simulation) => Some(simulation.system()),
+            Source::Simulation(simulation, _) => Some(simulation.system()),
             Source::Assignment(_) => None,
         }
     }
@@ -127,7 +168,7 @@ impl<'a> ClusterState<'a> {
     /// The content of `assignment.json`.
     pub(super) fn file(&self) -> Option<&'a View> {
         match self.source {
-            Source::Simulation(simulation) => simulation
+            Source::Simulation(simulation, _) => simulation
                 .system()
                 .kaas()
                 .ok()?
@@ -140,7 +181,7 @@ impl<'a> ClusterState<'a> {
     /// A broker's hash slot. Under a rule variant only the alive brokers have one.
     pub(super) fn slot_of(&self, broker: &SceneBroker) -> Option<u32> {
         let brokers = match self.source {
-            Source::Simulation(simulation) => {
+            Source::Simulation(simulation, _) => {
                 simulation.system().kaas().ok()?.in_force()?.brokers()
             }
             Source::Assignment(view) => view.brokers(),

@@ -2,24 +2,34 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::event::EventKind;
-use orrery_model::sim::System;
-use orrery_session::view::inspect::{FileStatus, file_status};
+use orrery_model::sim::{Simulation, System};
+use orrery_session::PhaseKind;
+use orrery_session::view::inspect::{FileStatus, OffsetsFileSummary, file_status, offsets_file};
 
 use super::Context;
+use super::exchange::{self, Direction};
 use super::layout::{LANE_HEIGHT, Layout};
 use crate::draw::{Area, Colour, Line, Shape, Text, px};
 use crate::keys;
 use crate::{Figure, Mark};
 
 const HEIGHT: i32 = 42;
+const FILE_PITCH: i32 = 34;
+/// A narrower volume has its two files one above the other.
+const ONE_ROW_WIDTH: i32 = 900;
 
 /// Returns its bottom.
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) -> i32 {
     let top = layout.cards_bottom() + if layout.is_aligned { LANE_HEIGHT } else { 8 };
-    let area = Area::new(0, top, context.frame.width, HEIGHT);
+    let has_two_rows = context.frame.width < ONE_ROW_WIDTH
+        && matches!(context.state.system(), Some(System::Kaas(_)));
+    let area = Area::new(
+        0,
+        top,
+        context.frame.width,
+        HEIGHT + if has_two_rows { FILE_PITCH } else { 0 },
+    );
     figure.add(
         Shape::rect(area, 10)
             .fill(Colour::PIN_SOFT)
@@ -40,7 +50,7 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
             .bold()
             .colour(Colour::PIN);
         let width = title.width();
-        figure.add(title.at(x, area.centre_y()));
+        figure.add(title.at(x, area.y + HEIGHT / 2));
         x += width + 14;
     }
     let kaas = context.state.system().and_then(|system| system.kaas().ok());
@@ -67,7 +77,12 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     };
     let text = Text::new(frame.say(assignment)).wrap(area.right() - x - 48, 1);
     let file = Area::new(x, area.y + 7, text.width() + 36, 28);
-    figure.add(Shape::rect(file, 5).fill(Colour::SURFACE).stroke(colour, 1));
+    let is_written = context.state.phase() == Some(PhaseKind::Write);
+    figure.add(
+        Shape::rect(file, 5)
+            .fill(Colour::SURFACE)
+            .stroke(colour, if is_written { 3 } else { 1 }),
+    );
     figure
         .shapes
         .extend(Mark::Pinned.symbol((x + 14, file.centre_y())));
@@ -77,83 +92,91 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
         .zip(kaas)
         .filter(|(group, cluster)| cluster.has_durable_offsets(group))
     {
-        let exists = cluster
-            .file_text(&format!("__consumer_offsets/{group}.json"))
-            .is_some();
-        let key = if exists {
-            keys::FIGURE_OFFSETS_FILE
-        } else {
-            keys::FIGURE_NO_OFFSETS_FILE
+        let room = match area.height > HEIGHT {
+            true => Area::new(x, file.y + FILE_PITCH, area.right() - x - 12, 28),
+            false => Area::new(
+                file.right() + 12,
+                file.y,
+                area.right() - file.right() - 24,
+                28,
+            ),
         };
-        let text = Text::new(frame.say(Message::new(key).with("group", shown(group))));
-        let offsets = Area::new(
-            area.right() - text.width() - 30,
-            file.y,
-            text.width() + 18,
-            28,
+        let since = context.state.before().map_or(0, Simulation::now);
+        draw_offsets_file(
+            context,
+            &offsets_file(cluster, context.state.events, since, group),
+            room,
+            figure,
         );
-        if offsets.x > file.right() + 8 {
-            let shape = Shape::rect(offsets, 5)
-                .fill(Colour::SURFACE)
-                .stroke(Colour::ACCENT, 1);
-            figure.add(if exists { shape } else { shape.dashed() });
-            figure.add(text.at(offsets.x + 9, offsets.centre_y()));
-        }
     }
     if layout.is_aligned && kaas.is_some() {
         reads_and_writes(context, layout, area, figure);
     }
 }
 
-/// An arrow to each running broker, dashed until it has loaded the file, and one from the controller.
+/// Draws it at the right of its room.
+fn draw_offsets_file(
+    context: &Context<'_>,
+    file: &OffsetsFileSummary,
+    room: Area,
+    figure: &mut Figure,
+) {
+    let is_used = matches!(
+        context.state.phase(),
+        Some(PhaseKind::Loss | PhaseKind::Offsets)
+    );
+    let (fill, line, ink) = match file.has_problem {
+        true => (Colour::ERROR_SOFT, Colour::ERROR_LINE, Colour::ERROR),
+        false => (Colour::SURFACE, Colour::ACCENT, Colour::INK),
+    };
+    let text = Text::new(context.frame.say(file.text.clone()))
+        .colour(ink)
+        .fit(room.width - 14);
+    let width = (text.width() + 18).min(room.width);
+    let area = Area {
+        x: room.right() - width,
+        width,
+        ..room
+    };
+    let shape = Shape::rect(area, 5)
+        .fill(fill)
+        .stroke(line, if is_used { 3 } else { 1 });
+    figure.add(if file.exists { shape } else { shape.dashed() });
+    figure.add(text.at(area.x + 9, area.centre_y()).class("offsets-file"));
+}
+
+/// A line to each running broker, dashed until it has loaded the file, and an arrow for what it does now.
 fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figure) {
-    let written = context
-        .state
-        .recent
-        .iter()
-        .rev()
-        .find_map(|event| match event.what {
-            EventKind::Recomputed { version } => Some(version),
-            _ => None,
-        });
-    let running = context
-        .scene
-        .brokers
-        .iter()
-        .zip(&layout.cards)
-        .filter(|(broker, _)| broker.health != Health::Dead);
-    for (broker, card) in running {
+    let brokers = context.scene.brokers.iter().zip(&layout.cards);
+    for (broker, card) in brokers.filter(|(broker, _)| broker.health != Health::Dead) {
+        let (top, bottom) = ((card.x + 20, card.bottom() + 1), (card.x + 20, area.y - 1));
+        let exchange = exchange::of(context, broker);
         let is_behind = broker.version != context.scene.file_version;
-        let read = Line::straight((card.x + 20, area.y), (card.x + 20, card.bottom() + 1))
-            .dashed_if(is_behind);
-        figure.shapes.extend(
-            read.style(
-                if is_behind {
-                    Colour::WARNING
-                } else {
-                    Colour::PIN
-                },
-                1,
-            )
-            .arrow("read"),
-        );
-        if broker.controller {
-            let write = Line::straight((card.x + 40, card.bottom()), (card.x + 40, area.y - 1));
-            figure.shapes.extend(
-                write
-                    .style(Colour::PIN, 1 + i32::from(written.is_some()))
-                    .arrow("write"),
-            );
-            let label = match written {
-                Some(version) => {
-                    Message::new(keys::FIGURE_WROTE).with("version", version.to_string())
-                }
-                None => keys::FIGURE_WRITES.into(),
+        match exchange
+            .as_ref()
+            .map(|exchange| (exchange.direction, exchange.colour))
+        {
+            Some((Direction::Writes, colour)) => figure
+                .shapes
+                .extend(Line::straight(top, bottom).style(colour, 3).arrow("write")),
+            Some((Direction::Reads, colour)) => figure
+                .shapes
+                .extend(Line::straight(bottom, top).style(colour, 3).arrow("read")),
+            _ => figure.add(Line::straight(top, bottom).dashed_if(is_behind).shape()),
+        }
+        if let Some(exchange) = exchange {
+            // Only the controller has a long label, and then the other brokers have none.
+            let room = if context.state.phase() == Some(PhaseKind::Load) {
+                card.width
+            } else {
+                area.width - card.x
             };
-            let text = Text::new(context.frame.say(label))
-                .bold_if(written.is_some())
-                .colour(Colour::PIN);
-            figure.add(text.at(card.x + 48, card.bottom() + 9));
+            figure.add(
+                exchange
+                    .text(context)
+                    .wrap(room - 30, 1)
+                    .at(card.x + 30, card.bottom() + LANE_HEIGHT / 2),
+            );
         }
     }
 }
@@ -209,6 +232,17 @@ fn offsets_topic(context: &Context<'_>, layout: &Layout, area: Area, figure: &mu
             );
             figure.add(text.at(x, cell.centre_y()));
             if layout.is_aligned {
+                if context.state.phase() == Some(PhaseKind::Restore) {
+                    let label = Text::new(context.frame.say(keys::FIGURE_RESTORES))
+                        .bold()
+                        .colour(Colour::ACCENT);
+                    let left = if x + label.width() + 10 < area.width {
+                        x + 10
+                    } else {
+                        x - 10 - label.width()
+                    };
+                    figure.add(label.at(left, card.bottom() + LANE_HEIGHT / 2));
+                }
                 figure.shapes.extend(
                     Line::straight((x, cell.y), (x, card.bottom() + 1))
                         .style(Colour::ACCENT, 2)

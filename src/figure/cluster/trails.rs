@@ -1,19 +1,14 @@
-//! Arrows from where groups were to where they are.
+//! Arrows from where groups were to where they are, between neighbouring cards.
 
 use std::collections::BTreeMap;
 
-use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::grouped;
-
 use super::Context;
-use super::layout::{LANE_HEIGHT, Layout};
-use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use super::layout::Layout;
+use crate::draw::{Area, Colour, Line};
 use crate::{Figure, Mark, Subject};
 
-/// More moves between two brokers merge into one flow.
+/// More moves between two brokers have no arrows.
 const ARROWS_MAX: usize = 12;
-/// Only the largest flows are drawn. The cards have all counts.
-const FLOWS_MAX: usize = 16;
 
 /// The indexes of the old and the new broker, and whether the moves are needless.
 type Pair = (usize, usize, bool);
@@ -21,15 +16,9 @@ type Pair = (usize, usize, bool);
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, cards: &[Figure]) -> Figure {
     let mut figure = Figure::new(
         Subject::Picture,
-        Area::new(
-            0,
-            0,
-            context.frame.width,
-            layout.cards_bottom() + LANE_HEIGHT,
-        ),
+        Area::new(0, 0, context.frame.width, layout.cards_bottom()),
     );
-    let mut flows = Vec::new();
-    for (pair @ (from, to, is_needless), groups) in moves(context) {
+    for ((from, to, is_needless), groups) in moves(context) {
         let row = |card: usize, subject: Subject| {
             Some(
                 cards
@@ -48,7 +37,6 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, cards: &[Figure]) -> 
             .then(|| ends.collect::<Option<Vec<_>>>())
             .flatten()
         else {
-            flows.push((pair, groups.len()));
             continue;
         };
         for (old, new) in ends {
@@ -64,7 +52,6 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, cards: &[Figure]) -> 
             );
         }
     }
-    draw_flows(layout, flows, &mut figure);
     figure
 }
 
@@ -94,48 +81,6 @@ fn moves(context: &Context<'_>) -> BTreeMap<Pair, Vec<usize>> {
         }
     }
     moves
-}
-
-/// One arrow with a count per pair: below the cards, or below the slots if the cards wrap.
-fn draw_flows(layout: &Layout, mut flows: Vec<(Pair, usize)>, figure: &mut Figure) {
-    flows.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
-    let ends = if layout.is_aligned {
-        &layout.cards
-    } else {
-        &layout.slots
-    };
-    let mut labels = Vec::new();
-    let mut arrivals = BTreeMap::<usize, i32>::new();
-    for (index, ((from, to, is_needless), count)) in flows.into_iter().take(FLOWS_MAX).enumerate() {
-        let Some((old, new)) = ends.get(from).zip(ends.get(to)) else {
-            continue;
-        };
-        let (direction, earlier) = (
-            if from < to { 1 } else { -1 },
-            arrivals.entry(to).or_default(),
-        );
-        let start = old.centre_x() + direction * old.width / 12;
-        let end = new.centre_x() - direction * (new.width / 4 - *earlier * 12).max(0);
-        *earlier += 1;
-        let lane = old.bottom() + 14 + px(index % 2) * 8;
-        let line = Line::elbow((start, old.bottom()), lane, (end, new.bottom() + 1));
-        figure
-            .shapes
-            .extend(line.style(colour(is_needless), 2).arrow("flow"));
-        let text = Text::new(grouped(u64_of(count))).bold().centred();
-        let text = text.colour(if is_needless {
-            Colour::ERROR
-        } else {
-            Colour::MOVE
-        });
-        let (width, x) = (text.width() + 8, end - direction * (text.width() / 2 + 12));
-        let ground = Shape::rect(Area::new(x - width / 2, lane - 8, width, 16), 8);
-        labels.extend([
-            ground.fill(Colour::SURFACE).stroke(colour(is_needless), 1),
-            text.at(x, lane).class("flow-count"),
-        ]);
-    }
-    figure.shapes.extend(labels);
 }
 
 const fn colour(is_needless: bool) -> Colour {

@@ -106,6 +106,54 @@ impl Text {
         self
     }
 
+    /// Cuts a name that is too wide around the part in which it differs from the most similar other one.
+    pub fn fit_among<'o>(mut self, width: i32, others: impl Iterator<Item = &'o str>) -> Self {
+        if self.width() <= width {
+            return self;
+        }
+        let name = self.plain();
+        let common = |other: String| {
+            name.chars()
+                .zip(other.chars())
+                .take_while(|(one, two)| one == two)
+                .count()
+        };
+        let Some(differs) = others
+            .map(shown)
+            .filter(|other| *other != name)
+            .map(common)
+            .max()
+        else {
+            return self.fit(width);
+        };
+        let chars = Vec::from_iter(name.chars());
+        let cut = |start: usize, end: usize| {
+            let dots = |is_cut: bool| is_cut.then_some('…');
+            let kept = chars.iter().take(end).skip(start).copied();
+            String::from_iter(
+                dots(start > 0)
+                    .into_iter()
+                    .chain(kept)
+                    .chain(dots(end < chars.len())),
+            )
+        };
+        let is_digit = |index: usize| chars.get(index).is_some_and(char::is_ascii_digit);
+        let mut start = differs.min(chars.len().saturating_sub(1));
+        let mut end = start + 1;
+        // A number stays whole. Then the name grows by what comes before it, and after that by the rest.
+        while is_digit(end) {
+            end += 1;
+        }
+        while start > 0 && (is_digit(start - 1) || self.width_of(&cut(start - 1, end)) <= width) {
+            start -= 1;
+        }
+        while end < chars.len() && self.width_of(&cut(start, end + 1)) <= width {
+            end += 1;
+        }
+        self.lines = vec![cut(start, end)];
+        self.fit(width.max(1) + 1)
+    }
+
     /// Like [`Self::fit`], with room for DejaVu Sans, whose digits are a ninth wider than the estimate.
     pub fn fit_safely(self, width: i32) -> Self {
         self.fit(width * 8 / 9)

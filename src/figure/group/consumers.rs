@@ -4,6 +4,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 
 use super::state::{Member, Source};
@@ -28,6 +29,7 @@ pub(super) fn draw<'s>(
     let cards: Vec<_> = state.members.iter().zip(areas.by_ref()).collect();
     for (member, area) in &cards {
         figure.parts.push(card(
+            state,
             member,
             options,
             *area,
@@ -61,6 +63,7 @@ pub(super) fn draw<'s>(
 }
 
 fn card(
+    state: &GroupState,
     member: &Member,
     options: GroupOptions<'_>,
     area: Area,
@@ -92,13 +95,14 @@ fn card(
             .stroke(Mark::colour_of(activity), 1),
     });
     let middle = area.centre_y();
-    let left = ring(
-        member,
-        options,
-        (area.x + RING_RADIUS + 8, middle),
-        colour,
-        &mut card,
-    );
+    let centre = (area.x + RING_RADIUS + 8, middle);
+    let left = match state.shows(Part::Sessions) {
+        true => ring(member, options, centre, colour, &mut card),
+        false => {
+            card.add(Shape::circle(centre, RING_RADIUS).fill(Colour::owner(colour)));
+            None
+        }
+    };
     let has_menu = options.has_controls && member.is_simulated;
     let (x, right) = (
         area.x + 2 * RING_RADIUS + 18,
@@ -106,7 +110,10 @@ fn card(
     );
     let name = Text::name(&member.id).size(14).bold().fit_safely(right - x);
     let roles = [
-        (member.is_leader, keys::FIGURE_GROUP_LEADER),
+        (
+            member.is_leader && state.shows(Part::States),
+            keys::FIGURE_GROUP_LEADER,
+        ),
         (member.is_static, keys::FIGURE_STATIC),
     ];
     let roles: Vec<_> = roles
@@ -120,7 +127,7 @@ fn card(
             .then(|| roles_text.at(roles_x, middle - 9)),
     );
     card.add(name.at(x, middle - 9));
-    let status = status(member, options, has_lane);
+    let status = status(member, options, has_lane || !state.shows(Part::Requests));
     let (indent, ink) = match member.described {
         Some(_) => (0, Colour::INK),
         None => {

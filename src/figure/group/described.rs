@@ -85,6 +85,8 @@ fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
         },
         generation: None,
         states: [None, current],
+        trigger: None,
+        focus: super::focus::Focus::default(),
     }
 }
 

@@ -3,6 +3,8 @@
 mod consumers;
 mod coordinator;
 mod described;
+mod diagram;
+mod focus;
 mod observed;
 mod partitions;
 mod requests;
@@ -11,9 +13,9 @@ mod state;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Ownership, Workload};
-use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
+use orrery_scenario::walkthrough::Part;
 
 pub use self::described::draw_described;
 pub use self::state::GroupState;
@@ -24,7 +26,7 @@ use crate::keys;
 
 const PADDING: i32 = 14;
 const HEADING_HEIGHT: i32 = 34;
-const COORDINATOR_WIDTH: i32 = 320;
+const COORDINATOR_WIDTH: i32 = 346;
 
 /// What to show of a group.
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +62,22 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     );
     let side_by_side = rows_height.max(cards_height);
     let top = HEADING_HEIGHT;
+    let has_coordinator = state.shows(Part::Coordinator);
+    let coordinator_height = match (has_coordinator, state.shows(Part::States)) {
+        (false, _) => 0,
+        (true, false) => 110,
+        (true, true) => coordinator::HEIGHT,
+    };
     let (partitions, members, coordinator) = match width {
+        560.. if !has_coordinator => {
+            let height = side_by_side.max((frame.height - top - PADDING).min(300));
+            let column = |x, share: i32| Area::new(x, top, width * share / 100 - PADDING, height);
+            (
+                column(PADDING, 44),
+                column(width * 60 / 100, 40),
+                column(width, 0),
+            )
+        }
         900.. => {
             let height =
                 side_by_side.max((frame.height - top - PADDING).clamp(coordinator::HEIGHT, 300));
@@ -97,7 +114,7 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
                 PADDING,
                 2 * top + side_by_side,
                 width - 2 * PADDING,
-                coordinator::HEIGHT,
+                coordinator_height,
             ),
         ),
         _ => {
@@ -107,13 +124,25 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
             (
                 partitions,
                 members,
-                below(members.bottom(), coordinator::HEIGHT),
+                below(members.bottom(), coordinator_height),
             )
         }
     };
     let mut figure = Figure::new(
         Subject::Picture,
-        Area::new(0, 0, width, coordinator.bottom() + PADDING - 2),
+        Area::new(
+            0,
+            0,
+            width,
+            if has_coordinator {
+                coordinator
+            } else {
+                members
+            }
+            .bottom()
+                + PADDING
+                - 2,
+        ),
     );
     figure.add(Shape::panel(figure.area));
     let headings = [
@@ -121,13 +150,14 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
         (members, keys::FIGURE_CONSUMERS),
         (coordinator, keys::FIGURE_COORDINATOR),
     ];
-    for (area, key) in headings {
+    for (area, key) in headings.into_iter().take(2 + usize::from(has_coordinator)) {
         let heading = Text::new(frame.say(key)).size(14).bold();
         let x = area.x + heading.width() + 10;
         figure.add(heading.at(area.x, area.y - 16));
         let hint = Text::new(frame.say(keys::FIGURE_RING)).dim();
         let has_hint = area == members
             && !state.is_described()
+            && state.shows(Part::Sessions)
             && x + hint.width()
                 < if members.y == coordinator.y {
                     coordinator.x
@@ -138,10 +168,12 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
             .shapes
             .extend(has_hint.then(|| hint.at(x, area.y - 16)));
     }
-    let has_lane = members.y == coordinator.y && !state.is_described();
+    let has_lane = members.y == coordinator.y && !state.is_described() && has_coordinator;
     let cards = consumers::draw(state, options, members, &colour_of, has_lane, &mut figure);
     partitions::draw(state, options, partitions, &colour_of, &cards, &mut figure);
-    coordinator::draw(state, options, coordinator, &mut figure);
+    if has_coordinator {
+        coordinator::draw(state, options, coordinator, &mut figure);
+    }
     if has_lane {
         figure.parts.push(requests::draw(
             state,
@@ -159,13 +191,34 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
 #[must_use]
 pub fn draw_with_legend(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     let (frame, mut figure) = (options.frame, draw(state, options));
-    let workload = Message::new(keys::FIGURE_WORKLOAD)
-        .with("produced", options.workload.produced)
-        .with("processed", options.workload.processed);
-    let notes = [frame.say(workload)];
+    if !state.shows(Part::Lag) {
+        return figure;
+    }
+    let notes = [frame.say(options.ownership.lag_source(options.workload))];
     let legend = legend(frame, figure.area.bottom() + 4, &[], Mark::symbol, &notes);
     figure.area.height = legend.area.bottom();
     figure.parts.push(legend);
+    figure
+}
+
+/// Draws only the coordinator with the state diagram.
+#[must_use]
+pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure {
+    let area = Area::new(
+        0,
+        0,
+        frame.width.min(COORDINATOR_WIDTH),
+        coordinator::HEIGHT,
+    );
+    let mut figure = Figure::new(Subject::Picture, area);
+    let options = GroupOptions {
+        frame,
+        now,
+        ownership: &Ownership::default(),
+        workload: Workload::default(),
+        has_controls: false,
+    };
+    coordinator::draw(state, options, area, &mut figure);
     figure
 }
 

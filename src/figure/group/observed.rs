@@ -1,6 +1,6 @@
 //! Adds what a lab has seen of real consumers to a group's state.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Observed};
@@ -29,9 +29,21 @@ pub(super) fn apply(
         .iter()
         .map(|row| ((&row.topic, row.partition), row))
         .collect();
+    let stopped = observed
+        .members
+        .iter()
+        .filter(|member| member.stopped_at.is_some_and(|at| is_present || at <= now));
+    let stopped = BTreeSet::from_iter(stopped.map(|member| &member.name));
+    for member in members
+        .iter_mut()
+        .filter(|member| stopped.contains(&member.id))
+    {
+        member.activity = Activity::Stopped;
+    }
     // The longest wait of each member, and whether it is a stall.
     let mut waits = BTreeMap::<Arc<str>, (bool, Millis)>::new();
     for own in partitions {
+        own.owners.retain(|owner| !stopped.contains(owner));
         let Some(row) = rows.get(&(&own.partition.topic, own.partition.partition)) else {
             continue;
         };

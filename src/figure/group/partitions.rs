@@ -5,6 +5,8 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 
+use orrery_scenario::walkthrough::Part;
+
 use super::state::{Member, PartitionState, Source};
 use super::{GroupOptions, GroupState, spread};
 use crate::draw::{Area, Colour, Line, Point, Shape, Text, scaled};
@@ -42,18 +44,20 @@ pub(super) fn draw(
         let row = ownership
             .rows
             .iter()
-            .filter(|_| ownership.observed.is_none())
+            .filter(|_| ownership.observed.is_none() && state.shows(Part::Lag))
             .find(|row| row.partition == own.partition)?;
         Some(ownership.backlog(row, options.workload, options.now))
     };
     let backlogs: Vec<_> = state.partitions.iter().map(backlog).collect();
-    let least = (u64::from(options.workload.produced) * WINDOW_SECONDS).max(1);
+    let least = (u64::from(ownership.workload.unwrap_or(options.workload).produced)
+        * WINDOW_SECONDS)
+        .max(1);
     let window = backlogs
         .iter()
         .flatten()
         .map(|backlog| backlog.lag.saturating_mul(2))
         .fold(least, u64::max);
-    let labels = labels(&state.partitions);
+    let labels = labels(&state.partitions, area.width * 2 / 5);
     let label_width = labels.iter().map(Text::width).max().unwrap_or_default() + 8;
     let widest = state.partitions.iter().filter_map(|own| own.lag).max();
     let lag_width = widest
@@ -121,7 +125,10 @@ pub(super) fn draw(
         );
     }
     if backlogs.iter().any(Option::is_some) {
-        let label = match state.is_described() || ownership.observed.is_some() {
+        let label = match state.is_described()
+            || ownership.observed.is_some()
+            || ownership.workload.is_some()
+        {
             true => frame.say(keys::FIGURE_COMMITTED),
             false => frame.say(Mark::Committed.label()),
         };
@@ -157,7 +164,7 @@ pub(super) fn draw(
 }
 
 /// The partition numbers, with the topic if there are several.
-fn labels(partitions: &[PartitionState]) -> Vec<Text> {
+fn labels(partitions: &[PartitionState], width: i32) -> Vec<Text> {
     let first = partitions.first().map(|own| &own.partition.topic);
     let has_several = partitions
         .iter()
@@ -168,7 +175,7 @@ fn labels(partitions: &[PartitionState]) -> Vec<Text> {
     };
     partitions
         .iter()
-        .map(|own| label(own).dim().fit(96))
+        .map(|own| label(own).dim().fit(width))
         .collect()
 }
 

@@ -1,10 +1,14 @@
 //! The requests between the consumers and their coordinator.
 
+use std::sync::Arc;
+
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::GroupType;
+use orrery_model::protocol::api::{ApiKey, ErrorCode};
+use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
+use orrery_session::{PhaseKind, Trigger};
 
 use super::state::Member;
 use super::{GroupOptions, GroupState};
@@ -36,10 +40,11 @@ pub(super) fn draw(
         coordinator.height,
     );
     let mut figure = Figure::new(Subject::Picture, lane);
-    for (member, card) in cards
-        .iter()
-        .filter(|(member, _)| member.session.is_some() || !member.activity.has_ended())
-    {
+    for (member, card) in cards.iter().filter(|(member, _)| {
+        member.session.is_some()
+            || !member.activity.has_ended()
+            || phase_mark(state, member, options).is_some()
+    }) {
         let y = card.centre_y() + 8;
         let is_silent =
             member.is_cut_off || member.activity.has_ended() || member.activity == Activity::Frozen;
@@ -48,7 +53,11 @@ pub(super) fn draw(
                 .dashed_if(is_silent)
                 .shape(),
         );
-        let Some((label, colour, age)) = mark(state, member, options).filter(|_| !is_silent) else {
+        let is_next = state.focus.next_sender.as_ref() == Some(&member.id);
+        let (phased, is_routine) = (phase_mark(state, member, options), !is_silent && !is_next);
+        let is_strong = phased.is_some() || member.held.is_some();
+        let mark = phased.or_else(|| mark(state, member, options).filter(|_| is_routine));
+        let Some((label, colour, age)) = mark.filter(|_| state.shows(Part::Requests)) else {
             continue;
         };
         let x = lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 16);
@@ -60,12 +69,39 @@ pub(super) fn draw(
         figure.add(dot.fill(Colour::owner_line(colour_of(&member.id))));
         let text = Text::new(label)
             .colour(colour)
-            .bold_if(member.held.is_some())
+            .bold_if(is_strong)
             .centred()
             .fit(lane.width - 6);
         figure.add(text.at(lane.centre_x(), y - 14).class("request"));
     }
     figure
+}
+
+/// Like [`mark`], for the request or response that the present phase is about.
+fn phase_mark(
+    state: &GroupState,
+    member: &Member,
+    options: GroupOptions<'_>,
+) -> Option<(String, Colour, Millis)> {
+    let phase = state
+        .focus
+        .phase
+        .as_ref()
+        .filter(|phase| options.now < phase.at + TRAVEL_MS)?;
+    let is_own = |client: &Option<Arc<str>>| client.as_ref() == Some(&member.id);
+    match (phase.kind, &phase.trigger) {
+        (PhaseKind::Request | PhaseKind::Commit, Some(Trigger::Request { api, client }))
+            if is_own(client) =>
+        {
+            Some((api.as_str().to_owned(), Colour::ACCENT, TRAVEL_MS * 3 / 4))
+        }
+        (PhaseKind::Heartbeat, _) if is_own(&phase.event.as_ref()?.client) => Some((
+            ErrorCode::RebalanceInProgress.as_str().to_owned(),
+            Colour::ERROR,
+            TRAVEL_MS / 4,
+        )),
+        _ => None,
+    }
 }
 
 /// The label of a member's current request, and how far its mark has travelled.

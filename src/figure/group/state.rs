@@ -11,10 +11,13 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::{Consumer, Pause, partitions_of};
 use orrery_model::protocol::api::consumer_group::{GroupType, TopicPartitions};
 use orrery_model::protocol::api::{ApiKey, ErrorCode, is_failure};
-use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::event::Event;
 use orrery_model::protocol::group::{self as protocol, ResidentGroup};
 use orrery_model::sim::{Simulation, System};
+use orrery_session::Trigger;
 use orrery_session::view::inspect::{self, Activity, CoordinatorView};
+
+use super::focus::{Focus, last_transition};
 
 /// More partitions or consumers collapse: those with a problem come first, and the rest is a count.
 pub(super) const PARTITION_ROWS_MAX: usize = 12;
@@ -37,6 +40,9 @@ pub struct GroupState {
     pub(super) generation: Option<i32>,
     /// The group's state before and after its last transition.
     pub(super) states: [Option<protocol::GroupState>; 2],
+    /// The cause of that transition.
+    pub(super) trigger: Option<Trigger>,
+    pub(super) focus: Focus,
 }
 
 /// Where a state comes from.
@@ -157,13 +163,7 @@ impl GroupState {
             member.activity > Activity::Idle && !is_gone(member)
         });
         add_last_requests(&simulation, &mut members);
-        let current = cluster.group_state(id);
-        let previous = events.iter().rev().find_map(|event| match event.what {
-            EventKind::StateChanged { from, to, .. } if event.group.as_deref() == Some(id) => {
-                Some((Some(to) == current).then_some(from))
-            }
-            _ => None,
-        });
+        let (states, trigger) = last_transition(events, id, cluster.group_state(id));
         let generation = resident.as_ref().map(|group| group.generation());
         drop(resident);
         Self {
@@ -179,7 +179,9 @@ impl GroupState {
             }),
             group_type: inspect::group_type(system, events, id),
             generation,
-            states: [previous.flatten(), current],
+            states,
+            trigger,
+            focus: Focus::default(),
             source: Source::Simulated(simulation, id.into()),
         }
     }

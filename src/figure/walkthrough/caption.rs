@@ -18,7 +18,7 @@ use orrery_session::{SceneBroker, SceneGroup};
 use super::{ShownRun, ShownStep};
 use crate::cluster::needless_moves;
 use crate::keys;
-use crate::offsets;
+use crate::{offsets, records};
 
 const NAMES_MAX: usize = 4;
 
@@ -234,6 +234,7 @@ fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -
 fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     let (history, workload) = (step.ownership(run), Workload::default());
     let rows = history.rows.iter();
+    let first = || records::first_row(&history, run.session.now());
     let seconds = |counts| Value::Count(duration::seconds(history.total_ms(counts)));
     Some(match name {
         "lag" => Value::Count(
@@ -253,6 +254,10 @@ fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
             rows.flat_map(|row| history.revocations(row)).count(),
         )),
         "repeated" => Value::Count(history.lag(workload).repeated),
+        "skipped" => Value::Count(history.lag(workload).skipped),
+        "end" => Value::Count(first()?.end),
+        "firstRepeated" => Value::Count(first()?.repeated().pop()?.start),
+        "lastRepeated" => Value::Count(first()?.repeated().pop()?.end - 1),
         _ => return None,
     })
 }

@@ -7,6 +7,7 @@ use super::{ShownRun, ShownStep};
 use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::group::{self, GroupOptions, GroupState};
+use crate::records::{self, RecordOptions};
 use crate::{Area, Figure, Frame, Subject, offsets};
 
 /// Narrower figures do not fit side by side.
@@ -59,6 +60,19 @@ impl ShownStep {
                 .iter()
                 .map(|(index, run)| {
                     offsets::draw(column, run.run(), group, label(*index).as_deref())
+                })
+                .collect(),
+            FigureKind::Records => runs
+                .iter()
+                .map(|(index, run)| {
+                    let title = label(*index);
+                    let options = RecordOptions {
+                        frame: column,
+                        now: run.session.now(),
+                        title: title.as_deref(),
+                        parts: self.step.parts.as_deref(),
+                    };
+                    records::draw(&self.ownership(run), options)
                 })
                 .collect(),
             FigureKind::Chart => {
@@ -119,7 +133,10 @@ impl ShownStep {
             ..ClusterOptions::new(frame, run.run().scene())
         };
         let heights = runs.iter().map(|(_, run)| {
-            cluster::content_height(&ClusterState::of_run(run.run()), options(run))
+            cluster::content_height(
+                &ClusterState::of_run(run.run()).showing(self.step.parts.as_deref()),
+                options(run),
+            )
         });
         let content_height = heights.max().unwrap_or_default();
         let draw = |(index, run): &(usize, &ShownRun)| {
@@ -135,7 +152,10 @@ impl ShownStep {
                 content_height,
                 ..options(run)
             };
-            cluster::draw(&ClusterState::of_run(run.run()), options)
+            cluster::draw(
+                &ClusterState::of_run(run.run()).showing(self.step.parts.as_deref()),
+                options,
+            )
         };
         runs.iter().map(draw).collect()
     }
@@ -145,7 +165,9 @@ impl ShownStep {
             run.run().simulation().clone(),
             run.run().events(),
             self.group.as_deref().unwrap_or_default(),
-        );
+        )
+        .in_phase_of(run.run())
+        .showing(self.step.parts.as_deref());
         let ownership = self.ownership(run);
         let options = GroupOptions {
             frame,

@@ -26,7 +26,6 @@ use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
-use orrery_model::base::time::Millis;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
 use orrery_session::{Job, Run, Scene, Session};
@@ -268,9 +267,6 @@ impl ShownRun {
 
 fn positioned(session: &Session, step: &Step) -> Session {
     let mut session = session.clone();
-    session.seek_within(
-        step.at.unwrap_or(Millis::MAX),
-        step.actions.filter(|_| step.at.is_some()),
-    );
+    session.seek_step(step);
     session
 }

@@ -114,6 +114,7 @@ fn send(backend: &mut Backend, frame: &Frame, mut body: Json) -> Result<u64, Mes
         group: scenario::literal(text_of(&body, "groupId").unwrap_or_default()).into(),
         member: scenario::literal(text_of(&body, "memberId").unwrap_or_default()).into(),
         client: frame.client_id.clone(),
+        connection: frame.connection,
     });
     let mut step = RequestStep::new(api, Some(body));
     step.api_version = Some(ApiVersion(version));

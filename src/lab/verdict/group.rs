@@ -9,6 +9,7 @@ use orrery_model::protocol::group::GroupState;
 use super::history::History;
 use super::progress::{Counts, Progress};
 use super::{LabState, Limits};
+use crate::ConnectionId;
 use crate::records::PartitionKey;
 
 /// Older faults are forgotten.
@@ -45,6 +46,9 @@ pub(super) struct Group {
 pub(super) struct Member {
     pub(super) client: Arc<str>,
     pub(super) seen_at: Millis,
+    /// The connection of its latest request, and when it closed that.
+    pub(super) connection: Option<ConnectionId>,
+    pub(super) hung_up_at: Option<Millis>,
     partitions: Vec<PartitionKey>,
 }
 
@@ -71,6 +75,18 @@ pub(super) struct Recovery {
 impl Group {
     pub(super) fn owner(&self, progress: &Progress) -> Option<&Member> {
         self.members.get(progress.owner.as_ref()?)
+    }
+
+    /// When a member's process ended: it has closed its connection to the coordinator, and those
+    /// that fetched its partitions. The coordinator learns that only when its session expires.
+    pub(super) fn stopped_at(&self, member: &Member) -> Option<Millis> {
+        let mut owned = member
+            .partitions
+            .iter()
+            .filter_map(|key| self.partitions.get(key));
+        member
+            .hung_up_at
+            .filter(|_| owned.all(|progress| !progress.has_reader))
     }
 
     /// Replaces the partitions of a member.

@@ -62,6 +62,7 @@ impl Group {
             let state = match progress.owner.clone().zip(self.owner(progress)) {
                 _ if progress.is_released => State::Released,
                 None => State::Unowned,
+                Some((_, owner)) if self.stopped_at(owner).is_some() => State::Unowned,
                 Some((id, owner)) => {
                     let condition = if progress
                         .contested_at
@@ -107,6 +108,10 @@ impl Group {
                 members.push(ObservedMember {
                     id: id.clone(),
                     name,
+                    stopped_at: self
+                        .members
+                        .get(id)
+                        .and_then(|member| self.stopped_at(member)),
                 });
                 members.len() - 1
             })
@@ -141,6 +146,9 @@ impl Group {
             })
         };
         let rows = self.history.rows.iter().filter_map(row).collect();
+        for (id, member) in &self.members {
+            index_of(&[id.clone(), member.client.clone()]);
+        }
         let counts = (!self.shares_client_id).then(|| self.counts(lab));
         Observed {
             end: lab.now(),

@@ -76,6 +76,7 @@ pub(super) struct Sender {
     /// Empty if it has no id yet.
     pub(super) member: Arc<str>,
     pub(super) client: Arc<str>,
+    pub(super) connection: ConnectionId,
 }
 
 /// The rest of the lab.
@@ -122,6 +123,38 @@ impl Observer {
         let group = self.groups.entry(sender.group.clone()).or_default();
         let member = group.members.entry(sender.member).or_default();
         (group.id, member.client, member.seen_at) = (sender.group, sender.client, now);
+        (member.connection, member.hung_up_at) = (Some(sender.connection), None);
+    }
+
+    /// Notes that a client has closed a connection.
+    pub(super) fn hang_up(&mut self, connection: ConnectionId, now: Millis) {
+        for group in self.groups.values_mut() {
+            for member in group
+                .members
+                .values_mut()
+                .filter(|member| member.connection == Some(connection))
+            {
+                member.hung_up_at = Some(now);
+            }
+            group
+                .partitions
+                .values_mut()
+                .for_each(|progress| progress.hang_up(connection));
+        }
+    }
+
+    /// The members whose process has ended without leaving, each with the time.
+    pub(super) fn stopped_members(&self) -> BTreeMap<&str, Millis> {
+        let mut stopped = BTreeMap::new();
+        for group in self.groups.values() {
+            stopped.extend(
+                group
+                    .members
+                    .iter()
+                    .filter_map(|(id, member)| Some((&**id, group.stopped_at(member)?))),
+            );
+        }
+        stopped
     }
 
     pub(super) fn observe(&mut self, event: &Event, lab: &LabState<'_>) {

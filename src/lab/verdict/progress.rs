@@ -57,6 +57,8 @@ pub(super) struct Progress {
     broker: Arc<str>,
     /// The latest is last.
     readers: VecDeque<ConnectionId>,
+    /// Whether the latest reader has not closed its connection.
+    pub(super) has_reader: bool,
     /// When the latest reader took over from another.
     reader_since: Millis,
     /// When two connections last fetched it in turns.
@@ -77,6 +79,10 @@ impl Progress {
         self.readers.contains(&connection)
     }
 
+    pub(super) fn hang_up(&mut self, connection: ConnectionId) {
+        self.has_reader &= self.readers.back() != Some(&connection);
+    }
+
     /// Notes a Fetch request. It is progress only in a group that neither commits nor reports records.
     pub(super) fn request(
         &mut self,
@@ -88,7 +94,7 @@ impl Progress {
     ) {
         let (lowest, latest) = self.requested.unwrap_or((offset, offset));
         self.requested = Some((lowest.min(offset), offset));
-        self.fetched_at = Some(now);
+        (self.fetched_at, self.has_reader) = (Some(now), true);
         if offset > latest && !commits && self.processed.end().is_none() {
             self.advanced_at = now;
         }

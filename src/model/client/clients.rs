@@ -396,6 +396,7 @@ impl Clients {
             .record_errors(&consumer.settings().group, error_responses);
         let status = consumer.owner_status(faults::is_cut_off(&self.faults, consumer));
         self.impacts.record_assignment(consumer, status, cluster);
+        self.impacts.record_positions(consumer, cluster.now);
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
         let before = std::mem::replace(&mut client.due, due);
         if before != due {

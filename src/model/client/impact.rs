@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::ownership_log::{Entry, OwnedPartitions, OwnerStatus, OwnershipLog};
+use super::ownership_log::{Cursors, Entry, OwnedPartitions, OwnerStatus, OwnershipLog};
 use super::{ClusterMetadata, Consumer, Topics, partitions_of};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
@@ -73,6 +73,8 @@ pub(super) struct ImpactTracker {
     groups: Arc<BTreeMap<Arc<str>, Arc<Impact>>>,
     /// The owned partitions, by client id.
     owned: Arc<BTreeMap<Arc<str>, Arc<OwnedPartitions>>>,
+    /// The last logged positions, by client id.
+    cursors: Arc<BTreeMap<Arc<str>, Arc<Cursors>>>,
     /// The topics that exist.
     topics: Arc<Topics>,
     pub(super) log: OwnershipLog,
@@ -161,6 +163,34 @@ impl ImpactTracker {
             self.stats(group, partition, now)
                 .begin(id, now, is_starting);
         }
+    }
+
+    /// Records a consumer's positions if its partitions have an end, unless they only advance.
+    pub(super) fn record_positions(&mut self, consumer: &Consumer, now: Millis) {
+        let (id, settings) = (consumer.id(), consumer.settings());
+        let cursors = || {
+            let all = consumer.positions().cursors();
+            all.take_while(|(_, cursor)| cursor.produced.is_some())
+        };
+        let known = self
+            .cursors
+            .get(id)
+            .into_iter()
+            .flat_map(|known| &known.cursors);
+        if known
+            .map(|(partition, cursor)| (partition, *cursor))
+            .eq(cursors())
+        {
+            return;
+        }
+        let after = Arc::new(Cursors {
+            group: settings.group.clone(),
+            cursors: cursors()
+                .map(|(partition, cursor)| (partition.clone(), cursor))
+                .collect(),
+        });
+        self.log.push(now, Entry::Reads(id.clone(), after.clone()));
+        Arc::make_mut(&mut self.cursors).insert(id.clone(), after);
     }
 
     /// Counts the error responses that a consumer of `group` received.

@@ -21,7 +21,7 @@ mod totals;
 
 pub use clients::{Clients, RequestHeader};
 pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
-pub use consumer::{Consumer, MemberState, Pause, Settings, State};
+pub use consumer::{Consumer, MemberState, OffsetReset, Pause, Settings, State};
 pub use impact::{ErrorResponse, Impact, PartitionStats};
 #[doc(hidden)]
 pub use metadata::partitions_of;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::Topics;
+use super::positions::Cursor;
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 
@@ -36,6 +37,15 @@ pub enum Entry {
     Subscribed(Arc<str>, Vec<Arc<str>>),
     /// A consumer and what it owns from now on.
     Owned(Arc<str>, Arc<OwnedPartitions>),
+    /// A consumer whose partitions have an end offset, and its positions from now on.
+    Reads(Arc<str>, Arc<Cursors>),
+}
+
+/// A consumer's group and its positions, sorted by partition.
+#[derive(Clone, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub struct Cursors {
+    pub group: Arc<str>,
+    pub cursors: Vec<(Partition, Cursor)>,
 }
 
 /// A consumer's group and the partitions that it owns, sorted.
@@ -56,6 +66,8 @@ pub struct OwnerStatus {
     /// Whether it gives partitions up in order. Otherwise it has crashed or lost them.
     pub revokes_cleanly: bool,
     pub auto_commit_interval_ms: Option<u32>,
+    /// The rates at which its partitions grow and at which it processes them, if they have an end.
+    pub rates: Option<(u32, u32)>,
 }
 
 impl OwnershipLog {
@@ -107,6 +119,7 @@ impl Entry {
                 Self::Topics(topics) => topics.len(),
                 Self::Subscribed(_, topics) => topics.len(),
                 Self::Owned(_, owned) => owned.partitions.len(),
+                Self::Reads(_, reads) => 2 * reads.cursors.len(),
             }
     }
 
@@ -116,6 +129,7 @@ impl Entry {
             Self::Topics(_) => (0, Arc::default()),
             Self::Subscribed(group, _) => (1, group.clone()),
             Self::Owned(consumer, _) => (2, consumer.clone()),
+            Self::Reads(consumer, _) => (3, consumer.clone()),
         }
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use super::{OffsetReset, Settings};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
@@ -13,6 +14,8 @@ use crate::protocol::consumer_protocol::Partitions;
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
 pub struct Positions {
     records_per_second: u32,
+    produced_per_second: Option<u32>,
+    auto_offset_reset: OffsetReset,
     held: BTreeMap<Partition, Option<Position>>,
     committed: BTreeMap<Partition, i64>,
     is_paused: bool,
@@ -25,11 +28,43 @@ struct Position {
     since: Millis,
 }
 
+/// A position as a function of time, for as long as the consumer neither pauses nor seeks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+pub struct Cursor {
+    /// The position at `since`.
+    pub offset: i64,
+    pub since: Millis,
+    /// The most records per second, which is 0 while the consumer is paused.
+    pub processed: u32,
+    /// The rate at which the end offset grows. Without one, the partition has no end.
+    pub produced: Option<u32>,
+}
+
+impl Cursor {
+    /// Returns the position at a time.
+    pub fn at(self, now: Millis) -> i64 {
+        let read = records(self.processed, now.saturating_sub(self.since));
+        let end = self.produced.map_or(i64::MAX, |rate| end_offset(rate, now));
+        self.offset.saturating_add(read).min(end)
+    }
+}
+
+/// Returns the end offset of a partition that has received records at this rate since time 0.
+pub fn end_offset(produced_per_second: u32, now: Millis) -> i64 {
+    records(produced_per_second, now)
+}
+
+fn records(per_second: u32, ms: Millis) -> i64 {
+    0_i64.saturating_add_unsigned(ms.saturating_mul(per_second.into()) / 1000)
+}
+
 impl Positions {
     /// Creates an empty assignment.
-    pub(super) const fn new(records_per_second: u32) -> Self {
+    pub(super) const fn new(settings: &Settings) -> Self {
         Self {
-            records_per_second,
+            records_per_second: settings.records_per_second,
+            produced_per_second: settings.produced_per_second,
+            auto_offset_reset: settings.auto_offset_reset,
             held: BTreeMap::new(),
             committed: BTreeMap::new(),
             is_paused: false,
@@ -48,11 +83,23 @@ impl Positions {
     /// Returns the known positions at virtual time `now`.
     #[must_use]
     pub fn offsets(&self, now: Millis) -> Vec<(Partition, i64)> {
-        let known = self.held.iter();
-        let known = known.filter_map(|(partition, position)| {
-            Some((partition.clone(), self.offset((*position)?, now)))
-        });
-        known.collect()
+        self.cursors()
+            .map(|(partition, cursor)| (partition.clone(), cursor.at(now)))
+            .collect()
+    }
+
+    /// Returns the partitions that have a position, sorted.
+    pub(super) fn cursors(&self) -> impl Iterator<Item = (&Partition, Cursor)> {
+        self.held.iter().filter_map(|(partition, position)| {
+            let Position { offset, since } = (*position)?;
+            let cursor = Cursor {
+                offset,
+                since,
+                processed: self.records_per_second * u32::from(!self.is_paused),
+                produced: self.produced_per_second,
+            };
+            Some((partition, cursor))
+        })
     }
 
     /// Returns the latest offset that this consumer has committed for each partition.
@@ -87,12 +134,18 @@ impl Positions {
         unknown.map(|(partition, _)| partition.clone()).collect()
     }
 
-    /// Initializes missing positions to the committed offset, or to 0 if there is none.
+    /// Initializes missing positions to the committed offset, or else by `auto.offset.reset`.
     pub(super) fn start<'o>(
         &mut self,
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
         now: Millis,
     ) {
+        let end = self.produced_per_second.map(|rate| end_offset(rate, now));
+        let reset = match self.auto_offset_reset {
+            OffsetReset::Earliest => 0,
+            OffsetReset::Latest => end.unwrap_or_default(),
+        };
+        let in_range = |offset: &i64| (0..=end.unwrap_or(i64::MAX)).contains(offset);
         for topic in topics {
             for fetched in &topic.partitions {
                 let partition = Partition {
@@ -101,7 +154,9 @@ impl Positions {
                 };
                 if let Some(position @ None) = self.held.get_mut(&partition) {
                     *position = Some(Position {
-                        offset: fetched.committed_offset.max(0),
+                        offset: Some(fetched.committed_offset)
+                            .filter(in_range)
+                            .unwrap_or(reset),
                         since: now,
                     });
                 }
@@ -150,16 +205,6 @@ impl Positions {
             self.held
                 .insert(partition, Some(Position { offset, since: now }));
         }
-    }
-
-    fn offset(&self, position: Position, now: Millis) -> i64 {
-        let passed = if self.is_paused {
-            0
-        } else {
-            now.saturating_sub(position.since)
-        };
-        let read = passed.saturating_mul(self.records_per_second.into()) / 1000;
-        position.offset.saturating_add_unsigned(read)
     }
 }
 

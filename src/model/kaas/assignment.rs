@@ -15,6 +15,7 @@ pub use self::decoder::Decoder;
 pub use self::decoder::JsonIndex;
 use crate::base::json::{self, Fields, Json, JsonError, Kind, Path};
 use crate::base::messages::Message;
+use crate::base::names::likely;
 use crate::keys;
 
 /// The health of a broker. Hash routing selects only `Alive` brokers.
@@ -204,6 +205,44 @@ impl Assignment {
         }
         members.extend(self.extra.iter().cloned());
         Json::object(members)
+    }
+
+    /// The fields that brokers ignore, each with the known one that it most likely stands for.
+    #[must_use]
+    pub fn unknown_fields(&self) -> Vec<(String, Option<&'static str>)> {
+        let (root, mut found) = (Path::root(), Vec::new());
+        let mut add = |parent: &Path, extra: &[(String, Json)], known: &[&'static str]| {
+            let field = |(name, _): &(String, Json)| {
+                (
+                    parent.member(name).to_string(),
+                    likely(name, known.iter().copied()),
+                )
+            };
+            found.extend(extra.iter().map(field));
+        };
+        add(&root, &self.extra, &ASSIGNMENT_FIELDS);
+        for (index, row) in self.brokers.iter().enumerate() {
+            add(
+                &root.member("brokers").element(index),
+                &row.extra,
+                &BROKER_FIELDS,
+            );
+        }
+        for (index, row) in self.partitions.iter().enumerate() {
+            add(
+                &root.member("partitions").element(index),
+                &row.extra,
+                &PARTITION_FIELDS,
+            );
+        }
+        for (index, row) in self.consumer_groups.iter().enumerate() {
+            add(
+                &root.member("consumerGroups").element(index),
+                &row.extra,
+                &GROUP_FIELDS,
+            );
+        }
+        found
     }
 }
 

@@ -10,10 +10,29 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use crate::base::time::Millis;
 
-/// Losses by group id and `topic/partition`.
+/// The most overwritten offsets that are remembered. The older half is dropped beyond it.
+const OVERWRITES_MAX: usize = 20_000;
+
+/// The offsets that writes have lost.
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
 #[doc(hidden)]
-pub struct LostOffsets(Arc<BTreeMap<Arc<str>, BTreeMap<String, Loss>>>);
+pub struct LostOffsets {
+    /// Those that no commit has repaired, by group id and `topic/partition`.
+    current: Arc<BTreeMap<Arc<str>, BTreeMap<String, Loss>>>,
+    overwrites: Arc<Vec<Overwrite>>,
+}
+
+/// An offset that a write has dropped or set back, whether or not a commit has repaired it since.
+#[derive(Clone, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+#[doc(hidden)]
+pub struct Overwrite {
+    pub at: Millis,
+    pub group: Arc<str>,
+    /// `topic/partition`.
+    pub key: String,
+    /// The older offset that the file has in its place.
+    pub left: Option<i64>,
+}
 
 #[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
 struct Loss {
@@ -29,23 +48,40 @@ impl LostOffsets {
         group: &Arc<str>,
         at: Millis,
         requested: &[String],
-        lost: Vec<String>,
+        lost: Vec<(String, Option<i64>)>,
     ) {
-        if lost.is_empty() && !self.0.contains_key(group) {
+        if lost.is_empty() && !self.current.contains_key(group) {
             return;
         }
-        let losses = Arc::make_mut(&mut self.0).entry(group.clone()).or_default();
+        for (key, left) in lost.iter().cloned() {
+            let (overwrites, group) = (Arc::make_mut(&mut self.overwrites), group.clone());
+            if overwrites.len() >= OVERWRITES_MAX {
+                overwrites.drain(..OVERWRITES_MAX / 2);
+            }
+            overwrites.push(Overwrite {
+                at,
+                group,
+                key,
+                left,
+            });
+        }
+        let losses = Arc::make_mut(&mut self.current)
+            .entry(group.clone())
+            .or_default();
         losses.retain(|key, loss| loss.is_fetched || !requested.contains(key));
         let is_fetched = false;
-        losses.extend(lost.into_iter().map(|key| (key, Loss { at, is_fetched })));
+        losses.extend(
+            lost.into_iter()
+                .map(|(key, _)| (key, Loss { at, is_fetched })),
+        );
         if losses.is_empty() {
             self.remove_group(group);
         }
     }
 
     pub(crate) fn on_fetch(&mut self, group: &str, topic: &str, partition: i32) {
-        if self.0.contains_key(group)
-            && let Some(losses) = Arc::make_mut(&mut self.0).get_mut(group)
+        if self.current.contains_key(group)
+            && let Some(losses) = Arc::make_mut(&mut self.current).get_mut(group)
             && let Some(loss) = losses.get_mut(&format!("{topic}/{partition}"))
         {
             loss.is_fetched = true;
@@ -53,14 +89,25 @@ impl LostOffsets {
     }
 
     pub(crate) fn remove_group(&mut self, group: &str) {
-        if self.0.contains_key(group) {
-            Arc::make_mut(&mut self.0).remove(group);
+        if self.current.contains_key(group) {
+            Arc::make_mut(&mut self.current).remove(group);
         }
+    }
+
+    /// The time and the group of each loss that no commit has repaired.
+    pub fn unrepaired(&self) -> impl Iterator<Item = (Millis, &Arc<str>)> {
+        let groups = self.current.iter();
+        groups.flat_map(|(group, losses)| losses.values().map(move |loss| (loss.at, group)))
+    }
+
+    /// Every loss, oldest first.
+    pub fn overwrites(&self) -> &[Overwrite] {
+        &self.overwrites
     }
 
     /// The group and partition of each loss since a time.
     pub fn since(&self, time: Millis) -> impl Iterator<Item = (&Arc<str>, &str)> {
-        self.0.iter().flat_map(move |(group, losses)| {
+        self.current.iter().flat_map(move |(group, losses)| {
             let recent = losses.iter().filter(move |(_, loss)| loss.at >= time);
             recent.map(move |(key, _)| (group, key.as_str()))
         })

@@ -163,7 +163,8 @@ impl OffsetStore {
                     cached.offsets.offsets.get(&old.key) < Some(&old.offset)
                         && !requested.contains(&old.key)
                 });
-            let lost = lost.map(|old| old.key).collect();
+            let left = |key: &String| cached.offsets.offsets.get(key).copied();
+            let lost = lost.map(|old| (old.key.clone(), left(&old.key))).collect();
             let losses = &mut context.env.files.lost_offsets;
             losses.on_write(group, context.now, requested, lost);
         }

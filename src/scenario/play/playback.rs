@@ -85,6 +85,14 @@ pub struct Frame {
     events: u32,
 }
 
+impl Frame {
+    /// The number of events up to its end.
+    #[doc(hidden)]
+    pub const fn events_until_end(&self) -> usize {
+        usize_of(self.events)
+    }
+}
+
 impl Replay for Frame {
     fn replay(&self, simulation: &mut Simulation) -> Result<(), ModelError> {
         for _ in 0..self.deadlines {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_model::assignor::{Assignor, Partition};
 use orrery_model::base::json::de::{Entries, Envelope, Mismatch, Node};
 use orrery_model::client::positions::name;
-use orrery_model::client::{Command, GroupProtocol, Pause, Settings};
+use orrery_model::client::{Command, GroupProtocol, OffsetReset, Pause, Settings};
 use orrery_model::kaas::offsets::parse_key;
 use serde::{Deserialize, Serialize};
 
@@ -92,6 +92,8 @@ pub struct Start {
     pub polls_when_idle: Option<bool>,
     pub assign_ms: Option<ShortMs>,
     pub revoke_ms: Option<ShortMs>,
+    pub produced_per_second: Option<Unsigned>,
+    pub auto_offset_reset: Option<OffsetReset>,
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
@@ -184,6 +186,9 @@ impl Start {
             assign_ms: changed(|of| of.assign_ms).map(ShortMs),
             revoke_ms: changed(|of| of.revoke_ms).map(ShortMs),
             records_per_second: changed(|of| of.records_per_second).map(Unsigned),
+            produced_per_second: settings.produced_per_second.map(Unsigned),
+            auto_offset_reset: Some(settings.auto_offset_reset)
+                .filter(|reset| *reset != defaults.auto_offset_reset),
             auto_commit_interval_ms: Some(PositiveOrNull(settings.auto_commit_interval_ms)),
             metadata_max_age_ms: changed(|of| of.metadata_max_age_ms).map(Positive),
             transactional_id: settings.transactional_id.clone().map(TransactionalId),
@@ -249,6 +254,8 @@ impl Start {
             records_per_second: self
                 .records_per_second
                 .map_or(defaults.records_per_second, |rate| rate.0),
+            produced_per_second: self.produced_per_second.map(|rate| rate.0),
+            auto_offset_reset: self.auto_offset_reset.unwrap_or(defaults.auto_offset_reset),
             auto_commit_interval_ms: self.auto_commit_interval_ms.and_then(|ms| ms.0),
             metadata_max_age_ms: self
                 .metadata_max_age_ms

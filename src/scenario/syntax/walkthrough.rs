@@ -7,7 +7,9 @@ use super::constraint::{Check, any_of, check, integer, is_bounded, record, strin
 use super::types::{GroupId, Ms, Object, RuleVariants};
 use crate::Flavor;
 use crate::value::is_object;
-use crate::walkthrough::{ANSWERS_MAX, COMPARED_MAX, FigureKind, STEPS_MAX, TEXT_MAX};
+use crate::walkthrough::{
+    ANSWERS_MAX, COMPARED_MAX, FigureKind, Part, PhaseKind, STEPS_MAX, TEXT_MAX,
+};
 
 pub(super) fn steps(node: Node<'_>) {
     list(node, STEPS_MAX, step);
@@ -23,6 +25,8 @@ fn step(node: Node<'_>) {
             ("actions", |node| integer(node, 0..=50_000)),
             ("from", check::<Ms>),
             ("figure", check::<FigureKind>),
+            ("parts", |node| list(node, 20, check::<Part>)),
+            ("phase", check::<PhaseKind>),
             ("group", check::<GroupId>),
             ("memory", check::<bool>),
             ("label", text),

@@ -182,6 +182,8 @@ const CLIENT_ORDER: &[&str] = &[
     "assignMs",
     "revokeMs",
     "recordsPerSecond",
+    "producedPerSecond",
+    "autoOffsetReset",
     "autoCommitIntervalMs",
     "metadataMaxAgeMs",
     "transactionalId",

@@ -40,6 +40,19 @@ pub struct Bounds {
     pub states: u32,
 }
 
+impl Bounds {
+    /// The part of these bounds that is small enough to search to any depth: one group on at most two brokers.
+    #[must_use]
+    pub fn exhaustive(self) -> Self {
+        Self {
+            brokers: self.brokers.min(2),
+            groups: 1,
+            depth: u32::MAX,
+            ..self
+        }
+    }
+}
+
 /// A resumable breadth-first search.
 pub struct Explorer {
     model: Model,
@@ -90,6 +103,19 @@ pub struct Report {
 }
 
 localize_fields!(Report: verdicts);
+
+impl Report {
+    /// Takes from another search of the same rules the counterexamples that this one has not reached.
+    #[must_use]
+    pub fn including(mut self, other: Self) -> Self {
+        for (own, other) in self.verdicts.iter_mut().zip(other.verdicts) {
+            if own.steps.is_empty() {
+                *own = other;
+            }
+        }
+        self
+    }
+}
 
 /// Whether an invariant holds in all states that were reached.
 #[derive(Clone, Debug, PartialEq, Serialize)]

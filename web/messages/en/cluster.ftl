@@ -117,10 +117,19 @@ cluster-key-filter = Filter: { $name }
 cluster-open-group = Open { $group }: consumers and partitions ›
 cluster-back = ‹ Cluster
 cluster-details = Details
+cluster-phases = Phases
+cluster-previous-phase = Previous phase
+cluster-next-phase = Next phase
+cluster-no-phases = An action plays here, cause by cause.
+cluster-phase-in = { $system }: { $text }
+cluster-records = Records
 cluster-workload = Workload
 cluster-produced = Records produced per second
 cluster-processed = Records processed per second
-cluster-workload-hint = Both rates apply to each partition. Consumers commit every auto.commit.interval.ms (5 s unless they set it) and when they give up a partition in order. Without a committed offset they start at the end.
+cluster-workload-hint = Both rates apply to each partition. { $commits ->
+    [simulated] The run is simulated again with them. Consumers commit every 5 s, and when they give up a partition in order.
+   *[assumed] The consumers of this run do not commit. The figures assume a commit every auto.commit.interval.ms (5 s unless they set it), and when a partition is given up in order.
+} Without a committed offset they start at the end.
 cluster-apply-workload = Apply
 cluster-chart-of = Ownership chart. { $summary }
 cluster-no-history = The chart of partitions over time needs simulated consumers. Add one with + Consumer.

@@ -89,5 +89,6 @@ document-command = { $command ->
    *[other] Run { $command }
 }
 document-rule = Set rule { $rule } to { $variant }
+document-workload = Change the workload
 document-change-step = Change a step
 document-remove-step = Remove a step

@@ -23,18 +23,24 @@ drawer-redo = Redo
 drawer-play = Play
 drawer-pause = Pause
 drawer-play-or-pause = Play or pause
-drawer-step = Step
-drawer-step-back = Step back
-drawer-step-forward = Step forward
-drawer-rewind = Back to before this action
-drawer-next-event = Next event
-drawer-next-response = Next response
-drawer-next-timer = Next timer
-drawer-next-state = Next group state
-drawer-next-rebalance = Next completed rebalance
-drawer-next-version = Next assignment version
-drawer-next-action = Next action
-drawer-previous-version = Previous assignment version
+drawer-previous = Previous { $unit ->
+    [event] event
+    [response] response
+    [timer] timer
+    [state] group state
+    [rebalance] completed rebalance
+    [version] assignment version
+   *[action] action
+}
+drawer-next = Next { $unit ->
+    [event] event
+    [response] response
+    [timer] timer
+    [state] group state
+    [rebalance] completed rebalance
+    [version] assignment version
+   *[action] action
+}
 drawer-to-start = Go to the start
 drawer-to-end = Go to the end
 drawer-wait = Wait { $seconds } s

@@ -120,7 +120,15 @@ editor-draft-unavailable = It leaves { $others ->
 editor-draft-outdated = It overwrites version { $version }, which is newer than this text.
 editor-raised = Apply raised assignmentVersion to { $version }.
 editor-unknown-broker = { $group } is pinned to { $broker }, which is not a broker.
-editor-did-you-mean = Did you mean { $broker }?
+editor-unknown-group = { $others ->
+        [0] There is no group { $name }, so its pin moves nothing.
+       *[other] { $name } and { $others } more are not groups, so their pins move nothing.
+    }
+editor-unknown-field = Brokers ignore { $others ->
+        [0] the field { $name }
+       *[other] the field { $name } and { $others } more
+    }.
+editor-did-you-mean = Did you mean { $name }?
 editor-apply = Apply
 editor-apply-as-typed = Apply without raising the version
 editor-discard = Discard changes

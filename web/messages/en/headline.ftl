@@ -178,6 +178,7 @@ headline-pins-added = { $count ->
     }
 headline-election = Failover waited { $seconds } s for a new controller to take the Lease.
 headline-offsets-kaas = Offsets survived, but a kaas failover can lose them.
+headline-offsets-none = These groups have committed no offsets; a kaas failover can lose them.
 headline-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 headline-offsets-overwritten = Committed offsets of { $groups } were lost: a commit reached the coordinator before a JoinGroup had loaded them, and replaced the offsets file.
 headline-offsets-kafka = Members and offsets are replicated in __consumer_offsets.

@@ -16,7 +16,7 @@ protocol-rejected = the broker rejected { $count ->
     [one] it
    *[other] { $count } consumers
 }
-protocol-unsupported = kaas does not support group.protocol=consumer (KIP-848).
+protocol-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
 protocol-failed = { $consumers } stopped with { $error }.
 protocol-consumer-count = { $count } consumers
 protocol-show-kafka = Show it in Apache Kafka

@@ -107,10 +107,19 @@ cluster-key-filter = 筛选：{ $name }
 cluster-open-group = 打开 { $group }：消费者与分区 ›
 cluster-back = ‹ 集群
 cluster-details = 详情
+cluster-phases = 阶段
+cluster-previous-phase = 上一阶段
+cluster-next-phase = 下一阶段
+cluster-no-phases = 操作将在这里按因果顺序逐步播放。
+cluster-phase-in = { $system }：{ $text }
+cluster-records = 记录
 cluster-workload = 负载
 cluster-produced = 每秒生产的记录数
 cluster-processed = 每秒处理的记录数
-cluster-workload-hint = 两个速率均针对每个分区。消费者每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交 offset。没有已提交的 offset 时从末尾开始消费。
+cluster-workload-hint = 两个速率均针对每个分区。{ $commits ->
+    [simulated] 将按新速率重新模拟。消费者每隔 5 秒以及正常交出分区时提交 offset。
+   *[assumed] 本次运行中的消费者不提交 offset。图中假定每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交一次。
+}没有已提交的 offset 时从末尾开始消费。
 cluster-apply-workload = 应用
 cluster-chart-of = 分区归属图。{ $summary }
 cluster-no-history = 分区随时间变化的图表需要模拟消费者。请点击“+ 消费者”添加。

@@ -80,5 +80,6 @@ document-command = { $command ->
    *[other] 执行 { $command }
 }
 document-rule = 将规则 { $rule } 设为 { $variant }
+document-workload = 更改负载
 document-change-step = 修改步骤
 document-remove-step = 删除步骤

@@ -23,18 +23,24 @@ drawer-redo = 重做
 drawer-play = 播放
 drawer-pause = 暂停
 drawer-play-or-pause = 播放或暂停
-drawer-step = 单步
-drawer-step-back = 后退一步
-drawer-step-forward = 前进一步
-drawer-rewind = 回到此操作之前
-drawer-next-event = 下一个事件
-drawer-next-response = 下一个响应
-drawer-next-timer = 下一个定时器
-drawer-next-state = 下一个组状态
-drawer-next-rebalance = 下一次重平衡完成
-drawer-next-version = 下一个分配版本
-drawer-next-action = 下一个操作
-drawer-previous-version = 上一个分配版本
+drawer-previous = 上一个{ $unit ->
+    [event] 事件
+    [response] 响应
+    [timer] 定时器
+    [state] 组状态
+    [rebalance] 完成的重平衡
+    [version] 分配版本
+   *[action] 操作
+}
+drawer-next = 下一个{ $unit ->
+    [event] 事件
+    [response] 响应
+    [timer] 定时器
+    [state] 组状态
+    [rebalance] 完成的重平衡
+    [version] 分配版本
+   *[action] 操作
+}
 drawer-to-start = 跳到开头
 drawer-to-end = 跳到结尾
 drawer-wait = 等待 { $seconds } 秒

@@ -97,7 +97,15 @@ editor-draft-unavailable = 这会使 { $others ->
 editor-draft-outdated = 这会覆盖比此文本更新的版本 { $version }。
 editor-raised = 已将 assignmentVersion 提高到 { $version }。
 editor-unknown-broker = { $group } 被固定到 { $broker }，但没有这个 broker。
-editor-did-you-mean = 是不是 { $broker }？
+editor-unknown-group = { $others ->
+        [0] 没有 { $name } 这个组，因此它的固定不会迁移任何组。
+       *[other] { $name } 和另外 { $others } 个组不存在，因此它们的固定不会迁移任何组。
+    }
+editor-unknown-field = Broker 会忽略{ $others ->
+        [0] 字段 { $name }
+       *[other] 字段 { $name } 和另外 { $others } 个字段
+    }。
+editor-did-you-mean = 是不是 { $name }？
 editor-apply = 应用
 editor-apply-as-typed = 应用但不提高版本
 editor-discard = 放弃修改

@@ -107,6 +107,7 @@ headline-pins-removed = { $count } 个组的固定被移除，改按哈希放置
 headline-pins-added = 控制器还固定了 { $count } 个活跃的组。
 headline-election = 故障切换等待了 { $seconds } 秒，新控制器才取得 Lease。
 headline-offsets-kaas = 本次 Offset 未丢失，但 kaas 故障切换可能丢失 Offset。
+headline-offsets-none = 这些组没有提交过 Offset；kaas 故障切换可能丢失已提交的 Offset。
 headline-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 headline-offsets-overwritten = { $groups } 已提交的 Offset 已丢失：协调器尚未通过 JoinGroup 加载 Offset 就收到了提交，Offset 文件因此被覆盖。
 headline-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。

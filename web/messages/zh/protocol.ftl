@@ -13,7 +13,7 @@ protocol-default-assignor = 默认
 ## Headline
 
 protocol-rejected = broker 拒绝了 { $count } 个消费者
-protocol-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）。
+protocol-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 protocol-failed = { $consumers } 因 { $error } 而停止。
 protocol-consumer-count = { $count } 个消费者
 protocol-show-kafka = 在 Apache Kafka 中查看

@@ -467,6 +467,13 @@ plan-verdict = { $touched } of { $groups ->
 }
 plan-go = Go: every group has a coordinator after each step.
 plan-go-with-moves = Go: every group has a coordinator after each step, but save the offsets first, because a move can lose them.
+plan-go-degraded = Go with care: { $count ->
+    [one] 1 broker is
+   *[other] { $count } brokers are
+} already down or draining, so find out why first. Every group has a coordinator after each step{ $offsets ->
+    [exposed] , but save the offsets, because a move can lose them.
+   *[safe] .
+}
 plan-no-go-outage = No-go: { $count } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups

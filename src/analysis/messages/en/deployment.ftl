@@ -6,6 +6,9 @@ deployment-best = The { $protocol } protocol interrupts consumption least in tot
 deployment-two-best = The { $first } and { $second } protocols interrupt consumption least in total: { $amount } unconsumed.
 deployment-all-equal = All three protocols leave { $amount } unconsumed.
 deployment-no-best = No protocol is clearly best: their ranges overlap, within { $amount } unconsumed.
+deployment-turn = { $headline } That assumes { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
+deployment-protocol = { $protocol }
+deployment-no-turn = { $headline } That assumes { $assumed } ms to take over a partition; the lead does not change up to { $ms } ms.
 deployment-amount = { $seconds ->
     [one] 1 partition-second
    *[other] { $seconds } partition-seconds
@@ -19,7 +22,7 @@ deployment-memberships = { $best ->
 deployment-none-recovers = The group does not recover under any protocol.
 deployment-fatal = Under the { $protocol } protocol, { $membership } members stop with { $error }. { $error ->
     [UNRELEASED_INSTANCE_ID] A killed static member keeps its instance id until its session expires. Close consumers, or restart them after the session timeout.
-    [UNSUPPORTED_VERSION] kaas supports only group.protocol=classic.
+    [UNSUPPORTED_VERSION] kaas does not serve ConsumerGroupHeartbeat, the request of KIP-848, so it needs group.protocol=classic.
    *[other] They are not started again.
 }
 deployment-unsettled = Under the { $protocol } protocol, the group of { $membership } members has not recovered when the simulation ends.

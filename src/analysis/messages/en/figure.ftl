@@ -1,5 +1,6 @@
 ## Ownership chart
 
 # shared
-figure-workload = Lag assumes { $produced } records/s per partition, processed at up to { $processed }, with auto-commit.
+figure-workload = Commits are assumed, not simulated: auto-commit, { $produced } records/s per partition, processed at up to { $processed }.
+figure-simulated-workload = Simulated commits; { $produced } records/s per partition, processed at up to { $processed }.
 figure-static-run = { $protocol }, static

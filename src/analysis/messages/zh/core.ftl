@@ -378,6 +378,10 @@ plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
 }协调器，共迁移 { $moves } 次
 plan-go = 可以执行：每一步之后，每个消费者组都有协调器。
 plan-go-with-moves = 可以执行：每一步之后，每个消费者组都有协调器，但迁移可能丢失 Offset，请先备份。
+plan-go-degraded = 谨慎执行：已有 { $count } 个 broker 宕机或正在排空，请先查明原因。每一步之后，每个消费者组都有协调器{ $offsets ->
+    [exposed] ，但迁移可能丢失 Offset，请先备份。
+   *[safe] 。
+}
 plan-no-go-outage = 不可执行：第 { $step } 步期间，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-no-go-offsets = 不可执行：kaas 无法加载 { $count } 个消费者组的 Offset 文件，重启可能丢失其 Offset。
 plan-no-go-old-offsets = 不可执行：重启可能丢失以旧格式保存的 Offset。

@@ -6,6 +6,9 @@ deployment-best = { $protocol } 协议对消费的中断总量最少：{ $amount
 deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量最少：{ $amount }未被消费。
 deployment-all-equal = 三种协议都有 { $amount }未被消费。
 deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
+deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
+deployment-protocol = { $protocol }
+deployment-no-turn = { $headline }这假定接管一个分区需要 { $assumed } ms；在 { $ms } ms 以内，领先者不变。
 deployment-amount = { $seconds } 分区·秒
 deployment-range = { $low } 至 { $high } 分区·秒
 deployment-memberships = { $best ->
@@ -19,7 +22,7 @@ deployment-fatal = 在 { $protocol } 协议下，{ $membership ->
    *[dynamic] 动态
 }成员因 { $error } 而停止。{ $error ->
     [UNRELEASED_INSTANCE_ID] 被强制终止的静态成员在会话过期前仍占用其实例 id。请正常关闭消费者，或在会话超时后再重启。
-    [UNSUPPORTED_VERSION] kaas 只支持 group.protocol=classic。
+    [UNSUPPORTED_VERSION] kaas 不处理 KIP-848 的请求 ConsumerGroupHeartbeat，因此需要 group.protocol=classic。
    *[other] 它们不会被再次启动。
 }
 deployment-unsettled = 在 { $protocol } 协议下，{ $membership ->

@@ -96,7 +96,7 @@ impl KafkaPlanner<'_> {
         Decided::new(
             decision::outage(&outcome.plan).or(unwritable),
             coverage(&outcome.plan, missing),
-            keys::PLAN_GO.into(),
+            decision::go(&outcome.plan, false),
         )
     }
 

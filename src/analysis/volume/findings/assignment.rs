@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_input::volume::{AssignmentFile, Content, StrayKind, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::json::{Json, JsonError, Path};
-use orrery_model::kaas::assignment::Assignment;
+use orrery_model::base::json::{JsonError, Path};
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::rules::Rules;
@@ -103,7 +102,12 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
             .with("rows", u32_of(assignment.brokers.len()));
         found.push(finding);
     }
-    let unknown = unknown_fields(assignment);
+    let unknown = Vec::from_iter(
+        assignment
+            .unknown_fields()
+            .into_iter()
+            .map(|(path, _)| path.to_string()),
+    );
     if !unknown.is_empty() {
         let finding = Finding::new(ASSIGNMENT_UNKNOWN_FIELD, ASSIGNMENT);
         found.push(
@@ -113,29 +117,6 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
         );
     }
     found
-}
-
-fn unknown_fields(assignment: &Assignment) -> Vec<String> {
-    let root = Path::root();
-    let mut paths: Vec<String> = assignment
-        .extra
-        .iter()
-        .map(|(name, _)| root.member(name).to_string())
-        .collect();
-    let mut add = |list: &str, index: usize, extra: &[(String, Json)]| {
-        let row = || root.member(list).element(index);
-        paths.extend(extra.iter().map(|(name, _)| row().member(name).to_string()));
-    };
-    for (index, row) in assignment.brokers.iter().enumerate() {
-        add("brokers", index, &row.extra);
-    }
-    for (index, row) in assignment.partitions.iter().enumerate() {
-        add("partitions", index, &row.extra);
-    }
-    for (index, row) in assignment.consumer_groups.iter().enumerate() {
-        add("consumerGroups", index, &row.extra);
-    }
-    paths
 }
 
 /// Summarizes group counts, fallback placement, and current and projected broker load.

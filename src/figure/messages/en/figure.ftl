@@ -33,10 +33,25 @@ figure-hash-alive-title = Hash mod alive brokers
 figure-hash-unused = The faulty rule ignores the hash
 figure-none-alive = No broker is alive
 figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-modulo-short = hash mod { $divisor } = { $result }
 figure-fallback-title = { $broker } is { $health }
 figure-fallback = Fallback: { $slot } mod { $alive } alive = { $index }, { $broker }
-figure-override-title = The pin wins
-figure-override = The hash selects { $broker }
+figure-before-and-now = before, { $before }; now, { $now }
+figure-now = now
+figure-before = before
+figure-pin-records-short = Now pinned as hashed
+figure-pin-records = v{ $version } pins it where the hash points.
+figure-pin-to = pinned to { $broker }
+figure-no-pin = no pin
+figure-pin-dropped = To { $broker }, now dropped
+figure-was-not-pinned = No
+figure-pin-before-title = Pinned before?
+figure-pin-changed-title = The pin changed
+figure-pin-removed-title = The pin was removed
+figure-divisor-title = The divisor changed
+figure-serves = { $broker } has slot { $slot }
+figure-fallback-short = { $slot } mod { $alive } = { $index }: { $broker }
+figure-override-title = The pin overrides the hash
 figure-hash-code-title = Hash of the group id
 figure-hash-code = hashCode is { $hash }
 figure-partition-title = Offsets partition
@@ -76,7 +91,6 @@ figure-group-count = { $count ->
     [one] { $count } group
    *[other] { $count } groups
 }
-figure-gained = { $count } moved in
 figure-lost = { $count } moved out
 figure-stale-count = { $count ->
     [one] { $count } stale copy in memory
@@ -86,9 +100,11 @@ figure-first-drawn = first { $count } drawn
 figure-copy = { $group }, now on { $broker }, { $kind }
 figure-two-owners = two owners
 figure-needless = needless
+figure-needless-from = needless, from { $broker }
 figure-lost-pin = lost its pin
-figure-swept = swept
+figure-lost-pin-from = lost its pin to { $broker }
 figure-from = from { $broker }
+figure-swept = swept
 figure-partition = partition { $partition }
 figure-state = { $state ->
     [none] not in memory
@@ -101,10 +117,19 @@ figure-file = assignment.json v{ $version }, { $count ->
 }
 figure-file-ignored = assignment.json v{ $version }, which brokers ignore
 figure-file-unreadable = assignment.json is missing or invalid
-figure-offsets-file = { $group }.json: committed offsets
-figure-no-offsets-file = { $group }.json: not written in this run
-figure-writes = writes
-figure-wrote = wrote v{ $version }
+figure-writes = writes v{ $version }
+figure-other-arrivals = { $count } more moved in
+figure-arrivals = { $count } from { $broker }
+figure-stale-to = in memory, to { $broker }
+figure-swept-to = swept, to { $broker }
+figure-to = to { $broker }
+figure-new = new
+figure-session-expired = Its broker session has expired.
+figure-restores = loads members and offsets
+figure-overwrites-offsets = overwrites { $group }.json
+figure-loads-offsets = loads { $group }.json
+figure-notices = sees that { $broker } is { $health }
+figure-loads = loads v{ $version }
 figure-offsets-topic = __consumer_offsets: { $count } partitions, by leader
 
 ## One group
@@ -152,6 +177,8 @@ figure-held = { $api } held
 figure-generation = generation { $number }
 figure-epoch = epoch { $number }
 figure-diagram = State diagram, current state: { $state }
+figure-heartbeat = heartbeat
+figure-state-after = { $state }, after { $cause }
 
 ## Ownership chart
 
@@ -161,7 +188,7 @@ figure-wait = { $setting ->
     [coordinator-moved] { $seconds } s to rejoin at the new coordinator
    *[other] { $seconds } s for { $setting }
 }
-figure-why-skipped = Records are skipped when a new owner finds no committed offset, here with auto.offset.reset=latest. That depends on the time of the first commit, not on the protocol.
+figure-why-skipped = Records are skipped when a new owner finds no committed offset, because none was made or it was lost, and auto.offset.reset is latest.
 figure-why-repeated = How many records are processed twice depends on the time since the last commit.
 figure-truncated = Earlier history was dropped to save memory. The lag and the history start there.
 figure-count-plot = Affected partitions: at most { $peak } of { $count }
@@ -208,6 +235,10 @@ figure-moves = { $count ->
 figure-plan-cost = { $moves }, { $seconds } partition-seconds
 figure-plan-cost-at-least = { $moves }, ≥ { $seconds } partition-seconds
 figure-plan-legend = A bar is the groups of a broker, and arrows are the largest flows. A hatched broker is down or draining. Partition-seconds are unconsumed time.
+figure-plan-outage = Outage: { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} not served
 figure-plan-prefix = Each broker's name starts with { $prefix }
 figure-plan-more = Steps not drawn: { $steps }. Brokers not drawn: { $brokers }.
 
@@ -274,4 +305,23 @@ walkthrough-names = { $count ->
         [1] { $last }
        *[other] { $more } more
     }
+}
+
+## Records
+
+records = The records of each partition, with who has processed them and the offsets.
+records-none = This group's records are not simulated: its consumers have no producedPerSecond, so its commits and its lag are assumed.
+records-processed = { $consumer } processed up to { $offset }
+records-twice = { $count } processed twice
+records-skipped = { $count } skipped
+records-reader = { $consumer }
+records-position = { $consumer }, position { $offset }
+records-committed = committed offset { $offset }
+records-lost = committed offset { $offset } is lost
+records-no-commit = no committed offset yet
+records-next = next record
+records-end = end offset { $offset }
+records-lag = lag { $lag }: { $form ->
+    [long] end offset { $end } minus committed offset { $committed }
+   *[short] end { $end } minus { $committed }
 }

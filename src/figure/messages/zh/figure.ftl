@@ -33,14 +33,29 @@ figure-hash-alive-title = 哈希对存活 broker 取模
 figure-hash-unused = 错误规则不使用哈希
 figure-none-alive = 没有存活的 broker
 figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-modulo-short = 哈希 mod { $divisor } = { $result }
 figure-fallback-title = { $broker } { $health ->
     [draining] 排空中
     [dead] 已宕机
    *[alive] 存活
 }
 figure-fallback = 后备：{ $slot } mod { $alive } 个存活 = { $index }，即 { $broker }
-figure-override-title = 固定优先
-figure-override = 哈希选择的是 { $broker }
+figure-before-and-now = 之前：{ $before }；现在：{ $now }
+figure-now = 现在
+figure-before = 之前
+figure-pin-records-short = 现按哈希结果固定
+figure-pin-records = v{ $version } 把它固定在哈希选中的位置。
+figure-pin-to = 固定到 { $broker }
+figure-no-pin = 没有固定项
+figure-pin-dropped = 固定到 { $broker }，已作废
+figure-was-not-pinned = 否
+figure-pin-before-title = 之前是否固定？
+figure-pin-changed-title = 固定项变了
+figure-pin-removed-title = 固定项被删除
+figure-divisor-title = 除数变了
+figure-serves = 槽位 { $slot } 归 { $broker }
+figure-fallback-short = { $slot } mod { $alive } = { $index }：{ $broker }
+figure-override-title = 固定项优先于哈希
 figure-hash-code-title = 组 ID 的哈希
 figure-hash-code = hashCode 为 { $hash }
 figure-partition-title = Offset 分区
@@ -79,16 +94,17 @@ figure-behind = 仍在使用 v{ $version }
 figure-placements = 固定 { $count } 个，哈希 { $hashed } 个，内存中 { $resident } 个
 figure-still-leads = { $count } 个 __consumer_offsets 分区等待选出新 leader
 figure-group-count = { $count } 个组
-figure-gained = 迁入 { $count } 个
 figure-lost = 迁出 { $count } 个
 figure-stale-count = 内存中有 { $count } 个过期副本
 figure-first-drawn = 仅绘制前 { $count } 个
 figure-copy = { $group }，现位于 { $broker }，{ $kind }
 figure-two-owners = 两个归属
 figure-needless = 不必要
+figure-needless-from = 不必要，来自 { $broker }
 figure-lost-pin = 固定已丢失
-figure-swept = 已清理
+figure-lost-pin-from = 失去到 { $broker } 的固定项
 figure-from = 来自 { $broker }
+figure-swept = 已清理
 figure-partition = 分区 { $partition }
 figure-state = { $state ->
     [none] 不在内存中
@@ -98,10 +114,23 @@ figure-volume = 共享卷
 figure-file = assignment.json v{ $version }，{ $count } 个固定
 figure-file-ignored = assignment.json v{ $version }，broker 不会采用
 figure-file-unreadable = assignment.json 缺失或无效
-figure-offsets-file = { $group }.json：已提交的 offset
-figure-no-offsets-file = { $group }.json：本次运行中未写入
-figure-writes = 写入
-figure-wrote = 已写入 v{ $version }
+figure-writes = 写入 v{ $version }
+figure-other-arrivals = 另有 { $count } 个迁入
+figure-arrivals = { $count } 个来自 { $broker }
+figure-stale-to = 仍在内存，迁往 { $broker }
+figure-swept-to = 已清理，迁往 { $broker }
+figure-to = 迁往 { $broker }
+figure-new = 新增
+figure-session-expired = 它的 broker 会话已过期。
+figure-restores = 加载成员和 Offset
+figure-overwrites-offsets = 覆盖 { $group }.json
+figure-loads-offsets = 加载 { $group }.json
+figure-notices = 发现 { $broker } { $health ->
+    [alive] 存活
+    [draining] 正在排空
+   *[dead] 已宕机
+}
+figure-loads = 加载 v{ $version }
 figure-offsets-topic = __consumer_offsets：{ $count } 个分区，按 leader 排列
 
 ## One group
@@ -145,6 +174,8 @@ figure-held = { $api } 等待中
 figure-generation = 第 { $number } 代
 figure-epoch = epoch { $number }
 figure-diagram = 状态图，当前状态：{ $state }
+figure-heartbeat = 心跳
+figure-state-after = { $state }，原因：{ $cause }
 
 ## Ownership chart
 
@@ -154,7 +185,7 @@ figure-wait = { $setting ->
     [coordinator-moved] 向新协调器重新加入用时 { $seconds } 秒
    *[other] 等待 { $setting } { $seconds } 秒
 }
-figure-why-skipped = 新的所有者找不到已提交的 offset 时会跳过记录（此处为 auto.offset.reset=latest）。这取决于首次提交的时间，与协议无关。
+figure-why-skipped = 如果还没有提交或提交已丢失，新的所有者找不到已提交的 Offset；auto.offset.reset 为 latest 时就会跳过记录。
 figure-why-repeated = 重复处理的记录数取决于距上次提交的时间。
 figure-truncated = 为节省内存，更早的历史已丢弃。积压和历史从该处开始计算。
 figure-count-plot = 受影响的分区：最多 { $peak } 个，共 { $count } 个
@@ -180,6 +211,7 @@ figure-moves = { $count } 次迁移
 figure-plan-cost = { $moves }，{ $seconds } 分区·秒
 figure-plan-cost-at-least = { $moves }，≥ { $seconds } 分区·秒
 figure-plan-legend = 条形表示 broker 的组数，箭头表示最大的几股迁移。斜线表示 broker 已宕机或正在排空。分区·秒指未被消费的时间。
+figure-plan-outage = 故障：{ $count } 个组无法得到服务
 figure-plan-prefix = 每个 broker 的名称都以 { $prefix } 开头
 figure-plan-more = 未绘制：后续 { $steps } 个步骤和 { $brokers } 个 broker。
 
@@ -242,4 +274,23 @@ walkthrough-names = { $count ->
         [1] 和 { $last }
        *[other] 及另外 { $more } 个
     }
+}
+
+## Records
+
+records = 每个分区的记录、处理它们的消费者以及各个 Offset。
+records-none = 该组的记录未经模拟：它的消费者没有 producedPerSecond，所以提交和积压都是假定的。
+records-processed = { $consumer } 处理到 { $offset }
+records-twice = { $count } 条处理了两次
+records-skipped = 跳过 { $count } 条
+records-reader = { $consumer }
+records-position = { $consumer }，位置 { $offset }
+records-committed = 已提交的 Offset { $offset }
+records-lost = 已提交的 Offset { $offset } 丢失
+records-no-commit = 还没有已提交的 Offset
+records-next = 下一条记录
+records-end = 末尾 Offset { $offset }
+records-lag = 积压 { $lag }：{ $form ->
+    [long] 末尾 Offset { $end } 减去已提交的 Offset { $committed }
+   *[short] 末尾 { $end } 减 { $committed }
 }

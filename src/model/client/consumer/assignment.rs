@@ -44,6 +44,8 @@ impl Consumer {
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
             revokes_cleanly: self.is_closed || is_member,
             auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
+            rates: (self.settings.produced_per_second)
+                .map(|rate| (rate, self.settings.records_per_second)),
         }
     }
 

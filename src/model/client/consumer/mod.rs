@@ -28,7 +28,7 @@ pub(super) use self::producer::Producer;
 use self::reconciliation::Member;
 use self::requests::InFlightRequest;
 pub(super) use self::requests::OutboundRequest;
-pub use self::settings::Settings;
+pub use self::settings::{OffsetReset, Settings};
 use super::impact::ErrorResponse;
 use super::positions::Positions;
 use super::{ClusterMetadata, GroupProtocol, Topics};
@@ -209,7 +209,7 @@ impl Consumer {
             heartbeat_at: now,
             session_expires_at: now,
             commit_at: now + Millis::from(settings.auto_commit_interval_ms.unwrap_or_default()),
-            held: Positions::new(settings.records_per_second),
+            held: Positions::new(&settings),
             producer: producer.map(Box::new),
             unsent_commits: Vec::new(),
             last_assignment: None,

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
+use serde::{Deserialize, Serialize};
 
 use crate::assignor::Assignor;
 use crate::client::{GroupProtocol, numbered};
@@ -46,6 +47,11 @@ pub struct Settings {
     pub revoke_ms: u32,
     /// The consumption rate of each assigned partition.
     pub records_per_second: u32,
+    /// The rate at which each partition has received records since time 0. The position does not
+    /// pass the end offset that follows from it. `None` for partitions without an end.
+    pub produced_per_second: Option<u32>,
+    /// `auto.offset.reset`.
+    pub auto_offset_reset: OffsetReset,
     /// `auto.commit.interval.ms`, or `None` if `enable.auto.commit` is off.
     pub auto_commit_interval_ms: Option<u32>,
     /// `metadata.max.age.ms`.
@@ -56,6 +62,18 @@ pub struct Settings {
     pub transaction_ms: u32,
     /// `transaction.timeout.ms`.
     pub transaction_timeout_ms: u32,
+}
+
+/// Where a consumer starts if the committed offset is missing or out of range.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, BorshSerialize, BorshDeserialize,
+)]
+#[serde(rename_all = "lowercase")]
+pub enum OffsetReset {
+    /// At offset 0.
+    Earliest,
+    /// At the end offset.
+    Latest,
 }
 
 impl Settings {
@@ -80,6 +98,8 @@ impl Settings {
             assign_ms: 0,
             revoke_ms: 0,
             records_per_second: 0,
+            produced_per_second: None,
+            auto_offset_reset: OffsetReset::Earliest,
             auto_commit_interval_ms: None,
             metadata_max_age_ms: 300_000,
             transactional_id: None,

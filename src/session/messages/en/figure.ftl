@@ -18,3 +18,114 @@ figure-activity = { $activity ->
 
 walkthrough-too-large = A walkthrough has at most 100 steps, each with up to 3 compared runs and 6 answers.
 walkthrough-not-expectation = An answer needs an expectation, such as expectOwner, not a command.
+
+## Phases
+
+phase-moves = { $title }: { $count ->
+    [0] none moved
+   *[other] { $count } moved
+}
+phase-trigger-request = { $api }
+phase-trigger-timer = { $timer ->
+    [session] session timeout
+    [max-poll-interval] max.poll.interval.ms
+    [initial-delay] initial delay
+    [round] join deadline
+    [join-phase] join deadline
+    [sync-deadline] sync deadline
+    [expiry] offset retention
+   *[other] rebalance timeout
+}
+phase-title = { $kind ->
+    [election] { $broker } takes the Lease
+    [notice] Controller notices
+    [write] Controller writes v{ $version }
+    [ignore] Brokers ignore the file
+    [load] Brokers load v{ $version }
+    [leaders] Leaders change
+    [sweep] Old copies are swept
+    [restore] Groups are loaded
+    [loss] Offsets are lost
+    [reconnect] Consumers reconnect
+    [rejoin] Consumers rejoin
+    [offsets] Offsets are loaded
+    [resume] Consumers resume
+    [timer] The { $trigger } ends
+    [request] { $trigger } arrives
+    [heartbeat] Heartbeat: rejoin
+    [revoke] Partitions are revoked
+    [owners] New owners
+    [commit] Offsets are stored
+    [rejection] The broker rejects it
+   *[state] { $state }
+}
+phase-text = { $kind ->
+    [election] Only the controller writes assignment.json, so nothing could move until { $broker } took its Lease.
+    [notice] { $system ->
+        [kafka] The broker has sent no heartbeat for broker.session.timeout.ms, so the controller replaces it as a leader.
+       *[kaas] The controller, { $broker }, sees from their heartbeats that the brokers have changed.
+    }
+    [write] assignment.json v{ $version } lists the brokers and pins the active groups. No broker has loaded it yet.
+    [ignore] The brokers keep the version that they have loaded.
+    [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group do not know yet.
+    [leaders] The leader of a group's partition of __consumer_offsets is its coordinator, so groups move with their partitions.
+    [sweep] Each broker drops the groups that it no longer coordinates from memory, with their members.
+    [restore] The new coordinator reads members and committed offsets from its partitions of __consumer_offsets.
+    [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file without the other partitions.
+    [reconnect] The consumers find the new coordinator. It knows them, so there is no rebalance.
+    [rejoin] The consumers give up their partitions and send JoinGroup to the coordinator.
+    [offsets] The consumers fetch their committed offsets and resume there. They repeat what they processed after the last commit.
+    [resume] The consumers have their partitions again. They commit no offsets in this run.
+    [timer] Until the { $trigger } ends, the member keeps its partitions, although it does not process them.
+    [request] The coordinator learns of the change from a { $trigger } request.
+    [heartbeat] The other members learn of the rebalance when a heartbeat returns REBALANCE_IN_PROGRESS, and then send JoinGroup.
+    [revoke] { $consumer } gives up partitions before another member can get them.
+    [owners] The consumers receive their partitions, and start at the committed offsets.
+    [commit] The coordinator stores the offsets. The partition's next owner starts there.
+    [rejection] The error cannot be retried, so { $consumer } stops.
+   *[state] { $state ->
+        [PreparingRebalance] The coordinator holds each JoinGroup until all members have sent one.
+        [CompletingRebalance] All members have joined. Their leader divides the partitions and sends the result in SyncGroup.
+        [Stable] Each member has its assignment.
+        [Assigning] The members have changed, and the coordinator has yet to compute a target assignment.
+        [Reconciling] The coordinator has a target assignment, and moves partitions one heartbeat at a time.
+        [Empty] The group has no members. Its committed offsets stay.
+       *[other] The group is deleted with its offsets.
+    }
+}
+
+## A group's offsets file
+
+offsets-file = { $group }.json: { $count ->
+    [one] 1 offset
+   *[other] { $count } offsets
+}{ $fence ->
+    [none] {""}
+   *[other] , fence v{ $fence }
+}{ $use ->
+    [written] , written by { $broker }
+    [loaded] , loaded by { $broker }
+    [fenced] , rejects { $broker }
+   *[none] {""}
+}
+offsets-file-none = { $group }.json: nothing committed in this run
+offsets-file-invalid = { $group }.json is invalid
+offsets-file-lost = { $group }.json: { $count ->
+    [one] 1 offset
+   *[other] { $count } offsets
+} lost, overwritten before it was loaded
+
+## The ranking of variations
+
+ranking-headline = { $result ->
+    [best] { $best } interrupts { $group } least.
+    [none] { $group } recovers in none of the runs.
+   *[tie] No choice is clearly best for { $group }.
+}
+ranking-method = Partition-seconds unconsumed in finished runs, over { $runs } timer phases:
+ranking-range = { $name } { $form ->
+    [unrecovered] does not recover
+    [exact] { $low }
+   *[range] { $low } to { $high }
+}.
+ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.

@@ -18,3 +18,105 @@ figure-activity = { $activity ->
 
 walkthrough-too-large = 演示最多有 100 步，每步最多有 3 个对比运行和 6 个答案。
 walkthrough-not-expectation = 答案需要 expectOwner 之类的期望，而不是命令。
+
+## Phases
+
+phase-moves = { $title }：迁移 { $count } 个
+phase-trigger-request = { $api }
+phase-trigger-timer = { $timer ->
+    [session] 会话超时
+    [max-poll-interval] max.poll.interval.ms
+    [initial-delay] 初始延迟
+    [round] 加入期限
+    [join-phase] 加入期限
+    [sync-deadline] 同步期限
+    [expiry] Offset 保留期
+   *[other] 重平衡超时
+}
+phase-title = { $kind ->
+    [election] { $broker } 获得 Lease
+    [notice] 控制器发现变化
+    [write] 控制器写入 v{ $version }
+    [ignore] Broker 忽略文件
+    [load] Broker 加载 v{ $version }
+    [leaders] Leader 变更
+    [sweep] 清理旧副本
+    [restore] 加载消费者组
+    [loss] Offset 丢失
+    [reconnect] 消费者重新连接
+    [rejoin] 消费者重新加入
+    [offsets] 加载 Offset
+    [resume] 消费者恢复消费
+    [timer] { $trigger }到期
+    [request] 收到 { $trigger }
+    [heartbeat] 心跳：重新加入
+    [revoke] 撤销分区
+    [owners] 新的所有者
+    [commit] 保存 Offset
+    [rejection] Broker 拒绝请求
+   *[state] { $state }
+}
+phase-text = { $kind ->
+    [election] 只有控制器会写 assignment.json，所以在 { $broker } 获得 Lease 之前，没有组能迁移。
+    [notice] { $system ->
+        [kafka] 该 broker 在 broker.session.timeout.ms 内没有发送心跳，控制器因此另选 leader。
+       *[kaas] 控制器 { $broker } 通过心跳发现 broker 发生了变化。
+    }
+    [write] assignment.json v{ $version } 列出各 broker，并固定活跃的组。还没有 broker 加载它。
+    [ignore] 各 broker 继续使用已加载的版本。
+    [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者还不知道。
+    [leaders] 消费者组所在 __consumer_offsets 分区的 leader 就是它的协调器，所以组随分区迁移。
+    [sweep] 每个 broker 从内存中丢弃不再由自己协调的组及其成员。
+    [restore] 新协调器从自己的 __consumer_offsets 分区读取成员和已提交的 Offset。
+    [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它重写了文件，其中没有其他分区。
+    [reconnect] 消费者找到新协调器。协调器认识它们，所以不发生重平衡。
+    [rejoin] 消费者放弃分区，并向协调器发送 JoinGroup。
+    [offsets] 消费者获取已提交的 Offset 并从那里继续。最后一次提交之后处理过的记录会再处理一次。
+    [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
+    [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
+    [request] 协调器通过 { $trigger } 请求得知变化。
+    [heartbeat] 其他成员在心跳返回 REBALANCE_IN_PROGRESS 时得知重平衡，随后发送 JoinGroup。
+    [revoke] { $consumer } 先放弃分区，其他成员才能得到它们。
+    [owners] 消费者收到各自的分区，从已提交的 Offset 开始。
+    [commit] 协调器保存这些 Offset。分区的下一个所有者从那里开始。
+    [rejection] 该错误无法重试，{ $consumer } 因此停止。
+   *[state] { $state ->
+        [PreparingRebalance] 协调器暂不响应 JoinGroup，直到所有成员都已发送。
+        [CompletingRebalance] 所有成员都已加入。leader 划分分区，并通过 SyncGroup 发送结果。
+        [Stable] 每个成员都得到了自己的分配。
+        [Assigning] 成员已变化，协调器还没有计算目标分配。
+        [Reconciling] 协调器已有目标分配，随每次心跳逐步迁移分区。
+        [Empty] 该组没有成员，已提交的 Offset 仍然保留。
+       *[other] 该组连同 Offset 一起被删除。
+    }
+}
+
+## A group's offsets file
+
+offsets-file = { $group }.json：{ $count } 个 Offset{ $fence ->
+    [none] {""}
+   *[other] ，隔离版本 v{ $fence }
+}{ $use ->
+    [written] ，由 { $broker } 写入
+    [loaded] ，已由 { $broker } 加载
+    [fenced] ，拒绝了 { $broker } 的写入
+   *[none] {""}
+}
+offsets-file-none = { $group }.json：本次运行没有提交
+offsets-file-invalid = { $group }.json 无效
+offsets-file-lost = { $group }.json：加载前被覆盖，丢失 { $count } 个 Offset
+
+## The ranking of variations
+
+ranking-headline = { $result ->
+    [best] { $best } 对 { $group } 的中断最少。
+    [none] { $group } 在所有运行中都没有恢复。
+   *[tie] 对 { $group } 而言没有明显最好的选择。
+}
+ranking-method = 完整运行中未消费的分区·秒（{ $runs } 种定时器相位）：
+ranking-range = { $name } { $form ->
+    [unrecovered] 未恢复
+    [exact] { $low }
+   *[range] { $low } 至 { $high }
+}。
+ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。

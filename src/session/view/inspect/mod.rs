@@ -9,6 +9,7 @@ mod group_state;
 mod history;
 mod members;
 mod offsets;
+mod offsets_file;
 mod partitions;
 mod pending;
 mod pin_origin;
@@ -39,6 +40,7 @@ pub use group_state::{
 pub use history::{Term, is_isolated, position_with_broker, position_with_group, terms};
 pub use members::{client_ids, protocol_support};
 pub use offsets::{OffsetsDetail, offsets};
+pub use offsets_file::{FileUse, OffsetsFileSummary, last_file_use, offsets_file};
 pub use partitions::{OwnerReason, PartitionOwner, partition_owners};
 pub use pending::{
     Pending, pending_for_broker, pending_for_cluster, pending_for_group, session_ends,

@@ -107,7 +107,10 @@ impl State {
             DocumentAction::SeekTime(at) => session.seek_time(at),
             DocumentAction::SeekFrame(flavor, frames) => session.seek_frame(flavor, frames),
             DocumentAction::SeekAction(actions) => session.seek_action(actions),
-            DocumentAction::SeekWithin(at, actions) => session.seek_within(at, actions),
+            DocumentAction::SeekPhase(index) => session.seek_phase(index),
+            DocumentAction::NextPhase => session.next_phase(),
+            DocumentAction::PreviousPhase => session.previous_phase(),
+            DocumentAction::SeekStep(step) => session.seek_step(&step),
             DocumentAction::SetWalkthrough(steps) => session.set_walkthrough(steps),
             DocumentAction::Undo
             | DocumentAction::Redo

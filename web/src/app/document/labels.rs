@@ -72,6 +72,7 @@ fn change_label(change: &Change) -> String {
             .name("rule", rule)
             .name("variant", variant)
             .text(),
+        (Change::Workload(_), _) => t(keys::DOCUMENT_WORKLOAD),
         (Change::Insert { .. }, Some(action)) => action_label(&action.kind),
         (_, Some(_)) => t(keys::DOCUMENT_CHANGE_STEP),
         (_, None) => t(keys::DOCUMENT_REMOVE_STEP),

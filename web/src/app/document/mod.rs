@@ -93,7 +93,10 @@ pub enum DocumentAction {
     SeekTime(Millis),
     SeekFrame(Flavor, u32),
     SeekAction(usize),
-    SeekWithin(Millis, Option<usize>),
+    SeekPhase(usize),
+    NextPhase,
+    PreviousPhase,
+    SeekStep(Rc<walkthrough::Step>),
     SetWalkthrough(Vec<walkthrough::Step>),
 }
 

@@ -9,7 +9,7 @@ use crate::app::file_list;
 use crate::app::open::handover::{INPUT_ELEMENT, RECORD_ELEMENT};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::record::{self, VolumeFiles};
-use crate::app::route::Route;
+use crate::app::route::{Navigation, Route};
 use crate::platform::browser;
 
 #[wasm_bindgen]
@@ -21,7 +21,14 @@ extern "C" {
 
 /// The document goes into data elements, which leave the hashes of the content security policy valid.
 pub async fn page(document: &Document, route: &Route, task: &Task) -> TaskResult<Blob> {
-    let record = file_list::script_safe(&record::write(document, route, VolumeFiles::Separate));
+    // Its reader has not seen the earlier steps.
+    let route = match route.step {
+        Some(_) => route
+            .after(Navigation::Step(1))
+            .after(Navigation::EditStep(false)),
+        None => route.clone(),
+    };
+    let record = file_list::script_safe(&record::write(document, &route, VolumeFiles::Separate));
     let mut elements = vec![(RECORD_ELEMENT, record.into())];
     if let Some(volume) = document.volume() {
         elements.push((

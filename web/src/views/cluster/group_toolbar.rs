@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use orrery::analysis::ownership::Workload;
+use orrery::session::Edit;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::inspector::add_consumer;
 use super::state::Setting;
 use super::toolbar::ToolbarProps;
-use crate::app::messages::{keys, t};
+use crate::app::messages::{keys, say, t};
 use crate::platform::dom;
 use crate::widgets::panel::Dialog;
 use crate::widgets::ui;
@@ -27,13 +28,26 @@ pub fn breadcrumbs(group: &str, on_setting: &Callback<Setting>) -> Html {
 }
 
 pub fn group_controls(props: &ToolbarProps, group: &Arc<str>) -> Html {
-    let has_details = props.options.details;
+    let toggle = |label, is_on: bool, setting: fn(bool) -> Setting| {
+        let onclick = props.on_setting.reform(move |_| setting(!is_on));
+        html! { <button type="button" class="btn" aria-pressed={is_on.to_string()} {onclick}>{ t(label) }</button> }
+    };
+    let is_simulated = props.document.workload().is_some();
+    let (on_action, on_setting) = (props.on_action.clone(), props.on_setting.clone());
+    let on_apply = move |workload: Workload| {
+        if is_simulated {
+            on_action.emit(Edit::SetWorkload(workload).into());
+        } else {
+            on_setting.emit(Setting::Produced(Some(workload.produced)));
+            on_setting.emit(Setting::Processed(Some(workload.processed)));
+        }
+    };
     html! {
         <>
             { add_consumer(&props.document, group, &props.on_action, "") }
-            <WorkloadButton workload={props.options.workload} on_setting={&props.on_setting} />
-            <button type="button" class="btn" aria-pressed={has_details.to_string()}
-                onclick={props.on_setting.reform(move |_| Setting::Details(!has_details))}>{ t(keys::CLUSTER_DETAILS) }</button>
+            <WorkloadButton workload={props.options.workload} {is_simulated} {on_apply} />
+            { toggle(keys::CLUSTER_RECORDS, props.options.records, Setting::Records) }
+            { toggle(keys::CLUSTER_DETAILS, props.options.details, Setting::Details) }
         </>
     }
 }
@@ -41,14 +55,16 @@ pub fn group_controls(props: &ToolbarProps, group: &Arc<str>) -> Html {
 #[derive(PartialEq, Properties)]
 struct WorkloadProps {
     workload: Workload,
-    on_setting: Callback<Setting>,
+    /// Whether consumers really commit.
+    is_simulated: bool,
+    on_apply: Callback<Workload>,
 }
 
 #[component]
 fn WorkloadButton(props: &WorkloadProps) -> Html {
     let is_open = use_state_eq(|| false);
     let set_open = use_callback(is_open.setter(), |value: bool, is_open| is_open.set(value));
-    let (on_setting, close) = (props.on_setting.clone(), set_open.reform(|()| false));
+    let (on_apply, close) = (props.on_apply.clone(), set_open.reform(|()| false));
     let on_close = close.clone();
     // The browser has validated the numbers before it submits the form.
     let onsubmit = move |event: SubmitEvent| {
@@ -59,8 +75,10 @@ fn WorkloadButton(props: &WorkloadProps) -> Html {
                 .as_f64()
                 .unwrap_or_default() as u32
         };
-        on_setting.emit(Setting::Produced(rate("produced")));
-        on_setting.emit(Setting::Processed(rate("processed")));
+        on_apply.emit(Workload {
+            produced: rate("produced"),
+            processed: rate("processed"),
+        });
         close.emit(());
     };
     let field = |name: &'static str, label, value: u32| {
@@ -74,7 +92,7 @@ fn WorkloadButton(props: &WorkloadProps) -> Html {
                     <form class="inspector-settings" {onsubmit}>
                         { field("produced", keys::CLUSTER_PRODUCED, props.workload.produced) }
                         { field("processed", keys::CLUSTER_PROCESSED, props.workload.processed) }
-                        <p class="hint">{ t(keys::CLUSTER_WORKLOAD_HINT) }</p>
+                        <p class="hint">{ say(keys::CLUSTER_WORKLOAD_HINT).arg("commits", if props.is_simulated { "simulated" } else { "assumed" }).text() }</p>
                         <div><button class="btn primary">{ t(keys::CLUSTER_APPLY_WORKLOAD) }</button></div>
                     </form>
                 </Dialog>

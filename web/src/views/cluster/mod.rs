@@ -7,6 +7,7 @@ mod filter;
 mod group_toolbar;
 mod headline;
 mod inspector;
+mod phases;
 mod selection;
 mod shortcuts;
 mod stage;
@@ -16,20 +17,21 @@ mod toolbar;
 use std::rc::Rc;
 
 use orrery::scenario::Flavor;
-use orrery::session::Outcome;
+use orrery::session::{Edit, Outcome};
 use yew::prelude::*;
 
 use self::drawer::{Drawer, DrawerTab};
 use self::editors::EditorPanel;
 use self::filter::{Filter, FilterBar};
-use self::headline::Headline;
-pub use self::headline::caption;
+use self::headline::{Headline, HeadlineProps, Ranked};
+pub use self::headline::{action_title, caption};
 use self::inspector::Inspector;
+use self::phases::Phases;
 use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
 use self::shortcuts::{Shortcuts, use_shortcuts};
 pub use self::stage::complete;
 use self::stage::{RunState, Stage};
-use self::state::{Selection, Setting, ViewOptions};
+use self::state::{Comparison, Selection, Setting, ViewOptions};
 use self::toolbar::Toolbar;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options};
@@ -104,6 +106,21 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             }
         },
     );
+    // Where consumers really commit, rates in the address are an edit of the document.
+    let rates = document
+        .workload()
+        .filter(|own| *own != options.workload)
+        .map(|_| options.workload);
+    use_effect_with(
+        (rates, on_action.clone(), on_setting.clone()),
+        |(rates, on_action, on_setting)| {
+            if let Some(rates) = rates {
+                on_setting.emit(Setting::Produced(None));
+                on_setting.emit(Setting::Processed(None));
+                on_action.emit(Edit::SetWorkload(*rates).into());
+            }
+        },
+    );
     let on_tour = use_callback(on_navigate.clone(), |(), on_navigate| {
         on_navigate.emit(Navigation::Present(Some(orrery::content::TOUR)))
     });
@@ -111,13 +128,32 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         Some(Selection::Group(id)) if options.group_figure => Some(id.clone()),
         _ => None,
     };
+    let headline = HeadlineProps {
+        document: document.clone(),
+        group: group.clone(),
+        outcome: outcomes[0].clone(),
+        ranking: None,
+        on_action: on_action.clone(),
+        on_select: on_change.clone(),
+        on_tour,
+    };
+    let compares_consumers = |comparison: &Comparison| {
+        matches!(comparison, Comparison::Protocols | Comparison::Membership)
+    };
+    let ranked = options
+        .comparison
+        .filter(compares_consumers)
+        .zip(selected.groups.first().or(primary.phase_group()).cloned());
     let has_panel = group.is_none() || options.details || options.editor.is_some();
     let panel = side_panel(props, options, &selected, flavor, &on_change).filter(|_| has_panel);
     html! {
         <div class="cluster">
             <div class="cluster-columns">
                 <div class="cluster-main">
-                    <Headline group={group.clone()} document={document.clone()} outcome={outcomes[0].clone()} {on_action} on_select={&on_change} {on_tour} />
+                    <div class="cluster-top">
+                        if let Some((comparison, group)) = ranked { <Ranked {headline} {comparison} {group} /> } else { <Headline ..headline /> }
+                        <Phases document={document.clone()} outcome={outcomes[0].clone()} {on_action} />
+                    </div>
                     <Toolbar group={group.clone()} document={document.clone()} {options} {on_action} on_setting={&on_setting} {on_find} />
                     if group.is_none() && (filter.is_open || options.table || filter::is_crowded(primary.scene())) {
                         <FilterBar run={RunState::new(primary)} filter={(*filter).clone()} {on_filter} on_select={&on_change} />

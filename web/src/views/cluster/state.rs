@@ -2,6 +2,7 @@
 
 use orrery::analysis::ownership::Workload;
 pub use orrery::figure::cluster::Density;
+use orrery::session::Variation;
 use serde::de::{DeserializeOwned, value};
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +25,8 @@ pub struct ViewOptions {
     pub group_figure: bool,
     /// Whether the inspector is open beside the group figure.
     pub details: bool,
+    /// Whether the group's records take the place of its ownership chart.
+    pub records: bool,
     pub comparison: Option<Comparison>,
     pub workload: Workload,
 }
@@ -32,6 +35,7 @@ impl ViewOptions {
     /// Reads the options. The document decides those that are not set.
     pub fn new(options: &Options, document: &Document) -> Self {
         let scene = document.primary().scene();
+        let own = document.workload().unwrap_or_default();
         let rate = |name, default| {
             options
                 .parse(name)
@@ -41,11 +45,12 @@ impl ViewOptions {
         Self {
             group_figure: options.get("figure") == Some("group"),
             details: options.has("details"),
+            records: options.has("records"),
             comparison: variant(options, "compare")
                 .filter(|_| document.runs().len() == 1 && !document.is_live()),
             workload: Workload {
-                produced: rate("produced", Workload::default().produced),
-                processed: rate("processed", Workload::default().processed),
+                produced: rate("produced", own.produced),
+                processed: rate("processed", own.processed),
             },
             editor: variant(options, "panel"),
             drawer: options.get("drawer").and_then(DrawerTab::parse),
@@ -68,9 +73,10 @@ pub enum Setting {
     Memory(bool),
     GroupFigure(bool),
     Details(bool),
+    Records(bool),
     Comparison(Option<Comparison>),
-    Produced(u32),
-    Processed(u32),
+    Produced(Option<u32>),
+    Processed(Option<u32>),
 }
 
 impl From<Setting> for Navigation {
@@ -83,9 +89,10 @@ impl From<Setting> for Navigation {
             Setting::Memory(is_on) => ("memory", Some(u8::from(is_on).to_string())),
             Setting::GroupFigure(is_on) => ("figure", is_on.then(|| "group".to_owned())),
             Setting::Details(is_on) => ("details", is_on.then(|| "1".to_owned())),
+            Setting::Records(is_on) => ("records", is_on.then(|| "1".to_owned())),
             Setting::Comparison(comparison) => ("compare", comparison.and_then(variant_name)),
-            Setting::Produced(rate) => ("produced", Some(rate.to_string())),
-            Setting::Processed(rate) => ("processed", Some(rate.to_string())),
+            Setting::Produced(rate) => ("produced", rate.map(|rate| rate.to_string())),
+            Setting::Processed(rate) => ("processed", rate.map(|rate| rate.to_string())),
         };
         Self::SetOption(View::Cluster, name, value)
     }
@@ -123,6 +130,17 @@ pub enum Comparison {
     /// The same actions with static members, or else with dynamic ones.
     Membership,
     Branches,
+}
+
+impl Comparison {
+    /// The variations of a group's consumers, starting with their own.
+    pub fn variations(self, document: &Document, group: Option<&str>) -> Vec<Variation> {
+        match self {
+            Self::Protocols => document.protocol_variations(group),
+            Self::Membership => document.membership_variations(group),
+            Self::Rules | Self::Branches => Vec::new(),
+        }
+    }
 }
 
 /// The route that shows a group's figure.

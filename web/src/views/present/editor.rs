@@ -13,10 +13,11 @@ use crate::platform::dom;
 use crate::widgets::choice::Choice;
 
 const GROUPS_MAX: usize = 500;
-const FIGURES: [(FigureKind, Key); 4] = [
+const FIGURES: [(FigureKind, Key); 5] = [
     (FigureKind::Cluster, keys::PRESENT_FIGURE_CLUSTER),
     (FigureKind::Group, keys::PRESENT_FIGURE_GROUP),
     (FigureKind::Chart, keys::PRESENT_FIGURE_CHART),
+    (FigureKind::Records, keys::CLUSTER_RECORDS),
     (FigureKind::Offsets, keys::PRESENT_FIGURE_OFFSETS),
 ];
 

@@ -44,8 +44,11 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
 /// Shows the step's time and group in the Cluster view. A built-in walkthrough becomes the document.
 fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseEvent> {
     let step = &props.document.walkthrough()[props.index()];
-    let seek = DocumentAction::SeekWithin(step.at.unwrap_or(u64::MAX), step.actions);
-    let has_group_figure = matches!(step.figure, FigureKind::Group | FigureKind::Chart);
+    let seek = DocumentAction::SeekStep(step.clone().into());
+    let has_group_figure = matches!(
+        step.figure,
+        FigureKind::Group | FigureKind::Chart | FigureKind::Records
+    );
     let group = shown
         .and_then(ShownStep::group)
         .filter(|_| step.group.is_some() || has_group_figure);
@@ -54,6 +57,7 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
         Navigation::Show(View::Cluster),
         Navigation::Select(group.cloned().map(Selection::Group)),
         Setting::GroupFigure(has_group_figure).into(),
+        Setting::Records(step.figure == FigureKind::Records).into(),
         Navigation::SetOption(View::Cluster, "memory", step.memory.then(|| "1".to_owned())),
     ];
     let props = props.clone();

@@ -13,7 +13,7 @@ use crate::app::messages::{Key, keys, locale, say, set_locale, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
 use crate::app::route::{Navigation, Route, View};
 use crate::app::{Open, open};
-use crate::views::cluster::caption;
+use crate::views::cluster::{action_title, caption};
 use crate::views::plan;
 use crate::views::replay::ReplayButtons;
 
@@ -82,24 +82,26 @@ pub fn start(
     });
 }
 
-/// A step per action, with the page's headline as its caption, and at last what it cost the consumers.
+/// A step per phase, with the page's headline as the caption of an action's last one, and at last
+/// what it cost the consumers.
 pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
     let (mut steps, mut affected, mut previous) = (Vec::new(), None, None::<Session>);
-    // All steps follow the last group that an action names.
-    let subject = document
-        .suggested_steps()
-        .filter_map(|(step, _)| step.group)
-        .last();
-    for (index, (mut step, session)) in document.suggested_steps().enumerate() {
+    for (index, (step, session)) in document.suggested_phases().enumerate() {
         task.advance(index, 0).await?;
-        let exists = |id: &String| session.primary().scene().group(id).is_some();
-        step.group = step.group.or_else(|| subject.clone().filter(exists));
         if index == 0 {
             steps.push(Step {
                 title: worded(keys::PRESENT_OPENING),
                 ..step.clone()
             });
             steps.extend(findings(document, &session, &step));
+        } else if step.phase.is_some() {
+            let (title, text) = phase_words(&session);
+            steps.push(Step {
+                title,
+                text,
+                ..step
+            });
+            continue;
         } else if let Some(outcome) = session.outcome(session.primary().flavor()) {
             let run = session.primary();
             let group = step.group.clone().or_else(|| {
@@ -131,6 +133,23 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
     };
     steps.extend(affected.map(chart));
     Ok(steps)
+}
+
+/// The name and the explanation of the phase at a session's position.
+fn phase_words(session: &Session) -> (Text, Text) {
+    let phase = session
+        .phase_index()
+        .and_then(|index| session.phases().get(index));
+    match phase.and_then(|phase| session.phase_title(phase).zip(phase.explanation())) {
+        Some((title, text)) => (plain(&title), plain(&text)),
+        None => {
+            let outcome = session.outcome(session.primary().flavor());
+            (
+                in_both(|| outcome.iter().map(action_title).collect()),
+                Text::default(),
+            )
+        }
+    }
 }
 
 /// The headline, except where it would not explain the step by itself.
@@ -172,7 +191,7 @@ fn words(run: &Run, outcome: &Outcome, previous: Option<&Session>) -> (Text, Tex
 
 /// The suggested steps at whose place the document's walkthrough has none.
 pub async fn missing(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
-    let place = |step: &Step| (step.at, step.actions);
+    let place = |step: &Step| (step.at, step.actions, step.phase);
     let mut steps = suggested(document, task).await?;
     steps.retain(|step| {
         document

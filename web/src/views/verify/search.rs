@@ -17,11 +17,24 @@ const SLICE_MS: f64 = 20.0;
 
 #[derive(Default)]
 pub struct Search {
-    running: Option<(Bounds, Explorer)>,
+    running: Option<Running>,
     /// kaas' rules first, then the variants in order.
     pub reports: Vec<Report>,
     /// Whether the last report is incomplete because the search was stopped.
     pub is_stopped: bool,
+}
+
+/// The searches of one column. The small one finds the counterexamples that are deeper than the bounds.
+struct Running {
+    bounds: Bounds,
+    bounded: Explorer,
+    exhaustive: Explorer,
+}
+
+impl Running {
+    fn report(&self) -> Report {
+        self.bounded.report().including(self.exhaustive.report())
+    }
 }
 
 impl Search {
@@ -32,34 +45,38 @@ impl Search {
     }
 
     pub fn stop(&mut self) {
-        if let Some((_, explorer)) = self.running.take() {
-            self.reports.push(explorer.report());
+        if let Some(running) = self.running.take() {
+            self.reports.push(running.report());
             self.is_stopped = true;
         }
     }
 
     /// The number of states in the running exploration, if there is one.
     pub fn progress(&self) -> Option<u32> {
-        self.running.as_ref().map(|(_, explorer)| explorer.states())
+        self.running
+            .as_ref()
+            .map(|running| running.bounded.states())
     }
 
-    fn next_explorer(&self, bounds: Bounds) -> Option<(Bounds, Explorer)> {
+    fn next_explorer(&self, bounds: Bounds) -> Option<Running> {
         let mut rules = Rules::default();
         if let Some(index) = self.reports.len().checked_sub(1) {
             let (rule, variant) = variants().nth(index)?;
             rules.set(rule, variant)?;
         }
-        Some((bounds, Explorer::new(bounds, rules).ok()?))
+        Some(Running {
+            bounds,
+            bounded: Explorer::new(bounds, rules).ok()?,
+            exhaustive: Explorer::new(bounds.exhaustive(), rules).ok()?,
+        })
     }
 
     fn run_slice(&mut self) {
         let deadline = Date::now() + SLICE_MS;
-        while let Some((bounds, explorer)) =
-            self.running.as_mut().filter(|_| Date::now() < deadline)
-        {
-            if !explorer.search(BATCH) {
-                let bounds = *bounds;
-                self.reports.push(explorer.report());
+        while let Some(running) = self.running.as_mut().filter(|_| Date::now() < deadline) {
+            if !running.bounded.search(BATCH) && !running.exhaustive.search(BATCH) {
+                let bounds = running.bounds;
+                self.reports.push(running.report());
                 self.running = self.next_explorer(bounds);
             }
         }

@@ -1,20 +1,17 @@
-//! Undo, Play, Step, the clock and the scrubber.
+//! Undo, Play, the clock and the scrubber.
 
 use orrery::base::duration::Clock;
-use orrery::scenario::{Flavor, Stride};
+use orrery::scenario::Stride;
 use yew::prelude::*;
 
 use super::player::use_player;
-use super::stepping::{StepUnit, UNITS, advance_to};
+use super::stepping::{StepUnit, UNITS, waits};
 use crate::app::commands::{Command, use_commands};
 use crate::app::document::{Document, DocumentAction, action_label};
 use crate::app::messages::{keys, say, t};
 use crate::platform::dom;
 use crate::widgets::callback::filter_map;
-use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::ui;
-
-const WAIT_SECONDS: [u64; 3] = [1, 10, 60];
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ControlsProps {
@@ -35,16 +32,14 @@ impl ControlsProps {
     }
 }
 
-/// The playback controls. After the first step, two buttons repeat it in either direction.
+/// The playback controls.
 #[component]
 pub fn Controls(props: &ControlsProps) -> Html {
     let document = &props.document;
     let toggle = use_player(document, &props.on_action, props.speed);
-    let chosen = use_state_eq(|| None);
-    let unit = chosen.unwrap_or(StepUnit::Frames(Stride::Frame));
     use_commands(keys::DRAWER_PLAYBACK, {
         let (props, toggle) = (props.clone(), toggle.clone());
-        move || commands(&props, &toggle, unit)
+        move || commands(&props, &toggle)
     });
     let play = if document.is_playing() {
         keys::DRAWER_PAUSE
@@ -53,20 +48,10 @@ pub fn Controls(props: &ControlsProps) -> Html {
     } else {
         keys::DRAWER_PLAY
     };
-    let repeat = |icon, label, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} {onclick}>{ ui::icon(icon) }</button>
-        }
-    };
     html! {
         <>
             <History ..props.clone() />
             <button type="button" class="btn drawer-play" onclick={toggle.reform(|_| ())}>{ t(play) }</button>
-            <Menu label={t(keys::DRAWER_STEP)}><StepItems controls={props.clone()} {unit} on_unit={chosen.setter()} /></Menu>
-            if chosen.is_some() {
-                { repeat("stepb", keys::DRAWER_STEP_BACK, props.emit(move |document| unit.back(document))) }
-                { repeat("stepf", keys::DRAWER_STEP_FORWARD, props.emit(move |document| unit.forward(document))) }
-            }
             { scrubber(props) }
         </>
     }
@@ -88,79 +73,19 @@ fn History(props: &ControlsProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct StepItemsProps {
-    controls: ControlsProps,
-    unit: StepUnit,
-    on_unit: UseStateSetter<Option<StepUnit>>,
-}
-
-#[component]
-fn StepItems(props: &StepItemsProps) -> Html {
-    let controls = &props.controls;
-    let document = &controls.document;
-    let step = |unit: StepUnit, is_forward: bool| -> Callback<()> {
-        let on_unit = props.on_unit.clone();
-        controls.emit(move |document| {
-            on_unit.set(Some(unit));
-            if is_forward {
-                unit.forward(document)
-            } else {
-                unit.back(document)
-            }
-        })
-    };
-    let has_versions = document.run(Flavor::Kaas).is_some();
-    html! {
-        <>
-            <MenuItem label={t(keys::DRAWER_REWIND)} disabled={document.actions_started() == 0}
-                on_select={controls.emit::<()>(|document| StepUnit::Action.back(document))} />
-            <MenuItem label={t(keys::DRAWER_STEP_BACK)} on_select={step(props.unit, false)} />
-            <hr />
-            for (unit, label) in UNITS.into_iter().filter(|(unit, _)| has_versions || *unit != StepUnit::Version) {
-                <MenuItem label={t(label)} disabled={document.is_at_end()} on_select={step(unit, true)} />
-            }
-            <hr />
-            for (label, on_select) in waits(controls) {
-                <MenuItem {label} {on_select} />
-            }
-        </>
-    }
-}
-
-fn waits(props: &ControlsProps) -> [(String, Callback<()>); 3] {
-    WAIT_SECONDS.map(|seconds| {
-        let label = say(keys::DRAWER_WAIT).count("seconds", seconds).text();
-        (
-            label,
-            props.emit(move |document| advance_to(document, document.now() + seconds * 1000)),
-        )
-    })
-}
-
-fn commands(props: &ControlsProps, toggle: &Callback<()>, unit: StepUnit) -> Vec<Command> {
+fn commands(props: &ControlsProps, toggle: &Callback<()>) -> Vec<Command> {
     let mut commands = vec![
         Command::new(t(keys::DRAWER_PLAY_OR_PAUSE), toggle.clone()).keys(&["Space"]),
         Command::new(
-            t(keys::DRAWER_STEP_BACK),
-            props.emit(move |document| unit.back(document)),
+            t(keys::CLUSTER_PREVIOUS_PHASE),
+            props.emit(|_| DocumentAction::PreviousPhase),
         )
         .keys(&[","]),
         Command::new(
-            t(keys::DRAWER_STEP_FORWARD),
-            props.emit(move |document| unit.forward(document)),
+            t(keys::CLUSTER_NEXT_PHASE),
+            props.emit(|_| DocumentAction::NextPhase),
         )
         .keys(&["."]),
-        Command::new(
-            t(keys::DRAWER_PREVIOUS_VERSION),
-            props.emit(|document| StepUnit::Version.back(document)),
-        )
-        .keys(&["["]),
-        Command::new(
-            t(keys::DRAWER_NEXT_VERSION),
-            props.emit(|document| StepUnit::Version.forward(document)),
-        )
-        .keys(&["]"]),
         Command::new(
             t(keys::DRAWER_TO_START),
             props.emit(|document| DocumentAction::SeekFrame(document.primary().flavor(), 0)),
@@ -172,7 +97,30 @@ fn commands(props: &ControlsProps, toggle: &Callback<()>, unit: StepUnit) -> Vec
         )
         .keys(&["End"]),
     ];
-    commands.extend(waits(props).map(|(label, run)| Command::new(label, run)));
+    for (unit, name) in UNITS {
+        let label = |key| say(key).arg("unit", name).text();
+        let (back, forward): (&[_], &[_]) = match unit {
+            StepUnit::Frames(Stride::Frame) => (&["<"], &[">"]),
+            StepUnit::Version => (&["["], &["]"]),
+            _ => (&[], &[]),
+        };
+        commands.extend([
+            Command::new(
+                label(keys::DRAWER_PREVIOUS),
+                props.emit(move |document| unit.back(document)),
+            )
+            .keys(back),
+            Command::new(
+                label(keys::DRAWER_NEXT),
+                props.emit(move |document| unit.forward(document)),
+            )
+            .keys(forward),
+        ]);
+    }
+    commands.extend(
+        waits(&props.document)
+            .map(|(label, action)| Command::new(label, props.emit(move |_| action.clone()))),
+    );
     commands
 }
 

@@ -4,7 +4,7 @@ use orrery::scenario::Stride;
 use orrery::session::{Edit, Session};
 
 use crate::app::document::DocumentAction;
-use crate::app::messages::{Key, keys};
+use crate::app::messages::{keys, say};
 
 /// How far one step goes.
 #[derive(Clone, Copy, PartialEq)]
@@ -16,20 +16,17 @@ pub enum StepUnit {
     Action,
 }
 
-pub const UNITS: [(StepUnit, Key); 7] = [
-    (StepUnit::Frames(Stride::Frame), keys::DRAWER_NEXT_EVENT),
-    (
-        StepUnit::Frames(Stride::Request),
-        keys::DRAWER_NEXT_RESPONSE,
-    ),
-    (StepUnit::Frames(Stride::Timer), keys::DRAWER_NEXT_TIMER),
-    (StepUnit::Frames(Stride::State), keys::DRAWER_NEXT_STATE),
-    (
-        StepUnit::Frames(Stride::Rebalance),
-        keys::DRAWER_NEXT_REBALANCE,
-    ),
-    (StepUnit::Version, keys::DRAWER_NEXT_VERSION),
-    (StepUnit::Action, keys::DRAWER_NEXT_ACTION),
+const WAIT_SECONDS: [u64; 3] = [1, 10, 60];
+
+/// Each unit with its name in messages.
+pub const UNITS: [(StepUnit, &str); 7] = [
+    (StepUnit::Frames(Stride::Frame), "event"),
+    (StepUnit::Frames(Stride::Request), "response"),
+    (StepUnit::Frames(Stride::Timer), "timer"),
+    (StepUnit::Frames(Stride::State), "state"),
+    (StepUnit::Frames(Stride::Rebalance), "rebalance"),
+    (StepUnit::Version, "version"),
+    (StepUnit::Action, "action"),
 ];
 
 impl StepUnit {
@@ -85,4 +82,12 @@ pub fn advance_to(session: &Session, at: u64) -> DocumentAction {
     } else {
         Edit::Wait(at - session.now()).into()
     }
+}
+
+/// The offered waits, each with its label.
+pub fn waits(session: &Session) -> [(String, DocumentAction); 3] {
+    WAIT_SECONDS.map(|seconds| {
+        let label = say(keys::DRAWER_WAIT).count("seconds", seconds).text();
+        (label, advance_to(session, session.now() + seconds * 1000))
+    })
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::list::List;
 use super::sentences::{duration, timer_name};
-use super::stepping::advance_to;
+use super::stepping::{advance_to, waits};
 use super::tabs::TabProps;
 use crate::app::messages::{keys, say, t};
 use crate::widgets::same::SameArc;
@@ -31,6 +31,10 @@ pub fn Timers(tab: &TabProps) -> Html {
             <div class="drawer-tools">
                 { tab.group().map(|id| tab.scope(id)) }
                 <span class="hint">{ t(keys::DRAWER_TIMERS_HINT) }</span>
+                <span class="grow" />
+                for (label, action) in waits(&tab.document) {
+                    <button type="button" class="btn small" onclick={tab.on_click(action)}>{ label }</button>
+                }
             </div>
             <List label={t(keys::DRAWER_PENDING_TIMERS)} {count} {row} empty={t(keys::DRAWER_NO_TIMERS)} />
         </>

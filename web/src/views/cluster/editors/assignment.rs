@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::code::{Code, CodeEvent, Reveal};
 use super::diff::{Comparison, version_menu};
 use super::draft::{AssignmentText, Note, use_assignment_text};
+use super::preview::Preview;
 use super::{EditorProps, Submitter, use_submitter};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
@@ -214,6 +215,9 @@ impl Controls {
             return html! { <p class="callout">{ t(keys::EDITOR_CHECKING) }</p> };
         }
         let check = content.check.as_ref().as_ref().ok();
+        let warnings = check.map(unknown_names).unwrap_or_default();
+        let is_clean =
+            warnings.is_empty() && check.is_some_and(|check| check.unknown_brokers.is_empty());
         html! {
             <>
                 if check.is_none() {
@@ -223,46 +227,25 @@ impl Controls {
                 } else if let Some(note) = content.notes.iter().find(|note| note.at.line == self.cursor.line) {
                     <p class="hint">{ located(note) }</p>
                 }
+                for warning in &warnings { <p class="callout warn">{ warning }</p> }
                 if !content.is_edited() {
-                    { self.applied_status() }
+                    { self.applied_status(is_clean) }
                 } else if let Some(check) = check {
-                    { self.draft_status(check) }
+                    <Preview document={self.submitter.document.clone()} text={content.text.clone()} versions={(check.version, check.raised_version)} />
                 }
             </>
         }
     }
 
-    fn applied_status(&self) -> Html {
+    fn applied_status(&self, is_clean: bool) -> Html {
         let status = self.file_status();
         let (FileStatus::Loaded(version) | FileStatus::Pending(version)) = status else {
             return html! { <p class="callout warn">{ tell(&status.message()) }</p> };
         };
         html! {
-            <p class="callout ok">
+            <p class={classes!("callout", is_clean.then_some("ok"))}>
                 if *self.raised_to == Some(version) { { say(keys::EDITOR_RAISED).name("version", &version.to_string()).text() }{ " " } }
                 { tell(&status.message()) }
-            </p>
-        }
-    }
-
-    fn draft_status(&self, check: &AssignmentCheck) -> Html {
-        let newer = self
-            .submitter
-            .document
-            .primary()
-            .scene()
-            .file_version
-            .filter(|version| *version > check.version);
-        let unavailable = &self.content.unavailable;
-        let moves = check.moves.saturating_sub(unavailable.len());
-        let is_risky = newer.is_some() || !unavailable.is_empty();
-        html! {
-            <p class={classes!("callout", is_risky.then_some("warn"))}>
-                { say(keys::EDITOR_DRAFT).name("version", &check.raised_version.to_string()).count("count", moves).text() }
-                if let Some(group) = unavailable.first() {
-                    { " " }{ say(keys::EDITOR_DRAFT_UNAVAILABLE).name("group", group).count("others", unavailable.len() - 1).html() }
-                }
-                if let Some(version) = newer { { " " }{ say(keys::EDITOR_DRAFT_OUTDATED).name("version", &version.to_string()).text() } }
             </p>
         }
     }
@@ -271,9 +254,7 @@ impl Controls {
         let suggestion = unknown.likely.clone().map(|likely| {
             let (typed, label) = (
                 unknown.broker.clone(),
-                say(keys::EDITOR_DID_YOU_MEAN)
-                    .name("broker", &likely)
-                    .text(),
+                say(keys::EDITOR_DID_YOU_MEAN).name("name", &likely).text(),
             );
             let onclick = self.callback(move |controls, _: MouseEvent| {
                 if let Ok(text) =
@@ -314,6 +295,32 @@ impl Controls {
             </div>
         }
     }
+}
+
+/// The first field that brokers ignore, and the first pin for a group that does not exist.
+fn unknown_names(check: &AssignmentCheck) -> Vec<String> {
+    let warning = |key, name: &str, likely: Option<&str>, count: usize| {
+        let suggestion =
+            likely.map(|likely| say(keys::EDITOR_DID_YOU_MEAN).name("name", likely).text());
+        let warning = say(key)
+            .name("name", name)
+            .count("others", count - 1)
+            .text();
+        format!("{warning} {}", suggestion.unwrap_or_default())
+    };
+    let (fields, groups) = (&check.unknown_fields, &check.unknown_groups);
+    let field = fields
+        .first()
+        .map(|(path, likely)| warning(keys::EDITOR_UNKNOWN_FIELD, path, *likely, fields.len()));
+    let group = groups.first().map(|(id, likely)| {
+        warning(
+            keys::EDITOR_UNKNOWN_GROUP,
+            id,
+            likely.as_deref(),
+            groups.len(),
+        )
+    });
+    field.into_iter().chain(group).collect()
 }
 
 fn located(note: &Note) -> String {

@@ -1,7 +1,6 @@
 //! The text in the `assignment.json` editor: the user's draft, or else the file on the volume.
 
 use std::rc::Rc;
-use std::sync::Arc;
 
 use orrery::base::json::{JsonError, Pos};
 use orrery::cluster::ASSIGNMENT;
@@ -33,8 +32,6 @@ pub struct AssignmentText {
     pub notes: Same<Vec<Note>>,
     pub pins: Rc<Vec<PinLocation>>,
     pub check: Rc<Result<AssignmentCheck, JsonError>>,
-    /// The groups among the check's moves that would have no running coordinator.
-    pub unavailable: Rc<Vec<Arc<str>>>,
     /// The file on the volume, indented if it is valid.
     pub file: Same<String>,
     draft: UseStateHandle<Option<Same<String>>>,
@@ -65,17 +62,7 @@ pub fn use_assignment_text(document: &Document) -> AssignmentText {
     let check = use_memo((text.clone(), SameArc(run.scene().clone())), |(text, _)| {
         document.check_assignment(text)
     });
-    let has_moves = matches!(&*check, Ok(check) if check.moves > 0);
-    let unavailable = use_memo((text.clone(), SameArc(run.scene().clone())), |(text, _)| {
-        let groups = run.scene().groups.iter().map(|group| &group.id);
-        cluster
-            .filter(|_| has_moves)
-            .map_or_else(Vec::new, |cluster| {
-                inspect::groups_losing_coordinator(cluster, &document.rules(), text, groups)
-            })
-    });
     AssignmentText {
-        unavailable,
         text,
         notes,
         pins,

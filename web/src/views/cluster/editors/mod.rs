@@ -6,6 +6,7 @@ mod code;
 mod diff;
 mod draft;
 mod groups;
+mod preview;
 mod rules;
 mod topics;
 

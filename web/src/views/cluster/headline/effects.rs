@@ -91,6 +91,7 @@ pub fn offsets_warning(outcome: &Outcome) -> Option<String> {
 pub fn offsets_kept(flavor: Flavor, rules: Rules, outcome: &Outcome) -> Option<String> {
     match flavor {
         Flavor::Kafka => Some(t(keys::HEADLINE_OFFSETS_KAFKA)),
+        Flavor::Kaas if outcome.effects.has_no_offsets => Some(t(keys::HEADLINE_OFFSETS_NONE)),
         Flavor::Kaas => (outcome.effects.offsets_at_risk.as_ref()?.is_empty()
             && outcome.effects.offsets_overwritten.is_empty()
             && rules == Rules::default())

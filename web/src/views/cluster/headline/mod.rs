@@ -2,25 +2,31 @@
 
 mod effects;
 mod protocol;
+mod ranked;
 mod text;
 
-use orrery::session::{Difference, Outcome, Systems};
+use orrery::session::{Difference, Outcome, Ranking, Systems};
 use yew::prelude::*;
 
 pub use self::protocol::failure;
-pub use self::text::{caption, forecast, system_summary};
+pub use self::ranked::Ranked;
+pub use self::text::{action_title, caption, forecast, system_summary};
 use super::selection::SelectionChange;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::tables::OpenedTables;
+use crate::widgets::same::Same;
 
-#[derive(PartialEq, Properties)]
+#[derive(Clone, PartialEq, Properties)]
 pub struct HeadlineProps {
     pub document: Document,
     /// The group whose figure is shown.
     pub group: Option<std::sync::Arc<str>>,
     /// Of the last action in the first shown system.
     pub outcome: Option<Outcome>,
+    /// Of the compared variations.
+    #[prop_or_default]
+    pub ranking: Option<Same<Ranking>>,
     pub on_action: Callback<DocumentAction>,
     pub on_select: Callback<SelectionChange>,
     pub on_tour: Callback<()>,
@@ -31,6 +37,10 @@ pub struct HeadlineProps {
 pub fn Headline(props: &HeadlineProps) -> Html {
     let document = &props.document;
     let (title, details) = match &props.outcome {
+        _ if let Some(ranking) = &props.ranking => (
+            tell(&ranking.headline),
+            text::sentences(ranking.details.iter().map(|detail| Some(tell(detail)))).into(),
+        ),
         _ if let Some(opened) = document.tables()
             && !document.can_undo() =>
         {
@@ -61,12 +71,26 @@ pub fn Headline(props: &HeadlineProps) -> Html {
         }
         Some(outcome) => (text::title(outcome), explanation(props, outcome)),
     };
+    let details = phase_explanation(document).map_or(details, Html::from);
     html! {
         <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={document.is_playing().to_string()}>
             <h1>{ title }</h1>
             <p class="lead">{ details }</p>
         </div>
     }
+}
+
+/// What happens in the present phase, until the action is over.
+fn phase_explanation(document: &Document) -> Option<String> {
+    let phase = document
+        .phases()
+        .get(document.phase_index()?)
+        .filter(|_| document.is_within_phases())?;
+    Some(super::phases::in_system(
+        document,
+        phase,
+        tell(&phase.explanation()?),
+    ))
 }
 
 /// The title and details for Kafka's tables before the first edit.

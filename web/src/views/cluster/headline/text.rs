@@ -52,12 +52,17 @@ pub fn forecast(outcome: &Outcome) -> String {
         .text()
 }
 
-/// The action in the past tense, after those that it overlaps.
-pub fn action(outcome: &Outcome) -> String {
-    let last = match outcome.skipped {
+/// The action in the past tense, unless it was skipped.
+pub fn action_title(outcome: &Outcome) -> String {
+    match outcome.skipped {
         Some(_) => action_label(&outcome.action),
         None => past_tense(&outcome.action, outcome),
-    };
+    }
+}
+
+/// The same after the actions that it overlaps.
+pub fn action(outcome: &Outcome) -> String {
+    let last = action_title(outcome);
     let (sentence, first) = match outcome.earlier.as_slice() {
         [] => return last,
         [first] => (say(keys::HEADLINE_TWO_ACTIONS).arg("second", last), first),

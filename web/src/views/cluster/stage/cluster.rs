@@ -66,9 +66,10 @@ pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFigure
     };
     // All runs draw the route of the same group.
     let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
-    let notable = use_memo(own.run.shared_scene(), |_| {
-        ClusterState::of_run(&own.run).notable_group().cloned()
-    });
+    let notable = use_memo(
+        (own.run.shared_scene(), own.run.phase_group().cloned()),
+        |_| ClusterState::of_run(&own.run).notable_group().cloned(),
+    );
     let exists = |id: &Arc<str>| own.run.scene().group(id).is_some();
     let group = (*pointed)
         .clone()
@@ -299,7 +300,15 @@ impl Parts<'_> {
             Subject::OpenGroup(id) => {
                 let (label, id) = (
                     say(keys::CLUSTER_OPEN_GROUP)
-                        .arg("group", names::clipped(id, 14))
+                        .arg(
+                            "group",
+                            names::clipped(
+                                id,
+                                usize::try_from(area.width / 8 - 8)
+                                    .unwrap_or_default()
+                                    .max(14),
+                            ),
+                        )
                         .text(),
                     id.clone(),
                 );

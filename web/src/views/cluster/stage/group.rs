@@ -1,4 +1,4 @@
-//! One group's figure above its ownership chart. Runs side by side have a chart each.
+//! One group's figure above its ownership chart or its records. Runs side by side have a chart each.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -7,6 +7,7 @@ use orrery::analysis::ownership::{Observed, Ownership, Workload};
 use orrery::assignment::Health;
 use orrery::figure::chart::{self, Track};
 use orrery::figure::group::{self, GroupOptions, GroupState};
+use orrery::figure::records::{self, RecordOptions};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::session::Edit;
 use orrery::view::inspect;
@@ -77,6 +78,7 @@ pub fn GroupFigures(
             let observed = observed.as_ref().map(|observed| &*observed.0);
             only.as_ref().map(|run| {
                 GroupState::observed(run.simulation().clone(), run.events(), group, observed)
+                    .in_phase_of(run)
             })
         },
     ));
@@ -111,7 +113,9 @@ pub fn GroupFigures(
             if let Some((figure, run)) = Option::as_ref(&upper).zip(only) {
                 <GroupFigure figure={figure.clone()} {run} group={group.clone()} on_action={&stage.on_action} />
             }
-            if has_history {
+            if has_history && stage.options.records {
+                <Records {histories} frame={Frame { height: frame.height - used, ..*frame }} now={time} />
+            } else if has_history {
                 <OwnershipChart {histories} frame={Frame { height: frame.height - used, ..*frame }} {workload} {now} on_action={&stage.on_action} />
             } else {
                 <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
@@ -191,6 +195,41 @@ fn GroupFigure(
         }
         _ => None,
     })
+}
+
+#[derive(PartialEq, Properties)]
+struct RecordsProps {
+    histories: Same<Vec<(String, Arc<Ownership>)>>,
+    frame: Frame,
+    now: u64,
+}
+
+#[component]
+fn Records(
+    RecordsProps {
+        histories,
+        frame,
+        now,
+    }: &RecordsProps,
+) -> Html {
+    let frame = Frame {
+        height: frame.height / histories.len().max(1) as i32,
+        ..*frame
+    };
+    let draw = |(title, ownership): &(String, Arc<Ownership>)| {
+        let title = (histories.len() > 1).then_some(title.as_str());
+        let drawn = records::draw(
+            ownership,
+            RecordOptions {
+                frame,
+                now: *now,
+                title,
+                parts: None,
+            },
+        );
+        figure::drawing(&Same::new(drawn), &|_, _| None)
+    };
+    histories.iter().map(draw).collect()
 }
 
 #[derive(PartialEq, Properties)]

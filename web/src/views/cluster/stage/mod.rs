@@ -93,7 +93,7 @@ pub fn coordinator_name(coordinator: Option<&str>) -> String {
     coordinator.map_or_else(|| t(keys::CLUSTER_NO_COORDINATOR), names::shown)
 }
 
-/// A run that compares equal until its simulation or scene changes.
+/// A run that compares equal until its simulation, scene or phase changes.
 #[derive(Clone)]
 pub struct RunState(Run);
 
@@ -112,6 +112,7 @@ impl PartialEq for RunState {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(self.simulation(), other.simulation())
             && Arc::ptr_eq(self.scene(), other.scene())
+            && self.phase().map(std::ptr::from_ref) == other.phase().map(std::ptr::from_ref)
     }
 }
 

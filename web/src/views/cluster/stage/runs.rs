@@ -79,11 +79,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         &stage.document,
         stage.selected.groups.first().map(|id| &**id),
     );
-    let variations = match comparison {
-        Comparison::Protocols => document.protocol_variations(group),
-        Comparison::Membership => document.membership_variations(group),
-        _ => Vec::new(),
-    };
+    let variations = comparison.variations(document, group);
     let title = match (comparison, variations.first()) {
         (_, Some(own)) => tell(&own.title()),
         (Comparison::Rules, _) => t(keys::CLUSTER_RUN_VARIANT),

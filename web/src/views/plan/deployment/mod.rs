@@ -170,8 +170,8 @@ fn open_button(
 ) -> Html {
     let (scenario, workload) = (outcome.scenario.clone(), comparison.deployment.workload);
     let route = group_route(&Route::default(), GROUP)
-        .after(Setting::Produced(workload.produced).into())
-        .after(Setting::Processed(workload.processed).into());
+        .after(Setting::Produced(Some(workload.produced)).into())
+        .after(Setting::Processed(Some(workload.processed)).into());
     let onclick = filter_map(on_open, move |_: MouseEvent| {
         let document = Document::of_text(&scenario).map_err(notice::error).ok()?;
         Some(Open {

@@ -62,7 +62,7 @@ fn table(plan: &Plan) -> String {
         true => (*broker).to_owned(),
         false => format!("{broker} ({})", t(keys::PLAN_UNLISTED)),
     });
-    let row = |label: String, metrics: [String; 4], load: &[Load], reason: String| {
+    let row = |label: String, metrics: [String; 5], load: &[Load], reason: String| {
         let loads = brokers
             .iter()
             .map(|(id, _)| id)
@@ -86,11 +86,11 @@ fn table(plan: &Plan) -> String {
     for (index, step) in plan.steps.iter().enumerate() {
         out += &row(
             steps::step_label(index, step),
-            steps::metrics(step.moved.len() as u64, &step.bill),
+            steps::metrics(step.moved.len() as u64, step.unserved, &step.bill),
             &step.load,
             steps::explanation(step),
         );
     }
-    let totals = steps::metrics(plan.moves.into(), &plan.bill);
+    let totals = steps::metrics(plan.moves.into(), plan.unserved(), &plan.bill);
     out + &table_row([t(keys::PLAN_TOTAL)].into_iter().chain(totals))
 }

@@ -15,9 +15,10 @@ use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
 use crate::widgets::ui;
 
-pub const METRICS: [Key; 4] = [
+pub const METRICS: [Key; 5] = [
     keys::PLAN_MOVES,
     keys::PLAN_REBALANCES,
+    keys::PLAN_UNSERVED_COLUMN,
     keys::PLAN_ERRORS,
     keys::PLAN_UNCONSUMED,
 ];
@@ -47,17 +48,17 @@ pub fn StepTable(props: &ForecastProps) -> Html {
                     }</tr>
                 </thead>
                 <tbody>
-                    <tr><th scope="row">{ t(keys::PLAN_START) }</th><td colspan="4" />{ load_cells(&plan.load) }</tr>
+                    <tr><th scope="row">{ t(keys::PLAN_START) }</th><td colspan={METRICS.len().to_string()} />{ load_cells(&plan.load) }</tr>
                     for (index, step) in plan.steps.iter().enumerate() {
                         <tr>
                             <th scope="row">{ step_label(index, step) }</th>
-                            { metric_cells(step.moved.len() as u64, &step.bill) }
+                            { metric_cells(step.moved.len() as u64, step.unserved, &step.bill) }
                             { load_cells(&step.load) }
                         </tr>
                         { explanation_row(step, 1 + METRICS.len() + brokers.len()) }
                     }
                 </tbody>
-                <tfoot><tr><th scope="row">{ t(keys::PLAN_TOTAL) }</th>{ metric_cells(plan.moves.into(), &plan.bill) }</tr></tfoot>
+                <tfoot><tr><th scope="row">{ t(keys::PLAN_TOTAL) }</th>{ metric_cells(plan.moves.into(), plan.unserved(), &plan.bill) }</tr></tfoot>
             </table>
             <p class="hint">{ t(keys::PLAN_LOAD_LEGEND) }</p>
         </div>
@@ -78,29 +79,33 @@ fn explanation_row(step: &PlanStep, columns: usize) -> Html {
     html! { if !text.is_empty() { <tr class="plan-causes"><td colspan={columns.to_string()}><p class="hint">{ text }</p></td></tr> } }
 }
 
-fn metric_cells(moves: u64, impact: &Impact) -> Html {
-    html! { for cell in metrics(moves, impact) { <td class="number">{ cell }</td> } }
+fn metric_cells(moves: u64, unserved: u32, impact: &Impact) -> Html {
+    html! { for cell in metrics(moves, unserved, impact) { <td class={classes!("number", (unserved > 0).then_some("error-text"))}>{ cell }</td> } }
 }
 
-/// The values of [`METRICS`].
-pub fn metrics(moves: u64, impact: &Impact) -> [String; 4] {
+/// The values of [`METRICS`]. A plan does not know how long an outage lasts, and so not what it costs.
+pub fn metrics(moves: u64, unserved: u32, impact: &Impact) -> [String; 5] {
     let errors = impact.refusals.iter().map(|errors| errors.count).sum();
-    let unconsumed = match (impact.unmeasured_rebalances, impact.unowned_seconds) {
-        (0, seconds) => grouped(seconds),
-        (_, 0) => t(keys::PLAN_UNKNOWN),
-        (_, seconds) => format!("≥ {}", grouped(seconds)),
+    let amount = |count, is_complete: bool| match (count, is_complete) {
+        (_, true) => grouped(count),
+        (0, false) => t(keys::PLAN_UNKNOWN),
+        (_, false) => format!("≥ {}", grouped(count)),
     };
     [
         grouped(moves),
         grouped(impact.rebalances.into()),
-        grouped(errors),
-        unconsumed,
+        grouped(unserved.into()),
+        amount(errors, unserved == 0),
+        amount(
+            impact.unowned_seconds,
+            unserved == 0 && impact.unmeasured_rebalances == 0,
+        ),
     ]
 }
 
 fn groups_on(load: &[Load], broker: &str) -> u32 {
     load.iter()
-        .find(|load| *load.broker == *broker)
+        .find(|load| *load.broker == *broker && load.is_alive)
         .map_or(0, Load::groups)
 }
 
@@ -122,12 +127,18 @@ pub fn brokers(plan: &Plan) -> Vec<(&str, bool)> {
     brokers
 }
 
-/// The number of a broker's groups, or a dash if it has none and can take none.
+/// The number of a broker's groups. Out of service, it is in brackets, or a dash for none.
 pub fn load_text(load: &[Load], broker: &str) -> String {
     load.iter()
         .find(|load| *load.broker == *broker)
         .filter(|load| load.is_alive || load.groups() > 0)
-        .map_or_else(|| "–".to_owned(), |load| grouped(load.groups().into()))
+        .map_or_else(
+            || "–".to_owned(),
+            |load| match load.is_alive {
+                true => grouped(load.groups().into()),
+                false => format!("({})", grouped(load.groups().into())),
+            },
+        )
 }
 
 #[derive(PartialEq, Properties)]

@@ -4,6 +4,7 @@ mod details;
 mod diagram;
 mod form;
 mod sequence;
+mod states;
 
 use std::sync::Arc;
 
@@ -17,6 +18,7 @@ use super::tabs::{TabProps, setter};
 use crate::app::messages::{keys, t, tell};
 use crate::app::notice;
 use crate::platform::browser;
+use crate::views::cluster::stage::RunState;
 use crate::widgets::same::Same;
 
 /// The state of the request form.
@@ -116,6 +118,8 @@ pub fn Requests(props: &RequestsProps) -> Html {
                 <details::Details tab={tab.clone()} exchange={traffic.exchanges[index].clone()} on_close={on_open.reform(|()| None)} />
             } else if is_open {
                 <form::RequestForm tab={tab.clone()} {draft} {on_draft} on_close={show_form.reform(|()| false)} />
+            } else if let Some(group) = tab.group() {
+                <states::States run={RunState::new(tab.run())} group={group.clone()} />
             }
         </div>
     }

@@ -1,0 +1,112 @@
+//! The time to take over a partition at which a ranking of runs turns.
+
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+
+use crate::keys;
+
+/// The unconsumed time grows about linearly with that time, so a few probes find the turn.
+const PROBES_MS: [u32; 3] = [0, 100, 1_000];
+
+/// The result of [`find_turn`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Turn {
+    /// From about this many ms for each partition, the run `above` beats the run `below`.
+    At {
+        /// The time, rounded to two significant digits.
+        assign_ms: u32,
+        /// The index of the best run if taking over a partition is free.
+        below: usize,
+        /// The index of the run that overtakes it first.
+        above: usize,
+    },
+    /// No run overtakes the best one up to this many ms for each partition.
+    NotUpTo(u32),
+    /// Fewer than two runs recover.
+    Unknown,
+}
+
+impl Turn {
+    /// A headline followed by the turn. `assumed_ms` is the time on which the headline rests, and
+    /// `name` names the run with an index.
+    #[must_use]
+    pub fn after(
+        self,
+        headline: Message,
+        assumed_ms: u32,
+        name: impl Fn(usize) -> Option<Message>,
+    ) -> Message {
+        let message = match self {
+            Self::At {
+                assign_ms,
+                below,
+                above,
+            } => Message::new(keys::DEPLOYMENT_TURN)
+                .with("ms", assign_ms)
+                .with("below", Vec::from_iter(name(below)))
+                .with("above", Vec::from_iter(name(above))),
+            Self::NotUpTo(ms) => Message::new(keys::DEPLOYMENT_NO_TURN).with("ms", ms),
+            Self::Unknown => return headline,
+        };
+        message
+            .with("headline", vec![headline])
+            .with("assumed", assumed_ms)
+    }
+}
+
+/// Interpolates between probes. `measure` returns each run's median unconsumed time for a time per
+/// partition, or `None` for a run that does not recover.
+///
+/// # Errors
+/// The first error of `measure`.
+pub async fn find_turn<E>(
+    mut measure: impl AsyncFnMut(u32) -> Result<Vec<Option<Millis>>, E>,
+) -> Result<Turn, E> {
+    let [mut low, probes @ ..] = PROBES_MS;
+    let (mut before, mut turn) = (measure(low).await?, Turn::Unknown);
+    for high in probes {
+        if before.iter().flatten().count() < 2 {
+            break;
+        }
+        let after = measure(high).await?;
+        let runs = before.iter().zip(&after).enumerate();
+        let mut runs = Vec::from_iter(
+            runs.filter_map(|(index, (before, after))| Some(((*before)?, (*after)?, index))),
+        );
+        runs.sort();
+        let Some((&(least, grown, below), others @ [_, ..])) = runs.split_first() else {
+            break;
+        };
+        if before.iter().flatten().any(|other| *other < least) {
+            // The best run no longer recovers, at a time that no line can tell.
+            break;
+        }
+        let crossings =
+            others
+                .iter()
+                .filter(|(_, after, _)| *after < grown)
+                .map(|&(before, after, index)| {
+                    let (lead, loss) = (before - least, grown - after);
+                    (
+                        u64::from(low) + u64::from(high - low) * lead / (lead + loss),
+                        index,
+                    )
+                });
+        if let Some((ms, above)) = crossings.min() {
+            return Ok(Turn::At {
+                assign_ms: rounded(ms),
+                below,
+                above,
+            });
+        }
+        (low, before, turn) = (high, after, Turn::NotUpTo(high));
+    }
+    Ok(turn)
+}
+
+fn rounded(ms: u64) -> u32 {
+    let unit = if ms < 100 { 1 } else { 10 };
+    u32::try_from((ms + unit / 2) / unit * unit)
+        .unwrap_or(u32::MAX)
+        .max(1)
+}

@@ -1,0 +1,112 @@
+//! What the group figure brings out or holds back: the present phase, and the parts that a step shows.
+
+use std::sync::Arc;
+
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::protocol::group::GroupState as State;
+use orrery_scenario::walkthrough::Part;
+use orrery_session::{Phase, PhaseKind, Run, Trigger};
+
+use super::GroupState;
+use super::state::Source;
+use crate::Parts;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Focus {
+    parts: Option<Vec<Part>>,
+    /// The present phase, if it is about this group's members.
+    pub(super) phase: Option<Phase>,
+    /// The consumer whose request is the next phase.
+    pub(super) next_sender: Option<Arc<str>>,
+    /// Whether the group's next state is a later phase of this millisecond.
+    pub(super) is_state_imminent: bool,
+}
+
+impl GroupState {
+    /// Brings out the phase that a run is in. The state must be that of the run's position.
+    #[must_use]
+    pub fn in_phase_of(mut self, run: &Run) -> Self {
+        let Source::Simulated(_, group) = &self.source else {
+            return self;
+        };
+        let phase = run
+            .phase()
+            .filter(|phase| phase.is_about_members && phase.group.as_ref() == Some(group));
+        let Some(phase) = phase else {
+            return self;
+        };
+        self.focus.phase = Some(phase.clone());
+        if let Some(Trigger::Request { client, .. }) = run
+            .imminent(PhaseKind::Request)
+            .and_then(|next| next.trigger.as_ref())
+        {
+            self.focus.next_sender.clone_from(client);
+        }
+        // The run may have taken the transition in the same frame.
+        let next = run
+            .imminent(PhaseKind::State)
+            .and_then(|next| next.event.as_ref());
+        let events = run.events();
+        let taken = next.and_then(|next| {
+            let simultaneous = events
+                .iter()
+                .enumerate()
+                .rev()
+                .take_while(|(_, event)| event.at == next.at);
+            simultaneous.filter(|(_, event)| *event == next).last()
+        });
+        if let Some((
+            index,
+            Event {
+                what: EventKind::StateChanged { from, .. },
+                ..
+            },
+        )) = taken
+        {
+            let earlier = events.get(..index).unwrap_or_default();
+            (self.states, self.trigger) = last_transition(earlier, group, Some(*from));
+            self.focus.is_state_imminent = true;
+        }
+        self
+    }
+
+    /// Leaves out the optional parts that are not among these.
+    #[must_use]
+    pub fn showing(mut self, parts: Option<&[Part]>) -> Self {
+        self.focus.parts = parts.map(<[Part]>::to_vec);
+        self
+    }
+
+    pub(super) fn shows(&self, part: Part) -> bool {
+        Parts(self.focus.parts.as_deref()).has(part)
+    }
+}
+
+/// The states before and after the transition that led to `current`, and its cause. A deleted group is Dead.
+pub(super) fn last_transition(
+    events: &[Event],
+    group: &str,
+    current: Option<State>,
+) -> ([Option<State>; 2], Option<Trigger>) {
+    let own = events
+        .iter()
+        .enumerate()
+        .rev()
+        .filter(|(_, event)| event.group.as_deref() == Some(group));
+    for (index, event) in own {
+        let states = match event.what {
+            EventKind::StateChanged { from, to, .. } if Some(to) == current => {
+                [Some(from), current]
+            }
+            _ if current.is_none() && event.deletes_group() => {
+                [Some(State::Empty), Some(State::Dead)]
+            }
+            EventKind::StateChanged { .. }
+            | EventKind::GroupCreated
+            | EventKind::GroupLoaded { .. } => break,
+            _ => continue,
+        };
+        return (states, Trigger::of(events, index));
+    }
+    ([None, current], None)
+}

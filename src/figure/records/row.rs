@@ -1,0 +1,415 @@
+//! One partition of the records figure.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_analysis::ownership::{Ownership, Read, Records, Row};
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_scenario::walkthrough::Part;
+
+use super::{PADDING, cells};
+use crate::draw::{Area, Colour, Line, Pattern, Shape, Text, px, slots};
+use crate::{Figure, Frame, Parts, Subject, keys};
+
+/// The height of a line of labels.
+const LANE: i32 = 27;
+/// From this width on, the partition's name and the end offset are beside the records.
+const WIDE: i32 = 800;
+
+pub(super) struct RecordRow<'a> {
+    pub(super) frame: Frame,
+    pub(super) parts: Parts<'a>,
+    pub(super) ownership: &'a Ownership,
+    pub(super) colours: &'a [Arc<str>],
+    pub(super) row: &'a Row,
+    pub(super) records: &'a Records,
+    pub(super) is_large: bool,
+}
+
+/// The cells of a row, and what has been drawn and said so far.
+struct Canvas {
+    cells: Vec<Range<u64>>,
+    left: i32,
+    pitch: i32,
+    /// The middle of the next line of labels.
+    y: i32,
+    figure: Figure,
+    sentences: Vec<String>,
+}
+
+impl Canvas {
+    /// The left edge of an offset's cell.
+    fn x(&self, offset: u64) -> i32 {
+        self.left + px(self.cells.partition_point(|cell| cell.start < offset)) * self.pitch
+    }
+
+    fn is_in_view(&self, offsets: &Range<u64>) -> bool {
+        self.cells
+            .first()
+            .is_some_and(|first| offsets.end > first.start)
+    }
+
+    /// A line over the offsets, whose ends point `towards` the records.
+    fn bracket(&mut self, offsets: &Range<u64>, y: i32, towards: i32, colour: Colour) {
+        let (from, to) = (self.x(offsets.start), self.x(offsets.end) - 4);
+        let line = Line::elbow((from, y + towards), y, (to, y + towards));
+        self.figure.add(line.style(colour, 2).shape());
+    }
+}
+
+impl RecordRow<'_> {
+    pub(super) fn draw(&self, top: i32) -> Figure {
+        let (width, is_wide) = (self.frame.width, self.frame.width >= WIDE);
+        let name = Text::name(&self.row.partition.topic)
+            .size(self.size())
+            .bold();
+        let number = Message::new(keys::FIGURE_PARTITION)
+            .with("partition", self.row.partition.partition.to_string());
+        let number = Text::new(self.frame.say(number))
+            .size(self.size() - 1)
+            .dim();
+        let left = PADDING
+            + if is_wide {
+                (name.safe_width() + 12).clamp(100, 220)
+            } else {
+                0
+            };
+        let digits = Text::new(self.records.end.to_string())
+            .size(self.size())
+            .bold()
+            .safe_width();
+        let pitch = (digits + 12).max(if self.is_large && is_wide { 60 } else { 40 });
+        let room = width - left - PADDING - if is_wide { 190 } else { 0 };
+        let mut canvas = Canvas {
+            cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
+            left,
+            pitch,
+            y: top + LANE / 2,
+            figure: Figure::default(),
+            sentences: vec![format!("{} {}", name.plain(), number.plain())],
+        };
+        let name = name.fit(if is_wide {
+            left - PADDING - 8
+        } else {
+            width / 2
+        });
+        if !is_wide {
+            canvas
+                .figure
+                .add(number.clone().at(PADDING + name.safe_width() + 6, canvas.y));
+            canvas.figure.add(name.clone().at(PADDING, canvas.y));
+            canvas.y += LANE - 4;
+        }
+        if self.parts.has(Part::Consumers) {
+            self.earlier_reader(&mut canvas);
+            self.faults(&mut canvas);
+        }
+        let cells = Area::new(
+            left,
+            canvas.y - 6,
+            room,
+            if self.is_large { 56 } else { 38 },
+        );
+        if is_wide {
+            canvas.figure.add(name.at(PADDING, cells.centre_y() - 9));
+            canvas.figure.add(number.at(PADDING, cells.centre_y() + 10));
+        }
+        self.cells(&mut canvas, cells);
+        canvas.y = cells.bottom() + LANE / 2 + 5;
+        self.offsets(&mut canvas, cells, is_wide);
+        let area = Area::new(0, top, width, canvas.y - LANE / 2 - top);
+        Figure {
+            subject: Subject::Picture,
+            area,
+            description: canvas.sentences.join(", "),
+            ..canvas.figure
+        }
+    }
+
+    const fn size(&self) -> i32 {
+        if self.is_large && self.frame.width >= WIDE {
+            16
+        } else {
+            14
+        }
+    }
+
+    fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
+        let text = self.frame.say(message);
+        canvas.sentences.push(text.clone());
+        Text::new(text)
+            .size(self.size())
+            .wrap(self.frame.width - 2 * PADDING, 1)
+    }
+
+    /// Keeps a label that starts at `x` within the figure.
+    fn within(&self, x: i32, width: i32) -> i32 {
+        x.min(self.frame.width - PADDING - width).max(PADDING)
+    }
+
+    fn consumer(&self, read: &Read) -> (String, usize) {
+        let id = self.ownership.consumers.get(read.consumer);
+        let colour = self.colours.iter().position(|own| Some(own) == id);
+        (
+            id.map(|id| shown(id)).unwrap_or_default(),
+            colour.unwrap_or_default(),
+        )
+    }
+
+    /// The last consumer that no longer has the partition.
+    fn earlier_reader(&self, canvas: &mut Canvas) {
+        let is_shown = |read: &&Read| {
+            !read.is_current && !read.offsets.is_empty() && canvas.is_in_view(&read.offsets)
+        };
+        let Some(read) = self.records.reads.iter().rfind(is_shown) else {
+            return;
+        };
+        let (name, colour) = self.consumer(read);
+        let message = Message::new(keys::RECORDS_PROCESSED)
+            .with("consumer", name)
+            .with("offset", (read.offsets.end - 1).to_string());
+        let text = self
+            .text(canvas, message)
+            .bold()
+            .colour(Colour::owner_line(colour));
+        let x = self.within(
+            (canvas.x(read.offsets.end) - text.width() - 4).max(canvas.left),
+            text.safe_width(),
+        );
+        canvas.figure.add(text.at(x, canvas.y));
+        canvas.bracket(&read.offsets, canvas.y + 12, 6, Colour::owner_line(colour));
+        canvas.y += LANE + 4;
+    }
+
+    /// The last repeated and the last skipped records.
+    fn faults(&self, canvas: &mut Canvas) {
+        let both: [(Key, _); 2] = [
+            (keys::RECORDS_TWICE, self.records.repeated()),
+            (keys::RECORDS_SKIPPED, self.records.skipped()),
+        ];
+        for (key, ranges) in both {
+            if let Some(range) = ranges.last().filter(|range| canvas.is_in_view(range)) {
+                let text = self
+                    .text(
+                        canvas,
+                        Message::new(key).with("count", range.end - range.start),
+                    )
+                    .bold();
+                let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
+                let x = self.within(middle - text.width() / 2, text.safe_width());
+                canvas
+                    .figure
+                    .add(text.colour(Colour::ERROR).at(x, canvas.y));
+                canvas.bracket(range, canvas.y + 12, 6, Colour::ERROR_LINE);
+                canvas.y += LANE + 2;
+            }
+        }
+    }
+
+    fn cells(&self, canvas: &mut Canvas, row: Area) {
+        let skipped = self.records.skipped();
+        for cell in canvas.cells.clone() {
+            let area = Area::new(canvas.x(cell.start), row.y, canvas.pitch - 4, row.height);
+            let reads = self
+                .records
+                .reads
+                .iter()
+                .filter(|_| self.parts.has(Part::Consumers));
+            let colours = Vec::from_iter(
+                reads
+                    .filter(|read| read.offsets.contains(&cell.start))
+                    .map(|read| self.consumer(read).1),
+            );
+            let is_skipped = skipped.iter().any(|range| range.contains(&cell.start));
+            canvas
+                .figure
+                .shapes
+                .extend(paint(area, &colours, is_skipped));
+            let label = if cell.end - cell.start == 1 {
+                cell.start.to_string()
+            } else {
+                "…".to_owned()
+            };
+            let label = Text::new(label)
+                .size(self.size())
+                .bold_if(colours.len() > 1 || is_skipped)
+                .centred();
+            canvas
+                .figure
+                .add(label.at(area.centre_x(), area.centre_y()));
+        }
+        let next = Area::new(
+            canvas.x(self.records.end),
+            row.y,
+            canvas.pitch - 4,
+            row.height,
+        );
+        canvas
+            .figure
+            .add(Shape::rect(next, 5).stroke(Colour::OUTLINE, 1).dashed());
+    }
+
+    /// The end offset, the positions, the committed offset and the lag.
+    fn offsets(&self, canvas: &mut Canvas, cells: Area, is_wide: bool) {
+        let (records, beside) = (self.records, canvas.x(self.records.end) + canvas.pitch + 4);
+        let has_end = self.parts.has(Part::Lag);
+        let readers = records
+            .reads
+            .iter()
+            .filter(|read| read.is_current && self.parts.has(Part::Consumers));
+        let readers = Vec::from_iter(readers.take(2));
+        let is_beside = is_wide
+            && !has_end
+            && !self.parts.has(Part::Commits)
+            && matches!(*readers, [only] if only.offsets.end == records.end);
+        if is_wide && !is_beside {
+            let end = match has_end {
+                true => Message::new(keys::RECORDS_END).with("offset", records.end.to_string()),
+                false => keys::RECORDS_NEXT.into(),
+            };
+            let text = self.text(canvas, end).dim();
+            canvas.figure.add(text.at(beside, cells.centre_y()));
+        }
+        let line = canvas.figure.shapes.len();
+        for read in readers {
+            self.reader(canvas, read, cells, is_beside.then_some(beside));
+        }
+        if self.parts.has(Part::Commits) {
+            self.committed(canvas, cells, line);
+        }
+        if let Some(committed) = records.committed.filter(|_| has_end) {
+            let lag = Message::new(keys::RECORDS_LAG)
+                .with("lag", records.backlog().lag)
+                .with("end", records.end.to_string())
+                .with("committed", committed.to_string())
+                .with("form", if is_wide { "long" } else { "short" });
+            let text = self.text(canvas, lag).dim();
+            if committed < records.end {
+                canvas.bracket(&(committed..records.end), canvas.y - 8, -5, Colour::OUTLINE);
+            }
+            let x = canvas.x(committed).midpoint(canvas.x(records.end)) - text.width() / 2;
+            canvas.figure.add(
+                text.clone()
+                    .at(self.within(x, text.safe_width()), canvas.y + 4),
+            );
+            canvas.y += LANE;
+        }
+    }
+
+    /// A tag at a consumer's position, below the records unless it has a place `beside` them.
+    fn reader(&self, canvas: &mut Canvas, read: &Read, cells: Area, beside: Option<i32>) {
+        let (name, colour) = self.consumer(read);
+        let message = match self.parts.has(Part::Commits) || self.is_large {
+            true => {
+                Message::new(keys::RECORDS_POSITION).with("offset", read.offsets.end.to_string())
+            }
+            false => Message::new(keys::RECORDS_READER),
+        };
+        let text = self.text(canvas, message.with("consumer", name)).bold();
+        let (x, width, line) = (
+            canvas.x(read.offsets.end),
+            text.safe_width() + 10,
+            Colour::owner_line(colour),
+        );
+        let middle = beside.map_or(canvas.y + 4, |_| cells.centre_y());
+        let tag = Area::new(
+            self.within(beside.unwrap_or(x), width),
+            middle - 12,
+            width,
+            24,
+        );
+        if beside.is_none() {
+            let centre = x + canvas.pitch / 2 - 2;
+            canvas.figure.shapes.extend(
+                Line::straight((centre, tag.y), (centre, cells.bottom() + 1))
+                    .style(line, 2)
+                    .arrow("position"),
+            );
+            let from = canvas.x(read.offsets.start);
+            if self.records.reads.len() > 1
+                && canvas.is_in_view(&(0..read.offsets.start + 1))
+                && from + 12 < tag.x
+            {
+                canvas.figure.shapes.extend(
+                    Line::straight((from, middle), (tag.x - 2, middle))
+                        .style(line, 2)
+                        .arrow("resumed"),
+                );
+            }
+            canvas.y += LANE + 6;
+        }
+        canvas.figure.add(
+            Shape::rect(tag, 8)
+                .fill(Colour::owner(colour))
+                .stroke(line, 1),
+        );
+        canvas.figure.add(text.centred().at(tag.centre_x(), middle));
+    }
+
+    /// Its line goes before the shape with the index `below`, so that it passes behind the tags.
+    fn committed(&self, canvas: &mut Canvas, cells: Area, below: usize) {
+        let (key, offset, colour) = match (self.records.committed, self.records.lost) {
+            (Some(offset), _) => (keys::RECORDS_COMMITTED, offset, Colour::INK),
+            (None, Some(offset)) => (keys::RECORDS_LOST, offset, Colour::ERROR),
+            (None, None) => {
+                let text = self.text(canvas, keys::RECORDS_NO_COMMIT.into()).dim();
+                canvas.figure.add(text.at(canvas.left, canvas.y));
+                canvas.y += LANE;
+                return;
+            }
+        };
+        let text = self
+            .text(canvas, Message::new(key).with("offset", offset.to_string()))
+            .bold()
+            .colour(colour);
+        let x = canvas.x(offset) - 2;
+        let line = Line::straight((x, cells.y - 5), (x, canvas.y + 9)).style(colour, 3);
+        canvas.figure.shapes.insert(
+            below,
+            line.dashed_if(self.records.committed.is_none())
+                .shape()
+                .class("committed"),
+        );
+        canvas
+            .figure
+            .add(match x - text.safe_width() - 8 >= PADDING {
+                true => text.right().at(x - 8, canvas.y),
+                false => text
+                    .clone()
+                    .at(self.within(x + 8, text.safe_width()), canvas.y),
+            });
+        canvas.y += LANE;
+    }
+}
+
+/// A record has the colour of each consumer that has processed it.
+fn paint(area: Area, colours: &[usize], is_skipped: bool) -> Vec<Shape> {
+    let cell = Shape::rect(area, 5);
+    match *colours {
+        [] if is_skipped => {
+            let ground = Area::new(area.x + 2, area.centre_y() - 9, area.width - 4, 18);
+            let hatched = cell
+                .pattern(Pattern::Unconsumed)
+                .stroke(Colour::ERROR_LINE, 2)
+                .dashed();
+            vec![
+                hatched.class("skipped"),
+                Shape::rect(ground, 3).fill(Colour::SURFACE),
+            ]
+        }
+        [] => vec![cell.fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1)],
+        [only] => vec![
+            cell.fill(Colour::owner(only))
+                .stroke(Colour::owner_line(only), 1),
+        ],
+        [first, .., last] => {
+            let half = format!("M{} 2V{}H2z", area.width - 2, area.height - 2);
+            vec![
+                cell.clone().fill(Colour::owner(first)),
+                Shape::icon((area.x, area.y), half).fill(Colour::owner(last)),
+                cell.stroke(Colour::ERROR_LINE, 3).class("repeated"),
+            ]
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! The name and the explanation of each phase.
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_model::protocol::event::EventKind;
+
+use super::{Phase, PhaseKind, Trigger};
+use crate::{Session, keys};
+
+impl Session {
+    /// The name of one of [`Session::phases`], in a few words. Once reached, the phase that moves
+    /// groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
+    #[must_use]
+    pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
+        let title = phase.message(keys::PHASE_TITLE)?;
+        let moves = |other: &&Phase| {
+            other.flavor == phase.flavor
+                && matches!(other.kind, PhaseKind::Load | PhaseKind::Leaders)
+        };
+        let latest = self
+            .phases()
+            .iter()
+            .filter(moves)
+            .rfind(|other| other.position <= self.position);
+        Some(match latest == Some(phase) {
+            true => Message::new(keys::PHASE_MOVES)
+                .with("title", vec![title])
+                .with("count", u64_of(self.run(phase.flavor?)?.scene().moved)),
+            false => title,
+        })
+    }
+}
+
+impl Phase {
+    /// A sentence or two on what happens and why. `None` for the action.
+    #[must_use]
+    pub fn explanation(&self) -> Option<Message> {
+        self.message(keys::PHASE_TEXT)
+    }
+
+    fn message(&self, key: Key) -> Option<Message> {
+        let (event, flavor) = self.event.as_ref().zip(self.flavor)?;
+        let (state, version) = match event.what {
+            EventKind::StateChanged { to, .. } => (to.as_str(), 0),
+            EventKind::Recomputed { version } | EventKind::AssignmentApplied { version, .. } => {
+                ("", version)
+            }
+            _ => ("", 0),
+        };
+        let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
+        Some(
+            Message::new(key)
+                .with("kind", <&str>::from(self.kind))
+                .with("system", flavor.as_str())
+                .with("state", state)
+                .with("version", version.to_string())
+                .with(
+                    "trigger",
+                    Vec::from_iter(self.trigger.as_ref().map(Trigger::label)),
+                )
+                .with("broker", name(event.broker.as_deref()))
+                .with("group", name(event.group.as_deref()))
+                .with("consumer", name(event.client.as_deref())),
+        )
+    }
+}

@@ -1,0 +1,201 @@
+//! Which variation of a group's consumers is interrupted least, over several phases of their timers.
+
+use std::collections::BTreeSet;
+
+use orrery_analysis::deployment::find_turn;
+use orrery_analysis::ownership::Ownership;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration::seconds;
+use orrery_model::base::json::Json;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_scenario::value::{text_of, with};
+use orrery_scenario::{Flavor, Variation};
+use serde_json::json;
+
+use super::action::is_start;
+use super::job::Destination;
+use super::script::EditHistory;
+use super::variation::varied;
+use super::{Action, Change, Job, Session, SessionError};
+use crate::keys;
+
+/// How much later the actions start. The delays cover the heartbeat intervals of both protocols.
+const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
+
+/// The result of [`Session::rank`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ranking {
+    /// The best variation, and the time to take over a partition at which that changes.
+    pub headline: Message,
+    /// The range of each variation, and what the comparison leaves out.
+    pub details: Vec<Message>,
+    /// The least, the median and the greatest unconsumed time of each variation, summed over the
+    /// partitions. `None` if a partition is left without a consumer.
+    pub unconsumed_ms: Vec<Option<[Millis; 3]>>,
+}
+
+impl Session {
+    /// Runs the actions to their end under each variation, with one group's consumers. `finish` completes a job.
+    ///
+    /// # Errors
+    /// The first error of `finish`.
+    pub async fn rank<E>(
+        &self,
+        group: &str,
+        variations: &[Variation],
+        mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
+    ) -> Result<Ranking, E> {
+        let mut measure = async |assign_ms| {
+            let mut all = Vec::new();
+            for variation in variations {
+                let mut times = Vec::new();
+                for delay in DELAYS_MS {
+                    let run = finish(self.trial(group, *variation, delay, assign_ms)).await?;
+                    times.push(run.unconsumed_ms(group));
+                }
+                all.push(spread(times));
+            }
+            Ok(all)
+        };
+        let own_ms = self
+            .first_settings(Some(group))
+            .map_or(0, |settings| settings.assign_ms);
+        let unconsumed_ms = measure(None).await?;
+        let turn = find_turn(async |ms| {
+            let times = if ms == own_ms {
+                unconsumed_ms.clone()
+            } else {
+                measure(Some(ms)).await?
+            };
+            Ok(Vec::from_iter(
+                times.iter().map(|own| own.map(|[_, median, _]| median)),
+            ))
+        })
+        .await?;
+        let name = |index: usize| variations.get(index).map(|variation| variation.title());
+        let headline = Message::new(keys::RANKING_HEADLINE).with("group", shown(group));
+        let headline = match best(&unconsumed_ms).and_then(name) {
+            Some(best) => headline.with("result", "best").with("best", vec![best]),
+            None if unconsumed_ms.iter().all(Option::is_none) => {
+                headline.with("result", "none").with("best", "")
+            }
+            None => headline.with("result", "tie").with("best", ""),
+        };
+        let lacks_protocol = self.primary().flavor() == Flavor::Kaas
+            && matches!(variations, [Variation::Protocol(_), ..]);
+        let ranges = variations
+            .iter()
+            .zip(&unconsumed_ms)
+            .map(|(variation, times)| range(*variation, *times));
+        let method = Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len()));
+        let details = [method]
+            .into_iter()
+            .chain(ranges)
+            .chain(lacks_protocol.then(|| keys::RANKING_NO_KIP848.into()));
+        Ok(Ranking {
+            headline: turn.after(headline, own_ms, name),
+            details: details.collect(),
+            unconsumed_ms,
+        })
+    }
+
+    /// The session without the consumers of other groups, and with a delay after the group's start.
+    fn trial(
+        &self,
+        group: &str,
+        variation: Variation,
+        delay: Millis,
+        assign_ms: Option<u32>,
+    ) -> Result<Job, SessionError> {
+        let is_own = |step: &Json| text_of(step, "group") == Some(group);
+        let starts = self
+            .actions()
+            .iter()
+            .flat_map(|action| &action.steps)
+            .filter(|step| is_start(step));
+        let (own, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_own(step));
+        let [own, others] = [own, others].map(|steps| {
+            BTreeSet::from_iter(steps.into_iter().filter_map(|step| text_of(step, "id")))
+        });
+        let is_kept = |step: &&Json| {
+            step.get("client").is_none()
+                || text_of(step, "id").is_none_or(|id| own.contains(id) || !others.contains(id))
+        };
+        let vary = |step: &Json| match assign_ms.filter(|_| is_start(step)) {
+            Some(ms) => with(varied(step, variation), "assignMs", json!(ms).into()),
+            None => varied(step, variation),
+        };
+        let first = self.actions().iter().position(|action| {
+            action
+                .steps
+                .iter()
+                .any(|step| is_start(step) && is_own(step))
+        });
+        let mut history = EditHistory::clone(&self.history);
+        for (index, action) in self.actions().iter().enumerate().rev() {
+            let steps = Vec::from_iter(action.steps.iter().filter(is_kept).map(vary));
+            let at = action.at
+                + if Some(index) > first && action.at > 0 {
+                    delay
+                } else {
+                    0
+                };
+            let actions = vec![Action::new(at, &steps, action.is_edit)];
+            history
+                .changes
+                .push((Change::Replace { index, actions }, self.end() + delay));
+        }
+        Ok(Job::new(
+            history,
+            self.primary().flavor().into(),
+            None,
+            Destination::END,
+        )?
+        .settling(true))
+    }
+
+    fn unconsumed_ms(&self, group: &str) -> Option<Millis> {
+        let run = self.primary();
+        (run.unconsumed_partitions(group) == 0)
+            .then(|| Ownership::of(run.playback(), group).unconsumed_ms())
+    }
+}
+
+fn spread(times: Vec<Option<Millis>>) -> Option<[Millis; 3]> {
+    let mut times: Vec<_> = times.into_iter().collect::<Option<_>>()?;
+    times.sort();
+    Some([
+        *times.first()?,
+        *times.get(times.len() / 2)?,
+        *times.last()?,
+    ])
+}
+
+/// The variation whose range, in whole seconds, lies wholly below the others.
+fn best(all: &[Option<[Millis; 3]>]) -> Option<usize> {
+    let ranges = || {
+        all.iter()
+            .enumerate()
+            .filter_map(|(index, times)| Some((index, (*times)?.map(seconds))))
+    };
+    let (best, [.., high]) = ranges().min_by_key(|(_, times)| *times)?;
+    ranges()
+        .all(|(index, [low, ..])| index == best || low > high)
+        .then_some(best)
+}
+
+fn range(variation: Variation, times: Option<[Millis; 3]>) -> Message {
+    let [low, _, high] = times.unwrap_or_default().map(seconds);
+    let form = match times {
+        None => "unrecovered",
+        Some(_) if low == high => "exact",
+        Some(_) => "range",
+    };
+    Message::new(keys::RANKING_RANGE)
+        .with("name", vec![variation.title()])
+        .with("form", form)
+        .with("low", low)
+        .with("high", high)
+}
