@@ -24,6 +24,9 @@ use crate::keys;
 /// How much later the actions start. The delays cover the heartbeat intervals of both protocols.
 const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
 
+/// Two heartbeat intervals of the consumer protocol.
+const RECOVERY_MS: Millis = 10_000;
+
 /// The result of [`Session::rank`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ranking {
@@ -133,6 +136,19 @@ impl Session {
                 .iter()
                 .any(|step| is_start(step) && is_own(step))
         });
+        // Settling does not wait for a rebalance listener, of which there may be two rounds.
+        let partitions: u32 = self
+            .primary()
+            .playback
+            .last_state()
+            .cluster()
+            .partition_counts()
+            .values()
+            .sum();
+        let end = self.end()
+            + delay
+            + 2 * Millis::from(assign_ms.unwrap_or_default()) * Millis::from(partitions)
+            + RECOVERY_MS;
         let mut history = EditHistory::clone(&self.history);
         for (index, action) in self.actions().iter().enumerate().rev() {
             let steps = Vec::from_iter(action.steps.iter().filter(is_kept).map(vary));
@@ -145,7 +161,7 @@ impl Session {
             let actions = vec![Action::new(at, &steps, action.is_edit)];
             history
                 .changes
-                .push((Change::Replace { index, actions }, self.end() + delay));
+                .push((Change::Replace { index, actions }, end));
         }
         Ok(Job::new(
             history,

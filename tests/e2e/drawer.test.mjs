@@ -20,6 +20,7 @@ import {
   button,
   choose,
   clipboard,
+  command,
   idle,
   openPage,
   openScenario,
@@ -190,7 +191,7 @@ test("a broker that has not loaded the assignment lists a moved group until its 
 
 test("a pending timer leads to its deadline", async (t) => {
   const page = await openPage(t, { path: "/#group=search" });
-  await choose(page, "Step", "Back to before this action");
+  await command(page, "Previous action");
   await showTab(page, "Timers");
   await drawer(page).getByText("No timers pending.").waitFor();
   await page.getByRole("slider", { name: "Time" }).fill("1000");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { kill, position, scenario, settled, showTab } from "./support/drawer.mjs";
-import { button, choose, idle, openPage, openScenario } from "./support/page.mjs";
+import { button, choose, command, idle, openPage, openScenario } from "./support/page.mjs";
 
 test("an action plays to its settled state, and Pause stops inside it", async (t) => {
   const page = await openPage(t, { context: { reducedMotion: "no-preference" } });
@@ -36,29 +36,29 @@ test("with reduced motion an action jumps to its end, and Play replays it until 
   assert.equal(await position(page), end);
 });
 
-test("the Step menu, the keys and the slider move through time", async (t) => {
+test("the commands, the keys and the slider move through time", async (t) => {
   const page = await openPage(t);
   await kill(page, "kaas-1");
-  await choose(page, "Step", "Back to before this action");
+  await command(page, "Previous action");
   assert.equal(await position(page), "00:10.000, Add 10 groups");
   await button(page, "Kill kaas-1").waitFor();
-  await choose(page, "Step", "Next completed rebalance");
+  await command(page, "Next completed rebalance");
   assert.equal(await position(page), "00:15.100, Kill kaas-1");
-  await button(page, "Step back").click();
+  await command(page, "Previous completed rebalance");
   assert.equal(await position(page), "00:03.000, Add 10 groups");
   const slider = page.getByRole("slider", { name: "Time" });
   for (const [key, expected] of [
-    [".", "00:15.100, Kill kaas-1"],
-    ["[", "00:12.000, Kill kaas-1"],
-    ["[", "00:00.000, Initial state"],
+    [".", "00:10.000, Kill kaas-1"],
+    [".", "00:12.000, Kill kaas-1"],
+    [",", "00:10.000, Kill kaas-1"],
     ["]", "00:12.000, Kill kaas-1"],
-    [",", "00:03.000, Add 10 groups"],
+    ["[", "00:00.000, Initial state"],
   ]) {
     await slider.press(key);
     assert.equal(await position(page), expected, key);
   }
-  await slider.fill("7500");
-  assert.equal(await page.getByRole("timer").innerText(), "00:07.5");
+  await slider.fill("9500");
+  assert.equal(await page.getByRole("timer").innerText(), "00:09.5");
   await slider.press("ArrowRight");
   assert.equal(await position(page), "00:10.000, Kill kaas-1");
 });
@@ -66,7 +66,8 @@ test("the Step menu, the keys and the slider move through time", async (t) => {
 test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
   const page = await openPage(t);
   assert.ok(await button(page, "Undo").isDisabled());
-  await choose(page, "Step", "Wait 10 s");
+  await showTab(page, "Timers");
+  await button(page, "Wait 10 s").click();
   await idle(page);
   for (const [name, time] of [
     ["Undo", "00:10.0"],

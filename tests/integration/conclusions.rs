@@ -156,3 +156,14 @@ fn the_headline_is_the_worst_problem_and_the_summary_has_the_counts() {
         assert!(first.starts_with(counts), "{first}");
     }
 }
+
+#[test]
+fn a_go_is_not_plain_while_a_broker_is_down() {
+    let changes =
+        serde_json::from_str::<Vec<Change>>(r#"[{"down": ["kaas-1"]}, {"restart": ["kaas-0"]}]"#)
+            .unwrap();
+    let verdict = plan(&start("healthy"), &changes, &PlanOptions::default())
+        .unwrap()
+        .verdict;
+    assert_decides(&verdict, Decision::Go, "Go with care: 1 broker is down");
+}

@@ -52,7 +52,7 @@ fn static_members_cost_exactly_their_downtime() {
     }
     assert_eq!(
         comparison.headline.text(),
-        "All three protocols leave 168 partition-seconds unconsumed."
+        "All three protocols leave 168 partition-seconds unconsumed. That assumes 0 ms to take over a partition; the lead does not change up to 1,000 ms."
     );
 }
 
@@ -250,6 +250,7 @@ fn the_named_protocols_lie_wholly_below_the_others() {
     ] {
         let comparison = compared(options);
         let headline = comparison.headline.text();
+        let (headline, _turn) = headline.split_once(" That assumes").unwrap();
         let (named, others): (Vec<_>, Vec<_>) = comparison
             .outcomes
             .iter()
@@ -272,4 +273,37 @@ fn a_listener_that_outlasts_the_poll_interval_never_recovers() {
             .iter()
             .all(|warning| warning.text().contains("max.poll.interval.ms"))
     );
+}
+
+#[test]
+fn the_ranking_really_turns_around_the_named_time() {
+    for options in [r#""consumers": 6"#, r#""consumers": 3, "partitions": 60"#] {
+        let comparison = compared(&format!("{{{options}}}"));
+        let turn = comparison.turn.unwrap();
+        assert_eq!(turn.below.as_str(), "eager");
+        assert!(
+            comparison
+                .headline
+                .text()
+                .contains(&format!("from about {} ms", turn.assign_ms))
+        );
+        let lead = |assign_ms: u32| {
+            let other = compared(&format!(r#"{{{options}, "assignMs": {assign_ms}}}"#));
+            assert_eq!(other.turn, Some(turn));
+            let median = |protocol| {
+                other
+                    .outcomes
+                    .iter()
+                    .find(|own| own.protocol == protocol)
+                    .unwrap()
+                    .unconsumed_ms
+            };
+            median(turn.below) < median(turn.above)
+        };
+        assert_eq!(
+            [lead(turn.assign_ms / 2), lead(turn.assign_ms * 2)],
+            [true, false],
+            "{turn:?}"
+        );
+    }
 }

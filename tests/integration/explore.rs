@@ -198,3 +198,25 @@ const ASYMMETRIC_VARIANTS: [&str; 4] = [
     "`firstEntry` `rendezvous`",
     "`ownershipCheck` `explicit-everywhere`",
 ];
+
+#[test]
+fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
+    let mut rules = Rules::default();
+    rules.set("sweep", "owned").unwrap();
+    let bounds = Bounds {
+        brokers: 3,
+        groups: 2,
+        depth: 4,
+        states: u32::MAX,
+    };
+    let broken = |report: &Report| {
+        report
+            .verdicts
+            .iter()
+            .filter(|verdict| !verdict.steps.is_empty())
+            .count()
+    };
+    let (shallow, exhaustive) = (search(bounds, rules), search(bounds.exhaustive(), rules));
+    assert!(exhaustive.is_complete && broken(&shallow) < broken(&exhaustive));
+    assert!(broken(&shallow.including(exhaustive.clone())) >= broken(&exhaustive));
+}

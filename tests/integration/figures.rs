@@ -41,7 +41,7 @@ fn rule(rule: &str, variant: &str) -> Edit {
     }
 }
 
-fn draw(session: &Session, group: &str) -> Figure {
+pub fn draw(session: &Session, group: &str) -> Figure {
     let run = session.primary();
     cluster::draw(
         &ClusterState::of_run(run),
@@ -52,7 +52,7 @@ fn draw(session: &Session, group: &str) -> Figure {
     )
 }
 
-fn elements(figure: &Figure) -> Vec<Element> {
+pub fn elements(figure: &Figure) -> Vec<Element> {
     figure
         .all_shapes()
         .iter()
@@ -60,12 +60,12 @@ fn elements(figure: &Figure) -> Vec<Element> {
         .collect()
 }
 
-fn count(figure: &Figure, class: &str) -> usize {
+pub fn count(figure: &Figure, class: &str) -> usize {
     let has_class = |element: &&Element| element.attributes.contains(&("class", class.to_owned()));
     elements(figure).iter().filter(has_class).count()
 }
 
-fn texts(figure: &Figure) -> Vec<String> {
+pub fn texts(figure: &Figure) -> Vec<String> {
     let text = |element: &Element| {
         element
             .children
@@ -76,7 +76,7 @@ fn texts(figure: &Figure) -> Vec<String> {
 }
 
 #[track_caller]
-fn assert_says(figure: &Figure, expected: &[&str]) {
+pub fn assert_says(figure: &Figure, expected: &[&str]) {
     let texts = texts(figure);
     for text in expected {
         assert!(
@@ -95,8 +95,7 @@ fn a_crash_draws_the_fallback_a_trail_per_group_and_the_new_version() {
             "2,150,836,393 mod 3 = 1",
             "kaas-1 is dead",
             "Fallback: 1 mod 2 alive = 1, kaas-2",
-            "wrote v2",
-            "loaded v2",
+            "assignment.json v2, 6 pins",
         ],
     );
     assert_eq!(
@@ -112,13 +111,24 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         broker: Some("kaas-2".into()),
     }]);
     let figure = draw(&pinned, "search");
-    assert_says(&figure, &["Yes, to kaas-2", "The hash selects kaas-1"]);
+    assert_says(
+        &figure,
+        &[
+            "The pin changed",
+            "no pin",
+            "pinned to kaas-2",
+            "2,150,836,393 mod 3 = 1",
+        ],
+    );
     assert_eq!(
         ["route-pin", "route-overridden", "route-hash"].map(|class| count(&figure, class)),
         [1, 1, 0]
     );
     let lost = draw(&edited(&pinned, [Edit::Kill("kaas-2".into())]), "search");
-    assert_says(&lost, &["No: its pin to kaas-2 was removed"]);
+    assert_says(
+        &lost,
+        &["The pin was removed", "pinned to kaas-2", "no pin"],
+    );
 }
 
 #[test]
@@ -143,15 +153,9 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
             .filter(|text| *text == note)
             .count()
     };
-    assert_eq!(notes(&example([drain.clone()]), "swept"), 4);
-    // The legend names it once more.
-    assert_eq!(
-        notes(
-            &example([rule("sweep", "none"), drain.clone()]),
-            "stale copy"
-        ),
-        5
-    );
+    assert_eq!(notes(&example([drain.clone()]), "to kaas-2"), 4);
+    let unswept = example([rule("sweep", "none"), drain.clone()]);
+    assert_eq!(notes(&unswept, "in memory, to kaas-2"), 4);
     let late = example([
         Edit::SetManual(true),
         drain,
@@ -270,7 +274,7 @@ fn a_variation_follows_the_clock_of_its_session() {
 }
 
 #[test]
-fn many_brokers_and_groups_merge_their_trails_into_counted_flows() {
+fn many_brokers_and_groups_count_their_arrivals_by_origin() {
     let groups = (0..200)
         .map(|number| format!("app-{number}").into())
         .collect();
@@ -283,14 +287,18 @@ fn many_brokers_and_groups_merge_their_trails_into_counted_flows() {
         Edit::Kill("kaas-7".into()),
     ]);
     let (figure, moved) = (draw(&session, "app-1"), session.primary().scene().moved);
-    let counts = elements(&figure)
-        .into_iter()
-        .filter(|element| element.attributes.contains(&("class", "flow-count".into())));
+    let arrivals = |text: &String| {
+        text.strip_suffix(" from kaas-7")?
+            .rsplit(' ')
+            .next()?
+            .parse::<usize>()
+            .ok()
+    };
     assert_eq!(
-        counts
-            .map(|element| element.text.parse::<usize>().unwrap())
-            .sum::<usize>(),
-        moved
+        texts(&figure).iter().filter_map(arrivals).sum::<usize>(),
+        moved,
+        "{:?}",
+        texts(&figure)
     );
     assert!(
         moved > 5 && count(&figure, "trail") == 0 && figure.area.height < 560,

@@ -1,5 +1,7 @@
 //! Whether to go ahead with a restart, and why.
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
@@ -62,13 +64,14 @@ pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active, restarts:
     Decided::new(harm, coverage(plan, missing), go(plan, plan.moves > 0))
 }
 
-/// The reason for a go. It is not plain if a broker is out of service before the first step.
+/// The reason for a go. It is not plain if a broker is out of service before or after the steps.
 pub(super) fn go(plan: &Plan, can_lose_offsets: bool) -> Message {
-    let down = plan
+    let loads = plan
         .load
         .iter()
-        .filter(|load| load.is_listed && !load.is_alive)
-        .count();
+        .chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
+    let down = loads.filter(|load| load.is_listed && !load.is_alive);
+    let down = BTreeSet::from_iter(down.map(|load| &load.broker)).len();
     match (down, can_lose_offsets) {
         (0, false) => keys::PLAN_GO.into(),
         (0, true) => keys::PLAN_GO_WITH_MOVES.into(),

@@ -47,6 +47,7 @@ pub struct Chart {
     pub figure: Figure,
     axis: Axis,
     plots: Vec<(Area, Track)>,
+    lag_height: i32,
 }
 
 impl Track {
@@ -128,6 +129,7 @@ impl Chart {
             figure: Figure::default(),
             axis: Axis::new(start, end, left, frame.width - left - 14),
             plots: Vec::new(),
+            lag_height: LAG_HEIGHT,
         }
     }
 
@@ -151,6 +153,14 @@ impl Chart {
         let each = (frame.height - y - 48) / px(tracks.len()).max(1) - 6;
         let room = each - brackets - LAG_HEIGHT - if has_column { 18 } else { 42 };
         let rows_height = rows::height(rows, room, tracks.len() == 1);
+        // With a row or two, the lag is the subject.
+        let lag_height = LAG_HEIGHT
+            + if rows <= 2 {
+                (room - rows_height).clamp(0, 4 * LAG_HEIGHT)
+            } else {
+                0
+            };
+        self.lag_height = lag_height;
         let (mut marks, mut sentences) = (vec![Mark::Unconsumed, Mark::Unprocessed], Vec::new());
         for (index, track) in tracks.iter().enumerate() {
             let mut content = Figure::default();
@@ -162,7 +172,7 @@ impl Chart {
                 false => (summary::line(frame, track, index, y, &mut content), 0),
             };
             let plot = Area::new(self.axis.left, top + brackets, self.axis.width, rows_height);
-            let lag_area = Area::new(plot.x, plot.bottom() + 4, plot.width, LAG_HEIGHT);
+            let lag_area = Area::new(plot.x, plot.bottom() + 4, plot.width, lag_height);
             let bottom = (lag_area.bottom() + 6).max(least);
             self.figure
                 .add(Shape::panel(Area::new(0, y, frame.width, bottom - y)));
@@ -275,7 +285,12 @@ impl Chart {
                 } else {
                     x - 6 - text.width()
                 };
-                let ground = Area::new(left - 3, plot.bottom() - LAG_HEIGHT, text.width() + 4, 16);
+                let ground = Area::new(
+                    left - 3,
+                    plot.bottom() - self.lag_height,
+                    text.width() + 4,
+                    16,
+                );
                 figure.add(Shape::rect(ground, 3).fill(Colour::SURFACE));
                 figure.add(text.at(left, ground.centre_y()));
             }

@@ -61,7 +61,11 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
     };
     let (label, direction) = match phase {
         PhaseKind::Action => written().or_else(loaded),
-        PhaseKind::Election | PhaseKind::Write => written(),
+        PhaseKind::Write if broker.controller => {
+            let version = state.written_file()?.assignment().assignment_version;
+            Some((versioned(keys::FIGURE_WRITES, version), Direction::Writes))
+        }
+        PhaseKind::Election => written(),
         PhaseKind::Load => loaded(),
         PhaseKind::Notice if broker.controller => noticed(context),
         PhaseKind::Loss | PhaseKind::Offsets => return offsets(context, broker),

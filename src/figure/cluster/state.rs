@@ -165,9 +165,29 @@ impl<'a> ClusterState<'a> {
         matches!(self.system(), Some(System::Kafka(_)))
     }
 
+    /// The version that the present phase writes. The state may be that of the moment before.
+    pub(super) fn written_file(&self) -> Option<&'a View> {
+        let phase = self
+            .run?
+            .phase()
+            .filter(|phase| phase.kind == PhaseKind::Write)?;
+        let changes = self.run?.playback().assignments().iter();
+        let mut files = changes
+            .filter(|change| change.at == phase.at)
+            .filter_map(|change| change.file.as_deref());
+        let written = &phase.event.as_ref()?.what;
+        files.find(|file| {
+            *written
+                == EventKind::Recomputed {
+                    version: file.assignment().assignment_version,
+                }
+        })
+    }
+
     /// The content of `assignment.json`.
     pub(super) fn file(&self) -> Option<&'a View> {
         match self.source {
+            _ if let Some(written) = self.written_file() => Some(written),
             Source::Simulation(simulation, _) => simulation
                 .system()
                 .kaas()

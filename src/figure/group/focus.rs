@@ -58,7 +58,7 @@ impl GroupState {
         if let Some((
             index,
             Event {
-                what: EventKind::StateChanged { from, .. },
+                what: EventKind::StateChanged { from, to, .. },
                 ..
             },
         )) = taken
@@ -66,6 +66,12 @@ impl GroupState {
             let earlier = events.get(..index).unwrap_or_default();
             (self.states, self.trigger) = last_transition(earlier, group, Some(*from));
             self.focus.is_state_imminent = true;
+            if *to == State::CompletingRebalance {
+                self.generation = self.generation.map(|generation| generation - 1);
+                self.members
+                    .iter_mut()
+                    .for_each(|member| member.is_leader = false);
+            }
         }
         self
     }

@@ -10,7 +10,7 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
 use self::row::RecordRow;
-use crate::draw::{Area, Shape, Text};
+use crate::draw::{Area, Shape, Text, px};
 use crate::group::sort_for_colours;
 use crate::legend::legend;
 use crate::{Figure, Frame, Mark, Parts, Subject, keys};
@@ -50,7 +50,8 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let rows = shown_rows(ownership, options.now);
     let mut colours = ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let is_large = rows.len() == 1 && frame.height >= 300;
+    let is_large =
+        frame.height >= px(rows.len()) * if parts.has(Part::Commits) { 300 } else { 120 };
     for (row, records) in &rows {
         let row = RecordRow {
             frame,

@@ -79,7 +79,7 @@ impl RecordRow<'_> {
             .size(self.size())
             .bold()
             .safe_width();
-        let pitch = (digits + 12).max(if self.is_large && is_wide { 60 } else { 40 });
+        let pitch = (digits + 12).max(if self.is_large && is_wide { 48 } else { 40 });
         let room = width - left - PADDING - if is_wide { 190 } else { 0 };
         let mut canvas = Canvas {
             cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
@@ -300,7 +300,7 @@ impl RecordRow<'_> {
     /// A tag at a consumer's position, below the records unless it has a place `beside` them.
     fn reader(&self, canvas: &mut Canvas, read: &Read, cells: Area, beside: Option<i32>) {
         let (name, colour) = self.consumer(read);
-        let message = match self.parts.has(Part::Commits) || self.is_large {
+        let message = match self.parts.has(Part::Commits) || self.ownership.rows.len() == 1 {
             true => {
                 Message::new(keys::RECORDS_POSITION).with("offset", read.offsets.end.to_string())
             }

@@ -161,6 +161,8 @@ impl Placer<'_> {
                 PhaseKind::Notice | PhaseKind::Timer => {
                     self.stop_after(frame + 1).saturating_sub(1)
                 }
+                // Brokers load a version in the frame that writes it.
+                PhaseKind::Write if limit == frame => self.stop_after(frame + 1).saturating_sub(1),
                 // These have one state or message of several in their millisecond.
                 PhaseKind::Request | PhaseKind::Heartbeat | PhaseKind::Revoke | PhaseKind::Loss => {
                     self.stop_after(frame + 1)

@@ -121,3 +121,11 @@ export async function copyLink(page, bar = page.getByRole("banner")) {
   await button(page, "Dismiss").click();
   return link;
 }
+
+/** Runs a command of the palette. */
+export async function command(page, name) {
+  await page.keyboard.press("Control+k");
+  await page.getByRole("dialog", { name: "All commands" }).waitFor();
+  await page.keyboard.type(name);
+  await page.keyboard.press("Enter");
+}

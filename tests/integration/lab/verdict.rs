@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use bytes::Buf;
+use orrery::analysis::ownership::Consumption;
 use orrery::lab::{Conditions, Fault, GroupReport, Lab, ProblemCode, Status};
+use orrery::session::Follower;
 
 use super::records::{batch, fetch, produce};
 use super::wire::{FLAVORS, Request, join, read_text, responses, start};
@@ -276,4 +278,31 @@ fn a_rolled_instance_has_not_recovered_while_it_still_runs() {
         fixture.lab.report(&Conditions::default()).status,
         Status::Unknown
     );
+}
+
+#[test]
+fn a_member_that_hangs_up_consumes_nothing_while_its_session_lasts() {
+    for flavor in FLAVORS {
+        let mut fixture = Fixture::new(flavor);
+        fixture.heartbeat_for(1);
+        let shown = |lab: &Lab| {
+            let mut follower = Follower::new(&lab.initial_state()).unwrap();
+            follower.receive(&lab.updates(0).unwrap()).unwrap();
+            assert!(follower.advance(u64::MAX).unwrap());
+            let observed = lab.observed("g").unwrap();
+            let is_consumed = matches!(
+                observed.rows[0].spans.last(),
+                Some((_, Consumption::Consumed(_)))
+            );
+            [
+                follower.session().primary().consumers("g")[0].reading,
+                observed.members[0].stopped_at.is_none(),
+                is_consumed,
+            ]
+        };
+        assert_eq!(shown(&fixture.lab), [true; 3]);
+        fixture.lab.disconnect(1);
+        fixture.lab.advance_to(5_000);
+        assert_eq!(shown(&fixture.lab), [false; 3]);
+    }
 }

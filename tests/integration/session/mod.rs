@@ -1,9 +1,12 @@
 //! The editable session behind the page.
 
+mod commits;
 mod consumer_protocol;
 mod editing;
 mod journeys;
+mod phases;
 mod playing;
+mod ranking;
 mod saving;
 
 use std::sync::Arc;

@@ -13,6 +13,7 @@ fn an_action_plays_in_a_few_seconds_with_few_scenes() {
     let stall = consumer("search-1", Command::Pause(Pause::Poll));
     for (edit, expected_scenes) in [(kill("kaas-1"), 2), (stall, 1)] {
         let mut session = begin(&example(), edit);
+        let held = 1_100 * u32::try_from(session.phases().len()).unwrap();
         let mut scenes = Vec::new();
         let mut played = 0;
         while session.is_playing() {
@@ -25,7 +26,7 @@ fn an_action_plays_in_a_few_seconds_with_few_scenes() {
         scenes.dedup_by(|one, other| Arc::ptr_eq(one, other));
         assert_eq!(scenes.len(), expected_scenes);
         assert!(
-            session.is_at_end() && (1_000..=6_000 + FRAME_MS).contains(&played),
+            session.is_at_end() && (held..=held + 2_500 + FRAME_MS).contains(&played),
             "{played}"
         );
     }

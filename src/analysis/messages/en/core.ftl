@@ -470,7 +470,7 @@ plan-go-with-moves = Go: every group has a coordinator after each step, but save
 plan-go-degraded = Go with care: { $count ->
     [one] 1 broker is
    *[other] { $count } brokers are
-} already down or draining, so find out why first. Every group has a coordinator after each step{ $offsets ->
+} down or draining, so there is less to fall back on. Every group has a coordinator after each step{ $offsets ->
     [exposed] , but save the offsets, because a move can lose them.
    *[safe] .
 }

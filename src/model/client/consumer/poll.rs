@@ -33,6 +33,8 @@ impl Consumer {
             return outbox;
         };
         let should_join = self.should_join(now);
+        // An earlier commit does not replace the one before a join.
+        self.pre_join_commit_done &= should_join;
         let joins_now = should_join && !self.awaits_auto_commit();
         if now >= self.heartbeat_at && self.sends_heartbeats() && !joins_now {
             self.heartbeat_at = now + interval(self.settings.heartbeat_interval_ms);

@@ -2,7 +2,7 @@
 
 use orrery::base::names::visible;
 use orrery::figure::{Area, Frame};
-use orrery::scenario::walkthrough::{FigureKind, Step};
+use orrery::scenario::walkthrough::{FigureKind, Part, Step};
 use orrery::walkthrough::{Drawn, ShownStep};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -105,7 +105,13 @@ fn magnified(shown: &ShownStep, room: Frame, runs: &[usize]) -> (f64, Frame, Sam
         (zoom, frame, Same::new(shown.draw(frame, runs)))
     };
     // Runs side by side and the names of requests need their width, and a phone scrolls.
-    let is_wide = runs.len() > 1 || shown.step.figure == FigureKind::Group;
+    let is_wide = runs.len() > 1
+        || (shown.step.figure == FigureKind::Group
+            && shown
+                .step
+                .parts
+                .as_ref()
+                .is_none_or(|parts| parts.contains(&Part::Requests)));
     let zooms = [base * 1.25, base * 1.12, base, base * 0.92, base * 0.85];
     let mut allowed = zooms
         .into_iter()

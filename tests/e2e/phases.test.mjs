@@ -1,0 +1,81 @@
+// An action's phases, the preview of an edit, records and the ranking of protocols.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { PHONE, showTab } from "./support/drawer.mjs";
+import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
+import { assertTexts, brokerCard, groupChip, openAssignment, paste, region } from "./support/panels.mjs";
+
+const strip = (page) => page.getByRole("navigation", { name: "Phases" });
+const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
+
+async function openGroup(page) {
+  await groupChip(page, "billing").dblclick();
+  await button(page, "+ Consumer").click();
+}
+
+test("the phases of a scale-out stay, and each shows its own change", async (t) => {
+  const page = await openPage(t);
+  await button(page, "+ Broker").click();
+  await assertTexts(strip(page).locator("div > button"), [
+    "1 Scaled from 3 to 4 brokers",
+    "2 Controller notices",
+    "3 Controller writes v2",
+    "4 Brokers load v2: 8 moved",
+    "5 Old copies are swept",
+    "6 Consumers rejoin",
+    "7 Offsets are loaded",
+  ]);
+  await button(page, "3 Controller writes v2").click();
+  await page.getByText("No broker has loaded it yet.").waitFor();
+  await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();
+  await button(page, "Next phase").click();
+  await page.getByText("The divisor changed", { exact: true }).waitFor();
+  await groupChip(brokerCard(page, "kaas-3"), "analytics").waitFor();
+  await assertAccessible(page);
+});
+
+test("on a phone, the headline and the phase stay in view above the last broker", async (t) => {
+  const page = await openPage(t, { context: PHONE });
+  await button(page, "Kill kaas-2").click();
+  await page.locator(".cluster-stage .figure-part").last().scrollIntoViewIfNeeded();
+  await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas-2 crashed/ }));
+  await assertInViewport(strip(page).locator("[aria-current]"));
+});
+
+test("the preview of assignment.json is its result, and unknown names are no success", async (t) => {
+  const page = await openPage(t);
+  await openAssignment(page);
+  const brokers = [0, 1, 2, 3].map((id) => ({ id: `kaas-${id}`, health: "alive", lastSeen: "" }));
+  const file = { controllerEpoch: 1, assignmentVersion: 1, generatedAt: "", controller: "kaas-0", partitions: [] };
+  await paste(page, JSON.stringify({ ...file, brokers, consumerGroup: [] }));
+  await page.getByText("Brokers ignore the field $.consumerGroup. Did you mean consumerGroups?").waitFor();
+  const preview = await page.getByText(/^Not applied yet/).innerText();
+  const moves = /moves (\d+) groups/.exec(preview)?.[1];
+  await button(page, "Apply").click();
+  await headline(page, moves ? new RegExp(`: ${moves} of 10 groups moved`) : /no group moved/);
+  await paste(page, JSON.stringify({ ...file, brokers: brokers.slice(0, 3), consumerGroup: [] }));
+  await button(page, "Apply").click();
+  await page.getByText(/^Brokers ignore the field/).waitFor();
+  assert.equal(await page.locator(".editor-status .ok").count(), 0);
+});
+
+test("the state diagram stays beside the sequence diagram, and records replace the chart", async (t) => {
+  const page = await openPage(t);
+  await openGroup(page);
+  await button(page, "Records").click();
+  await page.getByText("committed offset 120").first().waitFor();
+  await button(page, "3 PreparingRebalance").click();
+  await showTab(page, "Requests");
+  await assertInViewport(
+    region(page, "Timeline and events").getByRole("img", { name: /PreparingRebalance.*JoinGroup/ }),
+  );
+});
+
+test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {
+  const page = await openPage(t);
+  await openGroup(page);
+  await choose(page, "Compare", "Rebalance protocols");
+  await headline(page, /That assumes 0 ms to take over a partition: from about \d+ ms, Cooperative beats Eager/);
+  await page.getByText(/kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/).waitFor();
+});
