@@ -1288,6 +1288,8 @@ export interface Explored {
     steps: string[];
     /** A scenario that plays them and fails; null where it holds, or shows for microseconds only. */
     scenario: string | null;
+    /** If it holds in these states: the number of events that break it with one group on at most two brokers, or null. */
+    brokenAfter: number | null;
   }[];
 }
 

@@ -18,9 +18,14 @@ pub fn explore(head: &str, brokers: u32, groups: u32, depth: u32) -> Result<JsVa
         depth,
         states: STATES_MAX,
     };
-    let mut explorer = Explorer::new(bounds, rules).map_err(in_argument("options"))?;
-    explorer.search(STATES_MAX);
-    to_js(&localized(explorer.report()))
+    let search = |bounds| {
+        let mut explorer = Explorer::new(bounds, rules).map_err(in_argument("options"))?;
+        explorer.search(STATES_MAX);
+        Ok::<_, JsValue>(explorer.report())
+    };
+    to_js(&localized(
+        search(bounds)?.noting(&search(bounds.exhaustive())?),
+    ))
 }
 
 /// This many states take about 500 MB.

@@ -137,17 +137,10 @@ impl Session {
                 .any(|step| is_start(step) && is_own(step))
         });
         // Settling does not wait for a rebalance listener, of which there may be two rounds.
-        let partitions: u32 = self
-            .primary()
-            .playback
-            .last_state()
-            .cluster()
-            .partition_counts()
-            .values()
-            .sum();
+        let partitions = u64_of(Ownership::of(self.primary().playback(), group).rows.len());
         let end = self.end()
             + delay
-            + 2 * Millis::from(assign_ms.unwrap_or_default()) * Millis::from(partitions)
+            + 2 * Millis::from(assign_ms.unwrap_or_default()) * partitions
             + RECOVERY_MS;
         let mut history = EditHistory::clone(&self.history);
         for (index, action) in self.actions().iter().enumerate().rev() {

@@ -33,14 +33,17 @@ test("a manual pin, its removal and the restart of the generation are explained"
   await assertInViewport(inspector.getByText("removed its pin to kaas-2 in version 3: that broker was dead."));
 });
 
-test("a draft that pins a group to a dead or unknown broker does not count as a move", async (t) => {
+test("a draft that pins a group to a dead or unknown broker warns that it has no coordinator", async (t) => {
   const page = await openPage(t);
   await kill(page, "kaas-1");
   const editor = await openAssignment(page);
-  for (const broker of ["kass-2", "kaas-1"]) {
+  for (const [broker, moves] of [
+    ["kass-2", "no group"],
+    ["kaas-1", "1 group"],
+  ]) {
     await choose(editor, "Pin a group", "search");
     await page.keyboard.type(broker);
-    await assertInViewport(editor.getByText("moves no group. It leaves search without a coordinator."));
+    await assertInViewport(editor.getByText(`moves ${moves}. It leaves search without a coordinator.`));
     await click(page, "Discard changes");
   }
 });

@@ -53,7 +53,7 @@ test("the diagram shows the selected group's rejoin and folds its heartbeats", a
   await assertInViewport(drawer(page).getByText("kaas-2 CompletingRebalance → Stable"));
   await assertInViewport(
     drawer(page)
-      .getByText(/^\d+ heartbeats$/)
+      .getByText(/^\d+ heartbeats\b/)
       .last(),
   );
   await button(page, "Send a request").click();

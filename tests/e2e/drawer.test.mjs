@@ -18,7 +18,6 @@ import {
   assertAccessible,
   assertInViewport,
   button,
-  choose,
   clipboard,
   command,
   idle,

@@ -71,7 +71,10 @@ test("pointing at a group draws its route, and a crash leaves a trail per group"
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await groupChip(page, "search").focus();
-  assert.match(await route(page).getAttribute("aria-label"), /kaas-1 is dead: Fallback: 1 mod 2 alive = 1, kaas-2/);
+  assert.match(
+    await route(page).getAttribute("aria-label"),
+    /kaas-1 is dead: before, kaas-1 has slot 1; now, Fallback: 1 mod 2 alive = 1, kaas-2/,
+  );
   assert.equal(await page.locator(".trail").count(), 4);
   await assertInViewport(page.getByRole("list", { name: "Legend" }));
 });

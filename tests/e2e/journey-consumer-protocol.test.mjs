@@ -33,7 +33,7 @@ test("kaas rejects a KIP-848 consumer, and Apache Kafka migrates its group and r
   await button(inspector, "Previous state").click();
   await assertState("Reconciling");
   await assertInViewport(inspector.getByText("search-4 · joining"));
-  await assertHeadline("1 group is moving to a new target assignment");
+  await assertHeadline("The coordinator has a target assignment");
   assert.match(
     await assignment.getByRole("row", { name: "search-4" }).innerText(),
     /awaits partitions\s+\d+\s+none\s+\d$/,

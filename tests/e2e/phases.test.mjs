@@ -9,9 +9,10 @@ import { assertTexts, brokerCard, groupChip, openAssignment, paste, region } fro
 const strip = (page) => page.getByRole("navigation", { name: "Phases" });
 const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 
-async function openGroup(page) {
-  await groupChip(page, "billing").dblclick();
+async function withNewConsumer(t) {
+  const page = await openPage(t, { path: "/#group=billing&cluster.figure=group" });
   await button(page, "+ Consumer").click();
+  return page;
 }
 
 test("the phases of a scale-out stay, and each shows its own change", async (t) => {
@@ -22,7 +23,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
     "2 Controller notices",
     "3 Controller writes v2",
     "4 Brokers load v2: 8 moved",
-    "5 Old copies are swept",
+    "5 Stale copies are swept",
     "6 Consumers rejoin",
     "7 Offsets are loaded",
   ]);
@@ -61,8 +62,7 @@ test("the preview of assignment.json is its result, and unknown names are no suc
 });
 
 test("the state diagram stays beside the sequence diagram, and records replace the chart", async (t) => {
-  const page = await openPage(t);
-  await openGroup(page);
+  const page = await withNewConsumer(t);
   await button(page, "Records").click();
   await page.getByText("committed offset 120").first().waitFor();
   await button(page, "3 PreparingRebalance").click();
@@ -73,8 +73,7 @@ test("the state diagram stays beside the sequence diagram, and records replace t
 });
 
 test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {
-  const page = await openPage(t);
-  await openGroup(page);
+  const page = await withNewConsumer(t);
   await choose(page, "Compare", "Rebalance protocols");
   await headline(page, /That assumes 0 ms to take over a partition: from about \d+ ms, Cooperative beats Eager/);
   await page.getByText(/kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/).waitFor();

@@ -65,11 +65,13 @@ async function assertMatchesCommand(page, args) {
   );
   const rows = await page.locator(".plan-steps tbody tr:not(.plan-causes)").allInnerTexts();
   assert.deepEqual(
-    rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 4).map(Number)),
-    steps.map(({ moved, bill }) => [
+    rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 5).map(Number)),
+    steps.map(({ moved, unserved, bill }) => [
       moved.length,
       bill.rebalances,
-      bill.refusals.reduce((sum, { count }) => sum + count, 0),
+      unserved,
+      // The errors of an outage are not known, so the cell is not a number.
+      unserved > 0 ? Number.NaN : bill.refusals.reduce((sum, { count }) => sum + count, 0),
     ]),
   );
 }

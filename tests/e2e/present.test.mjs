@@ -1,7 +1,10 @@
 // Making, editing and sharing one's own walkthrough.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-
+import { pathToFileURL } from "node:url";
+import { temporaryFolder } from "./support/documents.mjs";
 import {
   assertAccessible,
   button,
@@ -21,7 +24,7 @@ import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 const steps = (page) => page.locator(".present-dots button");
 const field = (page, name) => page.locator(".present-editor").getByLabel(name, { exact: true });
 
-test("five steps on a lost pin, with one's own groups, reach a document in at most 15 clicks", async (t) => {
+test("the phases of a lost pin, with one's own groups, reach a document in at most 15 clicks", async (t) => {
   const page = await openPage(t);
   await page.evaluate(() => {
     window.clicks = 0;
@@ -38,21 +41,28 @@ test("five steps on a lost pin, with one's own groups, reach a document in at mo
   await choose(page, "Pin to broker", "Remove pin");
   await idle(page);
   await button(page, "Present").click();
-  await atStep(page, 1);
-  assert.equal(await steps(page).count(), 5);
+  await stepTitle(page).getByText("At the start").waitFor();
   await assertAccessible(page);
-  await goToStep(page, 3);
-  assert.equal(await stepTitle(page).innerText(), "With 5 brokers, every group stays where it is");
-  await goToStep(page, 4);
-  await page
-    .locator(".present-step")
-    .getByText(/^Without its pin, payments is placed by its hash. That leads to kaas-\d/)
-    .waitFor();
-  assert.match(await stepTitle(page).innerText(), /payments.*moved/);
+  const captions = [];
+  for (let step = 2; await button(page, "Next").isVisible(); step++) {
+    await button(page, "Next").press("Enter");
+    await page.getByText(`Step ${step} of`).waitFor();
+    captions.push(await page.locator(".present-step .present-caption").innerText());
+  }
+  for (const caption of [
+    /^Controller writes v2/,
+    /^With 5 brokers, every group stays where it is/,
+    /payments.*moved.*Without its pin, payments is placed by its hash. That leads to kaas-\d/s,
+  ]) {
+    assert.ok(
+      captions.some((text) => caption.test(text)),
+      `${caption} is not in ${captions}`,
+    );
+  }
   const zip = await downloaded(page, () => choose(page, "Share", "Markdown with figures (zip)"));
   assert.deepEqual(
     [...new Set(zip.text.match(/walkthrough\.md|step-\d+\.svg/g))],
-    ["walkthrough.md", ...[1, 2, 3, 4, 5].map((step) => `step-0${step}.svg`)],
+    ["walkthrough.md", ...["opening", ...captions].map((_, index) => `step-${String(index + 1).padStart(2, "0")}.svg`)],
   );
   assert.ok((await page.evaluate(() => window.clicks)) <= 15);
 });
@@ -63,9 +73,11 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await idle(page);
   await button(page, "Present").click();
   await atStep(page, 1);
-  await goToStep(page, 3);
+  assert.equal(await steps(page).count(), 8);
+  await goToStep(page, 8);
   await button(page, "Drop").click();
-  await atStep(page, 2);
+  await atStep(page, 7);
+  await goToStep(page, 2);
   await page.keyboard.press("Control+z");
   await field(page, "Title").fill("<b>{down}</b> is down");
   await field(page, "Compare with").selectOption({ label: "Apache Kafka" });
@@ -77,7 +89,19 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await atStep(reader, 1);
   assert.equal(await stepTitle(reader).innerText(), "<b>kaas-1</b> is down");
   assert.match(await reader.locator(".present-room").innerText(), /Apache Kafka/);
-  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, 2);
+  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, 7);
+});
+
+test("an exported presentation opens on its first step", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await idle(page);
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  await goToStep(page, 8);
+  const file = join(temporaryFolder(t), "talk.html");
+  writeFileSync(file, (await downloaded(page, () => choose(page, "Share", /HTML/))).text);
+  await atStep(await openPage(t, { url: pathToFileURL(file).href }), 1);
 });
 
 test("a volume and its plan are presented", async (t) => {

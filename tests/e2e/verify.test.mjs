@@ -30,23 +30,23 @@ function matrix(page) {
 
 test("every invariant is checked under every variant, and a counterexample is presented", async (t) => {
   const page = await openPage(t, { path: "/#view=verify&verify.depth=2" });
-  await assertInViewport(page.getByRole("heading", { level: 1, name: "kaas breaks 1 of 12 guarantees" }));
+  await assertInViewport(page.getByRole("heading", { level: 1, name: "kaas breaks 2 of 12 guarantees" }));
   await button(page, "Check").waitFor();
   await page.getByRole("combobox", { name: "Steps" }).selectOption("4");
   await button(page, "Check").click();
-  await page.getByText("11 of 12 invariants hold").waitFor();
+  await page.getByText("10 of 12 invariants hold").waitFor();
   await button(page, "Check").waitFor();
   const expected = [
+    "888888.888",
     "222222.222",
     "..........",
     ".112......",
     "...2......",
-    "...2......",
+    "...25.....",
     ".......44.",
     ".....4....",
-    "..........",
     "....3.....",
-    "..........",
+    "....6.....",
     "......1...",
     ".........3",
   ];

@@ -159,11 +159,19 @@ fn the_headline_is_the_worst_problem_and_the_summary_has_the_counts() {
 
 #[test]
 fn a_go_is_not_plain_while_a_broker_is_down() {
-    let changes =
-        serde_json::from_str::<Vec<Change>>(r#"[{"down": ["kaas-1"]}, {"restart": ["kaas-0"]}]"#)
-            .unwrap();
+    let restart = Change::Restart {
+        restart: BrokerSelection::All(AllKeyword::All),
+        how: ShutdownMode::Crash,
+        batch: 1.try_into().unwrap(),
+    };
+    let changes = [
+        Change::Down {
+            down: "kaas-1".into(),
+        },
+        restart,
+    ];
     let verdict = plan(&start("healthy"), &changes, &PlanOptions::default())
         .unwrap()
         .verdict;
-    assert_decides(&verdict, Decision::Go, "Go with care: 1 broker is down");
+    assert_decides(&verdict, Decision::Go, "Go, with 1 broker down");
 }

@@ -52,7 +52,7 @@ fn static_members_cost_exactly_their_downtime() {
     }
     assert_eq!(
         comparison.headline.text(),
-        "All three protocols leave 168 partition-seconds unconsumed. That assumes 0 ms to take over a partition; the lead does not change up to 1,000 ms."
+        "All three protocols leave 168 partition-seconds unconsumed."
     );
 }
 

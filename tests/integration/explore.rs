@@ -218,5 +218,13 @@ fn a_shallow_search_takes_the_deeper_counterexamples_of_an_exhaustive_one() {
     };
     let (shallow, exhaustive) = (search(bounds, rules), search(bounds.exhaustive(), rules));
     assert!(exhaustive.is_complete && broken(&shallow) < broken(&exhaustive));
+    assert!(
+        shallow
+            .clone()
+            .noting(&exhaustive)
+            .verdicts
+            .iter()
+            .any(|verdict| verdict.broken_after > Some(4))
+    );
     assert!(broken(&shallow.including(exhaustive.clone())) >= broken(&exhaustive));
 }

@@ -1,5 +1,7 @@
 //! The time to take over a partition at which a ranking of runs turns.
 
+use std::cmp::Reverse;
+
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
@@ -22,7 +24,7 @@ pub enum Turn {
     },
     /// No run overtakes the best one up to this many ms for each partition.
     NotUpTo(u32),
-    /// Fewer than two runs recover.
+    /// Fewer than two runs recover, or the best ones stay level.
     Unknown,
 }
 
@@ -73,7 +75,8 @@ pub async fn find_turn<E>(
         let mut runs = Vec::from_iter(
             runs.filter_map(|(index, (before, after))| Some(((*before)?, (*after)?, index))),
         );
-        runs.sort();
+        // Of runs that start level, the one that loses most is overtaken at once.
+        runs.sort_by_key(|&(before, after, _)| (before, Reverse(after)));
         let Some((&(least, grown, below), others @ [_, ..])) = runs.split_first() else {
             break;
         };
@@ -99,7 +102,10 @@ pub async fn find_turn<E>(
                 above,
             });
         }
-        (low, before, turn) = (high, after, Turn::NotUpTo(high));
+        if others.iter().all(|(_, after, _)| *after > grown) {
+            turn = Turn::NotUpTo(high);
+        }
+        (low, before) = (high, after);
     }
     Ok(turn)
 }

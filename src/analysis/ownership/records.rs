@@ -88,6 +88,23 @@ fn reads(cursors: &[LoggedCursor], at: Millis) -> Vec<Read> {
 }
 
 impl Records {
+    /// The processed records that lie ahead of the present consumer.
+    #[must_use]
+    pub fn to_repeat(&self) -> Option<Range<u64>> {
+        let position = self
+            .reads
+            .last()
+            .filter(|last| last.is_current)?
+            .offsets
+            .end;
+        let processed = self
+            .reads
+            .iter()
+            .map(|read| &read.offsets)
+            .filter(|offsets| offsets.contains(&position));
+        Some(position..processed.map(|offsets| offsets.end).max()?)
+    }
+
     /// How far consumption is behind. Without a committed offset, the lag counts from the lost one
     /// or from where the latest consumer started.
     #[must_use]

@@ -172,15 +172,8 @@ impl Entry {
         let notes = notes
             .into_iter()
             .map(|note| Text::new(context.frame.say(note)));
-        let shortest = other.map(|id| {
-            let name = Text::name(id)
-                .fit_among(room - 18, context.broker_ids())
-                .plain();
-            Text::new(format!("{arrow} {name}"))
-        });
-        let mut fitting = notes
-            .chain(shortest.filter(|_| room >= 36))
-            .filter(|note| note.width() <= room);
+        let shortest = other.map(|id| Text::new(format!("{arrow} {}", shown(id))));
+        let mut fitting = notes.chain(shortest).filter(|note| note.width() <= room);
         Some(fitting.next()?.colour(colour))
     }
 

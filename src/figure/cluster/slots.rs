@@ -53,7 +53,7 @@ pub(super) fn draw(
         });
         if is_previous && layout.is_aligned && layout.card_width >= slot.width + 100 {
             figure.add(
-                Text::new(frame.say(keys::FIGURE_BEFORE))
+                Text::new(frame.say(keys::FIGURE_OLD_ROUTE))
                     .dim()
                     .at(slot.right() + 6, slot.centre_y()),
             );

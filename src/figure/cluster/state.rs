@@ -121,6 +121,27 @@ impl<'a> ClusterState<'a> {
         group.map(|group| &group.id)
     }
 
+    /// Like [`Self::notable_group`], and prefers one that has moved in each of the runs side by side.
+    #[must_use]
+    pub fn notable_group_among(&self, scenes: &[&Scene]) -> Option<&'a Arc<str>> {
+        let moved_in_all = |id: &&Arc<str>| {
+            scenes
+                .iter()
+                .all(|scene| scene.group(id).is_some_and(|group| group.moved))
+        };
+        let notable = self.notable_group();
+        let others = self
+            .scene
+            .groups
+            .iter()
+            .filter(|group| scenes.len() > 1 && group.moved);
+        notable
+            .into_iter()
+            .chain(others.map(|group| &group.id))
+            .find(moved_in_all)
+            .or(notable)
+    }
+
     /// The groups whose pins the controller has recently removed.
     pub(super) fn removed_pins(&self) -> impl Iterator<Item = &'a Arc<str>> {
         let removals = self

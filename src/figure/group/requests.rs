@@ -67,12 +67,23 @@ pub(super) fn draw(
             Shape::circle((x, y), 5)
         };
         figure.add(dot.fill(Colour::owner_line(colour_of(&member.id))));
-        let text = Text::new(label)
-            .colour(colour)
-            .bold_if(is_strong)
-            .centred()
-            .fit(lane.width - 6);
-        figure.add(text.at(lane.centre_x(), y - 14).class("request"));
+        let text = |label: &str| Text::new(label).colour(colour).bold_if(is_strong).centred();
+        // An error code that is too long continues below the lane.
+        let split = label
+            .find('_')
+            .filter(|_| text(&label).width() > lane.width - 6);
+        let (above, below) = label.split_at(split.map_or(label.len(), |index| index + 1));
+        for (line, y) in [(above, y - 14), (below, y + 14)]
+            .into_iter()
+            .filter(|(line, _)| !line.is_empty())
+        {
+            figure.add(
+                text(line)
+                    .fit(lane.width - 6)
+                    .at(lane.centre_x(), y)
+                    .class("request"),
+            );
+        }
     }
     figure
 }

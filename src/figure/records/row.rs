@@ -182,13 +182,17 @@ impl RecordRow<'_> {
         canvas.y += LANE + 4;
     }
 
-    /// The last repeated and the last skipped records.
+    /// The last records that are repeated, about to be, or skipped.
     fn faults(&self, canvas: &mut Canvas) {
-        let both: [(Key, _); 2] = [
+        let all: [(Key, _); 3] = [
             (keys::RECORDS_TWICE, self.records.repeated()),
+            (
+                keys::RECORDS_AGAIN,
+                Vec::from_iter(self.records.to_repeat()),
+            ),
             (keys::RECORDS_SKIPPED, self.records.skipped()),
         ];
-        for (key, ranges) in both {
+        for (key, ranges) in all {
             if let Some(range) = ranges.last().filter(|range| canvas.is_in_view(range)) {
                 let text = self
                     .text(

@@ -25,6 +25,9 @@ impl Route {
             (Some(leader), Some(preferred)) if *leader != **preferred && previous.is_none() => {
                 naming(keys::FIGURE_LEADER_REPLACES, leader).with("preferred", shown(preferred))
             }
+            (Some(leader), Some(preferred)) if *leader == **preferred && previous.is_some() => {
+                naming(keys::FIGURE_LEADER_PREFERRED, leader)
+            }
             (Some(leader), _) => naming(keys::FIGURE_LEADER, leader),
         };
         let count = u32_of(cluster.offsets_leaders().len());

@@ -3,6 +3,7 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_model::protocol::Timer;
 use orrery_model::protocol::event::EventKind;
 
 use super::{Phase, PhaseKind, Trigger};
@@ -48,10 +49,16 @@ impl Phase {
             }
             _ => ("", 0),
         };
+        let kind = match self.kind {
+            PhaseKind::Leaders if event.because.timer() == Some(Timer::PreferredLeader) => {
+                "preferred"
+            }
+            kind => kind.into(),
+        };
         let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
         Some(
             Message::new(key)
-                .with("kind", <&str>::from(self.kind))
+                .with("kind", kind)
                 .with("system", flavor.as_str())
                 .with("state", state)
                 .with("version", version.to_string())

@@ -105,6 +105,16 @@ pub struct Report {
 localize_fields!(Report: verdicts);
 
 impl Report {
+    /// Notes the invariants that hold here although another search of the same rules breaks them.
+    #[must_use]
+    pub fn noting(mut self, other: &Self) -> Self {
+        for (own, other) in self.verdicts.iter_mut().zip(&other.verdicts) {
+            own.broken_after = (own.steps.is_empty() && !other.steps.is_empty())
+                .then(|| u32_of(other.steps.len()));
+        }
+        self
+    }
+
     /// Takes from another search of the same rules the counterexamples that this one has not reached.
     #[must_use]
     pub fn including(mut self, other: Self) -> Self {
@@ -133,6 +143,8 @@ pub struct Verdict {
     /// violation exists only between loading an assignment and sweeping, which is one step in a
     /// scenario.
     pub scenario: Option<String>,
+    /// If it holds within the bounds: the number of events after which [a deeper search](Report::noting) breaks it.
+    pub broken_after: Option<u32>,
 }
 
 localize_fields!(Verdict: sentence, steps);
@@ -337,6 +349,7 @@ impl Verdict {
             sentence: invariant.sentence(),
             steps,
             scenario,
+            broken_after: None,
         }
     }
 }

@@ -120,7 +120,7 @@ cluster-details = Details
 cluster-phases = Phases
 cluster-previous-phase = Previous phase
 cluster-next-phase = Next phase
-cluster-no-phases = An action plays here, cause by cause.
+cluster-no-phases = The next action's phases appear here.
 cluster-phase-in = { $system }: { $text }
 cluster-records = Records
 cluster-workload = Workload
@@ -128,7 +128,7 @@ cluster-produced = Records produced per second
 cluster-processed = Records processed per second
 cluster-workload-hint = Both rates apply to each partition. { $commits ->
     [simulated] The run is simulated again with them. Consumers commit every 5 s, and when they give up a partition in order.
-   *[assumed] The consumers of this run do not commit. The figures assume a commit every auto.commit.interval.ms (5 s unless they set it), and when a partition is given up in order.
+   *[assumed] This run has no end offsets, so the figures assume a commit every auto.commit.interval.ms (5 s unless they set it), and when a partition is given up in order.
 } Without a committed offset they start at the end.
 cluster-apply-workload = Apply
 cluster-chart-of = Ownership chart. { $summary }

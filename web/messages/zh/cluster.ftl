@@ -110,7 +110,7 @@ cluster-details = 详情
 cluster-phases = 阶段
 cluster-previous-phase = 上一阶段
 cluster-next-phase = 下一阶段
-cluster-no-phases = 操作将在这里按因果顺序逐步播放。
+cluster-no-phases = 下一个操作的各个阶段将显示在这里。
 cluster-phase-in = { $system }：{ $text }
 cluster-records = 记录
 cluster-workload = 负载
@@ -118,7 +118,7 @@ cluster-produced = 每秒生产的记录数
 cluster-processed = 每秒处理的记录数
 cluster-workload-hint = 两个速率均针对每个分区。{ $commits ->
     [simulated] 将按新速率重新模拟。消费者每隔 5 秒以及正常交出分区时提交 offset。
-   *[assumed] 本次运行中的消费者不提交 offset。图中假定每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交一次。
+   *[assumed] 本次运行没有末尾 offset，因此图中假定每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交一次。
 }没有已提交的 offset 时从末尾开始消费。
 cluster-apply-workload = 应用
 cluster-chart-of = 分区归属图。{ $summary }

@@ -609,6 +609,7 @@ explore-bounds = Checked { $states ->
 } of { $brokers } brokers and { $groups } groups, up to depth { $depth }.
 explore-holds = Invariants that hold in all these states
 explore-violated = Violated: { $invariant }
+explore-deeper = Violated after { $events } events, with one group on two brokers: { $invariant }
 
 ## learn
 

@@ -587,6 +587,7 @@ explore-default-rules = kaas 的规则
 explore-bounds = 已检查 { $brokers } 个 broker、{ $groups } 个消费者组的 { $states } 个状态，最大深度 { $depth }。
 explore-holds = 在所有这些状态下都成立的不变式
 explore-violated = 被违反：{ $invariant }
+explore-deeper = 在两个 broker、一个组时，经过 { $events } 个事件后被违反：{ $invariant }
 
 ## learn
 

@@ -467,11 +467,11 @@ plan-verdict = { $touched } of { $groups ->
 }
 plan-go = Go: every group has a coordinator after each step.
 plan-go-with-moves = Go: every group has a coordinator after each step, but save the offsets first, because a move can lose them.
-plan-go-degraded = Go with care: { $count ->
-    [one] 1 broker is
-   *[other] { $count } brokers are
-} down or draining, so there is less to fall back on. Every group has a coordinator after each step{ $offsets ->
-    [exposed] , but save the offsets, because a move can lose them.
+plan-go-degraded = Go, with { $count ->
+    [one] 1 broker
+   *[other] { $count } brokers
+} down or draining: every group has a coordinator after each step{ $offsets ->
+    [exposed] , but save the offsets first, because a move can lose them.
    *[safe] .
 }
 plan-no-go-outage = No-go: { $count } of { $groups ->

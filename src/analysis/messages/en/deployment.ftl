@@ -7,8 +7,11 @@ deployment-two-best = The { $first } and { $second } protocols interrupt consump
 deployment-all-equal = All three protocols leave { $amount } unconsumed.
 deployment-no-best = No protocol is clearly best: their ranges overlap, within { $amount } unconsumed.
 deployment-turn = { $headline } That assumes { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
-deployment-protocol = { $protocol }
-deployment-no-turn = { $headline } That assumes { $assumed } ms to take over a partition; the lead does not change up to { $ms } ms.
+deployment-protocol = { $protocol ->
+    [consumer] consumer (KIP-848)
+   *[other] { $protocol }
+}
+deployment-no-turn = { $headline } That assumes { $assumed } ms to take over a partition; from 0 to { $ms } ms, the lowest median stays with one choice.
 deployment-amount = { $seconds ->
     [one] 1 partition-second
    *[other] { $seconds } partition-seconds

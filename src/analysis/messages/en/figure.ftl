@@ -1,6 +1,12 @@
 ## Ownership chart
 
 # shared
-figure-workload = Commits are assumed, not simulated: auto-commit, { $produced } records/s per partition, processed at up to { $processed }.
-figure-simulated-workload = Simulated commits; { $produced } records/s per partition, processed at up to { $processed }.
+figure-workload = Commits are assumed, not simulated: auto-commit, { $produced ->
+    [one] 1 record/s
+   *[other] { $produced } records/s
+} per partition, processed at up to { $processed }.
+figure-simulated-workload = Simulated commits; { $produced ->
+    [one] 1 record/s
+   *[other] { $produced } records/s
+} per partition, processed at up to { $processed }.
 figure-static-run = { $protocol }, static

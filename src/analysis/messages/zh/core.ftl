@@ -378,7 +378,7 @@ plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
 }协调器，共迁移 { $moves } 次
 plan-go = 可以执行：每一步之后，每个消费者组都有协调器。
 plan-go-with-moves = 可以执行：每一步之后，每个消费者组都有协调器，但迁移可能丢失 Offset，请先备份。
-plan-go-degraded = 谨慎执行：有 { $count } 个 broker 宕机或正在排空，可供回退的 broker 更少。每一步之后，每个消费者组都有协调器{ $offsets ->
+plan-go-degraded = 可以执行，但有 { $count } 个 broker 宕机或正在排空：每一步之后，每个消费者组都有协调器{ $offsets ->
     [exposed] ，但迁移可能丢失 Offset，请先备份。
    *[safe] 。
 }

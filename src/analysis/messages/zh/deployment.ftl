@@ -7,8 +7,11 @@ deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量�
 deployment-all-equal = 三种协议都有 { $amount }未被消费。
 deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
 deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
-deployment-protocol = { $protocol }
-deployment-no-turn = { $headline }这假定接管一个分区需要 { $assumed } ms；在 { $ms } ms 以内，领先者不变。
+deployment-protocol = { $protocol ->
+    [consumer] consumer（KIP-848）
+   *[other] { $protocol }
+}
+deployment-no-turn = { $headline }这假定接管一个分区需要 { $assumed } ms；在 0 至 { $ms } ms 之间，中位数最低的始终是同一个。
 deployment-amount = { $seconds } 分区·秒
 deployment-range = { $low } 至 { $high } 分区·秒
 deployment-memberships = { $best ->

@@ -43,14 +43,15 @@ phase-title = { $kind ->
     [ignore] Brokers ignore the file
     [load] Brokers load v{ $version }
     [leaders] Leaders change
-    [sweep] Old copies are swept
+    [preferred] Preferred leaders return
+    [sweep] Stale copies are swept
     [restore] Groups are loaded
     [loss] Offsets are lost
     [reconnect] Consumers reconnect
     [rejoin] Consumers rejoin
     [offsets] Offsets are loaded
     [resume] Consumers resume
-    [timer] The { $trigger } ends
+    [timer] The { $trigger } expires
     [request] { $trigger } arrives
     [heartbeat] Heartbeat: rejoin
     [revoke] Partitions are revoked
@@ -65,18 +66,19 @@ phase-text = { $kind ->
         [kafka] The broker has sent no heartbeat for broker.session.timeout.ms, so the controller replaces it as a leader.
        *[kaas] The controller, { $broker }, sees from their heartbeats that the brokers have changed.
     }
-    [write] assignment.json v{ $version } lists the brokers and pins the active groups. No broker has loaded it yet.
+    [write] assignment.json v{ $version } lists the brokers, and pins the groups that a running broker reports. No broker has loaded it yet.
     [ignore] The brokers keep the version that they have loaded.
     [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group do not know yet.
     [leaders] The leader of a group's partition of __consumer_offsets is its coordinator, so groups move with their partitions.
+    [preferred] Every leader.imbalance.check.interval.seconds, the controller gives partitions back to their preferred leaders. Their groups follow.
     [sweep] Each broker drops the groups that it no longer coordinates from memory, with their members.
     [restore] The new coordinator reads members and committed offsets from its partitions of __consumer_offsets.
     [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file without the other partitions.
     [reconnect] The consumers find the new coordinator. It knows them, so there is no rebalance.
-    [rejoin] The consumers give up their partitions and send JoinGroup to the coordinator.
-    [offsets] The consumers fetch their committed offsets and resume there. They repeat what they processed after the last commit.
+    [rejoin] The consumers join their group again, and its partitions are assigned anew.
+    [offsets] The consumers resume at their committed offsets, and repeat what they processed after those. Without one, auto.offset.reset decides.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
-    [timer] Until the { $trigger } ends, the member keeps its partitions, although it does not process them.
+    [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
     [request] The coordinator learns of the change from a { $trigger } request.
     [heartbeat] The other members learn of the rebalance when a heartbeat returns REBALANCE_IN_PROGRESS, and then send JoinGroup.
     [revoke] { $consumer } gives up partitions before another member can get them.

@@ -40,7 +40,8 @@ phase-title = { $kind ->
     [ignore] Broker 忽略文件
     [load] Broker 加载 v{ $version }
     [leaders] Leader 变更
-    [sweep] 清理旧副本
+    [preferred] 首选 leader 回归
+    [sweep] 清理过期副本
     [restore] 加载消费者组
     [loss] Offset 丢失
     [reconnect] 消费者重新连接
@@ -62,16 +63,17 @@ phase-text = { $kind ->
         [kafka] 该 broker 在 broker.session.timeout.ms 内没有发送心跳，控制器因此另选 leader。
        *[kaas] 控制器 { $broker } 通过心跳发现 broker 发生了变化。
     }
-    [write] assignment.json v{ $version } 列出各 broker，并固定活跃的组。还没有 broker 加载它。
+    [write] assignment.json v{ $version } 列出各 broker，并固定运行中的 broker 所报告的组。还没有 broker 加载它。
     [ignore] 各 broker 继续使用已加载的版本。
     [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者还不知道。
     [leaders] 消费者组所在 __consumer_offsets 分区的 leader 就是它的协调器，所以组随分区迁移。
+    [preferred] 控制器每隔 leader.imbalance.check.interval.seconds 把分区交还给首选 leader，组随之迁移。
     [sweep] 每个 broker 从内存中丢弃不再由自己协调的组及其成员。
     [restore] 新协调器从自己的 __consumer_offsets 分区读取成员和已提交的 Offset。
     [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它重写了文件，其中没有其他分区。
     [reconnect] 消费者找到新协调器。协调器认识它们，所以不发生重平衡。
-    [rejoin] 消费者放弃分区，并向协调器发送 JoinGroup。
-    [offsets] 消费者获取已提交的 Offset 并从那里继续。最后一次提交之后处理过的记录会再处理一次。
+    [rejoin] 消费者重新加入它们的组，由协调器重新分配分区。
+    [offsets] 消费者从已提交的 Offset 继续，并重复处理其后已处理过的记录。没有已提交的 Offset 时，由 auto.offset.reset 决定。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
     [request] 协调器通过 { $trigger } 请求得知变化。

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::headline::action_title;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t, tell};
-use crate::widgets::same::Same;
+use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
 
 /// Of more phases, only the present one has room for its name.
@@ -31,7 +31,12 @@ pub fn Phases(
 ) -> Html {
     let current = document.phase_index();
     let titles = Same(use_memo(
-        (document.phases().as_ptr(), current, outcome.clone()),
+        (
+            SameArc(document.primary().playback().clone()),
+            document.actions_started(),
+            current,
+            outcome.clone(),
+        ),
         |(.., outcome)| {
             let title = |phase| match document.phase_title(phase) {
                 Some(title) => in_system(document, phase, tell(&title)),

@@ -71,7 +71,9 @@ pub fn Headline(props: &HeadlineProps) -> Html {
         }
         Some(outcome) => (text::title(outcome), explanation(props, outcome)),
     };
-    let details = phase_explanation(document).map_or(details, Html::from);
+    let details = phase_explanation(document)
+        .filter(|_| props.ranking.is_none())
+        .map_or(details, Html::from);
     html! {
         <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={document.is_playing().to_string()}>
             <h1>{ title }</h1>

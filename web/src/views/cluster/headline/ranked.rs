@@ -44,10 +44,16 @@ pub fn Ranked(
         comparison.variations(document, Some(group)),
     );
     let (ranking, is_pending) = use_background(inputs, rank);
+    let error = ranking.clone().and_then(Result::err);
     let ranking = ranking
         .and_then(Result::ok)
         .filter(|ranking| !is_pending && !ranking.unconsumed_ms.is_empty());
-    html! { <Headline {ranking} ..headline.clone() /> }
+    html! {
+        <>
+            <Headline {ranking} ..headline.clone() />
+            if let Some(error) = error { <p class="callout err" role="alert">{ error }</p> }
+        </>
+    }
 }
 
 async fn rank(Inputs(document, group, variations): &Inputs, task: &Task) -> TaskResult<Ranking> {

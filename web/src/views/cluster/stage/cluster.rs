@@ -66,10 +66,13 @@ pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFigure
     };
     // All runs draw the route of the same group.
     let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
-    let notable = use_memo(
-        (own.run.shared_scene(), own.run.phase_group().cloned()),
-        |_| ClusterState::of_run(&own.run).notable_group().cloned(),
-    );
+    let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
+    let notable = use_memo((scenes, own.run.phase_group().cloned()), |(scenes, _)| {
+        let scenes = Vec::from_iter(scenes.iter().map(|scene| &*scene.0));
+        ClusterState::of_run(&own.run)
+            .notable_group_among(&scenes)
+            .cloned()
+    });
     let exists = |id: &Arc<str>| own.run.scene().group(id).is_some();
     let group = (*pointed)
         .clone()

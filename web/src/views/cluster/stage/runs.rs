@@ -77,7 +77,12 @@ pub struct ComparedProps {
 pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     let (document, group) = (
         &stage.document,
-        stage.selected.groups.first().map(|id| &**id),
+        stage
+            .selected
+            .groups
+            .first()
+            .or(stage.document.primary().phase_group())
+            .map(|id| &**id),
     );
     let variations = comparison.variations(document, group);
     let title = match (comparison, variations.first()) {
