@@ -42,7 +42,7 @@ test("every invariant is checked under every variant, and a counterexample is pr
     "..........",
     ".112......",
     "...2......",
-    "...25.....",
+    "...26.....",
     ".......44.",
     ".....4....",
     "....3.....",

@@ -37,9 +37,7 @@ function stepTable(plan: Plan, labels: string[], all: boolean, isKafka: boolean)
   const groups = (loads: Load[]) =>
     brokers.map((id) => {
       const load = loads.find(({ broker }) => broker === id);
-      if (load === undefined) return "-";
-      const groups = load.entries + load.hash;
-      return load.isAlive || groups === 0 ? count(groups) : `(${count(groups)})`;
+      return load === undefined ? "-" : count(load.entries + load.hash);
     });
   const rows = plan.steps.map(({ moved, bill, unserved, load }, index) => [
     labels[index],
