@@ -1,4 +1,4 @@
-//! Checks the kaas coordinators against golden traces and against `docs/MODEL.md`.
+//! Checks the kaas coordinators against golden traces and against `docs/MODEL.md` and `docs/RULES.md`.
 
 use orrery::kaas::rules;
 use orrery::protocol::rules::Verdict;
@@ -17,26 +17,31 @@ fn scenarios_pass_and_match_golden_traces() {
     }
 }
 
-/// `docs/MODEL.md` must give each rule's verdict, source and a scenario whose trace cites the rule.
+/// `docs/MODEL.md` must give each rule's verdict, and `docs/RULES.md` its source and a scenario
+/// whose trace cites the rule.
 #[test]
 fn every_rule_is_documented_and_exercised() {
     let model = read(&tests().join("../docs/MODEL.md"));
+    let page = read(&tests().join("../docs/RULES.md"));
     let mut wrong = Vec::new();
     for rule in rules::ALL {
         let start = format!("| `{}` |", rule.id);
-        let Some(row) = model.lines().find(|line| line.starts_with(&start)) else {
+        let Some(row) = page.lines().find(|line| line.starts_with(&start)) else {
             wrong.push(format!("{}: no row", rule.id));
             continue;
         };
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
         let verdict = rule.verdict.map_or("", Verdict::as_str);
-        if cells[3].replace(' ', "-") != verdict || cells[4] != rule.source {
+        let described = model.lines().find(|line| line.starts_with(&start));
+        let stated = described.and_then(|line| line.split('|').nth(3));
+        let stated = stated.map(|cell| cell.trim().replace(' ', "-"));
+        if stated.as_deref() != Some(verdict) || cells[2] != rule.source {
             wrong.push(format!(
                 "{}: verdict {verdict:?}, source {}",
                 rule.id, rule.source
             ));
         }
-        let proof = tests().join(format!("{}.json", cells[6].trim_matches('`')));
+        let proof = tests().join(format!("{}.json", cells[3].trim_matches('`')));
         let decides = format!(" rule={}", rule.id);
         let is_decided = |line: &str| {
             let end = line.split_once(&decides).map(|(_, end)| end);
@@ -48,7 +53,7 @@ fn every_rule_is_documented_and_exercised() {
                 .lines()
                 .any(is_decided)
         {
-            wrong.push(format!("{}: not exercised by {}", rule.id, cells[6]));
+            wrong.push(format!("{}: not exercised by {}", rule.id, cells[3]));
         }
     }
     assert_eq!(wrong, Vec::<String>::new());

@@ -1,4 +1,4 @@
-//! Checks Kafka's coordinator against golden traces and against `docs/MODEL.md`.
+//! Checks Kafka's coordinator against golden traces and against `docs/RULES.md`.
 
 use orrery::kafka::rules;
 use orrery::scenario::{self, ParseOptions};
@@ -49,22 +49,22 @@ fn recorded_expectations_do_not_depend_on_the_seed() {
     golden("scenarios/kafka/recorded.txt", &(steps.join("\n") + "\n"));
 }
 
-/// `docs/MODEL.md` must give each rule's source and a scenario whose trace cites the rule.
+/// `docs/RULES.md` must give each rule's source and a scenario whose trace cites the rule.
 #[test]
 fn every_rule_is_documented_and_exercised() {
-    let model = read(&tests().join("../docs/MODEL.md"));
+    let page = read(&tests().join("../docs/RULES.md"));
     let mut wrong = Vec::new();
     for rule in rules::ALL {
         let start = format!("| `{}` |", rule.id);
-        let Some(row) = model.lines().find(|line| line.starts_with(&start)) else {
+        let Some(row) = page.lines().find(|line| line.starts_with(&start)) else {
             wrong.push(format!("{}: no row", rule.id));
             continue;
         };
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
-        if cells[3] != rule.source {
+        if cells[2] != rule.source {
             wrong.push(format!("{}: the source is {}", rule.id, rule.source));
         }
-        let proof = tests().join(format!("{}.json", cells[5].trim_matches('`')));
+        let proof = tests().join(format!("{}.json", cells[3].trim_matches('`')));
         let decides = format!(" rule={}", rule.id);
         if !proof.exists()
             || !scenario::run(&parse(&proof), None)
@@ -72,7 +72,7 @@ fn every_rule_is_documented_and_exercised() {
                 .lines()
                 .any(|line| line.ends_with(&decides))
         {
-            wrong.push(format!("{}: not exercised by {}", rule.id, cells[5]));
+            wrong.push(format!("{}: not exercised by {}", rule.id, cells[3]));
         }
     }
     assert_eq!(wrong, Vec::<String>::new());

@@ -56,7 +56,7 @@ fn each_faulty_variant_fails_its_scenario() {
 #[test]
 fn documented_paths_exist() {
     let root = tests().join("..");
-    for page in ["docs/MODEL.md", "docs/VECTORS.md"] {
+    for page in ["docs/MODEL.md", "docs/RULES.md", "docs/VECTORS.md"] {
         let text = read(&root.join(page));
         let missing: Vec<_> = text
             .split([' ', '\n', '`', '(', ')', ',', ';'])

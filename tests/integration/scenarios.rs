@@ -265,20 +265,20 @@ fn clients_behave_like_java_consumers() {
 
 #[test]
 fn each_client_rule_is_documented_with_a_scenario() {
-    let model = read(&tests().join("../docs/MODEL.md"));
+    let page = read(&tests().join("../docs/RULES.md"));
     let mut wrong = Vec::new();
     for rule in client::rules::ALL {
         let start = format!("| `{}` |", rule.id);
-        let row = model.lines().find(|line| line.starts_with(&start));
+        let row = page.lines().find(|line| line.starts_with(&start));
         let cells: Vec<_> = row.unwrap_or("||||").split('|').map(str::trim).collect();
-        let proof = format!("scenarios/clients/{}.json", cells[4].trim_matches('`'));
+        let proof = format!("scenarios/clients/{}.json", cells[3].trim_matches('`'));
         let proof = tests().join(proof);
         let is_told = || {
             let events = scenario::run(&parse(&proof), None).events;
             let mut of_clients = events.iter().filter(|event| event.client.is_some());
             of_clients.any(|event| event.rule == RuleId::Coordinator(rule))
         };
-        if cells[3] != rule.source || !proof.exists() || !is_told() {
+        if cells[2] != rule.source || !proof.exists() || !is_told() {
             wrong.push(format!("{} of {}: {row:?}", rule.id, rule.source));
         }
     }
