@@ -6,7 +6,7 @@ import { count } from "./words.js";
 export type { Tone };
 
 export type Block =
-  | { kind: "title" | "heading" | "line"; text: string; tone?: Tone }
+  | { kind: "title" | "heading" | "line"; text: string; tone?: Tone; isKept?: boolean }
   | { kind: "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
@@ -23,6 +23,8 @@ const ITEMS_MAX = 20;
 
 export const title = (text: string, tone?: Tone): Block => ({ kind: "title", text, tone });
 export const heading = (text: string, tone?: Tone): Block => ({ kind: "heading", text, tone });
+/** The heading of a section that a summary never leaves out. */
+export const keptHeading = (text: string): Block => ({ kind: "heading", text, isKept: true });
 export const line = (text: string, tone?: Tone): Block => ({ kind: "line", text, tone });
 /** A line in which backticks mark code. */
 export const prose = (text: string, tone?: Tone): Block => ({ kind: "prose", text, tone });

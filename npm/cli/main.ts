@@ -12,7 +12,13 @@ import { localized, selectLanguage } from "./language.ts";
 import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
 import { checkFormat, rejectOptionsAsValues, UsageError } from "./usage.ts";
 
-/** In the order of the help text. */
+/** The commands for each use, in the order of the help text. */
+const USES = {
+  review: ["open", "export", "run", "twin", "explore", "claims"],
+  rollout: ["analyze", "plan", "diff", "deploy", "assign", "lab"],
+  oncall: ["diagnose", "explain", "runbook", "learn", "drill"],
+};
+
 const COMMANDS: Record<string, () => Promise<Command>> = {
   diagnose: async () => (await import("./commands/diagnose.ts")).diagnoseCommand(),
   analyze: async () => (await import("./commands/analyze.ts")).analyzeCommand(),
@@ -58,15 +64,18 @@ function createProgram(commands: Command[]): Command {
   const program = localized(new Command("kaas-orrery"))
     .description(sentence("help-program"))
     .version(version, "--version", sentence("help-version"))
+    .commandsGroup(sentence("help-group", { use: "other" }))
     .helpCommand("help [command]", sentence("help-help"))
     .addHelpText("after", `\n${sentence("help-program-details")}`)
     .showHelpAfterError(sentence("usage-help-program"))
     .configureOutput({ writeErr: warn })
     .enablePositionalOptions()
     .exitOverride();
-  for (const command of commands) {
-    localized(command).copyInheritedSettings(program);
-    program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
+  for (const [use, names] of Object.entries(USES)) {
+    for (const command of names.flatMap((name) => commands.filter((own) => own.name() === name))) {
+      localized(command).copyInheritedSettings(program).helpGroup(sentence("help-group", { use }));
+      program.addCommand(command.showHelpAfterError(sentence("usage-help", { name: command.name() })));
+    }
   }
   return program;
 }

@@ -6,6 +6,7 @@ import type { OrreryError } from "../types.d.ts";
 import type { Block } from "./document.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
 import type { OpenedVolume } from "./library.ts";
+import { summary } from "./summary.ts";
 import { clearProgress, progress } from "./terminal.ts";
 import { safe } from "./words.js";
 
@@ -36,16 +37,22 @@ export function escapeLines(text: string): string {
   return text.split("\n").map(safe).join("\n");
 }
 
-/** Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat. */
+/**
+ * Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat.
+ * With `next`, the commands to suggest, text is a summary unless `--all` is given.
+ */
 export async function printResult(
   options: OutputOptions,
   result: object,
   document: (all: boolean) => Iterable<Block>,
+  next?: string[],
 ): Promise<void> {
   const render = options.format === "md" ? asMarkdown : asText;
+  const isSummary = options.format !== "md" && !options.all;
+  const blocks = () => (next && isSummary ? summary(document(false), next) : document(options.all ?? false));
   let chunk = "";
   let written = 0;
-  for (const piece of options.format === "json" ? asJson(result) : render(document(options.all ?? false))) {
+  for (const piece of options.format === "json" ? asJson(result) : render(blocks())) {
     chunk += piece;
     if (chunk.length < CHUNK_LENGTH) continue;
     written += chunk.length;

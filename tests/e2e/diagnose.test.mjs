@@ -158,12 +158,12 @@ for (const width of [390, 1280]) {
   });
 }
 
-test("the copy command is the README's, and a finding explains only the variables that it uses", async (t) => {
+test("the copy command is the guide's, and a finding explains only the variables that it uses", async (t) => {
   const page = await openPage(t);
   await showView(page, "Diagnose");
   const options = (text) => text.replace(/\\\n\s*/g, "").match(/-c broker -- tar .* \. /)[0];
-  const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-  assert.equal(options(await page.getByText("kubectl exec").innerText()), options(readme));
+  const guide = readFileSync(new URL("../../docs/GUIDE.md", import.meta.url), "utf8");
+  assert.equal(options(await page.getByText("kubectl exec").innerText()), options(guide));
   await button(page, "Try an example volume").click();
   const details = await page.locator(".diagnose-details").innerText();
   assert.deepEqual(details.match(/\$[A-Z]+(?= is )/g), ["$BOOTSTRAP"]);

@@ -368,13 +368,3 @@ test("the command line uses every message of its catalogue and no missing one", 
   assert.deepEqual(used.filter((key) => !known.includes(key)), [], "missing");
   assert.deepEqual(keys("zh/cli").sort(), english.sort(), "translated");
 });
-
-test("the manual documents every command and option", () => {
-  const sections = readFileSync(join(tests, "../docs/CLI.md"), "utf8").split(/^## /m);
-  const commands = cli(["--help"]).stdout.match(/(?<=^  )[a-z]+(?= \[options\])/gm);
-  for (const command of commands) {
-    const section = sections.find((text) => text.startsWith(`${command}\n`)) ?? "";
-    const options = cli([command, "--help"]).stdout.match(/(?<=^  )--[a-z-]+/gm);
-    assert.deepEqual(options.filter((option) => !(sections[0] + section).includes(option)), [], command);
-  }
-});

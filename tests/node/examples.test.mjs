@@ -5,16 +5,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { transformSync } from "esbuild";
-
 import { folder, tests } from "./support/project.mjs";
 
 const tables = (name) => join(tests, "cases/kafka-tables", name);
 const volume = (name) => join(tests, `snapshots/${name}.tar`);
 
-/** Node 20 cannot run TypeScript itself. */
+/** Runs a script as it is written, with the installed package. */
 function run(name, ...args) {
-  const { code } = transformSync(readFileSync(join(tests, `../examples/${name}.ts`), "utf8"), { loader: "ts" });
+  const code = readFileSync(join(tests, `../examples/${name}.mjs`), "utf8");
   const script = join(folder(), `${name}.mjs`);
   writeFileSync(script, code.replace('"kaas-orrery"', JSON.stringify(import.meta.resolve("kaas-orrery"))));
   return spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });

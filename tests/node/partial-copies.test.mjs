@@ -76,7 +76,7 @@ test("each documented copy command leaves out credentials and nothing else", asy
     writeFileSync(join(cwd, `pod/${name}.json`), "TOPSECRET");
     writeFileSync(join(cwd, `pod/__consumer_offsets/${name}.json`), '{"offsets":{}}');
   }
-  const documents = ["README.md", "npm/README.md", "docs/CLI.md"].map((path) =>
+  const documents = ["docs/GUIDE.md", "npm/README.md", "docs/CLI.md"].map((path) =>
     readFileSync(join(tests, "..", path), "utf8"),
   );
   for (const text of [...documents, run("--help").stdout, run("--help --lang zh").stdout]) {

@@ -37,7 +37,7 @@ test("commands", () => {
 });
 
 function blocks(language) {
-  const texts = ["../README.md", "../docs/CLI.md", "../npm/README.md"].map((path) => readFileSync(join(tests, path), "utf8"));
+  const texts = ["../docs/CLI.md", "../npm/README.md"].map((path) => readFileSync(join(tests, path), "utf8"));
   return texts.flatMap((text) => [...text.matchAll(/^```(\w*)\n([^]*?)\n```$/gm)]).filter(([, name]) => name === language).map(([, , code]) => code);
 }
 

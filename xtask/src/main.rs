@@ -1,4 +1,4 @@
-//! The workspace's task runner: `cargo xtask serve | build | test | fix | bless | bench | animation`.
+//! The workspace's task runner: `cargo xtask serve | build | release | test | fix | bless | bench | animation`.
 //!
 //! This crate runs the compilers and the checks. The scripts in `xtask/js` bundle its Wasm output.
 
@@ -12,7 +12,7 @@ mod setup;
 mod test;
 mod workspace;
 
-use std::{path::PathBuf, process::ExitCode};
+use std::{fs, path::PathBuf, process::ExitCode};
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
@@ -20,7 +20,7 @@ use clap::{Parser, Subcommand};
 use crate::{
     build::{Part, Profile},
     command::{Run as _, cargo, command, node_tool},
-    workspace::{NATIVE, XTASK},
+    workspace::{NATIVE, XTASK, root},
 };
 
 fn main() -> ExitCode {
@@ -60,6 +60,8 @@ enum Verb {
         #[arg(long, value_name = "PART")]
         only: Option<Part>,
     },
+    /// Build, and write the tarball, orrery.html, the static site and SHA256SUMS to dist/release.
+    Release,
     /// Run all checks, or the named stages.
     #[command(
         override_usage = "cargo xtask test [STAGE]... [FILTER]",
@@ -110,6 +112,7 @@ fn run(verb: Verb) -> Result<ExitCode> {
             let profile = if dev { Profile::Dev } else { Profile::Release };
             print!("{}", build::run(profile, only)?);
         }
+        Verb::Release => release()?,
         Verb::Test { words } => return test::run(&words),
         Verb::Fix => fix()?,
         Verb::Bless => bless()?,
@@ -121,6 +124,19 @@ fn run(verb: Verb) -> Result<ExitCode> {
         Verb::Animation => animation()?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+fn release() -> Result<()> {
+    const DIRECTORY: &str = "dist/release";
+    build::run(Profile::Release, None)?;
+    // The files of another version must not be published with these.
+    let directory = root().join(DIRECTORY);
+    if directory.exists() {
+        fs::remove_dir_all(directory)?;
+    }
+    command("node")
+        .args(["xtask/js/release.js", DIRECTORY])
+        .run()
 }
 
 fn fix() -> Result<()> {

@@ -82,7 +82,9 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (isGated && gate.status === "passed" && verdict.status !== "healthy") hints.push(sentence("analyze-gate-hint"));
   const showsOverviews = gate.severity === "info";
   if (showsOverviews && totals.infos > 0) hints.push(sentence("analyze-gate-notes", { count: totals.infos }));
-  await printResult(options, report, (all) => reportDocument(report, kinds, label, all, { hints, showsOverviews }));
+  const worst = kinds.find(({ severity }) => severity !== "info")?.findings.slice(0, 1)[0];
+  const document = (all: boolean) => reportDocument(report, kinds, label, all, { hints, showsOverviews });
+  await printResult(options, report, document, nextAfter(worst));
   reportGate(gate, verdict, options);
 }
 
@@ -94,11 +96,20 @@ async function analyzeKafka(tables: VolumeFile[], conditions: GateOptions, optio
   const hints = options.redact ? [sentence("kafka-redacted")] : [];
   const hasLimit = options.failOn?.some(isLimit);
   if (hasLimit) hints.push(...(report.gate.status === "passed" ? [sentence("kafka-lag-passed")] : report.gate.reasons));
-  await printResult(options, report, (all) => kafkaReportDocument(report, label, all, hints));
+  await printResult(
+    options,
+    report,
+    (all) => kafkaReportDocument(report, label, all, hints),
+    nextAfter(report.findings.find(({ severity }) => severity !== "info")),
+  );
   // A terminal has just shown the reasons below the verdict.
   const isShown = hasLimit && process.stdout.isTTY && options.format !== "json" && report.gate.status === "failed";
   if (isShown) process.exitCode = report.gate.exitCode;
   else reportGate(report.gate, report.verdict, options);
+}
+
+function nextAfter(worst: { code: string } | undefined): string[] {
+  return [worst ? `kaas-orrery analyze --explain ${worst.code}` : "kaas-orrery plan PATH --restart all"];
 }
 
 const isLimit = (condition: string) => condition.includes(">");

@@ -44,7 +44,8 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
     if (bytes >= 1e6) progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
   };
   const report = await orrery.diagnoseFiles(paths, { redact, volume, onProgress });
-  await printResult(options, report, (all) => diagnosisDocument(report, all || format === "md"));
+  const next = report.diagnoses.slice(0, 1).map(({ cause }) => `kaas-orrery runbook ${cause}`);
+  await printResult(options, report, (all) => diagnosisDocument(report, all || format === "md"), next);
   process.exitCode = EXIT_CODES[report.status];
   if (process.exitCode === ExitCode.badInput && format === "json") warn(report.headline);
   if (scenario !== undefined) await writeScenario(report, scenario);

@@ -104,8 +104,11 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
     warnUnknown(unknownGroups(volume.files, active), redact);
   if (style) print(svg);
   else
-    await printResult(options, plan, (all) =>
-      planDocument(plan, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
+    await printResult(
+      options,
+      plan,
+      (all) => planDocument(plan, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
+      ["kaas-orrery analyze PATH --require-healthy"],
     );
 
   const failed = plan.gates.filter(({ status }) => status !== "passed");

@@ -1,7 +1,7 @@
 import { core } from "../../lib/core.js";
 import { sentence } from "../../lib/messages.js";
 import type { KafkaFinding, Finding as VolumeFinding } from "../../types.d.ts";
-import { type Block, commands, heading, type List, line, omitted } from "../document.ts";
+import { type Block, commands, heading, keptHeading, type List, line, omitted } from "../document.ts";
 import { count, named } from "../words.js";
 
 type Finding = VolumeFinding | KafkaFinding;
@@ -19,7 +19,7 @@ export function* findingSections(kinds: List<Finding>[], all: boolean): Generato
     }
   }
   if (kinds.length === 0) return;
-  yield heading(sentence("analyze-reference"));
+  yield keptHeading(sentence("analyze-reference"));
   if (hasCommands) yield line(core().commandLegend());
   yield line(sentence("analyze-details"));
 }

@@ -16,10 +16,16 @@ help-program-details =
 help-title = { $title }:
 help-help = show help for a command
 help-version = print the version
+help-group = { $use ->
+    [review] Prepare a design review
+    [rollout] Check a cluster and gate a rollout
+    [oncall] Learn and work on call
+   *[other] Other
+}
 help-cluster = a kaas volume (directory, archive or assignment.json), or files or a folder with the output of kafka-topics and kafka-consumer-groups; - reads stdin
 help-volume = a __cluster directory, its parent, an archive (tar, gzip, zstd, zip) or an assignment.json; - reads stdin
 help-format = text (default), json or md
-help-all = do not shorten lists and names in text and md
+help-all = print everything, without shortening lists and names
 help-redact = replace names with group-1, topic-3, broker-2 and so on
 help-lang = en (default) or zh
 help-now = when the snapshot was taken, such as 2026-09-07T03:15:00Z, or "now" (default: its newest modification time)
@@ -27,7 +33,7 @@ help-transaction-slots = the chart's broker.txnState.numSlots (default: inferred
 
 help-analyze = check a kaas or Kafka cluster for problems
 help-analyze-details =
-    Prints a verdict, then each error and warning with the affected groups and what to do, then the brokers, groups and transactions.
+    Prints a verdict, then the worst findings with the affected groups and what to do. --all prints every finding, and the brokers, groups and transactions.
 
     Exit codes: 0 success, 1 a condition of --fail-on is met, 2 bad input, damaged copy or table, or too little data for an explicit --fail-on.
 help-analyze-fail-on = exit with 1 from this severity: error (default), warning, info or none; or "lag>N" if a group in Kafka's tables lags by more records; repeatable
@@ -318,6 +324,11 @@ progress-writing = Writing the result: { $megabytes } MB
 ## Tables
 
 show-more = … and { $count } more (--all shows them)
+summary-next = Next
+summary-omitted = --all also shows: { $names }{ $more ->
+    [0] .
+   *[other] ; and { $more } more sections.
+}
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown
 show-state = { $health ->

@@ -22,10 +22,16 @@ help-title = { $title ->
 }：
 help-help = 显示命令的帮助
 help-version = 显示版本
+help-group = { $use ->
+    [review] 准备设计评审
+    [rollout] 检查集群并把关发布
+    [oncall] 学习与值班
+   *[other] 其他
+}
 help-cluster = kaas 卷（目录、归档或 assignment.json）， 或包含 kafka-topics 和 kafka-consumer-groups 输出的文件或目录；- 表示 stdin
 help-volume = __cluster 目录、其父目录、 归档（tar、gzip、zstd、zip）或 assignment.json；- 表示 stdin
 help-format = text（默认）、json 或 md
-help-all = 在 text 和 md 中不缩短列表和名称
+help-all = 输出全部内容，不缩短列表和名称
 help-redact = 将名称替换为 group-1、topic-3、broker-2 等
 help-lang = en（默认）或 zh
 help-now = 快照时间，如 2026-09-07T03:15:00Z 或 "now" （默认：最新的文件修改时间）
@@ -33,7 +39,7 @@ help-transaction-slots = chart 的 broker.txnState.numSlots （默认：根据�
 
 help-analyze = 检查 kaas 或 Kafka 集群是否有问题
 help-analyze-details =
-    先给出结论，再列出错误和警告、受影响的消费者组及处理方法， 最后列出 broker、消费者组和事务。
+    先给出结论，再列出最严重的问题、受影响的消费者组及处理方法。 --all 会列出全部问题，以及 broker、消费者组和事务。
 
     退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误、副本损坏，或数据不足以检查显式指定的 --fail-on。
 help-analyze-fail-on = 达到此级别即以 1 退出：error（默认）、warning、info 或 none；或 "lag>N"，即 Kafka 表格中有消费者组的积压超过 N 条；可重复
@@ -324,6 +330,11 @@ progress-writing = 正在写入结果：{ $megabytes } MB
 ## Tables
 
 show-more = … 另有 { $count } 项（用 --all 显示）
+summary-next = 下一步
+summary-omitted = --all 还会显示：{ $names }{ $more ->
+    [0] 。
+   *[other] ，以及另外 { $more } 节。
+}
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知
 show-state = { $health ->

@@ -1,5 +1,6 @@
+// @ts-check
 // A CI gate before a rolling restart: the cluster must be sound, and no step may leave a group without a coordinator.
-// Usage: node gate.ts PATH, with a kaas volume or the output of Kafka's admin tools.
+// Usage: node gate.mjs PATH, with a kaas volume or the output of Kafka's admin tools.
 import { analyze, plan, readVolume } from "kaas-orrery";
 
 const files = await readVolume(process.argv[2]);

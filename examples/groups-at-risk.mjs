@@ -1,5 +1,6 @@
+// @ts-check
 // For each broker, the groups that it coordinates, and those of them that have an error or a warning.
-// Usage: node groups-at-risk.ts PATH, with a kaas volume or the output of Kafka's admin tools.
+// Usage: node groups-at-risk.mjs PATH, with a kaas volume or the output of Kafka's admin tools.
 import { analyze, readVolume } from "kaas-orrery";
 
 const report = analyze(await readVolume(process.argv[2]));

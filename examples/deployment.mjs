@@ -1,8 +1,10 @@
+// @ts-check
 // A rolling deployment of consumers under each rebalance protocol, with its figure.
-// Usage: node deployment.ts FIGURE.svg
+// Usage: node deployment.mjs FIGURE.svg
 import { writeFile } from "node:fs/promises";
-import { compareDeployment, type DeploymentOptions, figure } from "kaas-orrery";
+import { compareDeployment, figure } from "kaas-orrery";
 
-const options: DeploymentOptions = { consumers: 4, partitions: 12, downtimeMs: 8000 };
+/** @type {import("kaas-orrery").DeploymentOptions} */
+const options = { consumers: 4, partitions: 12, downtimeMs: 8000 };
 console.log(compareDeployment(options).headline);
 await writeFile(process.argv[2], figure({ kind: "deploy", options }));

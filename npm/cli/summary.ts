@@ -1,0 +1,46 @@
+// Shortens a report to one screen: its conclusion, its first sections and what to run next.
+import { sentence } from "../lib/messages.js";
+import { type Block, commands, heading, line } from "./document.ts";
+import { asText } from "./formats.ts";
+import { width } from "./words.js";
+
+/** The room for a summary without its last section. */
+const ROWS_MAX = 38;
+const COLUMNS = 120;
+/** Of the sections that are left out. */
+const NAMES_MAX = 3;
+
+/** A report's sections are in the order of their importance. The first one is shown even if it does not fit. */
+export function summary(report: Iterable<Block>, next: string[]): Block[] {
+  const [conclusion, ...sections] = split(report);
+  const isKept = ([first]: Block[]) => first.kind === "heading" && first.isKept;
+  const [kept, optional] = [sections.filter(isKept), sections.filter((section) => !isKept(section))];
+  let rows = rowsOf([conclusion, ...kept].flat());
+  const end = optional.findIndex((section, index) => {
+    rows += rowsOf(section);
+    return index > 0 && rows > ROWS_MAX;
+  });
+  const rest = end === -1 ? [] : optional.splice(end);
+  return [...conclusion, ...[...optional, ...kept].flat(), ...ending(rest, next)];
+}
+
+function split(report: Iterable<Block>): Block[][] {
+  const sections: Block[][] = [[]];
+  for (const block of report) {
+    if (block.kind === "heading") sections.push([]);
+    sections[sections.length - 1].push(block);
+  }
+  return sections;
+}
+
+function rowsOf(blocks: Block[]): number {
+  const lines = [...asText(blocks)].join("").split("\n").slice(0, -1);
+  return lines.reduce((rows, text) => rows + Math.max(1, Math.ceil(width(text) / COLUMNS)), 0);
+}
+
+function ending(rest: Block[][], next: string[]): Block[] {
+  const names = rest.slice(0, NAMES_MAX).flatMap(([first]) => (first.kind === "heading" ? first.text : []));
+  const omitted = sentence("summary-omitted", { names: names.join("; "), more: rest.length - names.length });
+  const blocks = [...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
+  return blocks.length > 0 ? [heading(sentence("summary-next")), ...blocks] : [];
+}

@@ -1,0 +1,61 @@
+// docs/GUIDE.md shows what its commands print, and docs/reference/COMMANDS.md is the command's help.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, folder, golden, home, tests } from "./support/project.mjs";
+
+/** In the guide, "…" stands for the rest of a line, and on a line of its own for any number of lines. */
+function pattern(shown) {
+  const line = (text) =>
+    text === "…" ? "(?:.*\\n)*?" : `${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/…$/, ".*")}\\n`;
+  return new RegExp(`^${shown.map(line).join("")}$`);
+}
+
+test("each command of the guide prints what the guide shows", () => {
+  const cwd = folder();
+  for (const name of ["tests", "examples", "src"]) symlinkSync(join(tests, "..", name), join(cwd, name));
+  mkdirSync(join(cwd, "dist"));
+  const guide = readFileSync(join(tests, "../docs/GUIDE.md"), "utf8");
+  const blocks = [...guide.matchAll(/^```console\n(.*?)^```$/gms)];
+  const steps = blocks.flatMap(([, block]) => block.split(/^\$ /m).slice(1));
+  assert.ok(steps.length >= 15);
+  const env = { ...process.env, NODE: process.execPath, CLI: join(home, "dist/cli.js") };
+  let status = 0;
+  for (const step of steps) {
+    const [command, ...shown] = step.trimEnd().split("\n");
+    const script = `exec 2>&1; kaas-orrery() { "$NODE" "$CLI" "$@"; }; (exit ${status}); ${command}`;
+    const result = spawnSync("bash", ["-c", script], { cwd, env, encoding: "utf8" });
+    assert.match(result.stdout, pattern(shown), `${command}\n${result.stdout}`);
+    status = result.status;
+  }
+});
+
+test("a report is a summary of about 40 lines that ends with the next command, and --all has the rest", () => {
+  for (const args of [
+    ["analyze", "snapshots/messy.tar"],
+    ["analyze", "snapshots/healthy.tar"],
+    ["plan", "snapshots/messy.tar", "--restart", "all"],
+    ["plan", "snapshots/healthy.tar", "--restart", "all"],
+    ["diagnose", "cases/logs/reports"],
+  ]) {
+    const [short, whole] = [args, [...args, "--all"]].map((words) => cli(words, { cwd: tests }));
+    const [shortLines, wholeLines] = [short, whole].map(({ stdout }) => stdout.trimEnd().split("\n"));
+    assert.ok(shortLines.length <= 43 && shortLines.length < wholeLines.length, `${args}: ${shortLines.length}`);
+    assert.deepEqual([shortLines[0], short.status], [wholeLines[0], whole.status]);
+    assert.match(short.stdout, /\nNext\n {2}--all also shows: .*\n {4}kaas-orrery .*\n$/);
+  }
+});
+
+test("the reference of commands is their help", () => {
+  const overview = cli(["--help"]).stdout;
+  const names = overview.match(/(?<=^ {2})[a-z]+(?= \[options\])/gm);
+  assert.equal(names.length, 17);
+  const block = (text) => `\`\`\`text\n${text}\`\`\`\n`;
+  const sections = names.map((name) => `## ${name}\n\n${block(cli([name, "--help"]).stdout)}`);
+  const head =
+    "# Commands\n\nGenerated from `kaas-orrery --help` by `ORRERY_BLESS=1 cargo xtask test node guide`. [CLI](../CLI.md) explains the results.\n";
+  golden("../../../docs/reference/COMMANDS.md", [head, block(overview), ...sections].join("\n"));
+});

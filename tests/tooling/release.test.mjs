@@ -1,0 +1,24 @@
+// The files that `cargo xtask release` writes after its build.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+
+test("a release has the package, the page and the site, each with its checksum", (t) => {
+  const directory = mkdtempSync(join(tmpdir(), "orrery-release-"));
+  t.after(() => rmSync(directory, { recursive: true }));
+  execFileSync(process.execPath, ["xtask/js/release.js", directory]);
+  const read = (file) => readFileSync(join(directory, file));
+  const sums = [...String(read("SHA256SUMS")).matchAll(/^(\w{64}) {2}(.+)$/gm)];
+  const files = sums.map(([, , file]) => file);
+  assert.deepEqual([...files, "SHA256SUMS"].sort(), readdirSync(directory).sort());
+  for (const [, sum, file] of sums) assert.equal(createHash("sha256").update(read(file)).digest("hex"), sum);
+  const [tarball, page, site] = files;
+  const listed = (file) => execFileSync("tar", ["-tzf", join(directory, file)], { encoding: "utf8" });
+  assert.match(listed(tarball), /^package\/dist\/cli\.js$/m);
+  assert.match(listed(site), /^\.\/index\.html$/m);
+  assert.ok(read(page).equals(readFileSync("dist/orrery.html")));
+});
