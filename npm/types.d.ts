@@ -1523,7 +1523,7 @@ export interface ClusterAnswer {
   at: number;
   /** Kafka's own field names for the request's version; error codes are names. */
   response: Record<string, any>;
-  /** The rule that decided; docs/MODEL.md says more. */
+  /** The rule that decided; docs/RULES.md has its source. */
   rule: RuleId;
   /** File, and for Kafka method, in the source of the real system. */
   source: string;

@@ -6,7 +6,7 @@ import { count } from "./words.js";
 export type { Tone };
 
 export type Block =
-  | { kind: "title" | "heading" | "line"; text: string; tone?: Tone; isKept?: boolean }
+  | { kind: "title" | "heading" | "line"; text: string; tone?: Tone; isKept?: boolean; topic?: string }
   | { kind: "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
@@ -55,9 +55,9 @@ export function columns(...names: string[]): string[] {
   return names.map((name) => name.replace(/[^>]+/, (id) => sentence(`column-${id}`)));
 }
 
-/** The blocks under a heading, or nothing if there are none. */
-export function section(name: string, blocks: Block[]): Block[] {
-  return blocks.length === 0 ? [] : [heading(name), ...blocks];
+/** The blocks under a heading, or nothing if there are none. A summary that leaves them out names `topic`, if given. */
+export function section(name: string, blocks: Block[], topic?: string): Block[] {
+  return blocks.length === 0 ? [] : [{ kind: "heading", text: name, topic }, ...blocks];
 }
 
 export function omitted(more: number): Block[] {

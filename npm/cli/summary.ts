@@ -8,7 +8,7 @@ import { width } from "./words.js";
 const ROWS_MAX = 38;
 const COLUMNS = 120;
 /** Of the sections that are left out. */
-const NAMES_MAX = 3;
+const NAMES_MAX = 12;
 
 /** A report's sections are in the order of their importance. The first one is shown even if it does not fit. */
 export function summary(report: Iterable<Block>, next: string[]): Block[] {
@@ -39,8 +39,15 @@ function rowsOf(blocks: Block[]): number {
 }
 
 function ending(rest: Block[][], next: string[]): Block[] {
-  const names = rest.slice(0, NAMES_MAX).flatMap(([first]) => (first.kind === "heading" ? first.text : []));
-  const omitted = sentence("summary-omitted", { names: names.join("; "), more: rest.length - names.length });
+  const topics = rest.flatMap(([first]) => (first.kind === "heading" ? (first.topic ?? first.text) : []));
+  const names = [...new Set(topics)];
+  const more = names.length > NAMES_MAX ? [sentence("summary-more", { count: names.length - NAMES_MAX })] : [];
+  const omitted = sentence("summary-omitted", { names: [...names.slice(0, NAMES_MAX), ...more].join("; ") });
   const blocks = [...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
   return blocks.length > 0 ? [heading(sentence("summary-next")), ...blocks] : [];
+}
+
+/** The input's path for a suggested command, or a placeholder if it is not one plain word. */
+export function pathFor(paths: string[], redact = false): string {
+  return !redact && paths.length === 1 && /^[\w./][\w./-]*$/.test(paths[0]) ? paths[0] : "PATH";
 }

@@ -310,7 +310,7 @@ test("a reader that stops early is no error, and one that reads gets everything"
   const whole = await call(() => {});
   assert.equal(JSON.parse(whole.stdout).groups.length, 20_000);
   const { stdout } = cli(["analyze", path, "--fail-on", "none"]);
-  assert.match(stdout, /… and 19,950 more \(--all shows them\)/);
+  assert.match(stdout, /--all also shows: Groups\./);
   assert.ok(cli(["analyze", path, "--fail-on", "none", "--all"]).stdout.split("\n").length > 20_000);
   assert.equal(json("snapshots/healthy.report.json").assignmentAccepted, true);
 });

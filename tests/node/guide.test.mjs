@@ -1,9 +1,10 @@
 // docs/GUIDE.md shows what its commands print, and docs/reference/COMMANDS.md is the command's help.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 
 import { cli, folder, golden, home, tests } from "./support/project.mjs";
 
@@ -33,7 +34,7 @@ test("each command of the guide prints what the guide shows", () => {
   }
 });
 
-test("a report is a summary of about 40 lines that ends with the next command, and --all has the rest", () => {
+test("a report is a summary of about 40 lines that says what --all adds", () => {
   for (const args of [
     ["analyze", "snapshots/messy.tar"],
     ["analyze", "snapshots/healthy.tar"],
@@ -45,8 +46,18 @@ test("a report is a summary of about 40 lines that ends with the next command, a
     const [shortLines, wholeLines] = [short, whole].map(({ stdout }) => stdout.trimEnd().split("\n"));
     assert.ok(shortLines.length <= 43 && shortLines.length < wholeLines.length, `${args}: ${shortLines.length}`);
     assert.deepEqual([shortLines[0], short.status], [wholeLines[0], whole.status]);
-    assert.match(short.stdout, /\nNext\n {2}--all also shows: .*\n {4}kaas-orrery .*\n$/);
+    assert.match(short.stdout, /\nNext\n {2}--all also shows: .*\n( {4}kaas-orrery .*\n)?$/);
   }
+});
+
+test("a summary keeps what could not be read, and names each cause that it leaves out", () => {
+  const cut = join(folder(), "cut.log.gz");
+  writeFileSync(cut, gzipSync(readFileSync(join(tests, "cases/logs/reports/01/input.log"))).subarray(0, 300));
+  const args = ["diagnose", "cases/logs/reports", cut];
+  const { stdout } = cli(args, { cwd: tests });
+  assert.match(stdout, /cut\.log\.gz.*--all also shows/s);
+  const { diagnoses } = JSON.parse(cli([...args, "--format=json"], { cwd: tests }).stdout);
+  assert.ok(diagnoses.length > 2 && diagnoses.every(({ cause }) => stdout.includes(cause)), stdout);
 });
 
 test("the reference of commands is their help", () => {

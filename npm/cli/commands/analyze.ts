@@ -16,6 +16,7 @@ import {
 import { sections } from "../findings.js";
 import { openCluster } from "../input.ts";
 import { type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
+import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
 import { reportDocument } from "../views/analyze.ts";
@@ -71,7 +72,8 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   const label = redact ? REDACTED_PATH : paths.join(", ");
 
   const opened = await openCluster(paths);
-  if (opened.tables) return analyzeKafka(opened.tables, conditions, options);
+  const path = pathFor(paths, redact);
+  if (opened.tables) return analyzeKafka(opened.tables, path, conditions, options);
   // On a terminal, the verdict says the same.
   if (!process.stdout.isTTY) warnAboutCopy(opened, label, redact);
   progress("progress-analyzing");
@@ -84,15 +86,20 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (showsOverviews && totals.infos > 0) hints.push(sentence("analyze-gate-notes", { count: totals.infos }));
   const worst = kinds.find(({ severity }) => severity !== "info")?.findings.slice(0, 1)[0];
   const document = (all: boolean) => reportDocument(report, kinds, label, all, { hints, showsOverviews });
-  await printResult(options, report, document, nextAfter(worst));
+  await printResult(options, report, document, nextAfter(worst, verdict, path));
   reportGate(gate, verdict, options);
 }
 
-async function analyzeKafka(tables: VolumeFile[], conditions: GateOptions, options: Options): Promise<void> {
+async function analyzeKafka(
+  tables: VolumeFile[],
+  path: string,
+  conditions: GateOptions,
+  options: Options,
+): Promise<void> {
   rejectKaasOptions(options);
   progress("progress-analyzing");
   const report = analyzeTables(readTables(tables), { ...conditions, redact: options.redact });
-  const label = report.files.map((path) => basename(path)).join(", ");
+  const label = report.files.map((file) => basename(file)).join(", ");
   const hints = options.redact ? [sentence("kafka-redacted")] : [];
   const hasLimit = options.failOn?.some(isLimit);
   if (hasLimit) hints.push(...(report.gate.status === "passed" ? [sentence("kafka-lag-passed")] : report.gate.reasons));
@@ -100,7 +107,11 @@ async function analyzeKafka(tables: VolumeFile[], conditions: GateOptions, optio
     options,
     report,
     (all) => kafkaReportDocument(report, label, all, hints),
-    nextAfter(report.findings.find(({ severity }) => severity !== "info")),
+    nextAfter(
+      report.findings.find(({ severity }) => severity !== "info"),
+      report.verdict,
+      path,
+    ),
   );
   // A terminal has just shown the reasons below the verdict.
   const isShown = hasLimit && process.stdout.isTTY && options.format !== "json" && report.gate.status === "failed";
@@ -108,8 +119,9 @@ async function analyzeKafka(tables: VolumeFile[], conditions: GateOptions, optio
   else reportGate(report.gate, report.verdict, options);
 }
 
-function nextAfter(worst: { code: string } | undefined): string[] {
-  return [worst ? `kaas-orrery analyze --explain ${worst.code}` : "kaas-orrery plan PATH --restart all"];
+function nextAfter(worst: { code: string } | undefined, { status }: Report["verdict"], path: string): string[] {
+  if (worst) return [`kaas-orrery analyze --explain ${worst.code}`];
+  return status === "healthy" ? [`kaas-orrery plan ${path} --restart all`] : [];
 }
 
 const isLimit = (condition: string) => condition.includes(">");

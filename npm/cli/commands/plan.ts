@@ -8,6 +8,7 @@ import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
+import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -102,13 +103,15 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   // A lone assignment.json has no offsets files, so most groups would look unknown.
   if (Array.isArray(active) && volume.single === undefined && !volume.tables)
     warnUnknown(unknownGroups(volume.files, active), redact);
+  const check = `kaas-orrery analyze ${pathFor(paths, redact)}`;
+  const next = plan.verdict.decision === "go" ? `${check} --require-healthy  # ${sentence("plan-next-gate")}` : check;
   if (style) print(svg);
   else
     await printResult(
       options,
       plan,
       (all) => planDocument(plan, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
-      ["kaas-orrery analyze PATH --require-healthy"],
+      [next],
     );
 
   const failed = plan.gates.filter(({ status }) => status !== "passed");

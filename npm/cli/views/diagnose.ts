@@ -1,6 +1,6 @@
 import { sentence } from "../../lib/messages.js";
 import type { Diagnosis, DiagnosisReport, LogLine, LogRemark } from "../../types.d.ts";
-import { type Block, columns, heading, items, line, prose, section, table, title } from "../document.ts";
+import { type Block, columns, heading, items, keptHeading, line, prose, section, table, title } from "../document.ts";
 import { count, named } from "../words.js";
 
 const TONES = { diagnosed: "error", healthy: "ok", inconclusive: "warning", unrecognized: "warning" } as const;
@@ -14,6 +14,7 @@ export function diagnosisDocument(report: DiagnosisReport, all: boolean): Block[
   const { diagnoses } = report;
   const isFirst = (one: Diagnosis) => all || diagnoses.find(({ cause }) => cause === one.cause) === one;
   const problems = report.files.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
+  const notes = [...problems, ...report.notes];
   const unexplained = (remark: LogRemark) =>
     `${groupOf(remark, all)}${repeats(remark)}: ${remark.text} ${quote(remark.example, all)}`;
   const unknown = (code: string, key: string) => {
@@ -31,7 +32,8 @@ export function diagnosisDocument(report: DiagnosisReport, all: boolean): Block[
     ...unknown("unknown-line", "diagnose-unknown-lines"),
     ...unknown("unknown-other-line", "diagnose-other-lines"),
     ...list("diagnose-harmless", harmless(report.harmless), all),
-    ...list("diagnose-notes", [...problems, ...report.notes], all),
+    // They say what could not be read.
+    ...(notes.length > 0 ? [keptHeading(sentence("diagnose-notes")), ...items(notes, all)] : []),
     ...(all ? section(sentence("diagnose-timeline"), timeline(report)) : []),
   ];
 }

@@ -26,7 +26,7 @@ export function planDocument(plan: Plan, path: string, all: boolean, isKafka: bo
     ...section(sentence("plan-steps"), stepTable(plan, labels, all, isKafka)),
     ...(errors === "" ? [] : [line(sentence("plan-errors", { errors }))]),
     ...(plan.order === null ? [] : [line(plan.order.text)]),
-    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved))),
+    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved), sentence("plan-step-moves"))),
     ...section(sentence("plan-net-moves"), plan.steps.length > 1 ? moves(plan.moved) : []),
     ...section(sentence("plan-variants"), list(differingVariants(plan))),
   ];

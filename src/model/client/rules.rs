@@ -1,6 +1,6 @@
 //! The consumer rules that client events cite.
 //!
-//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
+//! `docs/RULES.md` lists each rule with a scenario that exercises it.
 
 use crate::protocol::api::{ErrorCode, Response};
 use crate::protocol::rules::{RuleRef, define_rules};

@@ -1,7 +1,7 @@
 //! The kaas coordinator rules that responses and events cite. Unexpected behaviour is classified as
 //! by design or as a defect.
 //!
-//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
+//! `docs/RULES.md` lists each rule with a scenario that exercises it.
 
 use crate::base::messages::{Catalogue, Key, Message};
 use crate::protocol::rules::{RuleRef, Verdict};

@@ -1,6 +1,6 @@
 //! The rules of Kafka's group coordinator that responses and events cite.
 //!
-//! `docs/MODEL.md` lists each rule with a scenario that exercises it.
+//! `docs/RULES.md` lists each rule with a scenario that exercises it.
 
 use crate::protocol::rules::{RuleRef, define_rules};
 

@@ -9,7 +9,7 @@ use serde::{Serialize, Serializer};
 /// A reference to a coordinator or client rule and its upstream source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
 pub struct RuleRef {
-    /// The kebab-case id used in traces, responses and `docs/MODEL.md`.
+    /// The kebab-case id used in traces, responses and the documentation.
     #[borsh(deserialize_with = "crate::base::restore::text")]
     pub id: &'static str,
     /// The upstream file and method.
@@ -32,7 +32,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns the name used in traces, responses and `docs/MODEL.md`.
+    /// Returns the name used in traces, responses and the documentation.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -47,7 +47,7 @@ macro_rules! define_rules {
     ($($(#[$doc:meta])* $name:ident = $id:literal, $source:literal;)+) => {
         $($(#[$doc])* #[doc(hidden)] pub const $name: &RuleRef = &RuleRef { id: $id, source: $source, verdict: None };)+
 
-        /// All rules of this module, in the order of `docs/MODEL.md`.
+        /// All rules of this module, in the order of `docs/RULES.md`.
         pub const ALL: &[&RuleRef] = &[$($name,)+];
     };
 }

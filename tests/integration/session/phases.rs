@@ -402,10 +402,16 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                 "{name}"
             );
         }
-        let arrivals = texts(&draw(&session, "search"))
-            .into_iter()
-            .filter(|text| text.starts_with("from kaas-") || text.starts_with("lost its pin to"))
-            .count();
+        // A narrow card has room for "to" on the old row, but not for "from" on the new one.
+        let notes = texts(&draw(&session, "search"));
+        let starting = |starts: [&str; 2]| {
+            notes
+                .iter()
+                .filter(|text| starts.iter().any(|start| text.starts_with(start)))
+                .count()
+        };
+        let arrivals = starting(["from kaas-", "lost its pin to"])
+            .max(starting(["to kaas-", "in memory, to"]));
         assert_eq!(
             arrivals,
             outcome.moved,

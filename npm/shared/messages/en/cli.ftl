@@ -263,6 +263,8 @@ plan-steps = Steps
 plan-start = start
 plan-unknown = unknown
 plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
+plan-next-gate = on a new copy, after each step
+plan-step-moves = The groups that move in each step
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker
 plan-variants = For comparison: faulty rule variants
@@ -325,10 +327,8 @@ progress-writing = Writing the result: { $megabytes } MB
 
 show-more = … and { $count } more (--all shows them)
 summary-next = Next
-summary-omitted = --all also shows: { $names }{ $more ->
-    [0] .
-   *[other] ; and { $more } more sections.
-}
+summary-omitted = --all also shows: { $names }.
+summary-more = and { $count } more
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown
 show-state = { $health ->

@@ -269,6 +269,8 @@ plan-steps = 步骤
 plan-start = 开始
 plan-unknown = 未知
 plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
+plan-next-gate = 每一步之后，对新的副本运行
+plan-step-moves = 每一步迁移的组
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
 plan-variants = 对比：错误的规则变体
@@ -331,10 +333,8 @@ progress-writing = 正在写入结果：{ $megabytes } MB
 
 show-more = … 另有 { $count } 项（用 --all 显示）
 summary-next = 下一步
-summary-omitted = --all 还会显示：{ $names }{ $more ->
-    [0] 。
-   *[other] ，以及另外 { $more } 节。
-}
+summary-omitted = --all 还会显示：{ $names }。
+summary-more = 另有 { $count } 节
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知
 show-state = { $health ->
