@@ -32,6 +32,7 @@ mod expand;
 mod file;
 mod follower;
 mod job;
+mod label;
 mod open;
 mod origin;
 mod outcome;

@@ -131,3 +131,87 @@ ranking-range = { $name } { $form ->
    *[range] { $low } to { $high }
 }.
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.
+
+## Actions
+
+action-kill = Kill { $id }
+action-stop = Shut down { $id }
+action-start = Start { $id }
+action-drain = Drain { $id }
+action-add-brokers = { $count ->
+    [1] Add { $id }
+   *[other] Add { $count } brokers
+}
+action-remove-brokers = { $count ->
+    [1] Remove { $id }
+   *[other] Remove { $count } brokers
+}
+action-move-controller = Make { $id } the controller
+action-add-groups = { $count ->
+    [1] Add 1 group
+   *[other] Add { $count } groups
+}
+action-remove-groups = { $count ->
+    [1] Remove 1 group
+   *[other] Remove { $count } groups
+}
+action-topic = Create partitions of topic { $id }
+action-delete-topic = Delete topic { $id }
+action-add-consumers = { $count ->
+    [1] Start a consumer in { $id }
+   *[other] Start { $count } consumers in { $id }
+}
+action-consumer = { $change ->
+    [stall] Stall { $id }
+    [freeze] Freeze { $id }
+    [resume] Resume { $id }
+    [crash] Crash { $id }
+    [close] Close { $id }
+    [restart] Restart { $id }
+    [commit] Commit the offsets of { $id }
+   *[subscribe] Change the subscription of { $id }
+}
+action-network-fault = Start a network fault
+action-heal = End network faults
+action-pin = { $count ->
+    [1] Pin { $id } to { $broker }
+   *[other] Pin { $count } groups to { $broker }
+}
+action-unpin = { $count ->
+    [1] Unpin { $id }
+   *[other] Unpin { $count } groups
+}
+action-write-assignment = Write assignment.json
+action-manual = Switch to manual mode
+action-automatic = Switch to automatic mode
+action-recompute = Recompute the assignment
+action-read = Read assignment.json
+action-read-on = Read assignment.json on { $id }
+action-sweep = Sweep stale copies
+action-request = Send { $id }
+action-wait = Wait
+action-command-on = { $command ->
+    [isolate] Isolate { $id }
+    [rejoin] End the isolation of { $id }
+    [disconnect] Disconnect { $id } from the controller
+    [reconnect] Reconnect { $id } to the controller
+    [quiet] Omit groups from the reports of { $id }
+    [report] Restore the reports of { $id }
+    [leader] Move offsets partitions to { $id }
+    [putFile] Write { $id }
+    [removeFile] Delete { $id }
+    [writeFails] Make writes to { $id } fail
+    [writeWorks] Allow writes to { $id }
+    [hotSwap] End the bootstrap mode of { $id }
+   *[other] Run { $command } on { $id }
+}
+action-command = { $command ->
+    [crashController] Kill the controller
+    [electFirst] Elect the first controller
+    [electPreferred] Elect preferred leaders
+    [elections] Change the election mode
+    [leader] Take offsets partitions offline
+    [reap] Abort timed-out transactions
+    [reloadController] Reload assignment.json on the controller
+   *[other] Run { $command }
+}

@@ -122,3 +122,78 @@ ranking-range = { $name } { $form ->
    *[range] { $low } 至 { $high }
 }。
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
+
+## Actions
+
+action-kill = 终止 { $id }
+action-stop = 关闭 { $id }
+action-start = 启动 { $id }
+action-drain = 排空 { $id }
+action-add-brokers = { $count ->
+    [1] 添加 { $id }
+   *[other] 添加 { $count } 个 broker
+}
+action-remove-brokers = { $count ->
+    [1] 移除 { $id }
+   *[other] 移除 { $count } 个 broker
+}
+action-move-controller = 将 { $id } 设为控制器
+action-add-groups = 添加 { $count } 个消费者组
+action-remove-groups = 删除 { $count } 个消费者组
+action-topic = 为主题 { $id } 创建分区
+action-delete-topic = 删除主题 { $id }
+action-add-consumers = 在 { $id } 中启动 { $count } 个消费者
+action-consumer = { $change ->
+    [stall] 让 { $id } 停止轮询
+    [freeze] 冻结 { $id }
+    [resume] 恢复 { $id }
+    [crash] 让 { $id } 崩溃
+    [close] 关闭 { $id }
+    [restart] 重启 { $id }
+    [commit] 提交 { $id } 的 Offset
+   *[subscribe] 更改 { $id } 的订阅
+}
+action-network-fault = 注入网络故障
+action-heal = 结束网络故障
+action-pin = { $count ->
+    [1] 将 { $id } 固定到 { $broker }
+   *[other] 将 { $count } 个消费者组固定到 { $broker }
+}
+action-unpin = { $count ->
+    [1] 取消固定 { $id }
+   *[other] 取消固定 { $count } 个消费者组
+}
+action-write-assignment = 写入 assignment.json
+action-manual = 切换到手动模式
+action-automatic = 切换到自动模式
+action-recompute = 重新计算分配
+action-read = 读取 assignment.json
+action-read-on = 在 { $id } 上读取 assignment.json
+action-sweep = 清理过期副本
+action-request = 发送 { $id }
+action-wait = 等待
+action-command-on = { $command ->
+    [isolate] 隔离 { $id }
+    [rejoin] 解除 { $id } 的隔离
+    [disconnect] 断开 { $id } 与控制器的连接
+    [reconnect] 恢复 { $id } 与控制器的连接
+    [quiet] 让 { $id } 的状态报告遗漏消费者组
+    [report] 恢复 { $id } 的状态报告
+    [leader] 将 Offset 分区迁移到 { $id }
+    [putFile] 写入 { $id }
+    [removeFile] 删除 { $id }
+    [writeFails] 让 { $id } 写入失败
+    [writeWorks] 恢复 { $id } 的写入
+    [hotSwap] 结束 { $id } 的引导模式
+   *[other] 对 { $id } 执行 { $command }
+}
+action-command = { $command ->
+    [crashController] 终止控制器
+    [electFirst] 选举首个控制器
+    [electPreferred] 选举首选 leader
+    [elections] 更改选举模式
+    [leader] 让 Offset 分区下线
+    [reap] 中止超时的事务
+    [reloadController] 让控制器重新加载 assignment.json
+   *[other] 执行 { $command }
+}

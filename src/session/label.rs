@@ -1,0 +1,68 @@
+//! The short name of each action.
+
+use std::sync::Arc;
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+
+use super::ActionKind;
+use crate::keys;
+
+impl ActionKind {
+    /// The action in the imperative, such as "Kill kaas-1".
+    #[doc(hidden)]
+    #[must_use]
+    pub fn label(&self) -> Message {
+        match self {
+            Self::Kill(id) => named(keys::ACTION_KILL, id),
+            Self::Stop(id) => named(keys::ACTION_STOP, id),
+            Self::Start(id) => named(keys::ACTION_START, id),
+            Self::Drain(id) => named(keys::ACTION_DRAIN, id),
+            Self::AddBrokers(ids) => one_or_many(keys::ACTION_ADD_BROKERS, ids),
+            Self::RemoveBrokers(ids) => one_or_many(keys::ACTION_REMOVE_BROKERS, ids),
+            Self::MoveController(id) => named(keys::ACTION_MOVE_CONTROLLER, id),
+            Self::AddGroups(count) => {
+                Message::new(keys::ACTION_ADD_GROUPS).with("count", u64_of(*count))
+            }
+            Self::RemoveGroups(count) => {
+                Message::new(keys::ACTION_REMOVE_GROUPS).with("count", u64_of(*count))
+            }
+            Self::Topic(id) => named(keys::ACTION_TOPIC, id),
+            Self::DeleteTopic(id) => named(keys::ACTION_DELETE_TOPIC, id),
+            Self::AddConsumers { group, count } => {
+                named(keys::ACTION_ADD_CONSUMERS, group).with("count", u64_of(*count))
+            }
+            Self::Consumer { id, change } => {
+                named(keys::ACTION_CONSUMER, id).with("change", <&str>::from(change))
+            }
+            Self::NetworkFault => Message::new(keys::ACTION_NETWORK_FAULT),
+            Self::Heal => Message::new(keys::ACTION_HEAL),
+            Self::Pin { groups, broker } => match broker {
+                Some(broker) => one_or_many(keys::ACTION_PIN, groups).with("broker", shown(broker)),
+                None => one_or_many(keys::ACTION_UNPIN, groups),
+            },
+            Self::WriteAssignment => Message::new(keys::ACTION_WRITE_ASSIGNMENT),
+            Self::SetManual(true) => Message::new(keys::ACTION_MANUAL),
+            Self::SetManual(false) => Message::new(keys::ACTION_AUTOMATIC),
+            Self::Recompute => Message::new(keys::ACTION_RECOMPUTE),
+            Self::Read(None) => Message::new(keys::ACTION_READ),
+            Self::Read(Some(id)) => named(keys::ACTION_READ_ON, id),
+            Self::Sweep => Message::new(keys::ACTION_SWEEP),
+            Self::Request { api } => named(keys::ACTION_REQUEST, api),
+            Self::Wait => Message::new(keys::ACTION_WAIT),
+            Self::Other { command, subject } => match subject {
+                Some(id) => named(keys::ACTION_COMMAND_ON, id).with("command", shown(command)),
+                None => Message::new(keys::ACTION_COMMAND).with("command", shown(command)),
+            },
+        }
+    }
+}
+
+fn named(key: Key, id: &str) -> Message {
+    Message::new(key).with("id", shown(id))
+}
+
+fn one_or_many(key: Key, ids: &[Arc<str>]) -> Message {
+    named(key, ids.first().map_or("", |id| id)).with("count", u64_of(ids.len()))
+}
