@@ -50,6 +50,7 @@ function open(host, text, [label, find], told) {
         json(),
         syntaxHighlighting(highlighting),
         lineNumbers(),
+        EditorView.lineWrapping,
         highlightActiveLine(),
         lintGutter(),
         commands.history(),

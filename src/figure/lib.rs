@@ -22,11 +22,15 @@ mod legend;
 mod marks;
 pub mod offsets;
 mod options;
+#[doc(hidden)]
+pub mod placement;
 pub mod plan;
 pub mod records;
 mod route;
 mod sheet;
 mod standalone;
+#[doc(hidden)]
+pub mod timeline;
 pub mod walkthrough;
 
 /// The keys of the messages in `messages/`.
@@ -102,6 +106,28 @@ pub enum Subject {
     Legend,
     /// One entry of the legend.
     LegendItem,
+    /// Room for the button that adds a broker.
+    #[doc(hidden)]
+    AddBroker,
+    /// Room for the button that removes a broker from the broker set.
+    #[doc(hidden)]
+    SlotAction(usize),
+    /// Room for the button that takes a broker out of the alive set, or puts it back.
+    #[doc(hidden)]
+    AliveAction(usize),
+    /// Room for the link to the editor of `assignment.json`.
+    #[doc(hidden)]
+    EditAssignment,
+    /// An area whose horizontal axis is the timeline.
+    #[doc(hidden)]
+    Track,
+    /// An action or a phase on the timeline.
+    #[doc(hidden)]
+    Segment {
+        index: usize,
+        is_phase: bool,
+        is_current: bool,
+    },
 }
 
 /// The room for a figure, and its language.

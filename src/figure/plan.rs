@@ -1,122 +1,73 @@
-//! A plan: the groups of each broker after each step, with the flows between them.
+//! A plan: its placement chart, with a numbered segment per step, and what each step costs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use orrery_analysis::plan::impact::Amount;
 use orrery_analysis::plan::{Load, Plan, PlanStep};
-use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::{Message, grouped};
-use orrery_model::base::names::{natural_key, shown, split_number};
+use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{LaneChange, Placement, PlacementState, broker_order};
 
-use super::draw::{Area, Colour, Line, Pattern, Shape, Text, px, scaled, slots};
+use super::draw::{Area, Colour, Shape, Text, px, slots};
 use super::legend::legend;
+use super::placement::{self, Track};
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
 
-const STEPS_MAX: usize = 24;
-/// Only the largest flows of a step are drawn.
-const FLOWS_MAX: usize = 12;
-const BAR_HEIGHT: i32 = 20;
-const COLUMN_WIDTH_MIN: i32 = 26;
-
-struct Columns<'p> {
-    brokers: Vec<&'p str>,
-    left: i32,
-    pitch: i32,
-    /// The most groups on a broker.
-    peak: u64,
-}
+/// The chart has all steps, and the list below it this many.
+const LISTED_MAX: usize = 24;
+const NUMBERS_HEIGHT: i32 = 24;
+const COLUMN_WIDTH_MIN: i32 = 280;
+const ENTRY_HEIGHT: i32 = 38;
 
 /// Draws the figure.
 #[must_use]
 pub fn draw(frame: Frame, plan: &Plan) -> Figure {
-    let is_wide = frame.width >= 640;
-    let label_width = if is_wide {
-        (frame.width * 3 / 10).min(300)
-    } else {
-        frame.width - 28
-    };
-    let (columns, omitted) = Columns::new(
-        plan,
-        if is_wide { label_width + 28 } else { 14 },
-        frame.width - 14,
-    );
-    let mut content = Figure::default();
-    let prefix = columns.omitted_prefix();
-    for broker in &columns.brokers {
-        let name = broker.strip_prefix(prefix).unwrap_or(broker);
-        let text = Text::name(name).bold().centred().fit(columns.pitch - 4);
-        content
-            .shapes
-            .extend(columns.centre(broker).map(|x| text.at(x, 18)));
+    let placement = Arc::new(placement_of(plan));
+    let (left, right) = placement::margins(frame, &[&placement]);
+    // A plan has no present, so only the peaks need room.
+    let margins = (left, if frame.width < 600 { right } else { right / 2 + 6 });
+    let (steps, width) = (px(plan.steps.len()), frame.width - margins.0 - margins.1);
+    let edge = |step: usize| left + (2 * px(step) + 1) * width / (2 * steps + 1);
+    let spans = (0..plan.steps.len()).map(|step| (edge(step), edge(step) + (edge(step + 1) - edge(step)) * 2 / 3));
+    let track = Track::of_steps(placement.clone(), [(left, left)].into_iter().chain(spans).collect(), left + width);
+    let rows = px(placement.brokers.len() + 1);
+    let height = 30 + rows * (360 / rows).clamp(16, 40);
+    let mut figure = placement::draw(Frame { height, ..frame }, margins, &[track], None).figure;
+    let top = figure.area.bottom() + 3;
+    for step in 0..plan.steps.len() {
+        let area = Area::new(edge(step) + 1, top, edge(step + 1) - edge(step) - 2, NUMBERS_HEIGHT - 3);
+        let number = Text::new((step + 1).to_string()).centred();
+        figure.add(Shape::rect(area, 6).fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1));
+        figure.shapes.extend((number.width() <= area.width).then(|| number.at(area.centre_x(), area.centre_y())));
     }
-    let (mut y, row_height) = (32, if is_wide { 62 } else { 104 });
-    columns.draw_load(&plan.load, y, &mut content);
-    content.shapes.extend(is_wide.then(|| {
-        Text::new(frame.say(keys::FIGURE_PLAN_START))
-            .bold()
-            .at(14, y + 10)
-    }));
-    let most = plan
-        .steps
-        .iter()
-        .map(|step| u64_of(step.moved.len()))
-        .max()
-        .unwrap_or_default();
-    for (index, step) in plan.steps.iter().enumerate().take(STEPS_MAX) {
-        let top = y + BAR_HEIGHT;
-        y += row_height;
-        columns.draw_flows(
-            step,
-            most,
-            (if is_wide { top } else { top + 42 }, y),
-            &mut content,
-        );
-        columns.draw_load(&step.load, y, &mut content);
-        let title = Text::new(format!("{}. {}", index + 1, frame.say(step.action.clone()))).bold();
-        let text_y = if is_wide { y - 7 } else { top + 14 };
-        content.add(title.wrap(label_width, 1).at(14, text_y));
-        content.add(
-            Text::new(frame.say(cost(step)))
-                .colour(if step.unserved > 0 {
-                    Colour::ERROR
-                } else {
-                    Colour::DIM
-                })
-                .wrap(label_width, 1)
-                .at(14, text_y + 17),
-        );
-    }
-    let panel = Area::new(0, 0, frame.width, y + BAR_HEIGHT + 12);
-    let later = plan.steps.len().saturating_sub(STEPS_MAX);
-    let more = Message::new(keys::FIGURE_PLAN_MORE)
-        .with("steps", u64_of(later))
-        .with("brokers", u64_of(omitted));
-    let notes = [
-        Some(keys::FIGURE_PLAN_LEGEND.into()),
-        (!prefix.is_empty())
-            .then(|| Message::new(keys::FIGURE_PLAN_PREFIX).with("prefix", shown(prefix))),
-        (later + omitted > 0).then_some(more),
-    ];
-    let notes: Vec<_> = notes
-        .into_iter()
-        .flatten()
-        .map(|note: Message| frame.say(note))
-        .collect();
-    let legend = legend(frame, panel.bottom() + 4, &[], Mark::symbol, &notes);
-    let mut figure = Figure::new(
-        Subject::Picture,
-        Area::new(0, 0, frame.width, legend.area.bottom()),
-    );
-    figure.add(Shape::panel(panel));
-    figure.shapes.append(&mut content.shapes);
+    let bottom = list_steps(frame, plan, top + NUMBERS_HEIGHT + 4, &mut figure);
+    let later = plan.steps.len().saturating_sub(LISTED_MAX);
+    let more = (later > 0).then(|| Message::new(keys::FIGURE_PLAN_MORE).with("steps", u64_of(later)));
+    let notes = [keys::FIGURE_PLAN_LEGEND.into()].into_iter().chain(more);
+    let legend = legend(frame, bottom, &[], Mark::symbol, &Vec::from_iter(notes.map(|note: Message| frame.say(note))));
+    figure.area = Area::new(0, 0, frame.width, legend.area.bottom());
+    figure.parts.retain(|part| part.subject != Subject::Track);
     figure.parts.push(legend);
-    figure.description = frame.say(
-        Message::new(keys::FIGURE_PLAN)
-            .with("steps", u64_of(plan.steps.len()))
-            .with("count", plan.moves),
-    );
+    figure.description = frame.say(Message::new(keys::FIGURE_PLAN).with("steps", u64_of(plan.steps.len())).with("count", plan.moves));
     figure
+}
+
+/// Lists the steps in columns, and returns the bottom.
+fn list_steps(frame: Frame, plan: &Plan, top: i32, figure: &mut Figure) -> i32 {
+    let count = plan.steps.len().min(LISTED_MAX);
+    let columns = slots(frame.width, COLUMN_WIDTH_MIN).clamp(1, count.max(1));
+    let (rows, width) = (count.div_ceil(columns).max(1), frame.width / px(columns));
+    for (index, step) in plan.steps.iter().enumerate().take(count) {
+        let (x, y) = (px(index / rows) * width, top + px(index % rows) * ENTRY_HEIGHT + 8);
+        let title = Text::new(format!("{}. {}", index + 1, frame.say(step.action.clone()))).bold();
+        let colour = if step.unserved > 0 { Colour::ERROR } else { Colour::DIM };
+        figure.add(title.wrap(width - 12, 1).at(x, y));
+        figure.add(Text::new(frame.say(cost(step))).colour(colour).wrap(width - 12, 1).at(x, y + 17));
+    }
+    top + px(rows) * ENTRY_HEIGHT
 }
 
 fn cost(step: &PlanStep) -> Message {
@@ -134,110 +85,46 @@ fn cost(step: &PlanStep) -> Message {
         .with("seconds", seconds)
 }
 
-impl<'p> Columns<'p> {
-    /// Also returns the number of brokers that do not fit.
-    fn new(plan: &'p Plan, left: i32, right: i32) -> (Self, usize) {
-        let loads = || {
-            plan.steps
-                .iter()
-                .flat_map(|step| &step.load)
-                .chain(&plan.load)
+/// A state per step. A plan names only the groups that move, so the others have indexes without ids.
+fn placement_of(plan: &Plan) -> Placement {
+    let loads = plan.steps.iter().flat_map(|step| &step.load).chain(&plan.load);
+    let mut brokers = Vec::from_iter(BTreeSet::from_iter(loads.map(|load| load.broker.clone())));
+    brokers.sort_by_cached_key(broker_order);
+    let lanes = BTreeMap::from_iter(brokers.iter().cloned().zip(0..));
+    let lane = |broker: &Option<Arc<str>>| broker.as_ref().and_then(|id| lanes.get(id).copied()).unwrap_or(brokers.len());
+    let state_of = |loads: &[Load], unserved: Option<u32>| {
+        let own = |id: &Arc<str>| loads.iter().find(|load| load.broker == *id);
+        let mut counts = Vec::from_iter(brokers.iter().map(|id| own(id).map_or(0, |load| usize_of(load.groups()))));
+        counts.push(usize_of(plan.groups).saturating_sub(counts.iter().sum()));
+        // A load does not say whether its broker is down or draining. Without an outage, one with groups runs.
+        let health = |load: &Load| match load.is_alive {
+            true => Health::Alive,
+            false if load.groups() > 0 && unserved == Some(0) => Health::Draining,
+            false => Health::Dead,
         };
-        let mut brokers: Vec<&str> = Vec::new();
-        for load in loads() {
-            brokers.extend((!brokers.contains(&&*load.broker)).then_some(&*load.broker));
+        PlacementState {
+            health: brokers.iter().map(|id| own(id).map(health)).collect(),
+            counts,
+            ..PlacementState::default()
         }
-        brokers.sort_by_cached_key(|broker| natural_key(broker));
-        let total = brokers.len();
-        brokers.truncate(slots(right - left, COLUMN_WIDTH_MIN));
-        let peak = loads().map(Load::groups).max().unwrap_or_default().into();
-        let omitted = total - brokers.len();
-        (
-            Self {
-                pitch: (right - left) / px(brokers.len()).max(1),
-                brokers,
-                left,
-                peak,
-            },
-            omitted,
-        )
-    }
-
-    /// The start that all names share, if one of them would be cut with it.
-    fn omitted_prefix(&self) -> &'p str {
-        let fits = |name: &&str| Text::name(name).bold().width() <= self.pitch - 4;
-        let first = self
-            .brokers
-            .first()
-            .filter(|_| !self.brokers.iter().all(fits));
-        let first = first.copied().unwrap_or_default();
-        let starts = first
-            .char_indices()
-            .rev()
-            .filter_map(|(at, _)| first.get(..at));
-        let mut shared = starts.filter(|start| {
-            let mut rests = self.brokers.iter().map(|name| name.strip_prefix(start));
-            rests.all(|rest| rest.is_some_and(|rest| !rest.is_empty()))
-        });
-        split_number(shared.next().unwrap_or_default()).0
-    }
-
-    fn centre(&self, broker: &str) -> Option<i32> {
-        let index = self.brokers.iter().position(|own| *own == broker)?;
-        Some(self.left + px(index) * self.pitch + self.pitch / 2)
-    }
-
-    fn draw_load(&self, loads: &[Load], y: i32, figure: &mut Figure) {
-        let width = self.pitch - (self.pitch / 8).max(2);
-        for (load, x) in loads
-            .iter()
-            .filter_map(|load| Some((load, self.centre(&load.broker)?)))
-        {
-            let area = Area::new(x - width / 2, y, width, BAR_HEIGHT);
-            figure.add(match load.is_alive {
-                true => Shape::rect(area, 3)
-                    .fill(Colour::RAISED)
-                    .stroke(Colour::LINE, 1),
-                false => Shape::rect(area, 3)
-                    .pattern(Pattern::Dead)
-                    .stroke(Colour::ERROR_LINE, 1)
-                    .dashed(),
-            });
-            let filled = scaled(load.groups().into(), self.peak, width);
-            figure.add(
-                Shape::rect(Area::new(x - filled / 2, y, filled, BAR_HEIGHT), 3)
-                    .fill(Colour::owner(0))
-                    .class("load"),
-            );
-            let text = Text::new(grouped(load.groups().into())).centred();
-            figure
-                .shapes
-                .extend((text.width() <= width).then(|| text.at(x, area.centre_y())));
-        }
-    }
-
-    fn draw_flows(
-        &self,
-        step: &PlanStep,
-        most: u64,
-        (top, bottom): (i32, i32),
-        figure: &mut Figure,
-    ) {
-        let mut counts = BTreeMap::<_, u64>::new();
+    };
+    let (mut first, mut indexes, mut states) = (state_of(&plan.load, None), BTreeMap::new(), Vec::new());
+    let mut unnamed = first.counts.clone();
+    for step in &plan.steps {
+        let mut state = PlacementState { moves: step.moved.len(), ..state_of(&step.load, Some(step.unserved)) };
         for moved in &step.moved {
-            *counts
-                .entry((moved.from.as_deref(), moved.to.as_deref()))
-                .or_default() += 1;
+            let (from, next) = (lane(&moved.from), indexes.len());
+            let group = *indexes.entry(&moved.group_id).or_insert_with(|| {
+                unnamed.get_mut(from).into_iter().for_each(|count| *count = count.saturating_sub(1));
+                first.changes.push(LaneChange { group: next, from: None, to: Some(from) });
+                next
+            });
+            state.changes.push(LaneChange { group, from: Some(from), to: Some(lane(&moved.to)) });
         }
-        let mut flows = Vec::from_iter(counts);
-        flows.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
-        for ((from, to), count) in flows.into_iter().take(FLOWS_MAX) {
-            let centre = |broker: Option<&str>| self.centre(broker?);
-            if let Some((from, to)) = centre(from).zip(centre(to)) {
-                let line = Line::down((from, top), (to, bottom - 1))
-                    .style(Colour::MOVE_LINE, 1 + scaled(count, most, 3));
-                figure.shapes.extend(line.arrow("flow"));
-            }
-        }
+        states.push(state);
     }
+    let stayers = unnamed.into_iter().enumerate().flat_map(|(lane, count)| std::iter::repeat_n(lane, count));
+    first.changes.extend((indexes.len()..).zip(stayers).map(|(group, lane)| LaneChange { group, from: None, to: Some(lane) }));
+    states.insert(0, first);
+    Placement { brokers, states, ..Placement::default() }
 }

@@ -15,9 +15,10 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
 use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::rules::{RULES, Rules};
 use orrery_scenario::{Action, Playback, SETTLE_MS, Scenario};
-use orrery_session::{Scene, status};
+use orrery_session::{Job, Scene, Session, status};
 
 use super::chart::{self, Track};
 use super::cluster::{self, ClusterOptions, ClusterState, Source};
@@ -165,7 +166,7 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
 pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Message> {
     let end = end_of(&scenario).max(options.at.unwrap_or_default());
     let (title, rules) = (scenario.head.title.clone(), scenario.head.setup.rules);
-    let playback = Playback::new(scenario, end).map_err(|error: ModelError| error.message())?;
+    let playback = Playback::new(scenario.clone(), end).map_err(|error: ModelError| error.message())?;
     let now = options.at.unwrap_or(end);
     let position = playback.frames_by(now);
     let simulation = Arc::new(playback.state_at(position));
@@ -197,6 +198,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         recent: events,
         run: None,
         parts: Parts::ALL,
+        is_secondary: false,
     };
     let frame = options.frame(260);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
@@ -221,6 +223,9 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             },
         ),
     )]);
+    if playback.assignments().len() > 1 || events.iter().any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. })) {
+        draw_placement(&scenario, now, group, options, &mut sheet)?;
+    }
     if let Some(group) = group.filter(|group| impact.contains_key(*group)) {
         let (ownership, workload) = (
             Arc::new(Ownership::with_recovery(&playback, group)),
@@ -252,6 +257,18 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         ]);
     }
     Ok(sheet.finish())
+}
+
+/// Adds the placement chart up to a time, if a group has moved by then.
+fn draw_placement(scenario: &Scenario, now: u64, group: Option<&str>, options: &Options, sheet: &mut Sheet) -> Result<(), Message> {
+    let session = Session::open(scenario, Some(now)).and_then(Job::finish).map_err(|error| error.0)?;
+    let placement = session.primary().placement();
+    if placement.moves(0..placement.states.len()) > 0 {
+        let height = 90 + super::draw::px(placement.brokers.len() + 1) * 30;
+        let [chart, timeline] = super::placement::history(options.frame(height), &session, None, group);
+        sheet.figures(&[((0, 0), &chart), ((0, chart.area.height + 2), &timeline)]);
+    }
+    Ok(())
 }
 
 /// One warning for each rule that is not kaas' own.

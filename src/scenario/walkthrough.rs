@@ -99,6 +99,8 @@ pub enum FigureKind {
     Offsets,
     /// A group's partitions as numbered records.
     Records,
+    /// Which broker has coordinated each group, up to the step's time.
+    Placement,
 }
 
 /// A part of a figure that a step can leave out.

@@ -110,7 +110,9 @@ impl Action {
     }
 
     /// Whether it is a real client's request, which is an effect of other actions.
-    pub(super) fn is_recorded(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_recorded(&self) -> bool {
         let name = self.steps.first().and_then(|step| text_of(step, "as"));
         name.and_then(recorded_number).is_some()
     }

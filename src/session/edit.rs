@@ -106,6 +106,8 @@ pub enum Edit {
     ReplaceAction { index: usize, steps: Vec<Json> },
     /// Replays the session with other rates for the consumers that have a [workload](Session::workload).
     SetWorkload(Workload),
+    /// Shuts each running broker down for 10 s, highest node id first, with 10 s between them.
+    RollingRestart,
 }
 
 /// The state in which [`Edit::AddGroups`] adds groups.
@@ -146,7 +148,12 @@ impl Session {
             .changes
             .push((change.clone(), self.end().max(until)));
         let script = history.script();
-        let destination = match (&change, last.and_then(|action| script.index_of(action))) {
+        // A rolling restart plays from its first step, which is also the only one that can fail.
+        let actions = match edit {
+            Edit::RollingRestart => change.actions().get(..1).unwrap_or_default(),
+            _ => change.actions(),
+        };
+        let destination = match (&change, actions.last().and_then(|action| script.index_of(action))) {
             _ if matches!(edit, Edit::Wait(_)) => Destination::Latest {
                 actions: usize::MAX,
                 at: until,
@@ -168,7 +175,7 @@ impl Session {
                 .last()
                 .is_some_and(|action| action.kind.settles());
         let job = Job::new(history, self.systems(), Some(self), destination)?;
-        current.validate(&change, job.preview())?;
+        current.validate(&change, actions, job.preview())?;
         Ok(job.settling(settles))
     }
 
@@ -284,6 +291,7 @@ impl Session {
                 replace(*index, self.typed_actions(existing(*index)?.at, steps)?)
             }
             Edit::Steps(steps) => insert(self.typed_actions(self.now(), steps)?),
+            Edit::RollingRestart => insert(self.restart_actions()?),
             Edit::Wait(_) => insert(vec![Action::new(self.now(), &[], true)]),
             _ => insert(vec![Action::new(self.now(), &self.expand(edit)?, true)]),
         })
@@ -329,9 +337,8 @@ impl Session {
     }
 
     /// Checks that at least one system can apply the new actions of `edited`.
-    fn validate(&self, change: &Change, edited: &Self) -> Result<(), SessionError> {
-        let actions = change.actions().iter();
-        let indexes: Vec<_> = actions
+    fn validate(&self, change: &Change, actions: &[Arc<Action>], edited: &Self) -> Result<(), SessionError> {
+        let indexes: Vec<_> = actions.iter()
             .filter_map(|action| edited.script.index_of(action))
             .collect();
         let mut result = Ok(());

@@ -127,6 +127,7 @@ impl Session {
             Edit::SetRule { .. }
             | Edit::SetWorkload(_)
             | Edit::Steps(_)
+            | Edit::RollingRestart
             | Edit::Wait(_)
             | Edit::RemoveAction(_)
             | Edit::MoveAction { .. }
@@ -172,7 +173,7 @@ impl Session {
         self.primary().simulation().system().kaas()
     }
 
-    fn is_running(&self, broker: &Arc<str>) -> bool {
+    pub(super) fn is_running(&self, broker: &Arc<str>) -> bool {
         self.primary()
             .simulation()
             .cluster()
@@ -215,7 +216,7 @@ impl Session {
     }
 
     /// The registered brokers, by node id.
-    fn brokers(&self) -> Vec<Arc<str>> {
+    pub(super) fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
         brokers.sort_by_cached_key(|id| node_id(id).parse::<u64>().ok());
         brokers

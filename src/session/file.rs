@@ -15,6 +15,7 @@ use serde_json::json;
 
 use super::action::is_command;
 use super::origin::{Files, Origin, belong_together, time_of};
+use super::rolling::is_rolling_restart;
 use super::script::EditHistory;
 use super::{Action, Change, Job, Session, SessionError};
 
@@ -169,7 +170,11 @@ impl Session {
             .take(setup)
             .map(|step| step.source.clone())
             .collect();
-        for (action, steps) in self.actions().iter().zip(&run.projection.steps) {
+        for (index, (action, steps)) in self.actions().iter().zip(&run.projection.steps).enumerate() {
+            let restart = self.rolling_restart_of(index);
+            let continues = restart.is_some_and(|actions| {
+                actions.start < index && self.actions().get(actions).is_some_and(is_rolling_restart)
+            });
             if action.steps.is_empty() {
                 marked.push(noted(&Step::wait_until(action.at)?, EDIT));
             }
@@ -177,7 +182,7 @@ impl Session {
             for (number, step) in steps.filter_map(|index| all.get(index)).enumerate() {
                 marked.push(match (action.is_edit, number) {
                     (false, _) => step.source.clone(),
-                    (true, 0) => noted(step, EDIT),
+                    (true, 0) if !continues => noted(step, EDIT),
                     (true, _) => noted(step, CONTINUED),
                 });
             }
@@ -211,8 +216,11 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
     for steps in steps.chunk_by(is_one_action) {
         if let Some(first) = steps.first().filter(|step| is_edit(step)) {
             let steps: Vec<_> = steps.iter().map(|step| without(step, &["note"])).collect();
-            let actions = vec![Action::new(time_of(first), &steps, true)];
-            edits.push(Change::Insert { index, actions });
+            let action = Action::new(time_of(first), &steps, true);
+            match edits.last_mut() {
+                Some(Change::Insert { index: start, actions }) if note(first) == CONTINUED && *start + actions.len() == index => actions.push(action),
+                _ => edits.push(Change::Insert { index, actions: vec![action] }),
+            }
             index += 1;
         } else {
             own.extend_from_slice(steps);

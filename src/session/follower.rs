@@ -199,6 +199,7 @@ impl Session {
             Edit::Steps(_)
             | Edit::SetRule { .. }
             | Edit::SetWorkload(_)
+            | Edit::RollingRestart
             | Edit::Wait(_)
             | Edit::RemoveAction(_)
             | Edit::MoveAction { .. }

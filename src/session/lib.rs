@@ -39,11 +39,13 @@ mod outcome;
 mod overlap;
 mod pacing;
 mod phase;
+mod placement;
 mod prelude;
 mod projection;
 mod ranking;
 mod real_members;
 mod record;
+mod rolling;
 mod run;
 mod scene;
 mod script;
@@ -93,20 +95,28 @@ pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
 pub use phase::{Phase, PhaseKind, Trigger};
 #[doc(hidden)]
+pub use placement::{LaneChange, Outage, Placement, PlacementState};
+#[doc(hidden)]
 pub use prelude::{InitialState, Prelude};
 pub use ranking::Ranking;
 pub use record::Record;
+#[doc(hidden)]
+pub use rolling::RestartCost;
 pub use run::Run;
+#[doc(hidden)]
+pub use scene::broker_order;
 pub use scene::{Scene, SceneBroker, SceneGroup};
 pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
 pub use tables::TABLE_CONSUMERS_MAX;
+#[doc(hidden)]
+pub use timeline::Position;
 pub use workload::COMMITTING_CONSUMERS_MAX;
 
 use self::job::Destination;
 use self::script::{EditHistory, Script};
-use self::timeline::{Position, Timeline};
+use self::timeline::Timeline;
 use self::transport::Playing;
 
 /// A scenario with its edits, simulated to its end, and a position in it. Clones are cheap.
@@ -161,7 +171,10 @@ impl Session {
         let mut rested = self.clone();
         rested.finish_edit();
         let destination = match settles && rested.is_at_end() {
-            true => Destination::Play(self.actions().len() - 1),
+            true => {
+                let last = self.actions().len() - 1;
+                Destination::Play(self.rolling_restart_of(last).map_or(last, |actions| actions.start))
+            }
             false => rested.here(),
         };
         let history = EditHistory::clone(&self.history);

@@ -1,6 +1,9 @@
 //! The ways to start a session other than from a file.
 
 use orrery_analysis::ownership::Workload;
+use orrery_model::base::json::Json;
+use orrery_model::base::limits::{BROKERS_MAX, within};
+use orrery_scenario::value::with;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Settings, numbered};
 use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
@@ -38,7 +41,7 @@ impl Session {
             let settings = committing(Settings::new((*group).into()), Workload::default());
             [1, 2].map(|number| WrittenStep::from(Start::new(&numbered(group, number), &settings)))
         });
-        let origin = three_brokers()?.with_steps(starts.map(|step| step.at(0)).collect());
+        let origin = healthy_brokers(3)?.with_steps(starts.map(|step| step.at(0)).collect());
         Job::opening(EditHistory::new(origin, EXAMPLE_END_MS))?.finish()
     }
 
@@ -47,7 +50,17 @@ impl Session {
     /// # Errors
     /// None in practice, because the input is constant.
     pub fn empty() -> Result<Self, SessionError> {
-        Job::opening(EditHistory::new(three_brokers()?, 0))?.finish()
+        Self::with_brokers(3)
+    }
+
+    /// This many healthy brokers without groups.
+    ///
+    /// # Errors
+    /// There are none, or too many.
+    #[doc(hidden)]
+    pub fn with_brokers(count: u32) -> Result<Self, SessionError> {
+        within("brokers", count.into(), BROKERS_MAX.into())?;
+        Job::opening(EditHistory::new(healthy_brokers(count)?, 0))?.finish()
     }
 
     /// The cluster of a volume. A volume does not record what brokers have in memory, so each
@@ -73,8 +86,12 @@ impl Job {
     }
 }
 
-fn three_brokers() -> Result<Origin, SessionError> {
-    let head =
-        json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}});
-    Origin::new(head.into(), Files::new())
+fn healthy_brokers(count: u32) -> Result<Origin, SessionError> {
+    let mut head = Json::from(json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}));
+    // Three is the default, which links leave out.
+    if count != 3 {
+        let ids = Vec::from_iter((0..count).map(|number| format!("kaas-{number}")));
+        head = with(head, "brokers", json!(ids).into());
+    }
+    Origin::new(head, Files::new())
 }

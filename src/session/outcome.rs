@@ -38,6 +38,9 @@ pub struct Outcome {
     pub brokers: usize,
     /// The number of groups.
     pub groups: usize,
+    /// How many of them the action has created, if it adds groups.
+    #[doc(hidden)]
+    pub groups_added: Option<usize>,
     /// The number of groups that have another coordinator than before.
     pub moved: usize,
     /// The brokers that gained groups, and how many each.
@@ -137,6 +140,7 @@ impl Session {
             brokers_before: run.before().cluster().all_brokers().len(),
             brokers: run.simulation().cluster().all_brokers().len(),
             groups: scene.groups.len(),
+            groups_added: matches!(action.kind, ActionKind::AddGroups(_)).then(|| groups_added(run, index)),
             moved: scene.moved,
             destinations: gainers
                 .map(|broker| (broker.id.clone(), broker.gained))
@@ -172,6 +176,13 @@ fn skipped(run: &Run, action: usize) -> Option<Message> {
             && rejected.all(|(step, _)| usize_of(*step) != index)
     };
     (!run.projection.steps_of(action).any(took_effect)).then_some(reason)
+}
+
+fn groups_added(run: &Run, action: usize) -> usize {
+    let placement = run.placement();
+    let states = placement.states.get(placement.states_of(action..action + 1));
+    let changes = states.into_iter().flatten().flat_map(|state| &state.changes);
+    changes.filter(|change| change.from.is_none()).count()
 }
 
 fn reconciling(run: &Run) -> usize {

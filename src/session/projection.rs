@@ -4,13 +4,14 @@ use std::ops::Range;
 
 use orrery_model::base::messages::Message;
 use orrery_scenario::written::{ClusterStep, WrittenStep};
-use orrery_scenario::{Flavor, Scenario, ScenarioBuilder, equivalent_step};
+use orrery_scenario::{Flavor, Scenario, ScenarioBuilder, ScenarioError, equivalent_step};
 
-use super::SessionError;
 use super::action::is_mode_switch;
 use super::origin::Origin;
 use super::real_members::Stopped;
 use super::script::Script;
+use super::{ActionKind, SessionError};
+use crate::keys;
 
 /// Relates actions to the steps of their scenario.
 #[derive(Debug, Default)]
@@ -19,6 +20,8 @@ pub(super) struct Projection {
     pub(super) steps: Vec<Range<usize>>,
     /// The index of each action that has an invalid step, with the reason.
     pub(super) invalid: Vec<(usize, Message)>,
+    /// The indexes of the edits that write `assignment.json`.
+    pub(super) manual_writes: Vec<usize>,
     /// Whether the run follows a lab. Its requests then belong to no action.
     pub(super) is_live: bool,
     /// Whether it is a running or saved lab.
@@ -41,6 +44,9 @@ pub(super) fn project(
     let mut projection = Projection::default();
     for (index, action) in script.actions.iter().enumerate() {
         projection.has_real_clients |= action.is_recorded();
+        if action.is_edit && matches!(action.kind, ActionKind::WriteAssignment | ActionKind::Pin { .. }) {
+            projection.manual_writes.push(index);
+        }
         let first = builder.len();
         let mut problem = None;
         for step in &action.steps {
@@ -50,7 +56,7 @@ pub(super) fn project(
             if let Err(error) = builder.push(action.at, &step)
                 && (!is_mode_switch(&step) || action.steps.len() == 1)
             {
-                problem.get_or_insert(SessionError::from(error).0);
+                problem.get_or_insert(reason(error, flavor));
             }
         }
         projection
@@ -59,6 +65,15 @@ pub(super) fn project(
         projection.steps.push(first..builder.len());
     }
     Ok((builder.finish(), projection))
+}
+
+/// The user has not written the step, so its command and the field `flavor` would mean nothing.
+fn reason(error: ScenarioError, flavor: Flavor) -> Message {
+    let mut problems = error.problems.iter();
+    match problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY) {
+        true => Message::new(keys::SESSION_OTHER_SYSTEM).with("system", flavor.name()).with("other", flavor.other().name()),
+        false => SessionError::from(error).0,
+    }
 }
 
 impl Projection {

@@ -15,9 +15,10 @@ use orrery_scenario::{AssignmentChange, Flavor, Playback};
 use super::census::Census;
 use super::origin::Origin;
 use super::projection::{Projection, project};
+use super::scene::known_groups;
 use super::script::Script;
 use super::status::{self, ConsumerStatus};
-use super::{Scene, SessionError, phase};
+use super::{Placement, Scene, SessionError, phase};
 
 /// One system's playback of a session, and its state at the position.
 #[derive(Clone, Debug)]
@@ -34,6 +35,8 @@ pub struct Run {
     before: Arc<Simulation>,
     scene: Arc<OnceLock<Arc<Scene>>>,
     census: Arc<OnceLock<Census>>,
+    /// Of the whole playback.
+    pub(super) placement: Arc<OnceLock<Arc<Placement>>>,
     pub(super) progress: phase::Progress,
 }
 
@@ -70,6 +73,7 @@ impl Run {
             before: start,
             scene: Arc::default(),
             census: Arc::default(),
+            placement: Arc::default(),
             progress: phase::Progress::default(),
         }
     }
@@ -215,8 +219,23 @@ impl Run {
     #[must_use]
     pub fn scene(&self) -> &Arc<Scene> {
         let (now, before) = (self.simulation.system(), self.before.system());
-        self.scene
-            .get_or_init(|| Arc::new(Scene::new(now, before, self.events(), self.recent_events())))
+        self.scene.get_or_init(|| {
+            let mut groups = known_groups(now, self.events());
+            // A pin for a misspelt id creates no group.
+            if !self.projection.manual_writes.is_empty() {
+                for (id, _) in self.placement().unknown.iter().filter(|(_, positions)| positions.contains(&self.position)) {
+                    groups.remove(id);
+                }
+            }
+            Arc::new(Scene::of_groups(groups, now, before, self.events(), self.recent_events()))
+        })
+    }
+
+    /// Where each group is during the whole run. The pointer stays the same while only the position moves.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn placement(&self) -> &Arc<Placement> {
+        self.placement.get_or_init(|| Arc::new(Placement::of(self)))
     }
 
     /// A group's state, if its coordinator has it in memory.

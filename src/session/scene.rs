@@ -101,7 +101,10 @@ impl Scene {
     /// `events` are all events so far, and `recent` those since `before`.
     #[doc(hidden)]
     pub fn new(now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
-        let groups = known_groups(now, events);
+        Self::of_groups(known_groups(now, events), now, before, events, recent)
+    }
+
+    pub(super) fn of_groups(groups: BTreeSet<Arc<str>>, now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
         let mut scene = match now {
             System::Kaas(cluster) => Self::of_kaas(cluster, &groups),
             System::Kafka(cluster) => Self::of_kafka(cluster, groups),
@@ -156,9 +159,7 @@ impl Scene {
     }
 
     fn sort_brokers(&mut self) {
-        self.brokers.sort_by_cached_key(|broker| {
-            (node_id(&broker.id).parse::<u64>().ok(), broker.id.clone())
-        });
+        self.brokers.sort_by_cached_key(|broker| broker_order(&broker.id));
     }
 
     /// Looks up a group.
@@ -363,14 +364,13 @@ impl Scene {
 }
 
 impl SceneBroker {
-    const fn new(id: Arc<str>, is_up: bool, is_draining: bool) -> Self {
+    /// A broker without groups.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn new(id: Arc<str>, is_up: bool, is_draining: bool) -> Self {
         Self {
             id,
-            health: match (is_up, is_draining) {
-                (false, _) => Health::Dead,
-                (true, true) => Health::Draining,
-                (true, false) => Health::Alive,
-            },
+            health: health(is_up, is_draining),
             listed: None,
             slot: None,
             fallback: None,
@@ -418,7 +418,21 @@ pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<st
     existing.chain(system.cluster().all_groups()).collect()
 }
 
-fn is_manual_write(event: &Event) -> bool {
+/// The key that sorts brokers by node id.
+#[must_use]
+pub fn broker_order(id: &Arc<str>) -> (Option<u64>, Arc<str>) {
+    (node_id(id).parse().ok(), id.clone())
+}
+
+pub(super) const fn health(is_up: bool, is_draining: bool) -> Health {
+    match (is_up, is_draining) {
+        (false, _) => Health::Dead,
+        (true, true) => Health::Draining,
+        (true, false) => Health::Alive,
+    }
+}
+
+pub(super) fn is_manual_write(event: &Event) -> bool {
     event.because == Cause::Command
         && matches!(&event.what, EventKind::FileWritten { path } if **path == *ASSIGNMENT)
 }

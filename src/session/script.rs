@@ -1,5 +1,6 @@
 //! The user's changes, and the list of actions that results from them.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::Workload;
@@ -10,6 +11,7 @@ use orrery_scenario::walkthrough;
 
 use super::Action;
 use super::origin::Origin;
+use super::rolling::is_rolling_restart;
 use super::workload::with_rates;
 
 /// What one undo step changes.
@@ -56,6 +58,8 @@ pub(super) struct EditHistory {
 pub(super) struct Script {
     /// Sorted by time.
     pub(super) actions: Vec<Arc<Action>>,
+    /// The actions of each rolling restart, with any that were inserted into it.
+    pub(super) rolling_restarts: Vec<Range<usize>>,
     pub(super) rules: Rules,
     pub(super) end: Millis,
 }
@@ -78,6 +82,7 @@ impl EditHistory {
     pub(super) fn script(&self) -> Script {
         let mut script = Script {
             actions: self.origin.actions.clone(),
+            rolling_restarts: Vec::new(),
             rules: self.origin.head.setup.rules,
             end: self.end,
         };
@@ -86,6 +91,11 @@ impl EditHistory {
             script.end = *end;
         }
         script.end = script.end.max(script.last_action_at());
+        let edits = self.changes.applied().iter().map(|(change, _)| change.actions());
+        let restarts = edits.filter(|actions| is_rolling_restart(actions)).filter_map(|actions| {
+            Some(script.index_of(actions.first()?)?..script.index_of(actions.last()?)? + 1)
+        });
+        script.rolling_restarts = restarts.collect();
         script
     }
 }

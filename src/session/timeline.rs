@@ -32,7 +32,7 @@ pub(super) struct Stop {
 
 /// The index of a stop, and a virtual time between it and the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Position {
+pub struct Position {
     pub(super) stop: usize,
     pub(super) now: Millis,
     /// The number of further phases at the same stop and time.
@@ -40,6 +40,12 @@ pub(super) struct Position {
 }
 
 impl Position {
+    /// The virtual time.
+    #[must_use]
+    pub const fn time(self) -> Millis {
+        self.now
+    }
+
     pub(super) const fn new(stop: usize, now: Millis) -> Self {
         Self {
             stop,
@@ -77,7 +83,7 @@ impl Timeline {
         };
         timeline.baselines = baselines(script, runs, &timeline);
         timeline.phases = phase::all(script, runs, &timeline).into();
-        timeline.pacing = Pacing::new(&timeline.stops, &timeline.phases, runs, script.end);
+        timeline.pacing = Pacing::new(&timeline.stops, &timeline.phases, runs, script);
         timeline
     }
 

@@ -41,8 +41,9 @@ impl Session {
     pub fn play(&mut self) {
         if self.is_at_end() {
             let is_edit = self.actions().last().is_some_and(|action| action.is_edit);
+            let first = self.timeline.baseline(self.actions().len());
             self.move_to(match is_edit {
-                true => self.settled_after(self.timeline.baseline(self.actions().len())),
+                true => self.settled_after(self.rolling_restart_of(first).map_or(first, |actions| actions.start)),
                 false => Position::default(),
             });
         }
@@ -63,7 +64,7 @@ impl Session {
     /// Pauses at a time, after this many of the actions at exactly that time.
     pub fn seek_within(&mut self, at: Millis, actions: Option<usize>) {
         let earlier = self.actions().partition_point(|action| action.at < at);
-        self.seek(self.latest(
+        self.seek(self.position_at(
             actions.map_or(usize::MAX, |count| earlier.saturating_add(count)),
             at,
         ));
@@ -114,7 +115,7 @@ impl Session {
 
     /// Pauses at the end of a millisecond.
     pub fn seek_time(&mut self, at: Millis) {
-        self.seek(self.latest(usize::MAX, at));
+        self.seek(self.position_at(usize::MAX, at));
     }
 
     /// Pauses after this many frames of one system.
@@ -130,12 +131,46 @@ impl Session {
         self.seek(self.settled_after(actions));
     }
 
+    /// The position, which can be compared with others of this session.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn position(&self) -> Position {
+        self.position
+    }
+
+    /// The position of an action's first phase.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn start_of(&self, action: usize) -> Position {
+        let at = self.actions().get(action).map_or(0, |action| action.at);
+        let first = self.phases_of(action).first();
+        first.map_or(self.position_at(action + 1, at), |first| first.position)
+    }
+
+    /// The number of actions that have started just before a position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn actions_before(&self, position: Position) -> usize {
+        self.timeline.stop(position.stop.saturating_sub(1)).actions
+    }
+
+    /// Pauses at a position. Of one that an edit has made invalid, only the time counts.
+    #[doc(hidden)]
+    pub fn seek_position(&mut self, position: Position) {
+        let time = |stop: usize| self.timeline.stops.get(stop).map(|stop| stop.at);
+        let times = time(position.stop).map(|at| at..=time(position.stop + 1).unwrap_or(self.end()));
+        match times.is_some_and(|times| times.contains(&position.now)) {
+            true => self.seek(position),
+            false => self.seek_time(position.now),
+        }
+    }
+
     /// Moves to another session's time, and stays before the actions that it has yet to start.
     pub(super) fn move_along(&mut self, leader: &Self) {
         let now = leader.now();
         let earlier = |session: &Self| session.actions().partition_point(|action| action.at < now);
         let started_now = leader.actions_started().saturating_sub(earlier(leader));
-        let position = self.latest(earlier(self) + started_now, now);
+        let position = self.position_at(earlier(self) + started_now, now);
         match leader.is_playing() {
             true => self.move_to(position),
             false => self.seek(position),
@@ -168,10 +203,10 @@ impl Session {
 
     pub(super) fn go_to(&mut self, destination: Destination) {
         match destination {
-            Destination::Latest { actions, at } => self.seek(self.latest(actions, at)),
+            Destination::Latest { actions, at } => self.seek(self.position_at(actions, at)),
             Destination::Exactly(position) => {
                 // A later version of the model may have other frames.
-                let latest = self.latest(usize::MAX, position.now);
+                let latest = self.position_at(usize::MAX, position.now);
                 let earlier = self
                     .timeline
                     .stops
@@ -183,23 +218,21 @@ impl Session {
                 self.seek(Position { stop, ..latest });
             }
             Destination::Play(action) => {
-                let at = self.actions().get(action).map_or(0, |action| action.at);
-                let first = self
-                    .timeline
-                    .phases
-                    .iter()
-                    .find(|phase| phase.action == action);
-                self.move_to(first.map_or(self.latest(action + 1, at), |first| first.position));
-                self.play_until(self.settled_after(action + 1), true);
+                self.move_to(self.start_of(action));
+                let end = self.rolling_restart_of(action).map_or(action + 1, |actions| actions.end);
+                self.play_until(self.settled_after(end), true);
             }
         }
     }
 
     pub(super) fn settled_after(&self, actions: usize) -> Position {
-        self.latest(actions, Millis::MAX)
+        self.position_at(actions, Millis::MAX)
     }
 
-    fn latest(&self, actions: usize, at: Millis) -> Position {
+    /// The last position by a time at which at most this many actions have started.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn position_at(&self, actions: usize, at: Millis) -> Position {
         let next = self
             .actions()
             .get(actions)

@@ -7,41 +7,56 @@ use orrery_model::base::time::Millis;
 
 use crate::draw::{Area, Colour, Shape, Text, scaled};
 use crate::keys;
+use crate::timeline::Timeline;
 use crate::{Figure, Frame};
 
 /// The distances between labels, in seconds.
 const STEPS: [u64; 13] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600, 21_600];
 const LABEL_DISTANCE_MIN: i32 = 80;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Axis {
     pub(super) start: Millis,
     pub(super) end: Millis,
     pub(super) left: i32,
     pub(super) width: i32,
+    /// The times and places between which it is linear. An instant can have a width.
+    points: Vec<(Millis, i32)>,
+    /// Whether it is the page's timeline, which labels the times itself.
+    pub(super) is_shared: bool,
 }
 
 impl Axis {
     pub(super) fn new(start: Millis, end: Millis, left: i32, width: i32) -> Self {
-        Self {
-            start,
-            end: end.max(start + 1),
-            left,
-            width: width.max(1),
+        let (end, width) = (end.max(start + 1), width.max(1));
+        Self { start, end, left, width, points: vec![(start, left), (end, left + width)], is_shared: false }
+    }
+
+    pub(super) fn of_timeline(timeline: &Timeline) -> Self {
+        let points = timeline.points();
+        let end = points.last().map_or(0, |(at, _)| *at);
+        Self { points, is_shared: true, ..Self::new(0, end, timeline.left, timeline.right - timeline.left) }
+    }
+
+    /// Where a time is. Of an instant with several phases, it is the start of the last.
+    pub(super) fn x(&self, time: Millis) -> i32 {
+        let (earlier, later) = self.points.split_at(self.points.partition_point(|(at, _)| *at <= time));
+        match (earlier, later.first()) {
+            ([.., (at, x), _], _) if *at == time => *x,
+            ([.., (at, x)], Some((next_at, next_x))) => x + scaled(time - at, next_at - at, next_x - x),
+            ([.., (_, x)], None) => *x,
+            ([], _) => self.left,
         }
     }
 
-    pub(super) fn x(self, time: Millis) -> i32 {
-        self.left
-            + scaled(
-                time.saturating_sub(self.start),
-                self.end - self.start,
-                self.width,
-            )
+    /// Where the phases of an instant begin.
+    pub(super) fn first_x(&self, time: Millis) -> i32 {
+        let first = self.points.iter().find(|(at, _)| *at == time);
+        first.map_or_else(|| self.x(time), |(_, x)| *x)
     }
 
     /// The strip between two times. The shortest is one pixel wide.
-    pub(super) fn strip(self, (start, end): (Millis, Millis), y: i32, height: i32) -> Area {
+    pub(super) fn strip(&self, (start, end): (Millis, Millis), y: i32, height: i32) -> Area {
         Area::new(
             self.x(start),
             y,
@@ -50,7 +65,7 @@ impl Axis {
         )
     }
 
-    pub(super) fn draw(self, y: i32, figure: &mut Figure) {
+    pub(super) fn draw(&self, y: i32, figure: &mut Figure) {
         let labels = u64::from((self.width / LABEL_DISTANCE_MIN).max(1).unsigned_abs());
         let least = (self.end - self.start).div_ceil(labels * 1000);
         let step = STEPS
@@ -79,7 +94,7 @@ impl Axis {
 pub(super) fn brackets(
     frame: Frame,
     waits: &[TimerWait],
-    axis: Axis,
+    axis: &Axis,
     bottom: i32,
     figure: &mut Figure,
 ) {

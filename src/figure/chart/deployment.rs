@@ -38,7 +38,7 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
         .first()
         .map_or(&[][..], Outcome::restarts);
     let mut chart = Chart::new(frame, &tracks);
-    let (axis, colours) = (chart.axis, rows::colour_order(&tracks));
+    let (axis, colours) = (chart.axis.clone(), rows::colour_order(&tracks));
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
     let mut free = axis.left;
     for batch in restarts.chunk_by(|one, next| one.stop == next.stop) {

@@ -15,7 +15,7 @@ pub(super) fn draw(
     frame: Frame,
     lag: &Lag,
     peak: u64,
-    axis: Axis,
+    axis: &Axis,
     area: Area,
     figure: &mut Figure,
 ) {
@@ -51,7 +51,7 @@ pub(super) fn draw(
             .at(area.x - 6, area.y + 9),
     );
     figure.add(
-        Text::new(frame.say(keys::FIGURE_LAG))
+        Text::new(frame.say(if area.x < 70 { keys::PLACEMENT_PEAK } else { keys::FIGURE_PEAK_LAG }))
             .dim()
             .right()
             .at(area.x - 6, area.y + 25),

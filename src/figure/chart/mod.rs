@@ -19,6 +19,7 @@ use super::draw::{Area, Colour, Line, Shape, Text, px};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
+use crate::timeline::Timeline;
 
 /// The column with a compared run's name and totals.
 const SUMMARY_WIDTH: i32 = 250;
@@ -104,6 +105,31 @@ pub fn draw(frame: Frame, tracks: &[Track], workload: Workload) -> Chart {
     chart
 }
 
+/// Like [`draw`], on the page's timeline.
+#[doc(hidden)]
+#[must_use]
+pub fn draw_on(timeline: &Timeline, frame: Frame, tracks: &[Track], workload: Workload) -> Chart {
+    let mut chart = Chart::on(Axis::of_timeline(timeline));
+    chart.draw_tracks(frame, tracks, 0, workload);
+    chart
+}
+
+/// The room that a chart needs to the left and to the right of its axis.
+#[doc(hidden)]
+#[must_use]
+pub fn margins(frame: Frame, tracks: &[Track]) -> (i32, i32) {
+        let left = if has_column(frame, tracks) {
+            SUMMARY_WIDTH
+        } else {
+            0
+        } + if frame.width > 600 {
+            rows::label_width(tracks).clamp(84, frame.width / 5)
+        } else {
+            44
+        };
+    (left, 14)
+}
+
 impl Chart {
     fn new(frame: Frame, tracks: &[Track]) -> Self {
         let start = tracks
@@ -116,18 +142,14 @@ impl Chart {
             .map(|track| track.ownership.end)
             .max()
             .unwrap_or_default();
-        let left = if has_column(frame, tracks) {
-            SUMMARY_WIDTH
-        } else {
-            0
-        } + if frame.width > 600 {
-            rows::label_width(tracks).clamp(84, frame.width / 5)
-        } else {
-            44
-        };
+        let (left, right) = margins(frame, tracks);
+        Self::on(Axis::new(start, end, left, frame.width - left - right))
+    }
+
+    fn on(axis: Axis) -> Self {
         Self {
             figure: Figure::default(),
-            axis: Axis::new(start, end, left, frame.width - left - 14),
+            axis,
             plots: Vec::new(),
             lag_height: LAG_HEIGHT,
         }
@@ -150,7 +172,8 @@ impl Chart {
             .map(|track| track.ownership.rows.len())
             .max()
             .unwrap_or_default();
-        let each = (frame.height - y - 48) / px(tracks.len()).max(1) - 6;
+        let below = if self.axis.is_shared { 28 } else { 48 };
+        let each = (frame.height - y - below) / px(tracks.len()).max(1) - 6;
         let room = each - brackets - LAG_HEIGHT - if has_column { 18 } else { 42 };
         let rows_height = rows::height(rows, room, tracks.len() == 1);
         // With a row or two, the lag is the subject.
@@ -188,7 +211,7 @@ impl Chart {
                 frame,
                 &track.ownership,
                 &consumers,
-                self.axis,
+                &self.axis,
                 (plot, label_width),
                 &mut part,
             );
@@ -203,8 +226,8 @@ impl Chart {
                         .fill(Colour::owner_line(colour)),
                 );
             }
-            axis::brackets(frame, &track.ownership.waits, self.axis, plot.y, &mut part);
-            lag::draw(frame, &track.lag, peak, self.axis, lag_area, &mut part);
+            axis::brackets(frame, &track.ownership.waits, &self.axis, plot.y, &mut part);
+            lag::draw(frame, &track.lag, peak, &self.axis, lag_area, &mut part);
             part.description = summary::sentence(frame, track);
             sentences.push(part.description.clone());
             self.figure.parts.push(part);
@@ -212,7 +235,12 @@ impl Chart {
             marks.extend(marks_of(&track.ownership).into_iter().flatten());
             y = bottom + 6;
         }
-        self.axis.draw(y + 5, &mut self.figure);
+        if self.axis.is_shared {
+            y -= 4;
+        } else {
+            self.axis.draw(y + 5, &mut self.figure);
+            y += 15;
+        }
         let marks: Vec<_> = [
             Mark::Unconsumed,
             Mark::NotProcessed,
@@ -239,6 +267,7 @@ impl Chart {
             (shows(keys::FIGURE_SKIPPED) && !is_observed).then(|| keys::FIGURE_WHY_SKIPPED.into()),
             (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
                 .then(|| keys::FIGURE_WHY_REPEATED.into()),
+            tracks.iter().any(|track| has_instant_gap(&track.ownership)).then(|| keys::FIGURE_INSTANT_GAP.into()),
             is_truncated.then(|| keys::FIGURE_TRUNCATED.into()),
         ];
         let notes: Vec<_> = notes
@@ -246,7 +275,6 @@ impl Chart {
             .flatten()
             .map(|note| frame.say(note))
             .collect();
-        y += 15;
         // A deployment names its consumers above the plots.
         if !rows::are_labelled(rows, rows_height)
             && tracks.iter().all(|track| track.stops.is_empty())
@@ -262,11 +290,15 @@ impl Chart {
     /// The line at a time with the lag there, and a veil over what comes later. It goes on top.
     #[must_use]
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
-        let (mut figure, x) = (
-            Figure::new(Subject::Picture, self.figure.area),
-            self.axis.x(now),
-        );
-        for (plot, track) in self.plots.iter().filter(|_| now < self.axis.end) {
+        self.playhead_at(frame, now, self.axis.x(now))
+    }
+
+    /// The same at a place on the page's timeline.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn playhead_at(&self, frame: Frame, now: Millis, x: i32) -> Figure {
+        let mut figure = Figure::new(Subject::Picture, self.figure.area);
+        for (plot, track) in self.plots.iter().filter(|(plot, _)| now < self.axis.end || x < plot.right()) {
             let later = Area::new(x, plot.y, plot.right() - x, plot.height);
             figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).translucent());
             figure.add(
@@ -316,4 +348,10 @@ fn marks_of(ownership: &Ownership) -> [Option<Mark>; 3] {
         has(|consumption| matches!(consumption, Consumption::Duplicate(..)))
             .then_some(Mark::Duplicate),
     ]
+}
+
+/// Whether partitions were without a consumer, but never for any time.
+fn has_instant_gap(ownership: &Ownership) -> bool {
+    let mut rows = ownership.rows.iter();
+    ownership.unconsumed_ms() == 0 && rows.any(|row| ownership.revocations(row).next().is_some())
 }

@@ -91,7 +91,7 @@ pub(super) fn draw(
     frame: Frame,
     ownership: &Ownership,
     colours: &[Arc<str>],
-    axis: Axis,
+    axis: &Axis,
     (plot, label_width): (Area, i32),
     figure: &mut Figure,
 ) {
@@ -133,6 +133,9 @@ pub(super) fn draw(
         }
         for at in ownership.revocations(row) {
             let _ = write!(revocations, "M{} {y}h1v{each}h-1z", axis.x(at) - 1);
+            // The phases of a rebalance that takes no time have a width on the timeline.
+            let gap = Area::new(axis.first_x(at), y, axis.x(at) - axis.first_x(at), each - i32::from(each > 5));
+            on_top.extend((gap.width > 0).then(|| Mark::Unconsumed.paint(Shape::rect(gap, 0)).class("instant")));
         }
         let mut named = None;
         for Interval {
@@ -180,7 +183,7 @@ pub(super) fn draw(
 fn draw_count(
     frame: Frame,
     rows: &[Vec<Interval>],
-    axis: Axis,
+    axis: &Axis,
     (plot, label_width): (Area, i32),
     figure: &mut Figure,
 ) {
@@ -236,7 +239,7 @@ fn draw_count(
     );
 }
 
-fn count_by_column(rows: &[Vec<Interval>], axis: Axis, is_counted: Filter) -> Vec<u64> {
+fn count_by_column(rows: &[Vec<Interval>], axis: &Axis, is_counted: Filter) -> Vec<u64> {
     let mut counts = vec![0; slots(axis.width, 1) + 1];
     for row in rows {
         let mut next = 0;

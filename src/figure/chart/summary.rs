@@ -75,6 +75,14 @@ impl Track {
         });
         self
     }
+
+    /// Like [`Self::without_record_counts`], but keeps the repeated records if there are any.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_repeats_only(mut self) -> Self {
+        self.measures.retain(|measure| measure.kind != keys::FIGURE_SKIPPED && (measure.kind != keys::FIGURE_REPEATED || measure.value > 0));
+        self
+    }
 }
 
 /// The time in which partitions had an owner that processed nothing, if there was any.
@@ -130,7 +138,7 @@ pub(super) fn line(
     figure
         .parts
         .extend(link(track, index, frame.width - PADDING, top + 4));
-    let totals = Text::new(labels(frame, track)).dim();
+    let totals = Text::new(frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", labels(frame, track)))).dim();
     let (x, y) = match title.safe_width() + PADDING + totals.width() <= width && !track.has_link {
         true => (2 * PADDING + title.safe_width(), top + 17),
         false => (PADDING, top + 40),
@@ -178,7 +186,12 @@ pub(super) fn column(
             .flat_map(|other| &other.measures)
             .filter(|other| other.kind == measure.kind);
         let most = same.map(|other| other.value).max().unwrap_or_default();
-        let text = Text::new(frame.say(measure.label.clone())).wrap(width, 2);
+        let label = frame.say(measure.label.clone());
+        let label = match position {
+            0 => frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", label)),
+            _ => label,
+        };
+        let text = Text::new(label).wrap(width, 2);
         let bar = Area::new(
             PADDING,
             y + text.height() - 7,

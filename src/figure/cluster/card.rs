@@ -19,7 +19,7 @@ use crate::{Figure, Mark, Subject};
 pub(super) const PADDING: i32 = 10;
 
 pub(super) struct Card {
-    /// `None` for the groups without a coordinator.
+    /// An index into [`Context::brokers`]. `None` for the groups without a coordinator.
     broker: Option<usize>,
     entries: Vec<Entry>,
     blocks: Vec<CellBlock>,
@@ -29,11 +29,11 @@ pub(super) struct Card {
 impl Card {
     pub(super) fn all(context: &Context<'_>, layout: &Layout) -> Vec<Self> {
         let (scene, width) = (context.scene, layout.card_width - 2 * PADDING);
-        let brokers = (0..scene.brokers.len()).map(Some);
+        let brokers = (0..context.brokers().count()).map(Some);
         let has_names = context.options.density == Density::Chips;
         let card = |index: Option<usize>| {
-            let broker = index.and_then(|index| scene.brokers.get(index));
-            let notes = broker
+            let broker = index.and_then(|index| context.brokers().nth(index));
+            let notes = index.and_then(|index| scene.brokers.get(index))
                 .map(|broker| notes(context, layout, broker))
                 .unwrap_or_default()
                 .into_iter();
@@ -81,8 +81,9 @@ impl Card {
     ) -> Figure {
         let broker = self
             .broker
-            .and_then(|index| Some((index, context.scene.brokers.get(index)?)));
+            .and_then(|index| Some((index, context.brokers().nth(index)?)));
         let mut card = match broker {
+            Some((index, broker)) if index >= context.scene.brokers.len() => removed_header(context, area, broker),
             Some((index, broker)) => layout.header.draw(context, area, index, broker),
             None => unplaced_header(context, area),
         };
@@ -111,6 +112,20 @@ impl Card {
             y += note.height();
         }
         card
+    }
+}
+
+fn removed_header(context: &Context<'_>, area: Area, broker: &SceneBroker) -> Figure {
+    let status = context.frame.say(keys::FIGURE_REMOVED);
+    let (x, width) = (area.x + PADDING, area.width - 2 * PADDING);
+    let mut card = Figure::new(Subject::Picture, area);
+    card.add(Shape::rect(area, 10).stroke(Colour::OUTLINE, 1).dashes(2, 4));
+    let name = Text::name(&broker.id).size(14).bold().colour(Colour::FAINT);
+    card.add(name.fit_among(width, context.broker_ids()).at(x, area.y + 15));
+    card.add(Text::new(&status).colour(Colour::FAINT).wrap(width, 1).at(x, area.y + 32));
+    Figure {
+        description: format!("{}, {status}", shown(&broker.id)),
+        ..card
     }
 }
 
@@ -156,8 +171,9 @@ fn notes(context: &Context<'_>, layout: &Layout, broker: &SceneBroker) -> Vec<Te
     if context.options.memory {
         let placements = count(keys::FIGURE_PLACEMENTS, broker.pinned)
             .with("hashed", u64_of(broker.groups.len() - broker.pinned));
+        let resident = cluster.resident(&broker.id).len() + context.sweeps_of(broker).0.len();
         notes.push(text(
-            placements.with("resident", u64_of(cluster.resident(&broker.id).len())),
+            placements.with("resident", u64_of(resident)),
         ));
     }
     // Above the volume, the lane has the exchanges.

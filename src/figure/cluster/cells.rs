@@ -21,6 +21,7 @@ const HEIGHT_MAX: i32 = 400;
 const OUTLINES_MAX: usize = 500;
 /// Further brokers that groups come from are one count.
 const ORIGINS_MAX: usize = 3;
+const NAMES_MAX: usize = 12;
 const ORDER: [Mark; 7] = [
     Mark::TwoOwners,
     Mark::Needless,
@@ -47,6 +48,8 @@ pub struct Cells {
 /// Cells under a line of counts.
 pub(super) struct CellBlock {
     heading: Text,
+    /// The first groups that have moved here.
+    names: Option<Text>,
     consumers: Vec<ConsumerStatus>,
     cells: Cells,
     /// How many consecutive cells have each mark.
@@ -70,6 +73,7 @@ impl CellBlock {
             })
         };
         let groups = broker.map_or(&scene.unplaced, |broker| &broker.groups);
+        let (unswept, swept) = broker.map(|broker| context.sweeps_of(broker)).unwrap_or_default();
         let counts = [say(keys::FIGURE_GROUP_COUNT, groups.len())]
             .into_iter()
             .chain(
@@ -82,7 +86,7 @@ impl CellBlock {
             .chain([say(
                 keys::FIGURE_LOST,
                 broker.map_or(0, |broker| broker.lost),
-            )]);
+            ), say(keys::FIGURE_SWEPT_COUNT, swept.len())]);
         let mut own = Self::new(context, counts.flatten().collect(), groups, false, width);
         let is_here = |id: &str| {
             scene
@@ -93,11 +97,13 @@ impl CellBlock {
         own.consumers = consumers
             .flat_map(|(_, consumers)| consumers.iter().cloned())
             .collect();
+        own.names = broker.and_then(|broker| moved_names(context, broker, width));
         let stale = broker.and_then(|broker| {
+            let stale = [broker.stale.as_slice(), &unswept].concat();
             Some(Self::new(
                 context,
-                vec![say(keys::FIGURE_STALE_COUNT, broker.stale.len())?],
-                &broker.stale,
+                vec![say(keys::FIGURE_STALE_COUNT, stale.len())?],
+                &stale,
                 true,
                 width,
             ))
@@ -169,6 +175,7 @@ impl CellBlock {
             .filter(|(_, index)| is_outlined(index));
         Self {
             heading: Text::new(heading.join(", ")).dim().wrap(width, 7),
+            names: None,
             consumers: Vec::new(),
             outlined: outlined.map(|(cell, _)| cell).take(OUTLINES_MAX).collect(),
             cells: Cells {
@@ -201,7 +208,7 @@ impl CellBlock {
     }
 
     pub(super) fn height(&self) -> i32 {
-        self.top() + self.cells_height() + 6
+        self.top() + self.cells_height() + self.names.as_ref().map_or(0, Text::height) + 6
     }
 
     pub(super) fn draw(&self, (x, y): Point, card: &mut Figure, marks: &mut BTreeSet<Mark>) {
@@ -216,6 +223,7 @@ impl CellBlock {
             return;
         }
         let area = Area::new(x, y + self.top(), self.width, self.cells_height());
+        card.shapes.extend(self.names.clone().map(|names| names.at(x, area.bottom() + 10)));
         let mut part = Figure::new(Subject::Cells(self.cells.clone()), area);
         let mut first = 0;
         for (mark, count) in &self.runs {
@@ -255,6 +263,15 @@ impl CellBlock {
         }
         data
     }
+}
+
+/// As many names of a broker's new groups as two lines hold.
+fn moved_names(context: &Context<'_>, broker: &SceneBroker, width: i32) -> Option<Text> {
+    let moved = broker.groups.iter().take(broker.gained).filter(|index| context.is_shown(**index));
+    let names = moved.filter_map(|index| Some(shown(&context.scene.groups.get(*index)?.id)));
+    let names = Vec::from_iter(names.take(NAMES_MAX));
+    let text = Text::new(names.join(", ")).colour(Colour::MOVE);
+    (!names.is_empty()).then(|| text.wrap(width * 8 / 9, 2))
 }
 
 /// A broker's new groups, counted by their most frequent origins.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{natural_key, shown};
 use orrery_model::protocol::group::GroupState;
-use orrery_session::{ConsumerStatus, PhaseKind, SceneBroker, SceneGroup};
+use orrery_session::{ConsumerStatus, SceneBroker, SceneGroup};
 
 use super::Context;
 use crate::draw::{Area, Colour, Point, Shape, Text};
@@ -44,7 +44,7 @@ pub(super) fn of(context: &Context<'_>, broker: Option<&SceneBroker>) -> Vec<Ent
             () if group.coordinator.as_ref() == here => Role::Coordinated,
             () if context.state.rivals(group).contains(&broker.id) => Role::Accepted,
             () if group.stale_on.contains(&broker.id) => Role::Stale,
-            () if group.swept_from.as_ref() == here => match context.state.is_sweep_imminent() {
+            () if group.swept_from.as_ref() == here => match context.unswept.contains(&*group.id) {
                 true => Role::Stale,
                 false => Role::Swept,
             },
@@ -132,13 +132,17 @@ impl Entry {
         let name = Text::name(&group.id)
             .size(if area.height > 26 { 15 } else { 13 })
             .bold_if(is_routed);
+        // The traced group always shows where it came from.
+        let origin = group.moved_from.as_deref().filter(|_| is_routed);
+        let reserved = origin.map_or(0, |id| short_note("←", id).width() + 6);
+        let room = right - left - 2;
         let name = name
             .colour(if mark == Some(Mark::Left) {
                 Colour::FAINT
             } else {
                 Colour::INK
             })
-            .fit(right - left - 2);
+            .fit(if room - reserved >= 24 { room - reserved } else { room });
         let name_end = left + name.width();
         row.add(name.at(left, middle));
         let note = self.note(context, group, mark, right - name_end - 6);
@@ -172,7 +176,7 @@ impl Entry {
         let notes = notes
             .into_iter()
             .map(|note| Text::new(context.frame.say(note)));
-        let shortest = other.map(|id| Text::new(format!("{arrow} {}", shown(id))));
+        let shortest = other.map(|id| short_note(arrow, id));
         let mut fitting = notes.chain(shortest).filter(|note| note.width() <= room);
         Some(fitting.next()?.colour(colour))
     }
@@ -201,15 +205,14 @@ impl Entry {
                 [naming(keys::FIGURE_STALE_TO), Some(Mark::Stale.label())],
                 Colour::WARNING,
             ),
-            (Role::Swept, _)
-                if context.options.memory || context.state.phase() == Some(PhaseKind::Sweep) =>
+            (Role::Swept, _) =>
             {
                 (
                     [naming(keys::FIGURE_SWEPT_TO), plain(keys::FIGURE_SWEPT)],
                     Colour::DIM,
                 )
             }
-            (Role::Swept | Role::Accepted | Role::Left, _) => {
+            (Role::Accepted | Role::Left, _) => {
                 ([naming(keys::FIGURE_TO), None], Colour::FAINT)
             }
             _ if !group.pinned && context.state.removed_pins().any(|id| *id == group.id) => (
@@ -244,6 +247,10 @@ impl Entry {
         };
         (notes.into_iter().flatten().collect(), colour)
     }
+}
+
+fn short_note(arrow: &str, broker: &str) -> Text {
+    Text::new(format!("{arrow} {}", shown(broker)))
 }
 
 /// Draws a symbol per consumer, or counts if there are many, leftwards. Returns their left edge.

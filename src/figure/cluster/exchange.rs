@@ -67,8 +67,11 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
         }
         PhaseKind::Election => written(),
         PhaseKind::Load => loaded(),
-        PhaseKind::Notice if broker.controller => noticed(context),
-        PhaseKind::Loss | PhaseKind::Offsets => return offsets(context, broker),
+        PhaseKind::Notice if broker.controller => noticed(context).map(|(id, health)| {
+            let label = Message::new(keys::FIGURE_NOTICES).with("broker", shown(id));
+            (label.with("health", health.as_str()), Direction::None)
+        }),
+        PhaseKind::Loss | PhaseKind::Rejoin => return offsets(context, broker),
         _ => None,
     }?;
     let colour = if direction == Direction::None {
@@ -84,10 +87,10 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
 }
 
 /// The first broker whose process differs from its listing.
-fn noticed(context: &Context<'_>) -> Option<(Message, Direction)> {
+pub(super) fn noticed<'a>(context: &Context<'a>) -> Option<(&'a str, Health)> {
     let file = context.state.file()?;
     let mut brokers = context.scene.brokers.iter();
-    let (id, health) = match brokers.find(|other| file.health(&other.id) != Some(other.health)) {
+    Some(match brokers.find(|other| file.health(&other.id) != Some(other.health)) {
         Some(other) => (&*other.id, other.health),
         None => {
             let mut listed = file.brokers().ids().iter();
@@ -96,11 +99,7 @@ fn noticed(context: &Context<'_>) -> Option<(Message, Direction)> {
                 Health::Dead,
             )
         }
-    };
-    let label = Message::new(keys::FIGURE_NOTICES)
-        .with("broker", shown(id))
-        .with("health", health.as_str());
-    Some((label, Direction::None))
+    })
 }
 
 /// What it has last done with the offsets file of the group whose route is drawn.
@@ -114,7 +113,7 @@ fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
             Direction::Writes,
             Colour::ERROR,
         ),
-        FileUse::Loaded if context.state.phase() == Some(PhaseKind::Offsets) => {
+        FileUse::Loaded if context.state.phase() == Some(PhaseKind::Rejoin) => {
             (keys::FIGURE_LOADS_OFFSETS, Direction::Reads, Colour::ACCENT)
         }
         _ => return None,

@@ -1,17 +1,22 @@
 //! Where the route, the slots and the cards go.
 
 use orrery_scenario::walkthrough::Part;
+use orrery_session::broker_order;
 
 use super::Context;
 use super::card::Card;
 use super::header::Header;
-use crate::draw::{Area, px, slots};
+use crate::draw::{Area, Text, px, slots};
 use crate::route::RouteLayout;
 
-pub(super) const SLOT_HEIGHT: i32 = 24;
-/// The room for arrows below the cards.
-pub(super) const LANE_HEIGHT: i32 = 28;
-pub(super) const PANEL_GAP: i32 = 12;
+const SLOT_HEIGHT: i32 = 22;
+/// From the broker set down to the alive set.
+pub(super) const SETS_GAP: i32 = 16;
+const PANEL_GAP: i32 = 10;
+/// The room for the button that adds a broker.
+pub(super) const ADD_WIDTH: i32 = 88;
+/// In a lower frame, everything is closer together.
+const COMPACT_HEIGHT: i32 = 500;
 const CAPTION_HEIGHT: i32 = 36;
 const CARD_WIDTH_MIN: i32 = 132;
 const GAP_MIN: i32 = 12;
@@ -19,7 +24,7 @@ const GAP_MIN: i32 = 12;
 const BELOW_CARDS: i32 = 100;
 
 pub(super) struct Layout {
-    pub(super) top: i32,
+    top: i32,
     pub(super) route: RouteLayout,
     /// The bottom of the panel that holds the route and the slots.
     pub(super) panel_bottom: i32,
@@ -29,7 +34,15 @@ pub(super) struct Layout {
     /// The distance between named groups.
     pub(super) row_height: i32,
     pub(super) header: Header,
+    /// The room for arrows below the cards.
+    pub(super) lane_height: i32,
+    pub(super) is_compact: bool,
+    /// The room for the names of the two sets.
+    pub(super) set_names_width: i32,
+    /// In the order of [`Card::all`].
     pub(super) cards: Vec<Area>,
+    /// The index of each card from left to right.
+    order: Vec<usize>,
     /// One per broker, unless they do not fit.
     pub(super) slots: Vec<Area>,
     columns: usize,
@@ -39,7 +52,11 @@ pub(super) struct Layout {
 impl Layout {
     pub(super) fn new(context: &Context<'_>) -> Self {
         let (width, scene) = (context.frame.width, context.scene);
-        let count = (scene.brokers.len() + usize::from(!scene.unplaced.is_empty())).max(1);
+        let mut brokers = Vec::from_iter(context.brokers().enumerate());
+        brokers.sort_by_cached_key(|(_, broker)| broker_order(&broker.id));
+        let mut order = Vec::from_iter(brokers.iter().map(|(index, _)| *index));
+        order.extend((!scene.unplaced.is_empty()).then_some(order.len()));
+        let count = order.len().max(1);
         let most = if width < 3 * CARD_WIDTH_MIN + 2 * GAP_MIN {
             1
         } else {
@@ -62,91 +79,101 @@ impl Layout {
         };
         let card_width = (width - px(columns - 1) * gap) / px(columns);
         let top = context.options.caption.map_or(0, |_| CAPTION_HEIGHT);
-        let route = RouteLayout::new(width, top);
-        let mut layout = Self {
+        let is_compact = (1..COMPACT_HEIGHT).contains(&context.frame.height);
+        Self {
             top,
-            panel_bottom: match context.state.parts.has(Part::Route) {
-                true => route.bottom + SLOT_HEIGHT + 6,
-                false => top - PANEL_GAP,
-            },
-            route,
+            route: RouteLayout::new(width, top),
+            panel_bottom: top - PANEL_GAP,
             is_aligned,
             card_width,
-            row_height: 26,
+            row_height: if is_compact { 24 } else { 26 },
             header: Header::of(context, card_width),
-            cards: Vec::new(),
+            lane_height: if is_compact { 22 } else { 28 },
+            is_compact,
+            set_names_width: if width < 520 { 60 } else { 94 },
+            cards: vec![Area::default(); order.len()],
+            order,
             slots: Vec::new(),
             columns,
             gap,
-        };
-        layout.slots = layout.slot_areas(scene.brokers.len(), width);
-        layout
+        }
     }
 
-    fn slot_areas(&self, count: usize, width: i32) -> Vec<Area> {
-        let pitch = if self.is_aligned {
-            self.card_width + self.gap
+    /// On a phone the page has the cards first, so that a broker can be killed without scrolling.
+    pub(super) fn place(&mut self, context: &Context<'_>, cards: &[Card]) {
+        if self.route.is_vertical() && context.options.has_controls && !self.is_aligned {
+            self.place_cards(context, cards);
+            self.route = RouteLayout::new(context.frame.width, self.cards_bottom() + 8);
+            self.place_panel(context);
         } else {
-            (width - 16) / px(count).max(1)
-        };
-        let first = if self.is_aligned {
-            self.card_width / 2
-        } else {
-            8 + pitch / 2
-        };
-        let size = (pitch - 4).min(if self.is_aligned { 110 } else { 260 });
+            self.place_panel(context);
+            self.place_cards(context, cards);
+        }
+    }
+
+    fn place_panel(&mut self, context: &Context<'_>) {
+        if !context.state.parts.has(Part::Route) {
+            return;
+        }
+        // Figures side by side line up.
+        let has_two_rows = !context.state.is_kafka() || context.options.caption.is_some();
+        self.panel_bottom = self.route.bottom + SLOT_HEIGHT + 6 + if has_two_rows { SETS_GAP + SLOT_HEIGHT } else { 0 };
+        self.slots = self.slot_areas(context);
+    }
+
+    /// Each slot is above its card as far as the names of the sets and the button allow.
+    fn slot_areas(&self, context: &Context<'_>) -> Vec<Area> {
+        let (width, brokers) = (context.frame.width, &context.scene.brokers);
+        let has_button = context.options.has_controls && !context.state.is_secondary;
+        let (left, right) = (self.set_names_width, width - 8 - if has_button { ADD_WIDTH } else { 0 });
+        let count = px(if self.is_aligned { self.order.len() } else { brokers.len() }).max(1);
+        let longest = brokers.iter().map(|broker| Text::name(&broker.id).bold().safe_width()).max();
+        let size = ((right - left) / count - 4).min(longest.unwrap_or_default() + 100);
+        let margin = if self.is_aligned { self.card_width / 2 } else { 0 };
+        let half = if self.is_aligned { size / 2 } else { (right - left) / count / 2 };
+        let (first, last) = (margin.max(left + half), (width - margin).min(right - half));
         let area = |index| {
-            Area::new(
-                first + px(index) * pitch - size / 2,
-                self.route.bottom,
-                size,
-                SLOT_HEIGHT,
-            )
+            let column = self.order.iter().position(|own| *own == index).filter(|_| self.is_aligned);
+            let centre = first + px(column.unwrap_or(index)) * (last - first) / (count - 1).max(1);
+            Area::new(centre - size / 2, self.route.bottom, size, SLOT_HEIGHT)
         };
-        (0..count).map(area).filter(|_| size >= 22).collect()
+        (0..brokers.len()).map(area).filter(|_| size >= 20).collect()
     }
 
     /// Makes each row of cards as tall as its fullest needs.
-    pub(super) fn place(&mut self, context: &Context<'_>, cards: &[Card]) {
+    fn place_cards(&mut self, context: &Context<'_>, cards: &[Card]) {
         let mut y = self.panel_bottom + PANEL_GAP;
         if self.is_aligned && context.options.caption.is_none() {
             let room = context.frame.height - y - BELOW_CARDS - self.header.height() - 10;
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
-            self.row_height = (room / px(rows).max(7)).clamp(26, 36);
+            self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
         }
-        for row in cards.chunks(self.columns) {
-            let least = if self.is_aligned {
-                context.options.content_height
-            } else {
-                0
-            };
-            let content = row
-                .iter()
-                .map(|card| card.content_height(self))
-                .fold(least, i32::max);
-            let height = self.header.height() + content;
-            let area = |column| {
-                Area::new(
-                    px(column) * (self.card_width + self.gap),
-                    y,
-                    self.card_width,
-                    height,
-                )
-            };
-            let areas: Vec<_> = (0..row.len()).map(area).collect();
-            self.cards.extend(areas);
+        let least = if self.is_aligned { context.options.content_height } else { 0 };
+        for row in self.order.clone().chunks(self.columns) {
+            let contents = row.iter().filter_map(|index| cards.get(*index));
+            let height = self.header.height() + contents.map(|card| card.content_height(self)).fold(least, i32::max);
+            for (column, index) in row.iter().enumerate() {
+                let area = Area::new(px(column) * (self.card_width + self.gap), y, self.card_width, height);
+                self.cards.get_mut(*index).into_iter().for_each(|own| *own = area);
+            }
             y += height + 8;
         }
     }
 
-    pub(super) fn cards_bottom(&self) -> i32 {
-        self.cards
-            .last()
-            .map_or(self.panel_bottom, |card| card.bottom())
+    /// The bottom of the cards, or of the panel if that is below them.
+    pub(super) fn bottom(&self) -> i32 {
+        self.cards_bottom().max(self.panel_bottom)
     }
 
-    /// Whether arrows fit between neighbouring cards.
-    pub(super) const fn has_gaps(&self) -> bool {
-        self.is_aligned && self.gap >= 28
+    pub(super) fn cards_bottom(&self) -> i32 {
+        let bottoms = self.cards.iter().map(|card| card.bottom());
+        bottoms.max().unwrap_or(self.panel_bottom.max(self.top))
+    }
+
+    /// Whether an arrow fits between two cards.
+    pub(super) fn are_neighbours(&self, one: usize, other: usize) -> bool {
+        let column = |index| self.order.iter().position(|own| *own == index);
+        let is_next = column(one).zip(column(other)).is_some_and(|(one, other)| one.abs_diff(other) == 1);
+        self.is_aligned && self.gap >= 28 && is_next
     }
 }

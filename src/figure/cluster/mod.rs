@@ -10,6 +10,7 @@ mod slots;
 mod state;
 mod storage;
 mod trails;
+mod travel;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,7 +19,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;
-use orrery_session::Scene;
+use orrery_session::{Scene, SceneBroker};
 use serde::{Deserialize, Serialize};
 
 use self::card::Card;
@@ -81,6 +82,8 @@ struct Context<'a> {
     frame: Frame,
     /// The group whose route is drawn.
     group: Option<&'a str>,
+    removed: Vec<SceneBroker>,
+    unswept: BTreeSet<&'a str>,
 }
 
 impl Density {
@@ -140,6 +143,18 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
         .unwrap_or_default()
 }
 
+/// The height that the route and the cards need, and that at which the whole figure is comfortable.
+#[doc(hidden)]
+#[must_use]
+pub const fn height_range(density: Density, is_compared: bool) -> (i32, i32) {
+    match (density, is_compared) {
+        (Density::Chips, false) => (380, 520),
+        (Density::Chips, true) => (470, 590),
+        (_, false) => (300, 470),
+        (_, true) => (220, 400),
+    }
+}
+
 /// Draws the figure.
 #[must_use]
 pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
@@ -166,7 +181,7 @@ pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
     figure.parts.extend(drawn);
     let bottom = match state.parts.has(Part::Storage) {
         true => storage::draw(&context, &layout, &mut figure),
-        false => layout.cards_bottom(),
+        false => layout.bottom(),
     };
     figure.parts.push(trails);
     context.draw_legend(bottom + 6, &marks, &mut figure);
@@ -213,7 +228,20 @@ impl<'a> Context<'a> {
             options,
             frame: options.frame,
             group,
+            removed: state.removed_brokers(),
+            unswept: state.unswept(),
         }
+    }
+
+    /// The brokers that have a card: those of the scene, and then the removed ones.
+    fn brokers(&self) -> impl Iterator<Item = &SceneBroker> {
+        self.scene.brokers.iter().chain(&self.removed)
+    }
+
+    /// The groups that a broker has swept, divided into those that are still drawn in memory and the others.
+    fn sweeps_of(&self, broker: &SceneBroker) -> (Vec<usize>, Vec<usize>) {
+        let is_unswept = |index: &usize| self.scene.groups.get(*index).is_some_and(|group| self.unswept.contains(&*group.id));
+        broker.swept.iter().copied().partition(is_unswept)
     }
 
     fn broker_ids(&self) -> impl Iterator<Item = &'a str> {
@@ -236,7 +264,7 @@ impl<'a> Context<'a> {
     }
 
     fn description(&self) -> String {
-        let share = |broker: &orrery_session::SceneBroker| {
+        let share = |broker: &SceneBroker| {
             format!("{}: {}", shown(&broker.id), broker.groups.len())
         };
         let shares: Vec<_> = self.scene.brokers.iter().map(share).collect();

@@ -1,11 +1,12 @@
 //! What the cluster figure is drawn from.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
+use orrery_model::kaas::routing::Brokers;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
 use orrery_scenario::walkthrough::Part;
@@ -28,6 +29,8 @@ pub struct ClusterState<'a> {
     /// The run whose phase it shows.
     pub(crate) run: Option<&'a Run>,
     pub(crate) parts: Parts<'a>,
+    /// Whether another figure beside it has the button that adds a broker.
+    pub(crate) is_secondary: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +53,7 @@ impl<'a> ClusterState<'a> {
             recent: run.recent_events(),
             run: Some(run),
             parts: Parts::ALL,
+            is_secondary: false,
         }
     }
 
@@ -62,15 +66,37 @@ impl<'a> ClusterState<'a> {
         }
     }
 
+    /// Leaves the button that adds a broker to another figure.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn secondary(self, is_secondary: bool) -> Self {
+        Self { is_secondary, ..self }
+    }
+
     /// The phase that the figure brings out.
     pub(super) fn phase(&self) -> Option<PhaseKind> {
         Some(self.run?.phase()?.kind)
     }
 
-    /// Whether the sweep is the next phase, so that swept groups are still drawn in memory.
-    pub(super) fn is_sweep_imminent(&self) -> bool {
-        self.run
-            .is_some_and(|run| run.imminent(PhaseKind::Sweep).is_some())
+    /// The groups that the next phase sweeps. The simulation has dropped them, but they are still drawn in memory.
+    pub(super) fn unswept(&self) -> BTreeSet<&'a str> {
+        let Some(sweep) = self.run.and_then(|run| run.imminent(PhaseKind::Sweep)) else {
+            return BTreeSet::new();
+        };
+        let events = self.recent.iter().rev().take_while(|event| event.at == sweep.at);
+        let drops = events.filter(|event| matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }));
+        drops.filter_map(|event| event.group.as_deref()).collect()
+    }
+
+    /// The brokers that the last action has removed.
+    pub(super) fn removed_brokers(&self) -> Vec<SceneBroker> {
+        let before = self.before().map(|before| before.cluster().all_brokers());
+        let removed = before.into_iter().flatten().filter(|id| self.scene.broker(id).is_none());
+        let with_losses = |id: Arc<str>| SceneBroker {
+            lost: self.scene.groups.iter().filter(|group| group.moved_from.as_ref() == Some(&id)).count(),
+            ..SceneBroker::new(id, false, false)
+        };
+        removed.map(with_losses).collect()
     }
 
     /// The state from which moves are counted.
@@ -90,6 +116,7 @@ impl<'a> ClusterState<'a> {
             recent: &[],
             run: None,
             parts: Parts::ALL,
+            is_secondary: false,
         }
     }
 
@@ -171,7 +198,7 @@ impl<'a> ClusterState<'a> {
             Source::Simulation(simulation, before) => {
                 Route::of_system(simulation.system(), before.system(), group, self.recent)
             }
-            Source::Assignment(view) => Route::of_assignment(view, None, group, &[]),
+            Source::Assignment(view) => Route::of_assignment(view, None, group, &[], &|_| None),
         }
     }
 
@@ -219,23 +246,28 @@ impl<'a> ClusterState<'a> {
         }
     }
 
+    /// The broker set and the alive set of the assignment that routes clients.
+    fn brokers(&self) -> Option<&'a Brokers> {
+        Some(match self.source {
+            Source::Simulation(simulation, _) => simulation.system().kaas().ok()?.in_force()?.brokers(),
+            Source::Assignment(view) => view.brokers(),
+        })
+    }
+
     /// A broker's hash slot. Under a rule variant only the alive brokers have one.
     pub(super) fn slot_of(&self, broker: &SceneBroker) -> Option<u32> {
-        let brokers = match self.source {
-            Source::Simulation(simulation, _) => {
-                simulation.system().kaas().ok()?.in_force()?.brokers()
-            }
-            Source::Assignment(view) => view.brokers(),
-        };
-        let index = brokers.index_of(&broker.id)?;
+        let brokers = self.brokers()?;
         match brokers.slots() == brokers.len() {
-            true => Some(index),
-            false => brokers
-                .alive()
-                .iter()
-                .position(|alive| *alive == index)
-                .map(u32_of),
+            true => brokers.index_of(&broker.id),
+            false => self.alive_index(broker),
         }
+    }
+
+    /// A broker's index in the alive set.
+    pub(super) fn alive_index(&self, broker: &SceneBroker) -> Option<u32> {
+        let brokers = self.brokers()?;
+        let index = brokers.index_of(&broker.id)?;
+        brokers.alive().iter().position(|alive| *alive == index).map(u32_of)
     }
 
     pub(super) fn consumers(&self, group: &str) -> &'a [ConsumerStatus] {

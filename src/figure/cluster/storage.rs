@@ -9,26 +9,29 @@ use orrery_session::view::inspect::{FileStatus, OffsetsFileSummary, file_status,
 
 use super::Context;
 use super::exchange::{self, Direction};
-use super::layout::{LANE_HEIGHT, Layout};
+use super::layout::Layout;
+use super::travel;
 use crate::draw::{Area, Colour, Line, Shape, Text, px};
 use crate::keys;
-use crate::{Figure, Mark};
+use crate::{Figure, Mark, Subject};
 
 const HEIGHT: i32 = 42;
+const EDIT_WIDTH: i32 = 40;
 const FILE_PITCH: i32 = 34;
 /// A narrower volume has its two files one above the other.
 const ONE_ROW_WIDTH: i32 = 900;
 
 /// Returns its bottom.
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) -> i32 {
-    let top = layout.cards_bottom() + if layout.is_aligned { LANE_HEIGHT } else { 8 };
+    let top = layout.bottom() + if layout.is_aligned { layout.lane_height } else { 8 };
     let has_two_rows = context.frame.width < ONE_ROW_WIDTH
         && matches!(context.state.system(), Some(System::Kaas(_)));
+    let height = if layout.is_compact && !context.state.is_kafka() { HEIGHT - 8 } else { HEIGHT };
     let area = Area::new(
         0,
         top,
         context.frame.width,
-        HEIGHT + if has_two_rows { FILE_PITCH } else { 0 },
+        height + if has_two_rows { FILE_PITCH } else { 0 },
     );
     figure.add(
         Shape::rect(area, 10)
@@ -39,18 +42,22 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         true => offsets_topic(context, layout, area, figure),
         false => volume(context, layout, area, figure),
     }
+    if let Some(travel) = travel::of(context, layout) {
+ travel.draw(layout, figure);
+}
     area.bottom()
 }
 
 fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figure) {
     let (frame, mut x) = (context.frame, area.x + 12);
+    let top = area.y + if layout.is_compact { 3 } else { 7 };
     if area.width > 500 {
         let title = Text::new(frame.say(keys::FIGURE_VOLUME))
             .size(14)
             .bold()
             .colour(Colour::PIN);
-        let width = title.width();
-        figure.add(title.at(x, area.y + HEIGHT / 2));
+        let width = title.safe_width();
+        figure.add(title.at(x, top + 14));
         x += width + 14;
     }
     let kaas = context.state.system().and_then(|system| system.kaas().ok());
@@ -75,8 +82,11 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     } else {
         Colour::PIN
     };
-    let text = Text::new(frame.say(assignment)).wrap(area.right() - x - 48, 1);
-    let file = Area::new(x, area.y + 7, text.width() + 36, 28);
+    let edit_width = if context.options.has_controls { EDIT_WIDTH } else { 0 };
+    let text = Text::new(frame.say(assignment)).wrap(area.right() - x - 48 - edit_width, 1);
+    let file = Area::new(x, top, (text.safe_width() + 34 + edit_width).min(area.right() - x - 6), 28);
+    let edit = Area::new(file.right() - edit_width - 6, file.y + 2, edit_width, 24);
+    figure.parts.extend(context.options.has_controls.then(|| Figure::new(Subject::EditAssignment, edit)));
     let is_written = context.state.phase() == Some(PhaseKind::Write);
     figure.add(
         Shape::rect(file, 5)
@@ -123,7 +133,7 @@ fn draw_offsets_file(
 ) {
     let is_used = matches!(
         context.state.phase(),
-        Some(PhaseKind::Loss | PhaseKind::Offsets)
+        Some(PhaseKind::Loss | PhaseKind::Rejoin)
     );
     let (fill, line, ink) = match file.has_problem {
         true => (Colour::ERROR_SOFT, Colour::ERROR_LINE, Colour::ERROR),
@@ -132,7 +142,7 @@ fn draw_offsets_file(
     let text = Text::new(context.frame.say(file.text.clone()))
         .colour(ink)
         .fit(room.width - 14);
-    let width = (text.width() + 18).min(room.width);
+    let width = (text.safe_width() + 16).min(room.width);
     let area = Area {
         x: room.right() - width,
         width,
@@ -150,7 +160,8 @@ fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: 
     let brokers = context.scene.brokers.iter().zip(&layout.cards);
     for (broker, card) in brokers.filter(|(broker, _)| broker.health != Health::Dead) {
         let (top, bottom) = ((card.x + 20, card.bottom() + 1), (card.x + 20, area.y - 1));
-        let exchange = exchange::of(context, broker);
+        // The heartbeat's arrow says what the controller sees.
+        let exchange = exchange::of(context, broker).filter(|own| own.direction != Direction::None || travel::of(context, layout).is_none());
         let is_behind = broker.version != context.scene.file_version;
         match exchange
             .as_ref()
@@ -166,7 +177,7 @@ fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: 
         }
         if let Some(exchange) = exchange {
             // Only the controller has a long label, and then the other brokers have none.
-            let room = if context.state.phase() == Some(PhaseKind::Load) {
+            let room = if matches!(context.state.phase(), Some(PhaseKind::Action | PhaseKind::Load | PhaseKind::Rejoin)) {
                 card.width
             } else {
                 area.width - card.x
@@ -175,7 +186,7 @@ fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: 
                 exchange
                     .text(context)
                     .wrap(room - 30, 1)
-                    .at(card.x + 30, card.bottom() + LANE_HEIGHT / 2),
+                    .at(card.x + 30, card.bottom() + layout.lane_height / 2),
             );
         }
     }
@@ -241,7 +252,7 @@ fn offsets_topic(context: &Context<'_>, layout: &Layout, area: Area, figure: &mu
                     } else {
                         x - 10 - label.width()
                     };
-                    figure.add(label.at(left, card.bottom() + LANE_HEIGHT / 2));
+                    figure.add(label.at(left, card.bottom() + layout.lane_height / 2));
                 }
                 figure.shapes.extend(
                     Line::straight((x, cell.y), (x, card.bottom() + 1))

@@ -47,13 +47,6 @@ impl Line {
         Self::new(data, (middle, y2), (x2, y2))
     }
 
-    /// A curve that starts and ends vertically.
-    pub fn down((x1, y1): Point, (x2, y2): Point) -> Self {
-        let middle = (y1 + y2) / 2;
-        let data = format!("M{x1} {y1}C{x1} {middle} {x2} {middle} {x2} {y2}");
-        Self::new(data, (x2, middle), (x2, y2))
-    }
-
     pub fn style(self, colour: Colour, width: i32) -> Self {
         Self {
             colour,

@@ -185,34 +185,10 @@ impl Route {
                 "route-before",
             );
         }
-        if let Some(((stage, _, fallback), x)) =
-            hashed.and_then(|own| Some((own, centre_of(&own.1)?)))
-        {
-            let is_overridden = self.is_pinned
-                && fallback
-                    .as_ref()
-                    .is_none_or(|own| Some(own) != self.coordinator.as_ref());
-            let (colour, class) = match (self.is_pinned, is_overridden) {
-                (_, true) => (Colour::WARNING, "route-overridden"),
-                (true, _) => (Colour::OUTLINE, "route-hash"),
-                (false, _) => (Colour::ACCENT, "route-hash"),
-            };
-            let side = find(fallback).map_or(0, |to| if to > x { 10 } else { -10 });
-            draw(
-                from_stage(*stage, 1, x - side),
-                colour,
-                self.is_pinned,
-                class,
-            );
-            if let Some(to) = find(fallback) {
-                let to = to - side * i32::from(self.is_pinned);
-                draw(
-                    (None, Line::elbow((x + side, end), lane(2), (to, end))),
-                    colour,
-                    self.is_pinned,
-                    "route-fallback",
-                );
-            }
+        if let Some((stage, x)) = hashed.and_then(|(stage, broker, _)| Some((*stage, centre_of(broker)?))) {
+            let (colour, is_overridden) = self.hash_style();
+            let class = if is_overridden { "route-overridden" } else { "route-hash" };
+            draw(from_stage(stage, 1, x), colour, self.is_pinned, class);
         }
         if let Some(x) = find(&self.coordinator).filter(|_| self.is_pinned) {
             let number = if self.hashed.as_ref().is_some_and(|own| own.2.is_some()) {

@@ -14,6 +14,8 @@ use super::{Detail, Route, Stage, modulo, naming};
 use crate::draw::Colour;
 use crate::keys;
 
+type Process<'p> = &'p dyn Fn(&str) -> Option<(bool, bool)>;
+
 /// A group in one version of the assignment.
 #[derive(Clone, Copy)]
 struct Lookup<'v> {
@@ -25,33 +27,39 @@ struct Lookup<'v> {
 
 impl Route {
     /// `before` was in force before the last action, and `recent` are the events since.
+    /// `process` says whether a broker runs and whether it drains, if that is known.
     pub(crate) fn of_assignment(
         view: &View,
         before: Option<&View>,
         group: &str,
         recent: &[Event],
+        process: Process<'_>,
     ) -> Self {
         let now = Lookup::new(view, group);
         let old = before.map(|before| Lookup::new(before, group));
         let moved = old.filter(|old| old.owner.broker != now.owner.broker);
-        let is_recorded = now.owner.agrees()
-            && old.is_some_and(|old| old.pin != now.pin)
+        let is_by_controller = old.is_some_and(|old| old.pin != now.pin)
             && recent.iter().any(|event| match &event.what {
                 EventKind::EntryMinted { to, .. } | EventKind::EntryRepicked { to, .. } => {
                     event.group.as_deref() == Some(group) && now.pin == Some(&**to)
                 }
                 _ => false,
             });
+        let is_recorded = is_by_controller && now.owner.agrees();
+        let is_minted = |event: &Event| matches!(event.what, EventKind::EntryMinted { .. }) && event.group.as_deref() == Some(group);
         let is_pinned = now.pin.is_some() && !is_recorded;
         let pin = match is_recorded {
             true => recorded_pin(old.and_then(|old| old.pin)),
+            false if let Some(broker) = now.pin.filter(|_| is_by_controller && recent.iter().any(is_minted)) => {
+                Stage::new(keys::FIGURE_OVERRIDE_TITLE, naming(keys::FIGURE_PINNED_EARLIER, broker), Colour::PIN)
+            }
             false => now.pin_stage(old, moved.is_some()),
         };
         // If a pin decides, the hash has not moved the group.
         let moved_by_hash = moved.filter(|_| !is_pinned);
         let hashing = [
             Some(now.hash_stage(moved_by_hash)),
-            now.slot_stage(moved_by_hash),
+            now.slot_stage(moved_by_hash, process),
         ];
         let hashing = hashing.into_iter().flatten().map(|stage| Stage {
             is_used: !is_pinned,
@@ -175,7 +183,7 @@ impl<'v> Lookup<'v> {
     }
 
     /// Who serves the slot, if that is a fallback or has changed.
-    fn slot_stage(self, old: Option<Self>) -> Option<Stage> {
+    fn slot_stage(self, old: Option<Self>, process: Process<'_>) -> Option<Stage> {
         let serving = |lookup: Self| {
             let (broker, slot) = lookup.preferred().zip(lookup.route.slot)?;
             Some(lookup.fallback().unwrap_or_else(|| {
@@ -190,8 +198,14 @@ impl<'v> Lookup<'v> {
             .filter(is_cause)
             .and_then(serving)
             .filter(|before| *before != now);
-        let health = self.view.health(broker).unwrap_or(Health::Dead).as_str();
-        let title = naming(keys::FIGURE_FALLBACK_TITLE, broker).with("health", health);
+        let health = self.view.health(broker).unwrap_or(Health::Dead);
+        let is_only_listed = process(broker).is_some_and(|(is_up, is_draining)| match health {
+            Health::Dead => is_up,
+            Health::Draining => !(is_up && is_draining),
+            Health::Alive => !is_up || is_draining,
+        });
+        let key = if is_only_listed { keys::FIGURE_LISTED_TITLE } else { keys::FIGURE_FALLBACK_TITLE };
+        let title = naming(key, broker).with("health", health.as_str());
         (before.is_some() || self.fallback().is_some()).then(|| Stage {
             before,
             ..Stage::new(title, now, Colour::ACCENT)

@@ -12,7 +12,7 @@ const NAME_HEIGHT: i32 = 36;
 
 /// The room of a route. Its height does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) struct RouteLayout {
-    pub(super) top: i32,
+    pub(crate) top: i32,
     pub(super) width: i32,
     /// The top of the brokers' slots.
     pub(crate) bottom: i32,
@@ -32,7 +32,7 @@ impl RouteLayout {
         }
     }
 
-    pub(super) const fn is_vertical(&self) -> bool {
+    pub(crate) const fn is_vertical(&self) -> bool {
         self.width < 520
     }
 

@@ -26,7 +26,7 @@ pub(super) struct Route {
     /// The broker that the last action has moved it from.
     pub(super) previous: Option<Arc<str>>,
     /// Whether a pin decides.
-    is_pinned: bool,
+    pub(super) is_pinned: bool,
     /// The stage from which the hash leads to a broker, that broker, and its fallback.
     hashed: Option<(usize, Arc<str>, Option<Arc<str>>)>,
     /// A pin that only records the hash's answer.
@@ -92,7 +92,8 @@ impl Route {
                 let before = before.kaas().ok().and_then(|before| before.in_force());
                 match cluster.in_force() {
                     Some(view) => {
-                        Self::of_assignment(view, before.map(|view| &**view), group, recent)
+                        let process = |id: &str| cluster.process(id);
+                        Self::of_assignment(view, before.map(|view| &**view), group, recent, &process)
                     }
                     None => {
                         let stage = Stage::new(
@@ -107,6 +108,22 @@ impl Route {
             System::Kafka(cluster) => {
                 Self::of_kafka(cluster, before.cluster().coordinator(group), group)
             }
+        }
+    }
+
+    /// The broker whose slot the hash selects and its fallback, if it is not alive.
+    pub(super) fn fallback(&self) -> Option<(&Arc<str>, &Arc<str>)> {
+        let (_, preferred, fallback) = self.hashed.as_ref()?;
+        Some((preferred, fallback.as_ref()?))
+    }
+
+    /// The colour of the hash's way to a broker, and whether a pin overrides it.
+    pub(super) fn hash_style(&self) -> (Colour, bool) {
+        let fallback = self.fallback().map(|(_, fallback)| fallback);
+        match self.is_pinned {
+            true if fallback.is_none() || fallback != self.coordinator.as_ref() => (Colour::WARNING, true),
+            true => (Colour::OUTLINE, false),
+            false => (Colour::ACCENT, false),
         }
     }
 

@@ -19,5 +19,11 @@ mod actions;
 mod support;
 
 mod chart_gaps;
+mod charts;
 mod figures;
+mod frames;
+mod lettering;
 mod phases;
+mod placement;
+mod sequences;
+mod truth;

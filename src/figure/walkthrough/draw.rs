@@ -8,11 +8,13 @@ use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, Subject, offsets};
+use crate::{Area, Figure, Frame, Subject, offsets, placement};
+use crate::draw::px;
 
 /// Narrower figures do not fit side by side.
 const COLUMN_WIDTH_MIN: i32 = 380;
 const GAP: i32 = 32;
+const PLACEMENT_HEIGHT_MIN: i32 = 300;
 
 /// The figures of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,7 +31,7 @@ impl ShownStep {
     /// Whether this many runs fit side by side.
     #[must_use]
     pub fn fits(&self, width: i32, runs: usize) -> bool {
-        self.step.figure == FigureKind::Chart
+        matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
             || runs < 2
             || column_width(width, runs) >= COLUMN_WIDTH_MIN
     }
@@ -41,6 +43,9 @@ impl ShownStep {
             .iter()
             .filter_map(|index| Some((*index, self.runs.get(*index)?)))
             .collect();
+        if self.step.figure == FigureKind::Placement {
+            return self.placements(frame, &runs);
+        }
         let is_row = self.fits(frame.width, runs.len());
         let width = if is_row {
             column_width(frame.width, runs.len())
@@ -51,7 +56,7 @@ impl ShownStep {
         let (group, mut drawn) = (self.group.as_deref().unwrap_or_default(), Drawn::default());
         let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
         let figures: Vec<_> = match self.step.figure {
-            FigureKind::Cluster => self.clusters(column, &runs),
+            FigureKind::Cluster | FigureKind::Placement => self.clusters(column, &runs),
             FigureKind::Group => runs
                 .iter()
                 .map(|(_, run)| self.group_figure(column, run))
@@ -123,6 +128,22 @@ impl ShownStep {
             drawn.subject.y += top;
         }
         drawn.figures.extend(headings);
+        drawn
+    }
+
+    /// Each run's chart and timeline, one above the other.
+    fn placements(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Drawn {
+        let each = Frame { height: frame.height.max(PLACEMENT_HEIGHT_MIN) / px(runs.len()).max(1) - 8, ..frame };
+        let mut drawn = Drawn::default();
+        for (index, run) in runs {
+            let title = (self.runs.len() > 1).then(|| self.label(*index, frame.locale));
+            for figure in placement::history(each, &run.session, title, self.step.group.as_deref()) {
+                let top = drawn.size.1;
+                drawn.size = (frame.width, top + figure.area.height + 2);
+                drawn.figures.push(((0, top), figure));
+            }
+        }
+        drawn.subject = Area::new(0, 0, frame.width, drawn.size.1.min(300));
         drawn
     }
 

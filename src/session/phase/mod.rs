@@ -39,6 +39,15 @@ pub struct Phase {
     pub(super) position: Position,
 }
 
+impl Phase {
+    /// Where it is in its session.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn position(&self) -> Position {
+        self.position
+    }
+}
+
 impl Session {
     /// The phases of the action at the position, in causal order. An action that only populates
     /// the cluster has none.
@@ -53,6 +62,14 @@ impl Session {
         }) else {
             return &[];
         };
+        self.phases_of(action)
+    }
+
+    /// The phases of the action with this index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn phases_of(&self, action: usize) -> &[Phase] {
+        let all = &self.timeline.phases;
         let [start, end] =
             [action, action + 1].map(|action| all.partition_point(|phase| phase.action < action));
         all.get(start..end).unwrap_or_default()

@@ -10,26 +10,20 @@ use super::{Phase, PhaseKind, Trigger};
 use crate::{Session, keys};
 
 impl Session {
-    /// The name of one of [`Session::phases`], in a few words. Once reached, the phase that moves
+    /// The name of one of [`Session::phases`], in a few words. A phase that moves
     /// groups has their number. `None` for the action, which its [kind](crate::ActionKind) names.
     #[must_use]
     pub fn phase_title(&self, phase: &Phase) -> Option<Message> {
         let title = phase.message(keys::PHASE_TITLE)?;
-        let moves = |other: &&Phase| {
-            other.flavor == phase.flavor
-                && matches!(other.kind, PhaseKind::Load | PhaseKind::Leaders)
+        let version = match (phase.kind, &phase.event.as_ref()?.what) {
+            (PhaseKind::Load, EventKind::AssignmentApplied { version, .. }) => Some(*version),
+            (PhaseKind::Leaders, _) => None,
+            _ => return Some(title),
         };
-        let latest = self
-            .phases()
-            .iter()
-            .filter(moves)
-            .rfind(|other| other.position <= self.position);
-        Some(match latest == Some(phase) {
-            true => Message::new(keys::PHASE_MOVES)
-                .with("title", vec![title])
-                .with("count", u64_of(self.run(phase.flavor?)?.scene().moved)),
-            false => title,
-        })
+        let states = self.run(phase.flavor?)?.placement().states.iter();
+        let own = states.filter(|state| (state.at, state.version) == (phase.at, version));
+        let moves = own.map(|state| state.moves).sum();
+        Some(Message::new(keys::PHASE_MOVES).with("title", vec![title]).with("count", u64_of(moves)))
     }
 }
 

@@ -9,5 +9,6 @@ document-problem = { $line ->
 }
 document-rule = Set rule { $rule } to { $variant }
 document-workload = Change the workload
+document-rolling-restart = Rolling restart
 document-change-step = Change a step
 document-remove-step = Remove a step

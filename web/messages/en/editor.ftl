@@ -21,6 +21,7 @@ editor-topics-hint = A topic's partition count can only grow. In kaas, every top
 
 editor-groups = Add groups
 editor-group-ids = Group ids
+editor-broker-count = Brokers in the cluster
 editor-group-ids-hint = Paste ids, one per line or separated by commas
 editor-kind = Each group starts with
 editor-two-consumers = 2 consumers

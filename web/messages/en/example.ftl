@@ -1,15 +1,9 @@
 example-first = Three brokers
 example-both = One crash in kaas and in Apache Kafka
 example-rolling = Rolling restart: one dead, one draining
+example-restart = A rolling restart of five brokers
 example-volume = A volume with errors
 example-crash = A crash unpins the broker's groups
-example-drain = A drain moves a group only once
 example-scale-up = Adding a broker moves only unpinned groups
-example-first-pin = A new group is pinned where the hash put it
-example-lost-pin = Removing a pin moves the group
-example-slot = A dead broker keeps its hash slot
 example-wrong-hash = Faulty rule: hashing over alive brokers only
 example-sweep = A sweep removes stale copies
-example-late = A broker loads the assignment late
-example-failover-time = How long a failover takes
-example-ids = Group ids with special characters

@@ -34,6 +34,7 @@ present-drop = Drop
 present-add-missing = Add steps for other actions
 present-opening = At the start. Groups: { $groups }. Brokers: { $brokers }
 present-cost = { $group }: { $unconsumedSeconds } partition-seconds unconsumed in all, { $stalledSeconds } stalled, { $duplicateSeconds } with two owners
+present-moves = Every move, and the peak of each broker
 present-no-plan = This plan cannot be presented: it changes a rule, replaces pods, or both kills and stops brokers.
 present-plan-past = This plan starts inside the history. Play the Cluster view to its end, then present it.
 present-stayed = With { $brokers } brokers, every group stays where it is

@@ -21,6 +21,7 @@ editor-topics-hint = 主题的分区数只能增加。在 kaas 中，每次主�
 
 editor-groups = 添加消费者组
 editor-group-ids = 组 ID
+editor-broker-count = 集群的 broker 数
 editor-group-ids-hint = 粘贴 ID，每行一个或用逗号分隔
 editor-kind = 每个组的初始状态
 editor-two-consumers = 2 个消费者

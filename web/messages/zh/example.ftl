@@ -1,15 +1,9 @@
 example-first = 三个 broker
 example-both = 同一次崩溃：kaas 与 Apache Kafka
 example-rolling = 滚动重启：一个宕机，一个排空中
+example-restart = 滚动重启五个 broker
 example-volume = 有错误的卷
 example-crash = 崩溃会解除该 broker 上各组的固定
-example-drain = 排空只让组迁移一次
 example-scale-up = 扩容只迁移未固定的组
-example-first-pin = 新组固定在哈希选中的 broker 上
-example-lost-pin = 删除固定条目会迁移该组
-example-slot = 宕机的 broker 保留哈希槽位
 example-wrong-hash = 错误规则：只对存活的 broker 取模
 example-sweep = 清理会移除过期副本
-example-late = broker 延迟加载分配
-example-failover-time = 故障切换需要多久
-example-ids = 含特殊字符的组 ID

@@ -34,6 +34,7 @@ present-drop = 删除
 present-add-missing = 为其他操作添加步骤
 present-opening = 初始状态：{ $groups } 个消费者组，{ $brokers } 个 broker
 present-cost = { $group }：{ $unconsumedSeconds } 分区秒无人消费，{ $stalledSeconds } 分区秒停滞，{ $duplicateSeconds } 分区秒有两个所有者
+present-moves = 所有迁移，以及每个 broker 的峰值
 present-no-plan = 无法演示此计划：它更改了规则、替换了 pod，或同时包含强制终止和正常停止。
 present-plan-past = 此计划从历史记录的中途开始。请先在集群视图中播放到结尾，再进行演示。
 present-stayed = 增加到 { $brokers } 个 broker 后，所有组都留在原处

@@ -1,94 +1,73 @@
-//! The examples in the document menu.
+//! The examples in the document menu. Each opens just before its event, in the figure that shows it.
 
-use orrery::content::bundled_scenario;
 use orrery::session::{Edit, NewGroups, Systems};
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::open::input::Input;
 use crate::app::progress::{Task, TaskResult};
-use crate::app::route::{Navigation, View};
+use crate::app::route::Route;
 use crate::app::{Open, open};
-use crate::views::present;
+use crate::views::cluster::state::{Comparison, Setting, group_route};
 
 pub struct Example {
     pub title: Key,
     content: Content,
-    /// Whether it is about the groups in brokers' memory, which the view then shows.
-    shows_memory: bool,
 }
 
 enum Content {
-    Built(fn() -> Result<Document, String>),
-    /// The name of a bundled scenario. It is presented with a step per action.
-    Scenario(&'static str),
+    FirstVisit,
+    Prepared(fn() -> Prepared),
     SampleVolume,
+}
+
+/// A document, what is done to it before the example opens, and the edit that Play then shows.
+struct Prepared {
+    start: Document,
+    before: Vec<DocumentAction>,
+    event: Edit,
+    route: Route,
 }
 
 /// In menu order.
 pub const EXAMPLES: &[Example] = &[
-    Example::new(
-        keys::EXAMPLE_FIRST,
-        Content::Built(|| Ok(Document::example())),
-    ),
-    Example::new(keys::EXAMPLE_BOTH, Content::Built(crash_in_both_systems)),
-    Example::new(keys::EXAMPLE_ROLLING, Content::Built(rolling_restart)).with_memory(),
-    Example::new(keys::PROTOCOL_EXAMPLE, Content::Built(consumer_protocol)),
-    Example::new(keys::EXAMPLE_VOLUME, Content::SampleVolume),
-    Example::scenario(keys::EXAMPLE_CRASH, "crash-drops-the-entry"),
-    Example::scenario(keys::EXAMPLE_DRAIN, "drain-repicks-once"),
-    Example::scenario(keys::EXAMPLE_SCALE_UP, "add-broker-shields-entries"),
-    Example::scenario(keys::EXAMPLE_FIRST_PIN, "first-entry-same-hash"),
-    Example::scenario(keys::EXAMPLE_LOST_PIN, "lost-entry-falls-through"),
-    Example::scenario(keys::EXAMPLE_SLOT, "divisor-full-broker-set"),
-    Example::scenario(keys::EXAMPLE_WRONG_HASH, "divisor-alive-count"),
-    Example::scenario(keys::EXAMPLE_SWEEP, "sweep-resident").with_memory(),
-    Example::scenario(keys::EXAMPLE_LATE, "late-reader-still-lists").with_memory(),
-    Example::scenario(keys::EXAMPLE_FAILOVER_TIME, "auto-crash-window"),
-    Example::scenario(keys::EXAMPLE_IDS, "hostile-group-ids"),
+    Example { title: keys::EXAMPLE_FIRST, content: Content::FirstVisit },
+    Example::prepared(keys::EXAMPLE_BOTH, || Prepared::new(vec![DocumentAction::Show(Systems::Both)], kill())),
+    Example::prepared(keys::EXAMPLE_RESTART, rolling_restart),
+    Example::prepared(keys::EXAMPLE_SWEEP, || Prepared::new(Vec::new(), Edit::AddBroker(None))),
+    Example::prepared(keys::EXAMPLE_SCALE_UP, scale_out_with_pins),
+    Example::prepared(keys::EXAMPLE_CRASH, || Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill())),
+    Example::prepared(keys::EXAMPLE_WRONG_HASH, hash_over_alive_brokers),
+    Example::prepared(keys::PROTOCOL_EXAMPLE, consumer_protocol),
+    Example { title: keys::EXAMPLE_VOLUME, content: Content::SampleVolume },
 ];
 
 impl Example {
-    const fn new(title: Key, content: Content) -> Self {
-        Self {
-            title,
-            content,
-            shows_memory: false,
-        }
-    }
-
-    const fn scenario(title: Key, name: &'static str) -> Self {
-        Self::new(title, Content::Scenario(name))
-    }
-
-    const fn with_memory(self) -> Self {
-        Self {
-            shows_memory: true,
-            ..self
-        }
+    const fn prepared(title: Key, prepare: fn() -> Prepared) -> Self {
+        Self { title, content: Content::Prepared(prepare) }
     }
 
     pub async fn open(&self, task: &Task) -> TaskResult<Open> {
-        let mut open = Open::new(match self.content {
+        let Prepared { start, before, event, route } = match self.content {
+            Content::FirstVisit => return Ok(Open::new(Document::example())),
             Content::SampleVolume => return sample_volume(task).await,
-            Content::Built(build) => build()?,
-            Content::Scenario(name) => {
-                let text = bundled_scenario(&format!("scenarios/{name}")).unwrap_or_default();
-                let document = titled(&Document::of_text(text)?, self.title);
-                let document = open::computed(document, task).await?;
-                let mut steps = present::suggested(&document, task).await?;
-                steps
-                    .iter_mut()
-                    .for_each(|step| step.memory |= self.shows_memory);
-                document.apply(DocumentAction::SetWalkthrough(steps))?
-            }
-        });
-        open.route.step = (!open.document.walkthrough().is_empty()).then_some(1);
-        let memory = self.shows_memory.then(|| "1".to_owned());
-        open.route = open
-            .route
-            .after(Navigation::SetOption(View::Cluster, "memory", memory));
-        Ok(open)
+            Content::Prepared(prepare) => prepare(),
+        };
+        let mut document = titled(&start, self.title);
+        for action in before {
+            document = open::computed(document.apply(action)?, task).await?;
+        }
+        let earlier = document.actions().len();
+        let document = open::computed(document.apply(event.into())?, task).await?;
+        let document = document.apply(DocumentAction::SeekAction(earlier))?;
+        Ok(Open { document, route })
+    }
+}
+
+impl Prepared {
+    /// On the cluster of the first visit.
+    fn new(before: Vec<DocumentAction>, event: Edit) -> Self {
+        Self { start: Document::example(), before, event, route: Route::default() }
     }
 }
 
@@ -106,7 +85,7 @@ pub async fn sample_volume(task: &Task) -> TaskResult<Open> {
 }
 
 /// Five brokers, one dead and one draining. Older storage entries without a record refer to it.
-pub fn rolling_restart() -> Result<Document, String> {
+pub fn interrupted_restart() -> Result<Document, String> {
     let document = Document::of_text(include_str!("../../examples/rolling-restart.json"))?;
     Ok(titled(&document, keys::EXAMPLE_ROLLING))
 }
@@ -115,48 +94,93 @@ fn titled(document: &Document, title: Key) -> Document {
     document.with_title(|locale| say(title).text_in(locale))
 }
 
-fn crash_in_both_systems() -> Result<Document, String> {
-    titled(&Document::example(), keys::EXAMPLE_BOTH)
-        .apply(DocumentAction::Show(Systems::Both))?
-        .apply(Edit::Kill("kaas-1".into()).into())
+fn kill() -> Edit {
+    Edit::Kill("kaas-1".into())
 }
 
-fn consumer_protocol() -> Result<Document, String> {
-    let groups = ["orders", "payments", "search"].map(Into::into).into();
-    let kind = NewGroups::ConsumerProtocol(2);
-    let join = Edit::AddConsumers {
-        group: "orders".into(),
-        count: 1,
-        settings: None,
-    };
-    titled(&Document::empty(), keys::PROTOCOL_EXAMPLE)
-        .apply(DocumentAction::Show(Systems::Kafka))?
-        .apply(Edit::AddGroups { groups, kind }.into())?
-        .apply(join.into())
+fn pin(groups: &[&str], broker: &str) -> DocumentAction {
+    let groups = groups.iter().map(|id| (*id).into()).collect();
+    Edit::Pin { groups, broker: Some(broker.into()) }.into()
+}
+
+fn rolling_restart() -> Prepared {
+    let groups = (1..=20).map(|number| format!("group-{number}").into()).collect();
+    let groups = Edit::AddGroups { groups, kind: NewGroups::Consumers(1) };
+    Prepared {
+        start: Document::empty(),
+        ..Prepared::new(vec![DocumentAction::StartWithBrokers(5), groups.into()], Edit::RollingRestart)
+    }
+}
+
+/// The hash over four brokers would move these two.
+fn scale_out_with_pins() -> Prepared {
+    Prepared::new(vec![pin(&["billing", "fraud-check"], "kaas-1")], Edit::AddBroker(None))
+}
+
+fn hash_over_alive_brokers() -> Prepared {
+    let rule = Edit::SetRule { rule: "divisor".into(), variant: "alive-count".into() };
+    Prepared {
+        route: Route::default().after(Setting::Comparison(Some(Comparison::Rules)).into()),
+        ..Prepared::new(vec![rule.into()], kill())
+    }
+}
+
+fn consumer_protocol() -> Prepared {
+    let groups = Edit::AddGroups { groups: vec!["orders".into()], kind: NewGroups::ConsumerProtocol(2) };
+    Prepared {
+        start: Document::empty(),
+        before: vec![DocumentAction::Show(Systems::Kafka), groups.into()],
+        event: Edit::AddConsumers { group: "orders".into(), count: 1, settings: None },
+        route: group_route(&Route::default(), "orders"),
+    }
 }
 
 #[cfg(test)]
 mod tests {
+    use orrery::session::PhaseKind;
+
     use super::*;
     use crate::app::progress::block_on;
 
+    fn opened(example: &Example) -> Document {
+        block_on(async |task| open::computed(example.open(task).await?.document, task).await).unwrap()
+    }
+
+    /// The example with this title as it opens, and at its end.
+    fn played(title: Key) -> (Document, Document) {
+        let before = opened(EXAMPLES.iter().find(|example| example.title == title).unwrap());
+        let after = before.apply(DocumentAction::SeekTime(before.end())).unwrap();
+        (before, after)
+    }
+
     #[test]
-    fn every_example_opens_with_groups_and_no_skipped_step() {
+    fn every_example_opens_before_its_event_with_groups_and_no_skipped_step() {
         for example in EXAMPLES {
-            let document = block_on(async |task| {
-                open::computed(example.open(task).await?.document, task).await
-            })
-            .unwrap();
-            let title = t(example.title);
-            assert!(
-                document
-                    .title()
-                    .to_lowercase()
-                    .ends_with(&title.to_lowercase()),
-                "{title}"
-            );
+            let (document, title) = (opened(example), t(example.title));
+            assert!(document.title().to_lowercase().ends_with(&title.to_lowercase()), "{title}");
             assert!(!document.primary().scene().groups.is_empty(), "{title}");
             assert_eq!(document.primary().skipped(), [], "{title}");
+            let has_event = matches!(example.content, Content::Prepared(_));
+            assert_eq!(document.actions_started() < document.actions().len(), has_event, "{title}");
         }
+    }
+
+    #[test]
+    fn the_events_show_what_the_titles_say() {
+        let (_, swept) = played(keys::EXAMPLE_SWEEP);
+        assert!(swept.phases().iter().any(|phase| phase.kind == PhaseKind::Sweep));
+
+        let (before, scaled) = played(keys::EXAMPLE_SCALE_UP);
+        let (before, scaled) = (before.primary().scene(), scaled.primary().scene());
+        let pinned = before.groups.iter().filter(|group| group.pinned);
+        let pinned = Vec::from_iter(pinned.map(|group| scaled.group(&group.id).unwrap()));
+        assert!(scaled.moved > 0 && !pinned.is_empty());
+        assert!(pinned.iter().all(|group| !group.moved && group.coordinator != group.hash_broker));
+
+        let (_, crashed) = played(keys::EXAMPLE_CRASH);
+        assert_eq!(crashed.outcome(crashed.primary().flavor()).unwrap().effects.pins_removed, 2);
+
+        let (_, faulty) = played(keys::EXAMPLE_WRONG_HASH);
+        assert!(faulty.primary().scene().moved > 4);
     }
 }

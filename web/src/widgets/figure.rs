@@ -84,7 +84,12 @@ pub fn content(figure: &Figure, render: PartRenderer<'_>) -> Html {
 
 /// Controls in the room that a figure leaves for them.
 pub fn controls(area: Area, children: Html) -> Html {
-    html! { <Placed key="controls" {area} class="figure-controls">{ children }</Placed> }
+    named_controls("controls", area, children)
+}
+
+/// The same in a figure that has several. `key` tells them apart.
+pub fn named_controls(key: &str, area: Area, children: Html) -> Html {
+    html! { <Placed {key} {area} class="figure-controls">{ children }</Placed> }
 }
 
 /// The symbol of a mark, for lists and tables.

@@ -64,6 +64,13 @@ figure-no-leader = It has no leader
 figure-leader-unknown = Unknown without the topic description
 figure-slot = slot { $slot }
 figure-slot-of = { $slot }: { $broker }
+figure-slot-named = slot { $slot }: { $broker }
+figure-broker-set = Broker set
+figure-alive-set = Alive set
+figure-leaders = Leaders
+figure-not-alive = not alive
+figure-listed-title = { $broker } is listed { $health }
+figure-pinned-earlier = To { $broker }, where an earlier hash pointed
 figure-no-slot = no slot
 figure-partition-count = { $count ->
     [one] { $count } partition
@@ -126,12 +133,19 @@ figure-stale-to = in memory, to { $broker }
 figure-swept-to = swept, to { $broker }
 figure-to = to { $broker }
 figure-new = new
-figure-session-expired = Its broker session has expired.
+figure-session-expired = Missed heartbeats: its broker session has expired.
 figure-restores = loads members and offsets
 figure-overwrites-offsets = overwrites { $group }.json
 figure-loads-offsets = loads { $group }.json
 figure-notices = sees that { $broker } is { $health }
 figure-loads = loads v{ $version }
+figure-heartbeat-of = { $health ->
+    [dead] missed heartbeats
+    [draining] heartbeat: draining
+   *[alive] heartbeat
+}
+figure-removed = removed
+figure-swept-count = { $count } swept
 figure-offsets-topic = __consumer_offsets: { $count } partitions, by leader
 
 ## One group
@@ -186,6 +200,9 @@ figure-state-after = { $state }, after { $cause }
 
 figure-lag = lag
 figure-lag-now = lag { $lag }
+figure-peak-lag = peak lag
+figure-in-total = In total: { $totals }
+figure-instant-gap = The rebalance takes 0 ms, because simulated requests take no time.
 figure-wait = { $setting ->
     [coordinator-moved] { $seconds } s to rejoin at the new coordinator
    *[other] { $seconds } s for { $setting }
@@ -229,20 +246,18 @@ figure-restarts = stops
 ## Plans
 
 figure-plan = Groups per broker after each step. Steps: { $steps }. Moves: { $count }.
-figure-plan-start = Before
 figure-moves = { $count ->
     [one] { $count } move
    *[other] { $count } moves
 }
 figure-plan-cost = { $moves }, { $seconds } partition-seconds
 figure-plan-cost-at-least = { $moves }, ≥ { $seconds } partition-seconds
-figure-plan-legend = A bar is the groups of a broker, and arrows are the largest flows. A hatched broker is down or draining. Partition-seconds are unconsumed time.
+figure-plan-legend = A hatched broker is down or draining. Partition-seconds are unconsumed time.
 figure-plan-outage = Outage: { $count ->
     [one] 1 group is
    *[other] { $count } groups are
 } not served
-figure-plan-prefix = Each broker's name starts with { $prefix }
-figure-plan-more = Steps not drawn: { $steps }. Brokers not drawn: { $brokers }.
+figure-plan-more = Further steps, in the chart only: { $steps }.
 
 ## Images for scripts
 
@@ -329,3 +344,31 @@ records-lag = lag { $lag }: { $form ->
     [long] end offset { $end } minus committed offset { $committed }
    *[short] end { $end } minus { $committed }
 }
+
+## The placement chart and the timeline
+
+placement = { $title }. { $totals } Peak number of groups: { $peaks }.
+placement-title = Which broker coordinates each group
+placement-title-short = Coordinators
+placement-totals = In total: { $moves }.
+placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
+placement-now = now
+placement-peak = peak
+placement-unplaced = none
+placement-others = { $count } others
+placement-line = one group
+placement-band = groups, to scale
+placement-move = move
+placement-outage = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} had no coordinator for { $seconds } s
+placement-outage-short = { $seconds } s without coordinator
+placement-outage-shortest = { $seconds } s
+timeline-start = Start
+timeline-action = { $action }: { $moves }
+timeline-restart = Restart { $broker }
+timeline-preview = Preview
+timeline-in-system = { $system }: { $text }
+timeline-phase = { $number } { $text }
+timeline-go-to = Go to: { $text }

@@ -68,6 +68,17 @@ figure-no-leader = 没有 leader
 figure-leader-unknown = 缺少主题描述，无法确定
 figure-slot = 槽位 { $slot }
 figure-slot-of = { $slot }：{ $broker }
+figure-slot-named = 槽位 { $slot }：{ $broker }
+figure-broker-set = broker 集合
+figure-alive-set = 存活集合
+figure-leaders = leader
+figure-not-alive = 未存活
+figure-listed-title = { $broker } 被标记为{ $health ->
+    [alive] 存活
+    [draining] 排空中
+   *[dead] 宕机
+}
+figure-pinned-earlier = 固定到 { $broker }，即先前哈希所指之处
 figure-no-slot = 无槽位
 figure-partition-count = { $count } 个分区
 
@@ -123,7 +134,7 @@ figure-stale-to = 仍在内存，迁往 { $broker }
 figure-swept-to = 已清理，迁往 { $broker }
 figure-to = 迁往 { $broker }
 figure-new = 新增
-figure-session-expired = 它的 broker 会话已过期。
+figure-session-expired = 心跳中断：它的 broker 会话已过期。
 figure-restores = 加载成员和 Offset
 figure-overwrites-offsets = 覆盖 { $group }.json
 figure-loads-offsets = 加载 { $group }.json
@@ -133,6 +144,13 @@ figure-notices = 发现 { $broker } { $health ->
    *[dead] 已宕机
 }
 figure-loads = 加载 v{ $version }
+figure-heartbeat-of = { $health ->
+    [dead] 心跳中断
+    [draining] 心跳：排空中
+   *[alive] 心跳
+}
+figure-removed = 已移除
+figure-swept-count = 已清理 { $count } 个
 figure-offsets-topic = __consumer_offsets：{ $count } 个分区，按 leader 排列
 
 ## One group
@@ -183,6 +201,9 @@ figure-state-after = { $state }，原因：{ $cause }
 
 figure-lag = 积压
 figure-lag-now = 积压 { $lag }
+figure-peak-lag = 积压峰值
+figure-in-total = 总计：{ $totals }
+figure-instant-gap = 模拟的请求不耗时，所以重平衡耗时 0 ms。
 figure-wait = { $setting ->
     [coordinator-moved] 向新协调器重新加入用时 { $seconds } 秒
    *[other] 等待 { $setting } { $seconds } 秒
@@ -208,14 +229,12 @@ figure-restarts = 停止
 ## Plans
 
 figure-plan = 每一步之后各 broker 的组数。步骤：{ $steps }。迁移：{ $count }。
-figure-plan-start = 开始前
 figure-moves = { $count } 次迁移
 figure-plan-cost = { $moves }，{ $seconds } 分区·秒
 figure-plan-cost-at-least = { $moves }，≥ { $seconds } 分区·秒
-figure-plan-legend = 条形表示 broker 的组数，箭头表示最大的几股迁移。斜线表示 broker 已宕机或正在排空。分区·秒指未被消费的时间。
+figure-plan-legend = 斜线表示 broker 已宕机或正在排空。分区·秒指未被消费的时间。
 figure-plan-outage = 故障：{ $count } 个组无法得到服务
-figure-plan-prefix = 每个 broker 的名称都以 { $prefix } 开头
-figure-plan-more = 未绘制：后续 { $steps } 个步骤和 { $brokers } 个 broker。
+figure-plan-more = 另有 { $steps } 个步骤，仅在图中显示。
 
 ## Images for scripts
 
@@ -298,3 +317,28 @@ records-lag = 积压 { $lag }：{ $form ->
     [long] 末尾 Offset { $end } 减去已提交的 Offset { $committed }
    *[short] 末尾 { $end } 减 { $committed }
 }
+
+## The placement chart and the timeline
+
+placement = { $title }。{ $totals }组数峰值：{ $peaks }。
+placement-title = 每个组由哪个 broker 协调
+placement-title-short = 协调器
+placement-totals = 总计：{ $moves }。
+placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒没有协调器。
+placement-now = 当前
+placement-peak = 峰值
+placement-unplaced = 无
+placement-others = 其他 { $count } 个
+placement-line = 一个组
+placement-band = 组，按比例
+placement-move = 迁移
+placement-outage = { $count } 个组有 { $seconds } 秒没有协调器
+placement-outage-short = { $seconds } 秒没有协调器
+placement-outage-shortest = { $seconds } 秒
+timeline-start = 开始
+timeline-action = { $action }：{ $moves }
+timeline-restart = 重启 { $broker }
+timeline-preview = 预览
+timeline-in-system = { $system }：{ $text }
+timeline-phase = { $number } { $text }
+timeline-go-to = 转到：{ $text }

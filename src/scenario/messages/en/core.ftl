@@ -7,6 +7,7 @@ scenario-file-name = The name { $value } must be part of the file name { $file }
 scenario-type = { $value } has the wrong type; expected { $expected }.
 scenario-not-one-of = Invalid value { $value }; expected one of: { $allowed }.
 scenario-other-flavor = This flavor does not support the field; remove it ({ $value }).
+# shared
 scenario-flavor-only = { $value } is for flavor { $flavor } only.
 scenario-form = { $value } does not have the form { $form }.
 scenario-length = The number of characters is { $value }; it must be at { $side } { $limit }.

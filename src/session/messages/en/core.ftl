@@ -108,5 +108,7 @@ session-no-variant = Rule "{ $rule }" has no variant "{ $variant }".
 session-no-change = This would change nothing.
 session-no-new-group = All of these groups already exist.
 session-last-broker = A cluster needs at least one broker.
+session-other-system = Only { $other } has this action; { $system } has no equivalent.
+session-restart-manual = A rolling restart needs automatic recompute, read and sweep. Switch manual mode off first.
 
 request-sent-now = A request that is sent immediately cannot have "{ $field }". Remove that field.

@@ -49,7 +49,7 @@ phase-title = { $kind ->
     [loss] Offsets are lost
     [reconnect] Consumers reconnect
     [rejoin] Consumers rejoin
-    [offsets] Offsets are loaded
+    [offsets] Consumers resume
     [resume] Consumers resume
     [timer] The { $trigger } expires
     [request] { $trigger } arrives
@@ -75,7 +75,10 @@ phase-text = { $kind ->
     [restore] The new coordinator reads members and committed offsets from its partitions of __consumer_offsets.
     [loss] A commit reached { $broker } before a JoinGroup had loaded the offsets of { $group }. It rewrote the file without the other partitions.
     [reconnect] The consumers find the new coordinator. It knows them, so there is no rebalance.
-    [rejoin] The consumers join their group again, and its partitions are assigned anew.
+    [rejoin] { $system ->
+        [kafka] The consumers join their group again, and its partitions are assigned anew.
+       *[kaas] The consumers find their coordinator and join again. The first JoinGroup makes it load the group's offsets file.
+    }
     [offsets] The consumers resume at their committed offsets, and repeat what they processed after those. Without one, auto.offset.reset decides.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
     [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
@@ -215,3 +218,18 @@ action-command = { $command ->
     [reloadController] Reload assignment.json on the controller
    *[other] Run { $command }
 }
+
+## A rolling restart
+
+restart-summary = { $moves } { $outage } { $unconsumed } { $peak }
+restart-moves = { $count ->
+    [one] 1 move.
+   *[other] { $count } moves.
+}
+restart-outage = No coordinator for up to { $seconds } s.
+restart-no-outage = Always a coordinator.
+restart-unconsumed = { $count ->
+    [one] 1 partition-second
+   *[other] { $count } partition-seconds
+} unconsumed.
+restart-peak = Peak: { $count } on { $broker }.

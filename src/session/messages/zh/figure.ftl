@@ -46,7 +46,7 @@ phase-title = { $kind ->
     [loss] Offset 丢失
     [reconnect] 消费者重新连接
     [rejoin] 消费者重新加入
-    [offsets] 加载 Offset
+    [offsets] 消费者恢复消费
     [resume] 消费者恢复消费
     [timer] { $trigger }到期
     [request] 收到 { $trigger }
@@ -72,7 +72,10 @@ phase-text = { $kind ->
     [restore] 新协调器从自己的 __consumer_offsets 分区读取成员和已提交的 Offset。
     [loss] 在 JoinGroup 加载 { $group } 的 Offset 之前，一次提交先到达 { $broker }。它重写了文件，其中没有其他分区。
     [reconnect] 消费者找到新协调器。协调器认识它们，所以不发生重平衡。
-    [rejoin] 消费者重新加入它们的组，由协调器重新分配分区。
+    [rejoin] { $system ->
+        [kafka] 消费者重新加入它们的组，由协调器重新分配分区。
+       *[kaas] 消费者找到协调器并重新加入。第一个 JoinGroup 使协调器加载该组的 Offset 文件。
+    }
     [offsets] 消费者从已提交的 Offset 继续，并重复处理其后已处理过的记录。没有已提交的 Offset 时，由 auto.offset.reset 决定。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
@@ -197,3 +200,12 @@ action-command = { $command ->
     [reloadController] 让控制器重新加载 assignment.json
    *[other] 执行 { $command }
 }
+
+## A rolling restart
+
+restart-summary = { $moves }{ $outage }{ $unconsumed }{ $peak }
+restart-moves = { $count } 次迁移。
+restart-outage = 最长 { $seconds } 秒没有协调器。
+restart-no-outage = 始终有协调器。
+restart-unconsumed = { $count } 分区·秒未被消费。
+restart-peak = 峰值：{ $broker } 上 { $count } 个组。

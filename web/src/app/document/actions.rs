@@ -1,6 +1,6 @@
 //! Applies actions to a document whose session is complete, being computed or stopped.
 
-use orrery::session::{Job, SessionError};
+use orrery::session::{Job, Session, SessionError};
 
 use super::pending::{Pending, Purpose};
 use super::{DocumentAction, State, Title, describe};
@@ -95,6 +95,7 @@ impl State {
             DocumentAction::Follow(latest) if session.is_live() && session.is_at_end() => {
                 session.clone_from(&latest)
             }
+            DocumentAction::StartWithBrokers(count) => return Session::with_brokers(count)?.show(session.systems()).map(Some),
             DocumentAction::KeepBranch => session.keep_branch(),
             DocumentAction::SwitchBranch(index) => session.switch_branch(index),
             DocumentAction::DropBranch(index) => session.drop_branch(index),
@@ -107,7 +108,7 @@ impl State {
             DocumentAction::SeekTime(at) => session.seek_time(at),
             DocumentAction::SeekFrame(flavor, frames) => session.seek_frame(flavor, frames),
             DocumentAction::SeekAction(actions) => session.seek_action(actions),
-            DocumentAction::SeekPhase(index) => session.seek_phase(index),
+            DocumentAction::Seek(position) => session.seek_position(position),
             DocumentAction::NextPhase => session.next_phase(),
             DocumentAction::PreviousPhase => session.previous_phase(),
             DocumentAction::SeekStep(step) => session.seek_step(&step),

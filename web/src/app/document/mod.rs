@@ -14,7 +14,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 pub use labels::action_label;
 use orrery::base::time::Millis;
 use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride, walkthrough};
-use orrery::session::{Edit, Files, Job, Record, Session, SessionError, Systems};
+use orrery::session::{Edit, Files, Job, Position, Record, Session, SessionError, Systems};
 use orrery::volume::is_secret;
 use serde::{Deserialize, Serialize};
 
@@ -73,6 +73,8 @@ pub enum DocumentAction {
     Redo,
     Show(Systems),
     Rename(String),
+    /// Gives a [blank](Document::is_blank) document this many brokers.
+    StartWithBrokers(u32),
     KeepBranch,
     SwitchBranch(usize),
     DropBranch(usize),
@@ -93,7 +95,7 @@ pub enum DocumentAction {
     SeekTime(Millis),
     SeekFrame(Flavor, u32),
     SeekAction(usize),
-    SeekPhase(usize),
+    Seek(Position),
     NextPhase,
     PreviousPhase,
     SeekStep(Rc<walkthrough::Step>),
@@ -259,6 +261,11 @@ impl Document {
     /// Whether the document came from a volume or from Kafka's tables.
     pub fn is_real_cluster(&self) -> bool {
         self.volume().is_some() || self.tables().is_some()
+    }
+
+    /// Whether it is a new cluster to which nothing has happened.
+    pub fn is_blank(&self) -> bool {
+        matches!(self.0.title, Title::New) && self.actions().is_empty() && !self.can_undo() && !self.can_redo()
     }
 
     pub fn session(&self) -> &Session {

@@ -194,7 +194,7 @@ pub async fn load_entry(entry: Entry, task: &Task) -> TaskResult<Loaded> {
             record.look = entry.look;
             record.restore(task).await?
         }
-        None => Restored::new(examples::rolling_restart()?, entry.look, Vec::new())?,
+        None => Restored::new(examples::interrupted_restart()?, entry.look, Vec::new())?,
     };
     let mut loaded = Loaded::restored_with(restored, entry.drafts);
     if loaded.drafts.assignment.is_some() {

@@ -7,7 +7,7 @@ mod filter;
 mod group_toolbar;
 mod headline;
 mod inspector;
-mod phases;
+mod preview;
 mod selection;
 mod shortcuts;
 mod stage;
@@ -26,7 +26,7 @@ use self::filter::{Filter, FilterBar};
 use self::headline::{Headline, HeadlineProps, Ranked};
 pub use self::headline::{action_title, caption};
 use self::inspector::Inspector;
-use self::phases::Phases;
+use self::preview::{Preview, Previewer};
 use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
 use self::shortcuts::{Shortcuts, use_shortcuts};
 pub use self::stage::complete;
@@ -79,6 +79,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         |change, (on_select, flavor)| on_select.emit((*flavor, change)),
     );
     let outcomes = use_outcomes(document.clone());
+    let previewed = use_state_eq(|| None::<Preview>);
+    let previewer = use_callback(previewed.setter(), |preview, previewed| previewed.set(preview));
+    let preview = Option::as_ref(&previewed).and_then(|preview| preview.of(document));
     let on_find = filter.opener(&on_filter);
     use_shortcuts(Shortcuts {
         document: document.clone(),
@@ -147,23 +150,22 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let has_panel = group.is_none() || options.details || options.editor.is_some();
     let panel = side_panel(props, options, &selected, flavor, &on_change).filter(|_| has_panel);
     html! {
-        <div class="cluster">
+        <ContextProvider<Previewer> context={previewer}><div class="cluster">
             <div class="cluster-columns">
                 <div class="cluster-main">
                     <div class="cluster-top">
                         if let Some((comparison, group)) = ranked { <Ranked {headline} {comparison} {group} /> } else { <Headline ..headline /> }
-                        <Phases document={document.clone()} outcome={outcomes[0].clone()} {on_action} />
                     </div>
                     <Toolbar group={group.clone()} document={document.clone()} {options} {on_action} on_setting={&on_setting} {on_find} />
                     if group.is_none() && (filter.is_open || options.table || filter::is_crowded(primary.scene())) {
                         <FilterBar run={RunState::new(primary)} filter={(*filter).clone()} {on_filter} on_select={&on_change} />
                     }
-                    <Stage document={document.clone()} {outcomes} {options} {selected} filter={(*filter).clone()} group={group.clone()} {on_setting} {on_action} {on_select} />
+                    <Stage document={document.clone()} {outcomes} {preview} {options} {selected} filter={(*filter).clone()} group={group.clone()} {on_setting} {on_action} {on_select} />
                 </div>
                 { panel.unwrap_or_default() }
             </div>
             <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} />
-        </div>
+        </div></ContextProvider<Previewer>>
     }
 }
 

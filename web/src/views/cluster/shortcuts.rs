@@ -75,6 +75,7 @@ impl Shortcuts {
             self.on_current_broker(keys::CLUSTER_KEY_START, Edit::Start)
                 .keys(&["A"]),
             self.edit(t(keys::CLUSTER_KEY_ADD_BROKER), Edit::AddBroker(None)),
+            self.edit(t(keys::CLUSTER_ROLLING_RESTART), Edit::RollingRestart),
         ];
         for broker in &self.document.primary().scene().brokers {
             let id = || broker.id.clone();

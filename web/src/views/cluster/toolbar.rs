@@ -66,10 +66,13 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                     if let Some(group) = &props.group {
                         { group_controls(props, group) }
                     } else {
-                        <button type="button" class="btn" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
+                        // The figure has this button beside the broker set.
+                        if props.options.table {
+                            <button type="button" class="btn" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
+                        }
                         { editor_button(props, Editor::Groups, t(keys::CLUSTER_ADD_GROUPS), needs_groups) }
-                        if kaas.is_some() {
-                            { editor_button(props, Editor::Assignment, "assignment.json".to_owned(), false) }
+                        if !document.is_live() {
+                            <button type="button" class="btn" disabled={document.is_manual()} onclick={on_action.reform(|_| Edit::RollingRestart.into())}>{ t(keys::CLUSTER_ROLLING_RESTART) }</button>
                         }
                     }
                     if !document.is_live() {
@@ -130,6 +133,7 @@ fn ViewMenu(props: &ToolbarProps) -> Html {
             <hr />
             <MenuItem label={t(keys::CLUSTER_FIND)} on_select={&props.on_find} />
             <MenuItem label={t(keys::CLUSTER_EDIT_BROKERS)} on_select={open(Editor::Brokers)} />
+            <MenuItem label="assignment.json…" disabled={lacks_kaas} on_select={open(Editor::Assignment)} />
             <MenuItem label={t(keys::CLUSTER_EDIT_TOPICS)} on_select={open(Editor::Topics)} />
         </>
     }

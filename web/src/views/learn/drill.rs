@@ -90,7 +90,7 @@ fn Evidence(props: &EvidenceProps) -> Html {
             <h3>{ t(keys::LEARN_DRILL_INSPECT) }</h3>
             <Tabs label={t(keys::LEARN_DRILL_INSPECT)} {tabs} selected={*selected} on_select={Callback::from(move |index| setter.set(index))}>
                 if *selected == 0 {
-                    <DrillChart key={props.seed} drill={props.drill.clone()} is_named={props.is_named} />
+                    <DrillChart key={props.seed} drill={props.drill.clone()} scenario={props.drill.scenario().to_string()} is_named={props.is_named} />
                 } else if rows.is_empty() {
                     <p class="dim">{ t(keys::LEARN_DRILL_EMPTY) }</p>
                 } else {
@@ -118,7 +118,7 @@ fn causes(props: &DrillProps, drill: &Drill) -> Html {
     }
 }
 
-fn fixes(props: &DrillProps, drill: &Drill) -> Html {
+fn fixes(props: &DrillProps, drill: &Same<Drill>) -> Html {
     let [fault, _] = drill.explanation();
     html! {
         <>
@@ -135,7 +135,7 @@ fn fixes(props: &DrillProps, drill: &Drill) -> Html {
     }
 }
 
-fn outcome(props: &DrillProps, drill: &Drill) -> Option<Html> {
+fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     let chosen = props.options.get("fix")?;
     let (fix, _) = drill
         .usual_fixes()
@@ -162,6 +162,7 @@ fn outcome(props: &DrillProps, drill: &Drill) -> Option<Html> {
             <p class={classes!("callout", class)}>{ t(verdict) }</p>
             { comparison(drill.measures(), Some(&fixed.measures)) }
             { buttons.buttons(drill.scenario(), Some(&fixed)) }
+            <DrillChart drill={drill.clone()} scenario={fixed.scenario.to_string()} is_named=true />
             if fixed.resolved {
                 <p>{ ui::prose(&drill.cause().explanation()) }</p>
                 <ul class="bullets">for step in drill.advice() { <li>{ ui::prose(&step) }</li> }</ul>

@@ -18,20 +18,22 @@ use crate::widgets::size::use_frame;
 #[derive(PartialEq, Properties)]
 pub struct DrillChartProps {
     pub drill: Same<Drill>,
+    /// The scenario file of the incident, with or without a fix.
+    pub scenario: AttrValue,
     /// Whether the cause is known. Until then, no bracket names the timer that explains a gap.
     pub is_named: bool,
 }
 
 #[component]
-pub fn DrillChart(DrillChartProps { drill, is_named }: &DrillChartProps) -> Html {
+pub fn DrillChart(DrillChartProps { drill, scenario, is_named }: &DrillChartProps) -> Html {
     let room = use_node_ref();
     let frame = use_frame(room.clone()).map(|frame| Frame {
         height: 190,
         ..frame
     });
-    let (history, _) = use_background(drill.clone(), async |drill: &Same<Drill>, task| {
+    let (history, _) = use_background((drill.clone(), scenario.clone()), async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
         let document =
-            open::computed(Document::of_text(&drill.scenario().to_string())?, task).await?;
+            open::computed(Document::of_text(scenario)?, task).await?;
         Ok(Ownership::of(document.primary().playback(), drill.group()))
     });
     let drawn = use_memo((history, frame, *is_named), |(history, frame, is_named)| {
@@ -43,7 +45,7 @@ pub fn DrillChart(DrillChartProps { drill, is_named }: &DrillChartProps) -> Html
             Arc::new(history),
             Workload::default(),
         )
-        .without_record_counts();
+        .with_repeats_only();
         Some(Same::new(
             chart::draw(frame.filter(|_| has_rows)?, &[track], Workload::default()).figure,
         ))

@@ -83,7 +83,7 @@ pub fn start(
 }
 
 /// A step per phase, with the page's headline as the caption of an action's last one, and at last
-/// what it cost the consumers.
+/// all moves and what they cost the consumers.
 pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
     let (mut steps, mut affected, mut previous) = (Vec::new(), None, None::<Session>);
     for (index, (step, session)) in document.suggested_phases().enumerate() {
@@ -125,6 +125,12 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
         }
         previous = Some(session);
     }
+    let placement = document.primary().placement();
+    steps.extend((placement.moves(0..placement.states.len()) > 0).then(|| Step {
+        title: worded(keys::PRESENT_MOVES),
+        figure: FigureKind::Placement,
+        ..Step::default()
+    }));
     let chart = |group| Step {
         title: worded(keys::PRESENT_COST),
         figure: FigureKind::Chart,
@@ -191,7 +197,7 @@ fn words(run: &Run, outcome: &Outcome, previous: Option<&Session>) -> (Text, Tex
 
 /// The suggested steps at whose place the document's walkthrough has none.
 pub async fn missing(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
-    let place = |step: &Step| (step.at, step.actions, step.phase);
+    let place = |step: &Step| (step.at, step.actions, step.phase, step.figure == FigureKind::Placement);
     let mut steps = suggested(document, task).await?;
     steps.retain(|step| {
         document

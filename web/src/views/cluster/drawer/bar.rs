@@ -1,4 +1,4 @@
-//! Undo, Play, the clock and the scrubber.
+//! Undo, Play and the clock.
 
 use orrery::base::duration::Clock;
 use orrery::scenario::Stride;
@@ -7,10 +7,8 @@ use yew::prelude::*;
 use super::player::use_player;
 use super::stepping::{StepUnit, UNITS, waits};
 use crate::app::commands::{Command, use_commands};
-use crate::app::document::{Document, DocumentAction, action_label};
-use crate::app::messages::{keys, say, t};
-use crate::platform::dom;
-use crate::widgets::callback::filter_map;
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{Key, keys, say, t};
 use crate::widgets::ui;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -48,11 +46,22 @@ pub fn Controls(props: &ControlsProps) -> Html {
     } else {
         keys::DRAWER_PLAY
     };
+    // The arrows keep the focus at either end.
+    let arrow = |class: &'static str, label: Key, is_possible: bool, action: DocumentAction| {
+        let onclick = is_possible.then(|| props.on_action.reform(move |_| action.clone()));
+        html! {
+            <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
+        }
+    };
     html! {
         <>
             <History ..props.clone() />
-            <button type="button" class="btn drawer-play" onclick={toggle.reform(|_| ())}>{ t(play) }</button>
-            { scrubber(props) }
+            <div class="drawer-transport">
+                { arrow("backward", keys::CLUSTER_PREVIOUS_PHASE, document.phase_index().is_some(), DocumentAction::PreviousPhase) }
+                <button type="button" class="btn drawer-play" onclick={toggle.reform(|_| ())}>{ t(play) }</button>
+                { arrow("", keys::CLUSTER_NEXT_PHASE, !document.is_at_end(), DocumentAction::NextPhase) }
+                <span role="timer">{ Clock::Tenths.format(document.now()) }</span>
+            </div>
         </>
     }
 }
@@ -122,38 +131,4 @@ fn commands(props: &ControlsProps, toggle: &Callback<()>) -> Vec<Command> {
             .map(|(label, action)| Command::new(label, props.emit(move |_| action.clone()))),
     );
     commands
-}
-
-/// Dragging moves through virtual time. Arrow keys move by event, because many share a millisecond.
-fn scrubber(props: &ControlsProps) -> Html {
-    let document = &props.document;
-    let (now, end) = (document.now(), document.end());
-    let oninput = filter_map(&props.on_action, |event: InputEvent| {
-        dom::value(&event)
-            .parse()
-            .ok()
-            .map(DocumentAction::SeekTime)
-    });
-    let onkeydown = filter_map(&props.on_action, |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            _ if event.alt_key() => return None,
-            "ArrowRight" | "ArrowUp" => DocumentAction::Step(Stride::Frame),
-            "ArrowLeft" | "ArrowDown" => DocumentAction::StepBack(Stride::Frame),
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(action)
-    });
-    let action = document.actions()[..document.actions_started()].last();
-    let label = action.map_or_else(
-        || t(keys::DRAWER_INITIAL_STATE),
-        |action| action_label(&action.kind),
-    );
-    html! {
-        <div class="drawer-scrubber">
-            <span role="timer">{ Clock::Tenths.format(now) }</span>
-            <input type="range" min="0" max={end.to_string()} value={now.to_string()} aria-label={t(keys::DRAWER_TIME)}
-                aria-valuetext={format!("{}, {label}", ui::clock(now))} {oninput} {onkeydown} />
-        </div>
-    }
 }

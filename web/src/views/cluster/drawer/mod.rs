@@ -67,7 +67,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
             <div class="drawer-bar">
                 <bar::Controls document={props.document.clone()} on_action={&props.on_action} speed={*speed} />
                 <button type="button" class="btn drawer-toggle" aria-expanded={is_open.to_string()} onclick={toggle}>
-                    { t(keys::DRAWER_TITLE) }{ ui::icon_as("chev", "menu-arrow") }
+                    <span>{ t(keys::DRAWER_TITLE) }</span>{ ui::icon_as("chev", "menu-arrow") }
                 </button>
             </div>
             if let Some(tab) = props.tab {

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use orrery::base::limits::BROKERS_MAX;
 use orrery::session::{Edit, NewGroups};
 use orrery::view::inspect::{self, NewGroupIds};
 use yew::prelude::*;
 
 use super::{EditorProps, Submitter, use_field, use_submitter};
+use crate::app::document::DocumentAction;
+use crate::widgets::callback::filter_map;
 use crate::app::drafts::{self, Draft};
 use crate::app::messages::{Key, keys, say, t};
 use crate::platform::dom;
@@ -69,6 +72,7 @@ pub fn Groups(props: &EditorProps) -> Html {
     };
     html! {
         <>
+            if props.document.is_blank() { { broker_count(props) } }
             <label class="field">{ t(keys::EDITOR_GROUP_IDS) }
                 <textarea ref={field} rows="6" spellcheck="false" placeholder={t(keys::EDITOR_GROUP_IDS_HINT)} value={(*text).clone()}
                     oninput={set_text.reform(|event: InputEvent| dom::value(&event))} {onkeydown} />
@@ -86,6 +90,19 @@ pub fn Groups(props: &EditorProps) -> Html {
                 <Fold title={t(keys::EDITOR_REMOVE_GROUPS)}><GroupList ..props.clone() /></Fold>
             </div>
         </>
+    }
+}
+
+/// The number of brokers that a new cluster starts with.
+fn broker_count(props: &EditorProps) -> Html {
+    let count = props.document.primary().scene().brokers.len();
+    let onchange = filter_map(&props.on_action, |event: Event| dom::value(&event).parse().ok().map(DocumentAction::StartWithBrokers));
+    html! {
+        <label class="field">{ t(keys::EDITOR_BROKER_COUNT) }
+            <select {onchange}>
+                for number in 1..=BROKERS_MAX { <option selected={number as usize == count}>{ number }</option> }
+            </select>
+        </label>
     }
 }
 

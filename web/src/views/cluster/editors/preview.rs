@@ -1,14 +1,14 @@
 //! What Apply would do, from a run of that edit on a copy of the document.
 
-use orrery::session::{Edit, Scene};
+use orrery::session::{Edit, Session};
 use yew::prelude::*;
 
 use crate::app::document::Document;
 use crate::app::messages::{keys, say, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;
-use crate::views::cluster::complete;
-use crate::widgets::same::{Same, SameArc};
+use crate::views::cluster::{complete, preview};
+use crate::widgets::same::Same;
 
 #[derive(Clone, Properties)]
 pub struct PreviewProps {
@@ -36,9 +36,11 @@ impl PartialEq for PreviewProps {
 
 #[component]
 pub fn Preview(props: &PreviewProps) -> Html {
-    let (scene, is_pending) = use_background(props.clone(), simulate);
-    let scene = match scene.filter(|_| !is_pending) {
-        Some(Ok(scene)) => scene,
+    let (edited, is_pending) = use_background(props.clone(), simulate);
+    let edited = edited.filter(|_| !is_pending);
+    preview::use_preview(edited.clone().and_then(Result::ok).map(|edited| preview::Preview { document: props.document.clone(), edited }));
+    let scene = match edited {
+        Some(Ok(edited)) => edited.primary().scene().clone(),
         Some(Err(error)) => return html! { <p class="callout warn">{ error }</p> },
         None => return html! { <p class="callout">{ t(keys::EDITOR_CHECKING) }</p> },
     };
@@ -62,12 +64,12 @@ pub fn Preview(props: &PreviewProps) -> Html {
     }
 }
 
-async fn simulate(props: &PreviewProps, task: &Task) -> TaskResult<SameArc<Scene>> {
+async fn simulate(props: &PreviewProps, task: &Task) -> TaskResult<Session> {
     let edit = Edit::WriteAssignment {
         text: props.text.to_string(),
         raise_version: true,
     };
     let mut edited = complete(props.document.edit(&edit), task).await?;
     edited.finish_playing();
-    Ok(SameArc(edited.primary().scene().clone()))
+    Ok(edited)
 }

@@ -54,6 +54,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
                 t(keys::HEADLINE_GROUP_HINT).into(),
             )
         }
+        Some(_) if let Some((title, details)) = text::rolling_restart(document) => (title, details.into()),
         None => outage(props).unwrap_or_else(|| (opening_title(document), introduction(props))),
         Some(outcome) if document.systems() == Systems::Both => {
             (text::action(outcome), comparison(props))
@@ -73,7 +74,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     };
     let details = phase_explanation(document)
         .filter(|_| props.ranking.is_none())
-        .map_or(details, Html::from);
+        .unwrap_or(details);
     html! {
         <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={document.is_playing().to_string()}>
             <h1>{ title }</h1>
@@ -83,16 +84,19 @@ pub fn Headline(props: &HeadlineProps) -> Html {
 }
 
 /// What happens in the present phase, until the action is over.
-fn phase_explanation(document: &Document) -> Option<String> {
+fn phase_explanation(document: &Document) -> Option<Html> {
     let phase = document
         .phases()
         .get(document.phase_index()?)
         .filter(|_| document.is_within_phases())?;
-    Some(super::phases::in_system(
-        document,
-        phase,
-        tell(&phase.explanation()?),
-    ))
+    let text = tell(&phase.explanation()?);
+    let text = match phase.flavor.filter(|_| document.runs().len() > 1) {
+        Some(flavor) => say(keys::CLUSTER_PHASE_IN).arg("system", flavor.name()).arg("text", text).text(),
+        None => text,
+    };
+    // A narrow timeline has only the numbers of the phases.
+    let name = document.phase_title(phase).map(|name| say(keys::HEADLINE_SENTENCE).arg("text", tell(&name)).text());
+    Some(html! { <><b class="cluster-phase-name">{ name }{ " " }</b>{ text }</> })
 }
 
 /// The title and details for Kafka's tables before the first edit.

@@ -26,8 +26,27 @@ pub fn title(outcome: &Outcome) -> String {
     }
 }
 
+/// The title and the details at the end of a rolling restart.
+pub fn rolling_restart(document: &Document) -> Option<(String, String)> {
+    let costs = document.runs().iter().map(|run| Some((run.flavor(), document.restart_cost(run.flavor())?)));
+    let costs = costs.collect::<Option<Vec<_>>>()?;
+    let title = say(keys::HEADLINE_ROLLING_RESTART).count("count", costs.first()?.1.brokers);
+    let warning = document.run(Flavor::Kaas).map(|_| t(keys::HEADLINE_RESTART_OFFSETS));
+    Some(match costs.as_slice() {
+        [(_, kaas), (_, kafka)] => {
+            let moves = say(keys::HEADLINE_RESTART_MOVES).count("kaas", kaas.moves).count("kafka", kafka.moves);
+            let title = say(keys::HEADLINE_TITLE).arg("action", title.text()).arg("effect", moves.text());
+            (title.text(), sentences([Some(t(keys::HEADLINE_RESTART_ASSUMPTION)), warning]))
+        }
+        _ => (title.text(), sentences([Some(tell(&costs[0].1.summary())), warning, Some(t(keys::HEADLINE_RESTART_ASSUMPTION))])),
+    })
+}
+
 /// The outcome in one system, where both are shown.
-pub fn system_summary(run: &Run, outcome: &Outcome) -> String {
+pub fn system_summary(document: &Document, run: &Run, outcome: &Outcome) -> String {
+    if let Some(cost) = document.restart_cost(run.flavor()) {
+        return tell(&cost.summary());
+    }
     let effect =
         effect(outcome).map(|effect| say(keys::HEADLINE_SENTENCE).arg("text", effect).text());
     sentences([
@@ -82,6 +101,9 @@ fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
         ActionKind::Start(id) => named(keys::HEADLINE_START, id),
         ActionKind::Drain(id) => named(keys::HEADLINE_DRAIN, id),
         ActionKind::MoveController(id) => named(keys::HEADLINE_CONTROLLER, id),
+        ActionKind::RemoveBrokers(ids) if ids.len() <= 2 && ids.len() + outcome.brokers == outcome.brokers_before => {
+            say(keys::HEADLINE_REMOVE_BROKERS).arg("brokers", list(ids, keys::HEADLINE_BROKER_COUNT))
+        }
         ActionKind::AddBrokers(_) | ActionKind::RemoveBrokers(_)
             if outcome.brokers != outcome.brokers_before =>
         {
@@ -89,7 +111,10 @@ fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
                 .count("before", outcome.brokers_before)
                 .count("count", outcome.brokers)
         }
-        ActionKind::AddGroups(count) => say(keys::HEADLINE_ADD_GROUPS).count("count", *count),
+        ActionKind::AddGroups(count) => match outcome.groups_added.filter(|_| *action == outcome.action) {
+            Some(0) => say(keys::HEADLINE_NO_NEW_GROUPS).count("count", *count),
+            added => say(keys::HEADLINE_ADD_GROUPS).count("count", added.unwrap_or(*count)),
+        },
         ActionKind::RemoveGroups(count) => say(keys::HEADLINE_REMOVE_GROUPS).count("count", *count),
         ActionKind::AddConsumers { group, count } => {
             named(keys::HEADLINE_ADD_CONSUMERS, group).count("count", *count)
@@ -193,6 +218,7 @@ pub fn details(document: &Document, run: &Run, outcome: &Outcome) -> String {
         cause(run, outcome),
         unavailable,
         consumers(outcome),
+        effects::swept(run.scene()).filter(|_| outcome.action != ActionKind::Sweep),
         stale_copies(run.scene()),
         remark(document, run.flavor(), outcome),
         effects::offsets_warning(outcome),
@@ -203,11 +229,13 @@ pub fn details(document: &Document, run: &Run, outcome: &Outcome) -> String {
 
 /// The title and the sentences of a walkthrough's step, most important first.
 pub fn caption(run: &Run, outcome: &Outcome) -> (String, Vec<String>) {
+    let rules = run.playback().scenario().head.setup.rules;
     let parts = [
-        effects::rehash(run.scene(), outcome),
-        effects::swept(run.scene()).filter(|_| outcome.action == ActionKind::Sweep),
-        cause(run, outcome),
         effects::offsets_warning(outcome),
+        effects::offsets_kept(run.flavor(), rules, outcome).filter(|_| is_failover(outcome)),
+        effects::rehash(run.scene(), outcome),
+        effects::swept(run.scene()),
+        cause(run, outcome),
         consumers(outcome),
         stale_copies(run.scene()),
         effects::pins(outcome),
@@ -298,6 +326,10 @@ fn stale_copies(scene: &Scene) -> Option<String> {
     })
 }
 
+fn is_failover(outcome: &Outcome) -> bool {
+    matches!(outcome.action, ActionKind::Kill(_) | ActionKind::Stop(_)) && !outcome.destinations.is_empty()
+}
+
 /// What the user is likely to ask next.
 fn remark(document: &Document, flavor: Flavor, outcome: &Outcome) -> Option<String> {
     let has_variants = document.rules() != Rules::default();
@@ -308,7 +340,7 @@ fn remark(document: &Document, flavor: Flavor, outcome: &Outcome) -> Option<Stri
         ActionKind::Sweep if outcome.stale_copies > 0 && has_variants => {
             keys::HEADLINE_VARIANT_HINT
         }
-        ActionKind::Kill(_) | ActionKind::Stop(_) if !outcome.destinations.is_empty() => {
+        _ if is_failover(outcome) => {
             return effects::offsets_kept(flavor, document.rules(), outcome);
         }
         _ => return None,

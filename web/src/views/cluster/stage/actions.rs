@@ -1,20 +1,27 @@
 //! A broker's Kill or Start button and its menu.
 
+use std::sync::Arc;
+
 use gloo::timers::callback::Timeout;
 use orrery::assignment::Health;
 use orrery::scenario::Flavor;
-use orrery::session::{Edit, Scene};
+use orrery::session::{Edit, Scene, SceneBroker};
 use yew::prelude::*;
 
 use super::is_behind;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::names;
-use crate::platform::browser;
+use crate::platform::{browser, dom};
 use crate::views::cluster::headline;
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::menu::{Menu, MenuItem};
-use crate::widgets::same::SameArc;
+use crate::widgets::same::{Same, SameArc};
+use crate::widgets::ui;
+use crate::views::cluster::preview::{Preview, use_preview};
+
+/// Tries an edit, and describes its result in one system.
+pub type Forecaster = Callback<(Flavor, Edit), Option<(String, Preview)>>;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct BrokerActionsProps {
@@ -23,7 +30,7 @@ pub struct BrokerActionsProps {
     pub index: usize,
     pub is_compact: bool,
     pub is_suggested: bool,
-    pub forecast: Callback<(Flavor, Edit), Option<String>>,
+    pub forecast: Forecaster,
     pub on_action: Callback<DocumentAction>,
     pub on_select: Callback<SelectionChange>,
 }
@@ -102,7 +109,9 @@ fn use_tooltip(props: BrokerActionsProps, edit: Option<Edit>) -> Option<String> 
             move || drop(timer)
         },
     );
-    (*text).clone()
+    let (text, preview) = (*text).clone().unzip();
+    use_preview(preview);
+    text
 }
 
 #[component]
@@ -130,14 +139,35 @@ fn BrokerMenu(props: &BrokerActionsProps) -> Html {
             if is_running && props.flavor == Flavor::Kaas && !broker.controller { { item(keys::CLUSTER_MAKE_CONTROLLER, None, Edit::MoveController(id())) } }
             if is_behind(&props.scene, broker) { { item(keys::CLUSTER_READ_ONE, None, Edit::Read(Some(id()))) } }
             <hr />
-            { item(keys::CLUSTER_REMOVE_BROKER, None, Edit::RemoveBroker(id())) }
+            <MenuItem label={t(keys::CLUSTER_REMOVE_BROKER)} on_select={remove(id(), &props.on_action)} />
         </>
     }
 }
 
+/// The broker's controls disappear with it, so the focus goes to the figure.
+fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
+    on_action.reform(move |()| {
+        browser::after_paint(|| dom::focus(".cluster-figures"));
+        Edit::RemoveBroker(id.clone()).into()
+    })
+}
+
+/// The button on a broker's entry in the broker set, or else on that in the alive set.
+pub fn set_button(broker: &SceneBroker, is_slot: bool, on_action: &Callback<DocumentAction>) -> Html {
+    let id = broker.id.clone();
+    let edit = |edit: Edit| on_action.reform(move |()| edit.clone().into());
+    let (label, icon, on_click) = match broker.health {
+        _ if is_slot => (keys::CLUSTER_LEAVE_BROKER_SET, "x", remove(id, on_action)),
+        Health::Alive => (keys::CLUSTER_LEAVE_ALIVE_SET, "x", edit(Edit::Kill(id))),
+        _ => (keys::CLUSTER_JOIN_ALIVE_SET, "plus", edit(Edit::Start(id))),
+    };
+    let label = say(label).name("broker", &broker.id).text();
+    html! { <button type="button" class="cluster-set-button" title={label.clone()} aria-label={label} onclick={on_click.reform(|_| ())}>{ ui::icon(icon) }</button> }
+}
+
 /// A constant callback that tries an edit on a copy of the latest document and describes the result.
 #[hook]
-pub fn use_forecast(document: Document) -> Callback<(Flavor, Edit), Option<String>> {
+pub fn use_forecast(document: Document) -> Forecaster {
     let latest = use_mut_ref(|| document.clone());
     latest.replace(document);
     use_callback((), move |(flavor, edit): (Flavor, Edit), ()| {
@@ -146,7 +176,7 @@ pub fn use_forecast(document: Document) -> Callback<(Flavor, Edit), Option<Strin
 }
 
 /// Returns `None` if the edit is impossible or too slow to try.
-fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<String> {
+fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<(String, Preview)> {
     let is_ready = |document: &Document| document.progress().is_none();
     if document.primary().scene().groups.len() > FORECAST_GROUPS
         || document.is_manual()
@@ -155,8 +185,9 @@ fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<String> {
         return None;
     }
     let edited = document.apply(edit.into()).ok().filter(is_ready)?;
-    let outcome = edited.apply(DocumentAction::Finish).ok()?.outcome(flavor)?;
-    Some(headline::forecast(&outcome))
+    let edited = edited.apply(DocumentAction::Finish).ok()?;
+    let preview = Preview { document: document.clone(), edited: Same::new(edited.session().clone()) };
+    Some((headline::forecast(&edited.outcome(flavor)?), preview))
 }
 
 /// With more groups, the button shows that it was pressed before the edit is computed.

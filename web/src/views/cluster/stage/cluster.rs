@@ -9,7 +9,7 @@ use orrery::scenario::Flavor;
 use orrery::session::{Edit, Scene};
 use yew::prelude::*;
 
-use super::actions::{BrokerActions, use_forecast};
+use super::actions::{BrokerActions, Forecaster, set_button, use_forecast};
 use super::card::Card;
 use super::cells::CellList;
 use super::chip::Chip;
@@ -23,7 +23,7 @@ use crate::platform::dom;
 use crate::views::cluster::filter::{Filter, use_matches};
 use crate::views::cluster::headline::has_later_actions;
 use crate::views::cluster::selection::{Selected, SelectionChange};
-use crate::views::cluster::state::{Density, Setting, ViewOptions};
+use crate::views::cluster::state::{Density, Editor, Setting, ViewOptions};
 use crate::widgets::figure::{self, Drawing, Placed};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Segmented;
@@ -37,10 +37,13 @@ pub struct ClusterFiguresProps {
     pub stage: StageProps,
     pub runs: Vec<ShownRun>,
     pub frame: Frame,
+    /// The group whose route all runs draw.
+    pub group: Option<Arc<str>>,
+    pub on_point: Callback<Option<Arc<str>>>,
 }
 
 #[component]
-pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFiguresProps) -> Html {
+pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame, group, on_point }: &ClusterFiguresProps) -> Html {
     let StageProps {
         document,
         options,
@@ -48,8 +51,7 @@ pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFigure
         ..
     } = stage;
     let forecast = use_forecast(document.clone());
-    let (pointed, chosen) = (use_state_eq(|| None), use_state_eq(|| 0));
-    let on_point = use_callback(pointed.setter(), |group, pointed| pointed.set(group));
+    let chosen = use_state_eq(|| 0);
     let has_drawer = options.drawer.is_some();
     use_effect_with(
         (has_drawer.then_some(frame.height), selected.groups.clone()),
@@ -64,21 +66,6 @@ pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFigure
     } else {
         *frame
     };
-    // All runs draw the route of the same group.
-    let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
-    let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
-    let notable = use_memo((scenes, own.run.phase_group().cloned()), |(scenes, _)| {
-        let scenes = Vec::from_iter(scenes.iter().map(|scene| &*scene.0));
-        ClusterState::of_run(&own.run)
-            .notable_group_among(&scenes)
-            .cloned()
-    });
-    let exists = |id: &Arc<str>| own.run.scene().group(id).is_some();
-    let group = (*pointed)
-        .clone()
-        .filter(exists)
-        .or(selected.groups.first().cloned())
-        .or((*notable).clone());
     let compared: Vec<_> = runs
         .iter()
         .filter(|_| is_row)
@@ -98,15 +85,16 @@ pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame }: &ClusterFigure
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let is_shown = |index: usize| !has_switch || index == (*chosen).min(runs.len() - 1);
-    let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
+    let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(index, shown)| {
+        let is_secondary = !has_switch && runs[..index].iter().any(|earlier| earlier.is_own);
         let is_simulated_kafka = shown.run.flavor() == Flavor::Kafka && !shown.run.has_real_clients();
         let note = document.tables().map(|opened| opened.simulation_note());
         let note = note.or_else(|| is_simulated_kafka.then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
             <section key={shown.title.clone()} class="cluster-system" aria-label={shown.title.clone()}>
                 <System shown={shown.clone()} options={*options} {frame} has_caption={count > 1} content_height={*content_height}
-                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} forecast={&forecast}
-                    on_point={&on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
+                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} forecast={&forecast}
+                    {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
             </section>
         }
     });
@@ -143,7 +131,9 @@ struct SystemProps {
     filter: Filter,
     note: Option<String>,
     suggests_kill: bool,
-    forecast: Callback<(Flavor, Edit), Option<String>>,
+    /// Whether an earlier figure has the button that adds a broker.
+    is_secondary: bool,
+    forecast: Forecaster,
     on_point: Callback<Option<Arc<str>>>,
     on_action: Callback<DocumentAction>,
     on_select: Callback<(Flavor, SelectionChange)>,
@@ -184,7 +174,7 @@ fn System(props: &SystemProps) -> Html {
         |id: Arc<str>, (on_select, on_setting)| {
             on_select.emit(SelectionChange::group(&id));
             on_setting.emit(Setting::GroupFigure(true));
-            dom::focus(".cluster-stage");
+            dom::focus(".cluster-figures");
         },
     );
     let groups = GroupDisplay {
@@ -209,7 +199,7 @@ fn System(props: &SystemProps) -> Html {
         notes: props.note.as_slice(),
         ..figure_options(props.options, props.frame, run.scene())
     };
-    let drawn = Same::new(cluster::draw(&ClusterState::of_run(run), options));
+    let drawn = Same::new(cluster::draw(&ClusterState::of_run(run).secondary(props.is_secondary), options));
     let parts = Parts {
         props,
         groups: &groups,
@@ -319,6 +309,19 @@ impl Parts<'_> {
                     area,
                     html! { <button type="button" class="link" onclick={groups.on_open.reform(move |_| id.clone())}>{ label }</button> },
                 )
+            }
+            Subject::AddBroker => {
+                let onclick = props.on_action.reform(|_| Edit::AddBroker(None).into());
+                figure::named_controls("add", area, html! { <button type="button" class="btn small" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> })
+            }
+            Subject::SlotAction(index) | Subject::AliveAction(index) => {
+                let (broker, is_slot) = (&scene.brokers[*index], part.subject == Subject::SlotAction(*index));
+                figure::named_controls(&format!("set {is_slot} {}", broker.id), area, set_button(broker, is_slot, &props.on_action))
+            }
+            Subject::EditAssignment => {
+                let onclick = props.on_setting.reform(|_| Setting::Editor(Some(Editor::Assignment)));
+                let link = html! { <button type="button" class="link" aria-label={t(keys::CLUSTER_KEY_ASSIGNMENT)} {onclick}>{ t(keys::CLUSTER_EDIT) }</button> };
+                figure::named_controls("assignment", area, link)
             }
             _ => return None,
         })

@@ -8,47 +8,34 @@ use orrery::assignment::Health;
 use orrery::figure::chart::{self, Track};
 use orrery::figure::group::{self, GroupOptions, GroupState};
 use orrery::figure::records::{self, RecordOptions};
-use orrery::figure::{Area, Figure, Frame, Subject};
+use orrery::figure::{Figure, Frame, Subject};
+use orrery::figure::timeline::{self, Tail};
 use orrery::session::Edit;
 use orrery::view::inspect;
-use web_sys::Element;
 use yew::prelude::*;
 
-use super::runs::ShownRun;
-use super::{RunState, StageProps};
+use super::runs::placements;
+use super::timeline::{Axis, Drag, Scrubber, TimelineView, use_axis};
+use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
 use crate::app::lab::Lab;
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
 use crate::views::cluster::inspector::ConsumerActions;
-use crate::widgets::callback::filter_map;
-use crate::widgets::figure::{self, Drawing, use_area};
+use crate::widgets::figure::{self, Drawing};
 use crate::widgets::same::{Same, SameArc};
 
 /// The least height that the group figure leaves for the chart.
-const CHART_HEIGHT: i32 = 235;
+const CHART_HEIGHT: i32 = 215;
 const GAP: i32 = 8;
 /// The timers of the group figure move in steps of this many ms.
 const TICK_MS: u64 = 100;
 const OBSERVE_MS: u32 = 500;
 
-#[derive(PartialEq, Properties)]
-pub struct GroupFiguresProps {
-    pub stage: StageProps,
-    pub runs: Vec<ShownRun>,
-    pub frame: Frame,
-    pub group: Arc<str>,
-}
-
 #[component]
-pub fn GroupFigures(
-    GroupFiguresProps {
-        stage,
-        runs,
-        frame,
-        group,
-    }: &GroupFiguresProps,
-) -> Html {
+pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
+    let group = &stage.group.clone().unwrap_or_default();
+    let frame = &Frame { height: (frame.height - timeline::height(stage.document.runs().len())).max(0), ..*frame };
     let (now, workload) = (stage.document.now(), stage.options.workload);
     let observed = use_observed(stage.document.lab().cloned(), group.clone());
     let playbacks: Vec<_> = runs
@@ -68,6 +55,24 @@ pub fn GroupFigures(
             playbacks.iter().map(history).collect::<Vec<_>>()
         },
     ));
+    let tracks = Same(use_memo(
+        (histories.clone(), workload),
+        |(histories, workload)| {
+            let track = |(title, ownership): &(String, Arc<Ownership>)| {
+                let title = if histories.len() == 1 {
+                    tell(&chart::title())
+                } else {
+                    title.clone()
+                };
+                Track::new(title, ownership.clone(), *workload)
+            };
+            histories.iter().map(track).collect::<Vec<_>>()
+        },
+    ));
+    let end = histories.iter().map(|(_, ownership)| ownership.end).max().filter(|end| *end > stage.document.end());
+    let margins = *use_memo((tracks.clone(), frame.width), |(tracks, _)| chart::margins(*frame, tracks));
+    let axis = use_axis(stage, &placements(runs), *frame, margins, end.map_or(Tail::None, Tail::Until));
+    let x = axis.timeline.x_of(&stage.document);
     let only = runs
         .first()
         .filter(|_| runs.len() == 1)
@@ -108,7 +113,7 @@ pub fn GroupFigures(
     let has_history = histories
         .iter()
         .any(|(_, ownership)| !ownership.rows.is_empty());
-    html! {
+    let upper = html! {
         <div class="cluster-group">
             if let Some((figure, run)) = Option::as_ref(&upper).zip(only) {
                 <GroupFigure figure={figure.clone()} {run} group={group.clone()} on_action={&stage.on_action} />
@@ -116,12 +121,13 @@ pub fn GroupFigures(
             if has_history && stage.options.records {
                 <Records {histories} frame={Frame { height: frame.height - used, ..*frame }} now={time} />
             } else if has_history {
-                <OwnershipChart {histories} frame={Frame { height: frame.height - used, ..*frame }} {workload} {now} on_action={&stage.on_action} />
+                <OwnershipChart {tracks} frame={Frame { height: frame.height - used, ..*frame }} {workload} {now} {x} axis={axis.clone()} />
             } else {
                 <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
             }
         </div>
-    }
+    };
+    super::stacked(upper, html! { <TimelineView document={stage.document.clone()} {axis} on_action={&stage.on_action} /> })
 }
 
 /// Keeps asking a running lab what it has seen of the group's real consumers.
@@ -234,38 +240,26 @@ fn Records(
 
 #[derive(PartialEq, Properties)]
 struct OwnershipChartProps {
-    histories: Same<Vec<(String, Arc<Ownership>)>>,
+    tracks: Same<Vec<Track>>,
     frame: Frame,
     workload: Workload,
     now: u64,
-    on_action: Callback<DocumentAction>,
+    /// The place of the playhead.
+    x: i32,
+    axis: Axis,
 }
 
 /// Only the playhead is redrawn while the clock runs.
 #[component]
 fn OwnershipChart(props: &OwnershipChartProps) -> Html {
-    let tracks = Same(use_memo(
-        (props.histories.clone(), props.workload),
-        |(histories, workload)| {
-            let track = |(title, ownership): &(String, Arc<Ownership>)| {
-                let title = if histories.len() == 1 {
-                    tell(&chart::title())
-                } else {
-                    title.clone()
-                };
-                Track::new(title, ownership.clone(), *workload)
-            };
-            histories.iter().map(track).collect::<Vec<_>>()
-        },
-    ));
-    let chart = use_memo((tracks, props.frame), |(tracks, frame)| {
-        let chart = chart::draw(*frame, tracks, props.workload);
+    let chart = use_memo((props.tracks.clone(), props.frame, props.axis.timeline.clone()), |(tracks, frame, timeline)| {
+        let chart = chart::draw_on(timeline, *frame, tracks, props.workload);
         (Same::new(chart.figure.clone()), chart)
     });
-    let playhead = Same::new(chart.1.playhead(props.frame, props.now));
+    let playhead = Same::new(chart.1.playhead_at(props.frame, props.now, props.x));
     html! {
         <div class="figure-stack">
-            <ChartBody figure={chart.0.clone()} on_action={&props.on_action} />
+            <ChartBody figure={chart.0.clone()} on_drag={&props.axis.on_drag} />
             <Drawing figure={playhead.clone()} class="figure-overlay">{ figure::content(&playhead, &|_, _| None) }</Drawing>
         </div>
     }
@@ -274,47 +268,15 @@ fn OwnershipChart(props: &OwnershipChartProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct ChartBodyProps {
     figure: Same<Figure>,
-    on_action: Callback<DocumentAction>,
+    on_drag: Callback<Drag>,
 }
 
 #[component]
-fn ChartBody(ChartBodyProps { figure, on_action }: &ChartBodyProps) -> Html {
-    figure::drawing(figure, &|part, area| match part.subject {
-        Subject::Plot(start, end) => Some(html! {
-            <Plot key={format!("plot {}", area.y)} {area} {start} {end} label={part.description.clone()} {on_action}>{ figure::content(part, &|_, _| None) }</Plot>
-        }),
-        _ => None,
+fn ChartBody(ChartBodyProps { figure, on_drag }: &ChartBodyProps) -> Html {
+    figure::drawing(figure, &|part, area| {
+        let label = say(keys::CLUSTER_CHART_OF).arg("summary", &part.description).text();
+        matches!(part.subject, Subject::Plot(..)).then(|| html! {
+            <Scrubber key={format!("plot {}", area.y)} {area} class="cluster-chart" {label} {on_drag}>{ figure::content(part, &|_, _| None) }</Scrubber>
+        })
     })
-}
-
-#[derive(PartialEq, Properties)]
-struct PlotProps {
-    area: Area,
-    start: u64,
-    end: u64,
-    label: String,
-    on_action: Callback<DocumentAction>,
-    children: Html,
-}
-
-/// A click seeks. The keyboard does that with the time slider.
-#[component]
-fn Plot(props: &PlotProps) -> Html {
-    let (node, start, end) = (use_area(props.area), props.start, props.end);
-    let plot = node.clone();
-    let onclick = filter_map(&props.on_action, move |event: MouseEvent| {
-        let bounds = plot.cast::<Element>()?.get_bounding_client_rect();
-        let share = (f64::from(event.client_x()) - bounds.left()) / bounds.width();
-        Some(DocumentAction::SeekTime(
-            start + ((end - start) as f64 * share) as u64,
-        ))
-    });
-    let label = say(keys::CLUSTER_CHART_OF)
-        .arg("summary", &props.label)
-        .text();
-    html! {
-        <div ref={node} class="figure-part cluster-chart" role="img" aria-label={label} data-start={start.to_string()} data-end={end.to_string()} {onclick}>
-            { props.children.clone() }
-        </div>
-    }
 }

@@ -1,4 +1,4 @@
-//! The figures of the shown runs: the cluster, or one group with its ownership chart.
+//! The figures of the shown runs: the cluster or one group, each with its chart, above the timeline.
 
 mod actions;
 mod card;
@@ -9,8 +9,10 @@ mod grid;
 mod group;
 mod keyboard;
 mod marks;
+mod placement;
 mod runs;
 mod table;
+mod timeline;
 mod travel;
 
 use std::ops::Deref;
@@ -18,8 +20,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::assignment::Health;
+use orrery::figure::Frame;
 use orrery::scenario::Flavor;
-use orrery::session::{Outcome, Run, Scene, SceneBroker};
+use orrery::session::{Outcome, Run, Scene, SceneBroker, Session};
 use yew::prelude::*;
 
 pub use self::runs::complete;
@@ -31,8 +34,11 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::names;
 use crate::platform::browser;
-use crate::widgets::same::SameArc;
+use crate::widgets::same::{Same, SameArc};
 use crate::widgets::size::use_frame;
+
+/// The style sheet extends the stage by as much.
+const SCROLL_BAR_WIDTH: i32 = 12;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
@@ -42,6 +48,8 @@ pub struct StageProps {
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
+    /// The session after an edit that the user is considering.
+    pub preview: Option<Same<Session>>,
     pub selected: Selected,
     pub filter: Filter,
     pub on_action: Callback<DocumentAction>,
@@ -67,21 +75,35 @@ struct FiguresProps {
     runs: Vec<ShownRun>,
 }
 
+/// The figures of some runs, which scroll, and the timeline below them.
+#[derive(Clone, PartialEq, Properties)]
+struct Stacked {
+    stage: StageProps,
+    runs: Vec<ShownRun>,
+    /// The room for both.
+    frame: Frame,
+}
+
 #[component]
 fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
-    let room = use_node_ref();
-    let (stage, runs) = (stage.clone(), runs.clone());
-    let content = use_frame(room.clone()).map(|mut frame| {
-        // On a narrow screen the stage is as tall as its content.
-        if browser::prefers("(max-width: 760px)") {
-            frame.height = 0;
+    let whole = use_node_ref();
+    let content = use_frame(whole.clone()).map(|mut frame| {
+        // On a narrow screen the stage is as tall as its content. Elsewhere it leaves room for its scroll bar.
+        match browser::prefers("(max-width: 760px)") {
+            true => frame.height = 0,
+            false => frame.width -= SCROLL_BAR_WIDTH,
         }
-        match stage.group.clone() {
-            Some(group) => html! { <group::GroupFigures {stage} {runs} {frame} {group} /> },
-            None => html! { <cluster::ClusterFigures {stage} {runs} {frame} /> },
+        let stacked = Stacked { stage: stage.clone(), runs: runs.clone(), frame };
+        match stage.group {
+            Some(_) => html! { <group::GroupStage ..stacked /> },
+            None => html! { <placement::ClusterStage ..stacked /> },
         }
     });
-    html! { <div class="cluster-stage" tabindex="-1"><div ref={room} class="cluster-room">{ content }</div></div> }
+    html! { <div ref={whole} class="cluster-figures" tabindex="-1">{ content }</div> }
+}
+
+fn stacked(upper: Html, lower: Html) -> Html {
+    html! { <><div class="cluster-stage">{ upper }</div><div class="cluster-dock">{ lower }</div></> }
 }
 
 /// Whether a running broker has loaded another version than that of `assignment.json`.

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use orrery::figure::cluster::run_summary;
 use orrery::protocol::rules::Rules;
-use orrery::session::{Job, Progress, Scene, Session, SessionError, Variation};
+use orrery::session::{Job, Placement, Progress, Scene, Session, SessionError, Variation};
 use yew::prelude::*;
 
 use super::{Figures, RunState, StageProps};
@@ -15,6 +15,7 @@ use crate::views::background::use_background;
 use crate::views::cluster::drawer::branch_name;
 use crate::views::cluster::headline::system_summary;
 use crate::views::cluster::state::Comparison;
+use crate::widgets::same::SameArc;
 
 /// The latest branches that play beside the document.
 const BRANCHES_MAX: usize = 2;
@@ -32,6 +33,10 @@ pub struct ShownRun {
     pub baseline: Option<RunState>,
 }
 
+pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
+    runs.iter().map(|shown| SameArc(shown.run.placement().clone())).collect()
+}
+
 /// The document's systems.
 pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     let runs = stage.document.runs().iter().zip(stage.outcomes.iter());
@@ -42,7 +47,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
         summary: outcome
             .iter()
             .filter(|_| has_captions)
-            .map(|outcome| system_summary(run, outcome))
+            .map(|outcome| system_summary(&stage.document, run, outcome))
             .collect(),
         is_own: true,
         baseline: None,

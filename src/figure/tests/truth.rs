@@ -1,0 +1,97 @@
+//! What a run's simulation says, frame by frame. It uses neither scenes nor the placement history.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use orrery_model::protocol::event::EventKind;
+use orrery_model::sim::Simulation;
+use orrery_session::Run;
+
+use crate::sequences::MISSPELT;
+
+/// The cluster after a frame.
+#[derive(Clone, PartialEq)]
+pub struct State {
+    /// kaas: the version that routes clients.
+    pub version: Option<i64>,
+    pub running: Vec<Arc<str>>,
+    /// The broker to which each group is routed, if that is a broker.
+    pub coordinators: BTreeMap<Arc<str>, Option<Arc<str>>>,
+}
+
+/// The state at each position.
+pub struct Truth(pub Vec<State>);
+
+impl Truth {
+    pub fn of(run: &Run) -> Self {
+        let playback = run.playback();
+        let mut simulation = playback.frame_state(0, None);
+        let mut groups = simulation.cluster().all_groups();
+        let mut states = vec![State::of(&simulation, &groups)];
+        for frame in 0..playback.len() {
+            simulation = playback.frame_state(frame + 1, Some((frame, &simulation)));
+            // A group that was only in a killed broker's memory still exists for its clients.
+            for event in playback.events_of(frame) {
+                match &event.group {
+                    Some(group) if event.what == EventKind::ClientStarted => drop(groups.insert(group.clone())),
+                    Some(group) if event.deletes_group() => drop(groups.remove(group)),
+                    _ => {}
+                }
+                if let EventKind::FileRemoved { path } = &event.what {
+                    groups.retain(|group| !path.ends_with(&format!("/{group}.json")));
+                }
+            }
+            groups.extend(simulation.cluster().all_groups());
+            groups.remove(MISSPELT);
+            states.push(State::of(&simulation, &groups));
+        }
+        Self(states)
+    }
+
+    pub fn at(&self, run: &Run) -> &State {
+        &self.0[run.position() as usize]
+    }
+
+    /// The longest time in which a broker that was down, or no broker, had groups.
+    pub fn longest_outage(&self, run: &Run) -> u64 {
+        let (mut since, mut longest) = (BTreeMap::new(), 0);
+        let times = run.playback().frames().iter().map(|frame| frame.at);
+        for (state, at) in self.0.iter().zip([0].into_iter().chain(times)) {
+            longest = since.values().fold(longest, |longest, start| longest.max(at - start));
+            let down = state.coordinators.values().filter(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)));
+            since = down.map(|own| (own, since.get(own).copied().unwrap_or(at))).collect();
+        }
+        since.values().fold(longest, |longest, start| longest.max(run.playback().end() - start))
+    }
+
+    /// Each frame's index, the state after it, and the number of groups that it gives another broker.
+    pub fn moves(&self) -> impl Iterator<Item = (usize, &State, usize)> {
+        self.0.windows(2).enumerate().map(|(frame, pair)| {
+            let moved = pair[1].coordinators.iter().filter(|(group, now)| {
+                now.is_some() && pair[0].coordinators.get(*group).is_some_and(|old| old != *now)
+            });
+            (frame, &pair[1], moved.count())
+        })
+    }
+}
+
+impl State {
+    fn of(simulation: &Simulation, groups: &BTreeSet<Arc<str>>) -> Self {
+        let (cluster, kaas) = (simulation.cluster(), simulation.system().kaas().ok());
+        let in_force = kaas.and_then(|kaas| kaas.in_force());
+        let brokers = cluster.all_brokers();
+        let is_broker = |id: &&str| {
+            brokers.iter().any(|own| **own == **id) || in_force.is_some_and(|view| view.health(id).is_some())
+        };
+        let coordinator = |group| cluster.coordinator(group).filter(is_broker).map(Arc::from);
+        Self {
+            version: in_force.map(|view| view.assignment().assignment_version),
+            running: cluster.live_brokers(),
+            coordinators: groups.iter().map(|group| (group.clone(), coordinator(group))).collect(),
+        }
+    }
+
+    pub fn count_on(&self, broker: &str) -> usize {
+        self.coordinators.values().filter(|own| own.as_deref() == Some(broker)).count()
+    }
+}

@@ -1,0 +1,172 @@
+//! Which broker coordinates each group over a whole run: every move, outage and peak.
+
+mod replay;
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::assignment::Health;
+
+/// The placement of all groups over time.
+///
+/// A lane is an index into [`Self::brokers`]. The lane after them has the groups without a coordinator.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Placement {
+    /// Every broker that exists at some time, by node id.
+    pub brokers: Vec<Arc<str>>,
+    /// Every group that exists at some time, sorted.
+    pub groups: Vec<Arc<str>>,
+    /// The initial state, and each later one that differs.
+    pub states: Vec<PlacementState>,
+    /// The end of the run.
+    pub end: Millis,
+    /// The ids that only a user's edit of `assignment.json` names, and the positions at which that holds.
+    pub unknown: Vec<(Arc<str>, Range<u32>)>,
+}
+
+/// The brokers and their groups from a position on.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PlacementState {
+    /// The virtual time.
+    pub at: Millis,
+    /// The position in the run.
+    pub frames: u32,
+    /// The last action that has started.
+    pub action: Option<usize>,
+    /// kaas: the version that routes clients.
+    pub version: Option<i64>,
+    /// The state of each broker's process. `None` while it is not part of the cluster.
+    pub health: Vec<Option<Health>>,
+    /// The number of groups in each lane.
+    pub counts: Vec<usize>,
+    /// What differs from the previous state.
+    pub changes: Vec<LaneChange>,
+    /// How many of those give a group another broker.
+    pub moves: usize,
+}
+
+/// A group that moves, appears or is deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LaneChange {
+    /// Its index.
+    pub group: usize,
+    /// Its lane before, if it existed.
+    pub from: Option<usize>,
+    /// Its lane now, if it exists.
+    pub to: Option<usize>,
+}
+
+/// A period in which the groups of a lane have no running coordinator.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outage {
+    /// The lane.
+    pub lane: usize,
+    /// The indexes of its states.
+    pub states: Range<usize>,
+    /// The most groups that it affects at once.
+    pub groups: usize,
+    /// Its duration, up to the end of the run.
+    pub ms: Millis,
+}
+
+impl Placement {
+    /// The lane of the groups without a coordinator.
+    #[must_use]
+    pub const fn unplaced_lane(&self) -> usize {
+        self.brokers.len()
+    }
+
+    /// The state at a position of the run.
+    #[must_use]
+    pub fn state_at(&self, frames: u32) -> Option<&PlacementState> {
+        self.states.iter().rfind(|state| state.frames <= frames)
+    }
+
+    /// The indexes of the states that these actions lead to.
+    #[must_use]
+    pub fn states_of(&self, actions: Range<usize>) -> Range<usize> {
+        let first = |action| self.states.partition_point(|state| state.action < Some(action));
+        first(actions.start)..first(actions.end)
+    }
+
+    /// The number of moves that lead to these states. A group that leaves and returns counts twice.
+    #[must_use]
+    pub fn moves(&self, states: Range<usize>) -> usize {
+        let states = self.states.get(states).unwrap_or_default();
+        states.iter().map(|state| state.moves).sum()
+    }
+
+    /// The most groups that a lane has in these states.
+    #[must_use]
+    pub fn peak(&self, lane: usize, states: Range<usize>) -> usize {
+        let states = self.states.get(states).unwrap_or_default();
+        let counts = states.iter().map(|state| state.count(lane));
+        counts.max().unwrap_or_default()
+    }
+
+    /// The outages of all lanes.
+    #[must_use]
+    pub fn outages(&self) -> Vec<Outage> {
+        let mut outages = Vec::new();
+        for lane in 0..=self.unplaced_lane() {
+            let is_out = |state: &PlacementState| state.count(lane) > 0 && !state.is_serving(lane);
+            let mut start = 0;
+            for run in self.states.chunk_by(|one, next| is_out(one) == is_out(next)) {
+                let states = start..start + run.len();
+                start = states.end;
+                if let Some(first) = run.first().filter(|first| is_out(first)) {
+                    let end = self.states.get(states.end).map_or(self.end, |next| next.at);
+                    outages.push(Outage {
+                        lane,
+                        groups: self.peak(lane, states.clone()),
+                        states,
+                        ms: end.saturating_sub(first.at),
+                    });
+                }
+            }
+        }
+        outages
+    }
+
+    /// The duration of the longest outage that overlaps these states.
+    #[must_use]
+    pub fn longest_outage(&self, states: Range<usize>) -> Millis {
+        let overlaps = |outage: &Outage| outage.states.start < states.end && states.start < outage.states.end;
+        let outages = self.outages().into_iter().filter(overlaps);
+        outages.map(|outage| outage.ms).max().unwrap_or_default()
+    }
+
+    /// The placement up to a position and its time, without what happens later.
+    #[must_use]
+    pub fn until(&self, frames: u32, end: Millis) -> Self {
+        let states = self.states.iter().take_while(|state| state.frames <= frames);
+        Self {
+            brokers: self.brokers.clone(),
+            groups: self.groups.clone(),
+            states: states.cloned().collect(),
+            end,
+            unknown: Vec::new(),
+        }
+    }
+}
+
+impl PlacementState {
+    /// The number of groups in a lane.
+    #[must_use]
+    pub fn count(&self, lane: usize) -> usize {
+        self.counts.get(lane).copied().unwrap_or_default()
+    }
+
+    /// The state of a lane's broker.
+    #[must_use]
+    pub fn health_of(&self, lane: usize) -> Option<Health> {
+        self.health.get(lane).copied().flatten()
+    }
+
+    /// Whether a lane has a running broker.
+    #[must_use]
+    pub fn is_serving(&self, lane: usize) -> bool {
+        self.health_of(lane).is_some_and(|health| health != Health::Dead)
+    }
+}

@@ -1,0 +1,122 @@
+//! A rolling restart: one edit that shuts each broker down and starts it again, and what it costs.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_model::client::ImpactTotals;
+use orrery_model::sim::Simulation;
+use orrery_scenario::Flavor;
+use orrery_scenario::written::{ClusterStep, WrittenStep};
+
+use super::{Action, ActionKind, Edit, Session, SessionError};
+use crate::keys;
+
+/// How long each broker is down, and how long it then runs before the next one stops.
+const STEP_MS: Millis = 10_000;
+
+/// What a rolling restart has cost in one system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RestartCost {
+    /// The number of restarted brokers.
+    pub brokers: usize,
+    /// The number of moves. A group that leaves and returns counts twice.
+    pub moves: usize,
+    /// The broker that had the most groups, and their number.
+    pub peak: Option<(Arc<str>, usize)>,
+    /// The longest time for which a group had no running coordinator.
+    pub outage_ms: Millis,
+    /// The time without a consumer, summed over all partitions. `None` without consumers.
+    pub unconsumed_ms: Option<Millis>,
+}
+
+impl Session {
+    /// The actions that restart the running brokers, highest node id first as in a StatefulSet.
+    pub(super) fn restart_actions(&self) -> Result<Vec<Arc<Action>>, SessionError> {
+        if self.is_manual() {
+            return Err(Message::new(keys::SESSION_RESTART_MANUAL).into());
+        }
+        let running = self.brokers().into_iter().rev().filter(|id| self.is_running(id));
+        let mut actions = Vec::new();
+        for id in running {
+            let at = self.now() + u64_of(actions.len()) * STEP_MS;
+            let start = WrittenStep::from(ClusterStep::restart(&id)).into_json();
+            actions.push(Action::new(at, &self.expand(&Edit::Stop(id))?, true));
+            actions.push(Action::new(at + STEP_MS, &[start], true));
+        }
+        match actions.is_empty() {
+            true => Err(Message::new(keys::SESSION_NO_CHANGE).into()),
+            false => Ok(actions),
+        }
+    }
+
+    /// The actions of the rolling restart that an action is part of.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rolling_restart_of(&self, action: usize) -> Option<Range<usize>> {
+        let mut restarts = self.script.rolling_restarts.iter();
+        restarts.find(|actions| actions.contains(&action)).cloned()
+    }
+
+    /// The cost of the rolling restart that has just ended at the position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn restart_cost(&self, flavor: Flavor) -> Option<RestartCost> {
+        let (run, started) = (self.run(flavor)?, self.actions_started());
+        let actions = self.rolling_restart_of(started.checked_sub(1)?)?;
+        if self.position != self.settled_after(actions.end) {
+            return None;
+        }
+        let placement = run.placement();
+        let states = placement.states_of(actions.clone());
+        let brokers = placement.brokers.iter().enumerate().rev();
+        let peaks = brokers.map(|(lane, id)| (id.clone(), placement.peak(lane, states.clone())));
+        let first = self.actions().get(actions.start)?;
+        let start = run.playback.frames_before(first.at, run.projection.steps_of(actions.start).start);
+        let unconsumed = |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
+        let is_start = |action: &&Arc<Action>| matches!(action.kind, ActionKind::Start(_));
+        Some(RestartCost {
+            brokers: self.actions().get(actions)?.iter().filter(is_start).count(),
+            moves: placement.moves(states.clone()),
+            peak: peaks.filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count),
+            outage_ms: placement.longest_outage(states),
+            unconsumed_ms: (!run.all_consumers().is_empty()).then(|| {
+                unconsumed(run.simulation()).saturating_sub(unconsumed(&run.playback.state_at(start)))
+            }),
+        })
+    }
+}
+
+impl RestartCost {
+    /// The moves, the outage, the unconsumed time and the peak in one sentence.
+    #[must_use]
+    pub fn summary(&self) -> Message {
+        let moves = Message::new(keys::RESTART_MOVES).with("count", u64_of(self.moves));
+        let outage = match self.outage_ms {
+            0 => keys::RESTART_NO_OUTAGE.into(),
+            ms => Message::new(keys::RESTART_OUTAGE).with("seconds", duration::tenths(ms)),
+        };
+        let unconsumed = self.unconsumed_ms.map(|ms| Message::new(keys::RESTART_UNCONSUMED).with("count", duration::seconds(ms)));
+        let peak = self.peak.as_ref().map(|(broker, count)| {
+            Message::new(keys::RESTART_PEAK).with("broker", shown(broker)).with("count", u64_of(*count))
+        });
+        Message::new(keys::RESTART_SUMMARY)
+            .with("moves", vec![moves])
+            .with("outage", vec![outage])
+            .with("unconsumed", Vec::from_iter(unconsumed))
+            .with("peak", Vec::from_iter(peak))
+    }
+}
+
+/// Whether the actions of one edit shut brokers down and start them again, one after the other.
+pub(super) fn is_rolling_restart(actions: &[Arc<Action>]) -> bool {
+    let restarts = |pair: &[Arc<Action>]| match pair {
+        [stop, start] => matches!((&stop.kind, &start.kind), (ActionKind::Stop(one), ActionKind::Start(other)) if one == other),
+        _ => false,
+    };
+    !actions.is_empty() && actions.chunks(2).all(restarts)
+}
