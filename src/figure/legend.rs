@@ -40,7 +40,10 @@ pub(super) fn legend(
         );
         item.add(text.at(x + indent, middle));
         items.push(item);
-        (x, bottom) = (area.right() + GAP + area.width / 16, bottom.max(area.bottom()));
+        (x, bottom) = (
+            area.right() + GAP + area.width / 16,
+            bottom.max(area.bottom()),
+        );
     }
     Figure {
         parts: items,

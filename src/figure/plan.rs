@@ -28,30 +28,68 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
     let placement = Arc::new(placement_of(plan));
     let (left, right) = placement::margins(frame, &[&placement]);
     // A plan has no present, so only the peaks need room.
-    let margins = (left, if frame.width < 600 { right } else { right / 2 + 6 });
+    let margins = (
+        left,
+        if frame.width < 600 {
+            right
+        } else {
+            right / 2 + 6
+        },
+    );
     let (steps, width) = (px(plan.steps.len()), frame.width - margins.0 - margins.1);
     let edge = |step: usize| left + (2 * px(step) + 1) * width / (2 * steps + 1);
-    let spans = (0..plan.steps.len()).map(|step| (edge(step), edge(step) + (edge(step + 1) - edge(step)) * 2 / 3));
-    let track = Track::of_steps(placement.clone(), [(left, left)].into_iter().chain(spans).collect(), left + width);
+    let spans = (0..plan.steps.len()).map(|step| {
+        (
+            edge(step),
+            edge(step) + (edge(step + 1) - edge(step)) * 2 / 3,
+        )
+    });
+    let track = Track::of_steps(
+        placement.clone(),
+        [(left, left)].into_iter().chain(spans).collect(),
+        left + width,
+    );
     let rows = px(placement.brokers.len() + 1);
     let height = 30 + rows * (360 / rows).clamp(16, 40);
     let mut figure = placement::draw(Frame { height, ..frame }, margins, &[track], None).figure;
     let top = figure.area.bottom() + 3;
     for step in 0..plan.steps.len() {
-        let area = Area::new(edge(step) + 1, top, edge(step + 1) - edge(step) - 2, NUMBERS_HEIGHT - 3);
+        let area = Area::new(
+            edge(step) + 1,
+            top,
+            edge(step + 1) - edge(step) - 2,
+            NUMBERS_HEIGHT - 3,
+        );
         let number = Text::new((step + 1).to_string()).centred();
-        figure.add(Shape::rect(area, 6).fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1));
-        figure.shapes.extend((number.width() <= area.width).then(|| number.at(area.centre_x(), area.centre_y())));
+        figure.add(
+            Shape::rect(area, 6)
+                .fill(Colour::SURFACE)
+                .stroke(Colour::OUTLINE, 1),
+        );
+        figure.shapes.extend(
+            (number.width() <= area.width).then(|| number.at(area.centre_x(), area.centre_y())),
+        );
     }
     let bottom = list_steps(frame, plan, top + NUMBERS_HEIGHT + 4, &mut figure);
     let later = plan.steps.len().saturating_sub(LISTED_MAX);
-    let more = (later > 0).then(|| Message::new(keys::FIGURE_PLAN_MORE).with("steps", u64_of(later)));
+    let more =
+        (later > 0).then(|| Message::new(keys::FIGURE_PLAN_MORE).with("steps", u64_of(later)));
     let notes = [keys::FIGURE_PLAN_LEGEND.into()].into_iter().chain(more);
-    let legend = legend(frame, bottom, &[], Mark::symbol, &Vec::from_iter(notes.map(|note: Message| frame.say(note))));
+    let legend = legend(
+        frame,
+        bottom,
+        &[],
+        Mark::symbol,
+        &Vec::from_iter(notes.map(|note: Message| frame.say(note))),
+    );
     figure.area = Area::new(0, 0, frame.width, legend.area.bottom());
     figure.parts.retain(|part| part.subject != Subject::Track);
     figure.parts.push(legend);
-    figure.description = frame.say(Message::new(keys::FIGURE_PLAN).with("steps", u64_of(plan.steps.len())).with("count", plan.moves));
+    figure.description = frame.say(
+        Message::new(keys::FIGURE_PLAN)
+            .with("steps", u64_of(plan.steps.len()))
+            .with("count", plan.moves),
+    );
     figure
 }
 
@@ -61,11 +99,23 @@ fn list_steps(frame: Frame, plan: &Plan, top: i32, figure: &mut Figure) -> i32 {
     let columns = slots(frame.width, COLUMN_WIDTH_MIN).clamp(1, count.max(1));
     let (rows, width) = (count.div_ceil(columns).max(1), frame.width / px(columns));
     for (index, step) in plan.steps.iter().enumerate().take(count) {
-        let (x, y) = (px(index / rows) * width, top + px(index % rows) * ENTRY_HEIGHT + 8);
+        let (x, y) = (
+            px(index / rows) * width,
+            top + px(index % rows) * ENTRY_HEIGHT + 8,
+        );
         let title = Text::new(format!("{}. {}", index + 1, frame.say(step.action.clone()))).bold();
-        let colour = if step.unserved > 0 { Colour::ERROR } else { Colour::DIM };
+        let colour = if step.unserved > 0 {
+            Colour::ERROR
+        } else {
+            Colour::DIM
+        };
         figure.add(title.wrap(width - 12, 1).at(x, y));
-        figure.add(Text::new(frame.say(cost(step))).colour(colour).wrap(width - 12, 1).at(x, y + 17));
+        figure.add(
+            Text::new(frame.say(cost(step)))
+                .colour(colour)
+                .wrap(width - 12, 1)
+                .at(x, y + 17),
+        );
     }
     top + px(rows) * ENTRY_HEIGHT
 }
@@ -87,14 +137,27 @@ fn cost(step: &PlanStep) -> Message {
 
 /// A state per step. A plan names only the groups that move, so the others have indexes without ids.
 fn placement_of(plan: &Plan) -> Placement {
-    let loads = plan.steps.iter().flat_map(|step| &step.load).chain(&plan.load);
+    let loads = plan
+        .steps
+        .iter()
+        .flat_map(|step| &step.load)
+        .chain(&plan.load);
     let mut brokers = Vec::from_iter(BTreeSet::from_iter(loads.map(|load| load.broker.clone())));
     brokers.sort_by_cached_key(broker_order);
     let lanes = BTreeMap::from_iter(brokers.iter().cloned().zip(0..));
-    let lane = |broker: &Option<Arc<str>>| broker.as_ref().and_then(|id| lanes.get(id).copied()).unwrap_or(brokers.len());
+    let lane = |broker: &Option<Arc<str>>| {
+        broker
+            .as_ref()
+            .and_then(|id| lanes.get(id).copied())
+            .unwrap_or(brokers.len())
+    };
     let state_of = |loads: &[Load], unserved: Option<u32>| {
         let own = |id: &Arc<str>| loads.iter().find(|load| load.broker == *id);
-        let mut counts = Vec::from_iter(brokers.iter().map(|id| own(id).map_or(0, |load| usize_of(load.groups()))));
+        let mut counts = Vec::from_iter(
+            brokers
+                .iter()
+                .map(|id| own(id).map_or(0, |load| usize_of(load.groups()))),
+        );
         counts.push(usize_of(plan.groups).saturating_sub(counts.iter().sum()));
         // A load does not say whether its broker is down or draining. Without an outage, one with groups runs.
         let health = |load: &Load| match load.is_alive {
@@ -108,23 +171,53 @@ fn placement_of(plan: &Plan) -> Placement {
             ..PlacementState::default()
         }
     };
-    let (mut first, mut indexes, mut states) = (state_of(&plan.load, None), BTreeMap::new(), Vec::new());
+    let (mut first, mut indexes, mut states) =
+        (state_of(&plan.load, None), BTreeMap::new(), Vec::new());
     let mut unnamed = first.counts.clone();
     for step in &plan.steps {
-        let mut state = PlacementState { moves: step.moved.len(), ..state_of(&step.load, Some(step.unserved)) };
+        let mut state = PlacementState {
+            moves: step.moved.len(),
+            ..state_of(&step.load, Some(step.unserved))
+        };
         for moved in &step.moved {
             let (from, next) = (lane(&moved.from), indexes.len());
             let group = *indexes.entry(&moved.group_id).or_insert_with(|| {
-                unnamed.get_mut(from).into_iter().for_each(|count| *count = count.saturating_sub(1));
-                first.changes.push(LaneChange { group: next, from: None, to: Some(from) });
+                unnamed
+                    .get_mut(from)
+                    .into_iter()
+                    .for_each(|count| *count = count.saturating_sub(1));
+                first.changes.push(LaneChange {
+                    group: next,
+                    from: None,
+                    to: Some(from),
+                });
                 next
             });
-            state.changes.push(LaneChange { group, from: Some(from), to: Some(lane(&moved.to)) });
+            state.changes.push(LaneChange {
+                group,
+                from: Some(from),
+                to: Some(lane(&moved.to)),
+            });
         }
         states.push(state);
     }
-    let stayers = unnamed.into_iter().enumerate().flat_map(|(lane, count)| std::iter::repeat_n(lane, count));
-    first.changes.extend((indexes.len()..).zip(stayers).map(|(group, lane)| LaneChange { group, from: None, to: Some(lane) }));
+    let stayers = unnamed
+        .into_iter()
+        .enumerate()
+        .flat_map(|(lane, count)| std::iter::repeat_n(lane, count));
+    first.changes.extend(
+        (indexes.len()..)
+            .zip(stayers)
+            .map(|(group, lane)| LaneChange {
+                group,
+                from: None,
+                to: Some(lane),
+            }),
+    );
     states.insert(0, first);
-    Placement { brokers, states, ..Placement::default() }
+    Placement {
+        brokers,
+        states,
+        ..Placement::default()
+    }
 }

@@ -166,7 +166,8 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
 pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Message> {
     let end = end_of(&scenario).max(options.at.unwrap_or_default());
     let (title, rules) = (scenario.head.title.clone(), scenario.head.setup.rules);
-    let playback = Playback::new(scenario.clone(), end).map_err(|error: ModelError| error.message())?;
+    let playback =
+        Playback::new(scenario.clone(), end).map_err(|error: ModelError| error.message())?;
     let now = options.at.unwrap_or(end);
     let position = playback.frames_by(now);
     let simulation = Arc::new(playback.state_at(position));
@@ -223,7 +224,11 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             },
         ),
     )]);
-    if playback.assignments().len() > 1 || events.iter().any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. })) {
+    if playback.assignments().len() > 1
+        || events
+            .iter()
+            .any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. }))
+    {
         draw_placement(&scenario, now, group, options, &mut sheet)?;
     }
     if let Some(group) = group.filter(|group| impact.contains_key(*group)) {
@@ -260,12 +265,21 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
 }
 
 /// Adds the placement chart up to a time, if a group has moved by then.
-fn draw_placement(scenario: &Scenario, now: u64, group: Option<&str>, options: &Options, sheet: &mut Sheet) -> Result<(), Message> {
-    let session = Session::open(scenario, Some(now)).and_then(Job::finish).map_err(|error| error.0)?;
+fn draw_placement(
+    scenario: &Scenario,
+    now: u64,
+    group: Option<&str>,
+    options: &Options,
+    sheet: &mut Sheet,
+) -> Result<(), Message> {
+    let session = Session::open(scenario, Some(now))
+        .and_then(Job::finish)
+        .map_err(|error| error.0)?;
     let placement = session.primary().placement();
     if placement.moves(0..placement.states.len()) > 0 {
         let height = 90 + super::draw::px(placement.brokers.len() + 1) * 30;
-        let [chart, timeline] = super::placement::history(options.frame(height), &session, None, group);
+        let [chart, timeline] =
+            super::placement::history(options.frame(height), &session, None, group);
         sheet.figures(&[((0, 0), &chart), ((0, chart.area.height + 2), &timeline)]);
     }
     Ok(())

@@ -153,7 +153,10 @@ impl Session {
             Edit::RollingRestart => change.actions().get(..1).unwrap_or_default(),
             _ => change.actions(),
         };
-        let destination = match (&change, actions.last().and_then(|action| script.index_of(action))) {
+        let destination = match (
+            &change,
+            actions.last().and_then(|action| script.index_of(action)),
+        ) {
             _ if matches!(edit, Edit::Wait(_)) => Destination::Latest {
                 actions: usize::MAX,
                 at: until,
@@ -337,8 +340,14 @@ impl Session {
     }
 
     /// Checks that at least one system can apply the new actions of `edited`.
-    fn validate(&self, change: &Change, actions: &[Arc<Action>], edited: &Self) -> Result<(), SessionError> {
-        let indexes: Vec<_> = actions.iter()
+    fn validate(
+        &self,
+        change: &Change,
+        actions: &[Arc<Action>],
+        edited: &Self,
+    ) -> Result<(), SessionError> {
+        let indexes: Vec<_> = actions
+            .iter()
             .filter_map(|action| edited.script.index_of(action))
             .collect();
         let mut result = Ok(());

@@ -170,7 +170,8 @@ impl Session {
             .take(setup)
             .map(|step| step.source.clone())
             .collect();
-        for (index, (action, steps)) in self.actions().iter().zip(&run.projection.steps).enumerate() {
+        for (index, (action, steps)) in self.actions().iter().zip(&run.projection.steps).enumerate()
+        {
             let restart = self.rolling_restart_of(index);
             let continues = restart.is_some_and(|actions| {
                 actions.start < index && self.actions().get(actions).is_some_and(is_rolling_restart)
@@ -218,8 +219,16 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
             let steps: Vec<_> = steps.iter().map(|step| without(step, &["note"])).collect();
             let action = Action::new(time_of(first), &steps, true);
             match edits.last_mut() {
-                Some(Change::Insert { index: start, actions }) if note(first) == CONTINUED && *start + actions.len() == index => actions.push(action),
-                _ => edits.push(Change::Insert { index, actions: vec![action] }),
+                Some(Change::Insert {
+                    index: start,
+                    actions,
+                }) if note(first) == CONTINUED && *start + actions.len() == index => {
+                    actions.push(action)
+                }
+                _ => edits.push(Change::Insert {
+                    index,
+                    actions: vec![action],
+                }),
             }
             index += 1;
         } else {

@@ -173,7 +173,10 @@ impl Session {
         let destination = match settles && rested.is_at_end() {
             true => {
                 let last = self.actions().len() - 1;
-                Destination::Play(self.rolling_restart_of(last).map_or(last, |actions| actions.start))
+                Destination::Play(
+                    self.rolling_restart_of(last)
+                        .map_or(last, |actions| actions.start),
+                )
             }
             false => rested.here(),
         };

@@ -3,9 +3,9 @@
 use orrery_analysis::ownership::Workload;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::{BROKERS_MAX, within};
-use orrery_scenario::value::with;
 use orrery_model::base::time::Millis;
 use orrery_model::client::{Settings, numbered};
+use orrery_scenario::value::with;
 use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
 use serde_json::json;
 
@@ -87,7 +87,9 @@ impl Job {
 }
 
 fn healthy_brokers(count: u32) -> Result<Origin, SessionError> {
-    let mut head = Json::from(json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}));
+    let mut head = Json::from(
+        json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}),
+    );
     // Three is the default, which links leave out.
     if count != 3 {
         let ids = Vec::from_iter((0..count).map(|number| format!("kaas-{number}")));

@@ -140,7 +140,8 @@ impl Session {
             brokers_before: run.before().cluster().all_brokers().len(),
             brokers: run.simulation().cluster().all_brokers().len(),
             groups: scene.groups.len(),
-            groups_added: matches!(action.kind, ActionKind::AddGroups(_)).then(|| groups_added(run, index)),
+            groups_added: matches!(action.kind, ActionKind::AddGroups(_))
+                .then(|| groups_added(run, index)),
             moved: scene.moved,
             destinations: gainers
                 .map(|broker| (broker.id.clone(), broker.gained))
@@ -180,8 +181,13 @@ fn skipped(run: &Run, action: usize) -> Option<Message> {
 
 fn groups_added(run: &Run, action: usize) -> usize {
     let placement = run.placement();
-    let states = placement.states.get(placement.states_of(action..action + 1));
-    let changes = states.into_iter().flatten().flat_map(|state| &state.changes);
+    let states = placement
+        .states
+        .get(placement.states_of(action..action + 1));
+    let changes = states
+        .into_iter()
+        .flatten()
+        .flat_map(|state| &state.changes);
     changes.filter(|change| change.from.is_none()).count()
 }
 

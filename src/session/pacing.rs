@@ -38,10 +38,18 @@ struct Keyframe {
 impl Pacing {
     pub(super) fn new(stops: &[Stop], phases: &[Phase], runs: &[Run], script: &Script) -> Self {
         let end = script.end;
-        let is_restart_step = |action: usize| script.rolling_restarts.iter().any(|own| own.contains(&action));
+        let is_restart_step = |action: usize| {
+            script
+                .rolling_restarts
+                .iter()
+                .any(|own| own.contains(&action))
+        };
         // An action without consequences is not held.
         let chains = phases.chunk_by(|one, next| one.action == next.action);
-        let held = chains.filter(|chain| chain.len() > 1).flatten().filter(|phase| !is_restart_step(phase.action));
+        let held = chains
+            .filter(|chain| chain.len() > 1)
+            .flatten()
+            .filter(|phase| !is_restart_step(phase.action));
         let held = Vec::from_iter(held.map(|phase| phase.position));
         let mut positions = [changes(stops, runs, end), held.clone()].concat();
         positions.sort();
@@ -63,14 +71,16 @@ impl Pacing {
         let mut micros = 0;
         for keyframes in keyframes.chunk_by_mut(|one, next| action(one) == action(next)) {
             let total: u64 = keyframes.iter().map(|keyframe| keyframe.duration).sum();
-            let last_started = keyframes.first().and_then(action).and_then(|started| started.checked_sub(1));
+            let last_started = keyframes
+                .first()
+                .and_then(action)
+                .and_then(|started| started.checked_sub(1));
             let most = match last_started.is_some_and(is_restart_step) {
                 true => RESTART_STEP_MICROS,
                 false => ACTION_MAX_MICROS,
             };
             for keyframe in keyframes {
-                keyframe.duration =
-                    (keyframe.duration * total.min(most) / total).max(1);
+                keyframe.duration = (keyframe.duration * total.min(most) / total).max(1);
                 keyframe.micros = micros;
                 micros += keyframe.hold + keyframe.duration;
             }

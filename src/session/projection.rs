@@ -44,7 +44,12 @@ pub(super) fn project(
     let mut projection = Projection::default();
     for (index, action) in script.actions.iter().enumerate() {
         projection.has_real_clients |= action.is_recorded();
-        if action.is_edit && matches!(action.kind, ActionKind::WriteAssignment | ActionKind::Pin { .. }) {
+        if action.is_edit
+            && matches!(
+                action.kind,
+                ActionKind::WriteAssignment | ActionKind::Pin { .. }
+            )
+        {
             projection.manual_writes.push(index);
         }
         let first = builder.len();
@@ -71,7 +76,9 @@ pub(super) fn project(
 fn reason(error: ScenarioError, flavor: Flavor) -> Message {
     let mut problems = error.problems.iter();
     match problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY) {
-        true => Message::new(keys::SESSION_OTHER_SYSTEM).with("system", flavor.name()).with("other", flavor.other().name()),
+        true => Message::new(keys::SESSION_OTHER_SYSTEM)
+            .with("system", flavor.name())
+            .with("other", flavor.other().name()),
         false => SessionError::from(error).0,
     }
 }

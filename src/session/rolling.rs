@@ -40,7 +40,11 @@ impl Session {
         if self.is_manual() {
             return Err(Message::new(keys::SESSION_RESTART_MANUAL).into());
         }
-        let running = self.brokers().into_iter().rev().filter(|id| self.is_running(id));
+        let running = self
+            .brokers()
+            .into_iter()
+            .rev()
+            .filter(|id| self.is_running(id));
         let mut actions = Vec::new();
         for id in running {
             let at = self.now() + u64_of(actions.len()) * STEP_MS;
@@ -76,16 +80,22 @@ impl Session {
         let brokers = placement.brokers.iter().enumerate().rev();
         let peaks = brokers.map(|(lane, id)| (id.clone(), placement.peak(lane, states.clone())));
         let first = self.actions().get(actions.start)?;
-        let start = run.playback.frames_before(first.at, run.projection.steps_of(actions.start).start);
-        let unconsumed = |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
+        let start = run
+            .playback
+            .frames_before(first.at, run.projection.steps_of(actions.start).start);
+        let unconsumed =
+            |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
         let is_start = |action: &&Arc<Action>| matches!(action.kind, ActionKind::Start(_));
         Some(RestartCost {
             brokers: self.actions().get(actions)?.iter().filter(is_start).count(),
             moves: placement.moves(states.clone()),
-            peak: peaks.filter(|(_, count)| *count > 0).max_by_key(|(_, count)| *count),
+            peak: peaks
+                .filter(|(_, count)| *count > 0)
+                .max_by_key(|(_, count)| *count),
             outage_ms: placement.longest_outage(states),
             unconsumed_ms: (!run.all_consumers().is_empty()).then(|| {
-                unconsumed(run.simulation()).saturating_sub(unconsumed(&run.playback.state_at(start)))
+                unconsumed(run.simulation())
+                    .saturating_sub(unconsumed(&run.playback.state_at(start)))
             }),
         })
     }
@@ -100,9 +110,13 @@ impl RestartCost {
             0 => keys::RESTART_NO_OUTAGE.into(),
             ms => Message::new(keys::RESTART_OUTAGE).with("seconds", duration::tenths(ms)),
         };
-        let unconsumed = self.unconsumed_ms.map(|ms| Message::new(keys::RESTART_UNCONSUMED).with("count", duration::seconds(ms)));
+        let unconsumed = self
+            .unconsumed_ms
+            .map(|ms| Message::new(keys::RESTART_UNCONSUMED).with("count", duration::seconds(ms)));
         let peak = self.peak.as_ref().map(|(broker, count)| {
-            Message::new(keys::RESTART_PEAK).with("broker", shown(broker)).with("count", u64_of(*count))
+            Message::new(keys::RESTART_PEAK)
+                .with("broker", shown(broker))
+                .with("count", u64_of(*count))
         });
         Message::new(keys::RESTART_SUMMARY)
             .with("moves", vec![moves])
@@ -115,7 +129,9 @@ impl RestartCost {
 /// Whether the actions of one edit shut brokers down and start them again, one after the other.
 pub(super) fn is_rolling_restart(actions: &[Arc<Action>]) -> bool {
     let restarts = |pair: &[Arc<Action>]| match pair {
-        [stop, start] => matches!((&stop.kind, &start.kind), (ActionKind::Stop(one), ActionKind::Start(other)) if one == other),
+        [stop, start] => {
+            matches!((&stop.kind, &start.kind), (ActionKind::Stop(one), ActionKind::Start(other)) if one == other)
+        }
         _ => false,
     };
     !actions.is_empty() && actions.chunks(2).all(restarts)

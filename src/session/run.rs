@@ -223,11 +223,22 @@ impl Run {
             let mut groups = known_groups(now, self.events());
             // A pin for a misspelt id creates no group.
             if !self.projection.manual_writes.is_empty() {
-                for (id, _) in self.placement().unknown.iter().filter(|(_, positions)| positions.contains(&self.position)) {
+                for (id, _) in self
+                    .placement()
+                    .unknown
+                    .iter()
+                    .filter(|(_, positions)| positions.contains(&self.position))
+                {
                     groups.remove(id);
                 }
             }
-            Arc::new(Scene::of_groups(groups, now, before, self.events(), self.recent_events()))
+            Arc::new(Scene::of_groups(
+                groups,
+                now,
+                before,
+                self.events(),
+                self.recent_events(),
+            ))
         })
     }
 

@@ -104,7 +104,13 @@ impl Scene {
         Self::of_groups(known_groups(now, events), now, before, events, recent)
     }
 
-    pub(super) fn of_groups(groups: BTreeSet<Arc<str>>, now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
+    pub(super) fn of_groups(
+        groups: BTreeSet<Arc<str>>,
+        now: &System,
+        before: &System,
+        events: &[Event],
+        recent: &[Event],
+    ) -> Self {
         let mut scene = match now {
             System::Kaas(cluster) => Self::of_kaas(cluster, &groups),
             System::Kafka(cluster) => Self::of_kafka(cluster, groups),
@@ -159,7 +165,8 @@ impl Scene {
     }
 
     fn sort_brokers(&mut self) {
-        self.brokers.sort_by_cached_key(|broker| broker_order(&broker.id));
+        self.brokers
+            .sort_by_cached_key(|broker| broker_order(&broker.id));
     }
 
     /// Looks up a group.

@@ -91,10 +91,16 @@ impl EditHistory {
             script.end = *end;
         }
         script.end = script.end.max(script.last_action_at());
-        let edits = self.changes.applied().iter().map(|(change, _)| change.actions());
-        let restarts = edits.filter(|actions| is_rolling_restart(actions)).filter_map(|actions| {
-            Some(script.index_of(actions.first()?)?..script.index_of(actions.last()?)? + 1)
-        });
+        let edits = self
+            .changes
+            .applied()
+            .iter()
+            .map(|(change, _)| change.actions());
+        let restarts = edits
+            .filter(|actions| is_rolling_restart(actions))
+            .filter_map(|actions| {
+                Some(script.index_of(actions.first()?)?..script.index_of(actions.last()?)? + 1)
+            });
         script.rolling_restarts = restarts.collect();
         script
     }
@@ -142,6 +148,13 @@ impl Script {
 }
 
 impl Change {
+    /// Whether it adds the steps of a rolling restart.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_rolling_restart(&self) -> bool {
+        is_rolling_restart(self.actions())
+    }
+
     /// The actions that it adds.
     #[must_use]
     pub fn actions(&self) -> &[Arc<Action>] {

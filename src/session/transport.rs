@@ -43,7 +43,10 @@ impl Session {
             let is_edit = self.actions().last().is_some_and(|action| action.is_edit);
             let first = self.timeline.baseline(self.actions().len());
             self.move_to(match is_edit {
-                true => self.settled_after(self.rolling_restart_of(first).map_or(first, |actions| actions.start)),
+                true => self.settled_after(
+                    self.rolling_restart_of(first)
+                        .map_or(first, |actions| actions.start),
+                ),
                 false => Position::default(),
             });
         }
@@ -158,7 +161,8 @@ impl Session {
     #[doc(hidden)]
     pub fn seek_position(&mut self, position: Position) {
         let time = |stop: usize| self.timeline.stops.get(stop).map(|stop| stop.at);
-        let times = time(position.stop).map(|at| at..=time(position.stop + 1).unwrap_or(self.end()));
+        let times =
+            time(position.stop).map(|at| at..=time(position.stop + 1).unwrap_or(self.end()));
         match times.is_some_and(|times| times.contains(&position.now)) {
             true => self.seek(position),
             false => self.seek_time(position.now),
@@ -219,7 +223,9 @@ impl Session {
             }
             Destination::Play(action) => {
                 self.move_to(self.start_of(action));
-                let end = self.rolling_restart_of(action).map_or(action + 1, |actions| actions.end);
+                let end = self
+                    .rolling_restart_of(action)
+                    .map_or(action + 1, |actions| actions.end);
                 self.play_until(self.settled_after(end), true);
             }
         }

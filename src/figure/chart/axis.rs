@@ -29,21 +29,36 @@ pub(super) struct Axis {
 impl Axis {
     pub(super) fn new(start: Millis, end: Millis, left: i32, width: i32) -> Self {
         let (end, width) = (end.max(start + 1), width.max(1));
-        Self { start, end, left, width, points: vec![(start, left), (end, left + width)], is_shared: false }
+        Self {
+            start,
+            end,
+            left,
+            width,
+            points: vec![(start, left), (end, left + width)],
+            is_shared: false,
+        }
     }
 
     pub(super) fn of_timeline(timeline: &Timeline) -> Self {
         let points = timeline.points();
         let end = points.last().map_or(0, |(at, _)| *at);
-        Self { points, is_shared: true, ..Self::new(0, end, timeline.left, timeline.right - timeline.left) }
+        Self {
+            points,
+            is_shared: true,
+            ..Self::new(0, end, timeline.left, timeline.right - timeline.left)
+        }
     }
 
     /// Where a time is. Of an instant with several phases, it is the start of the last.
     pub(super) fn x(&self, time: Millis) -> i32 {
-        let (earlier, later) = self.points.split_at(self.points.partition_point(|(at, _)| *at <= time));
+        let (earlier, later) = self
+            .points
+            .split_at(self.points.partition_point(|(at, _)| *at <= time));
         match (earlier, later.first()) {
             ([.., (at, x), _], _) if *at == time => *x,
-            ([.., (at, x)], Some((next_at, next_x))) => x + scaled(time - at, next_at - at, next_x - x),
+            ([.., (at, x)], Some((next_at, next_x))) => {
+                x + scaled(time - at, next_at - at, next_x - x)
+            }
             ([.., (_, x)], None) => *x,
             ([], _) => self.left,
         }

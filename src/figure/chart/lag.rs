@@ -51,9 +51,13 @@ pub(super) fn draw(
             .at(area.x - 6, area.y + 9),
     );
     figure.add(
-        Text::new(frame.say(if area.x < 70 { keys::PLACEMENT_PEAK } else { keys::FIGURE_PEAK_LAG }))
-            .dim()
-            .right()
-            .at(area.x - 6, area.y + 25),
+        Text::new(frame.say(if area.x < 70 {
+            keys::PLACEMENT_PEAK
+        } else {
+            keys::FIGURE_PEAK_LAG
+        }))
+        .dim()
+        .right()
+        .at(area.x - 6, area.y + 25),
     );
 }

@@ -118,15 +118,15 @@ pub fn draw_on(timeline: &Timeline, frame: Frame, tracks: &[Track], workload: Wo
 #[doc(hidden)]
 #[must_use]
 pub fn margins(frame: Frame, tracks: &[Track]) -> (i32, i32) {
-        let left = if has_column(frame, tracks) {
-            SUMMARY_WIDTH
-        } else {
-            0
-        } + if frame.width > 600 {
-            rows::label_width(tracks).clamp(84, frame.width / 5)
-        } else {
-            44
-        };
+    let left = if has_column(frame, tracks) {
+        SUMMARY_WIDTH
+    } else {
+        0
+    } + if frame.width > 600 {
+        rows::label_width(tracks).clamp(84, frame.width / 5)
+    } else {
+        44
+    };
     (left, 14)
 }
 
@@ -267,7 +267,10 @@ impl Chart {
             (shows(keys::FIGURE_SKIPPED) && !is_observed).then(|| keys::FIGURE_WHY_SKIPPED.into()),
             (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
                 .then(|| keys::FIGURE_WHY_REPEATED.into()),
-            tracks.iter().any(|track| has_instant_gap(&track.ownership)).then(|| keys::FIGURE_INSTANT_GAP.into()),
+            tracks
+                .iter()
+                .any(|track| has_instant_gap(&track.ownership))
+                .then(|| keys::FIGURE_INSTANT_GAP.into()),
             is_truncated.then(|| keys::FIGURE_TRUNCATED.into()),
         ];
         let notes: Vec<_> = notes
@@ -298,7 +301,11 @@ impl Chart {
     #[must_use]
     pub fn playhead_at(&self, frame: Frame, now: Millis, x: i32) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        for (plot, track) in self.plots.iter().filter(|(plot, _)| now < self.axis.end || x < plot.right()) {
+        for (plot, track) in self
+            .plots
+            .iter()
+            .filter(|(plot, _)| now < self.axis.end || x < plot.right())
+        {
             let later = Area::new(x, plot.y, plot.right() - x, plot.height);
             figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).translucent());
             figure.add(

@@ -134,8 +134,16 @@ pub(super) fn draw(
         for at in ownership.revocations(row) {
             let _ = write!(revocations, "M{} {y}h1v{each}h-1z", axis.x(at) - 1);
             // The phases of a rebalance that takes no time have a width on the timeline.
-            let gap = Area::new(axis.first_x(at), y, axis.x(at) - axis.first_x(at), each - i32::from(each > 5));
-            on_top.extend((gap.width > 0).then(|| Mark::Unconsumed.paint(Shape::rect(gap, 0)).class("instant")));
+            let gap = Area::new(
+                axis.first_x(at),
+                y,
+                axis.x(at) - axis.first_x(at),
+                each - i32::from(each > 5),
+            );
+            on_top.extend(
+                (gap.width > 0)
+                    .then(|| Mark::Unconsumed.paint(Shape::rect(gap, 0)).class("instant")),
+            );
         }
         let mut named = None;
         for Interval {

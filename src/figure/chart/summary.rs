@@ -80,7 +80,10 @@ impl Track {
     #[doc(hidden)]
     #[must_use]
     pub fn with_repeats_only(mut self) -> Self {
-        self.measures.retain(|measure| measure.kind != keys::FIGURE_SKIPPED && (measure.kind != keys::FIGURE_REPEATED || measure.value > 0));
+        self.measures.retain(|measure| {
+            measure.kind != keys::FIGURE_SKIPPED
+                && (measure.kind != keys::FIGURE_REPEATED || measure.value > 0)
+        });
         self
     }
 }
@@ -138,7 +141,10 @@ pub(super) fn line(
     figure
         .parts
         .extend(link(track, index, frame.width - PADDING, top + 4));
-    let totals = Text::new(frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", labels(frame, track)))).dim();
+    let totals = Text::new(
+        frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", labels(frame, track))),
+    )
+    .dim();
     let (x, y) = match title.safe_width() + PADDING + totals.width() <= width && !track.has_link {
         true => (2 * PADDING + title.safe_width(), top + 17),
         false => (PADDING, top + 40),

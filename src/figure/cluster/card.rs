@@ -33,7 +33,8 @@ impl Card {
         let has_names = context.options.density == Density::Chips;
         let card = |index: Option<usize>| {
             let broker = index.and_then(|index| context.brokers().nth(index));
-            let notes = index.and_then(|index| scene.brokers.get(index))
+            let notes = index
+                .and_then(|index| scene.brokers.get(index))
                 .map(|broker| notes(context, layout, broker))
                 .unwrap_or_default()
                 .into_iter();
@@ -83,7 +84,9 @@ impl Card {
             .broker
             .and_then(|index| Some((index, context.brokers().nth(index)?)));
         let mut card = match broker {
-            Some((index, broker)) if index >= context.scene.brokers.len() => removed_header(context, area, broker),
+            Some((index, broker)) if index >= context.scene.brokers.len() => {
+                removed_header(context, area, broker)
+            }
             Some((index, broker)) => layout.header.draw(context, area, index, broker),
             None => unplaced_header(context, area),
         };
@@ -119,10 +122,22 @@ fn removed_header(context: &Context<'_>, area: Area, broker: &SceneBroker) -> Fi
     let status = context.frame.say(keys::FIGURE_REMOVED);
     let (x, width) = (area.x + PADDING, area.width - 2 * PADDING);
     let mut card = Figure::new(Subject::Picture, area);
-    card.add(Shape::rect(area, 10).stroke(Colour::OUTLINE, 1).dashes(2, 4));
+    card.add(
+        Shape::rect(area, 10)
+            .stroke(Colour::OUTLINE, 1)
+            .dashes(2, 4),
+    );
     let name = Text::name(&broker.id).size(14).bold().colour(Colour::FAINT);
-    card.add(name.fit_among(width, context.broker_ids()).at(x, area.y + 15));
-    card.add(Text::new(&status).colour(Colour::FAINT).wrap(width, 1).at(x, area.y + 32));
+    card.add(
+        name.fit_among(width, context.broker_ids())
+            .at(x, area.y + 15),
+    );
+    card.add(
+        Text::new(&status)
+            .colour(Colour::FAINT)
+            .wrap(width, 1)
+            .at(x, area.y + 32),
+    );
     Figure {
         description: format!("{}, {status}", shown(&broker.id)),
         ..card
@@ -172,9 +187,7 @@ fn notes(context: &Context<'_>, layout: &Layout, broker: &SceneBroker) -> Vec<Te
         let placements = count(keys::FIGURE_PLACEMENTS, broker.pinned)
             .with("hashed", u64_of(broker.groups.len() - broker.pinned));
         let resident = cluster.resident(&broker.id).len() + context.sweeps_of(broker).0.len();
-        notes.push(text(
-            placements.with("resident", u64_of(resident)),
-        ));
+        notes.push(text(placements.with("resident", u64_of(resident))));
     }
     // Above the volume, the lane has the exchanges.
     let exchanges = super::exchange::of(context, broker).filter(|_| !layout.is_aligned);

@@ -73,7 +73,9 @@ impl CellBlock {
             })
         };
         let groups = broker.map_or(&scene.unplaced, |broker| &broker.groups);
-        let (unswept, swept) = broker.map(|broker| context.sweeps_of(broker)).unwrap_or_default();
+        let (unswept, swept) = broker
+            .map(|broker| context.sweeps_of(broker))
+            .unwrap_or_default();
         let counts = [say(keys::FIGURE_GROUP_COUNT, groups.len())]
             .into_iter()
             .chain(
@@ -83,10 +85,10 @@ impl CellBlock {
                     .flatten()
                     .map(Some),
             )
-            .chain([say(
-                keys::FIGURE_LOST,
-                broker.map_or(0, |broker| broker.lost),
-            ), say(keys::FIGURE_SWEPT_COUNT, swept.len())]);
+            .chain([
+                say(keys::FIGURE_LOST, broker.map_or(0, |broker| broker.lost)),
+                say(keys::FIGURE_SWEPT_COUNT, swept.len()),
+            ]);
         let mut own = Self::new(context, counts.flatten().collect(), groups, false, width);
         let is_here = |id: &str| {
             scene
@@ -223,7 +225,11 @@ impl CellBlock {
             return;
         }
         let area = Area::new(x, y + self.top(), self.width, self.cells_height());
-        card.shapes.extend(self.names.clone().map(|names| names.at(x, area.bottom() + 10)));
+        card.shapes.extend(
+            self.names
+                .clone()
+                .map(|names| names.at(x, area.bottom() + 10)),
+        );
         let mut part = Figure::new(Subject::Cells(self.cells.clone()), area);
         let mut first = 0;
         for (mark, count) in &self.runs {
@@ -267,7 +273,11 @@ impl CellBlock {
 
 /// As many names of a broker's new groups as two lines hold.
 fn moved_names(context: &Context<'_>, broker: &SceneBroker, width: i32) -> Option<Text> {
-    let moved = broker.groups.iter().take(broker.gained).filter(|index| context.is_shown(**index));
+    let moved = broker
+        .groups
+        .iter()
+        .take(broker.gained)
+        .filter(|index| context.is_shown(**index));
     let names = moved.filter_map(|index| Some(shown(&context.scene.groups.get(*index)?.id)));
     let names = Vec::from_iter(names.take(NAMES_MAX));
     let text = Text::new(names.join(", ")).colour(Colour::MOVE);

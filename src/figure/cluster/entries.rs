@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{natural_key, shown};
 use orrery_model::protocol::group::GroupState;
-use orrery_session::{ConsumerStatus, SceneBroker, SceneGroup};
+use orrery_session::{ConsumerStatus, PhaseKind, SceneBroker, SceneGroup};
 
 use super::Context;
 use crate::draw::{Area, Colour, Point, Shape, Text};
@@ -142,7 +142,11 @@ impl Entry {
             } else {
                 Colour::INK
             })
-            .fit(if room - reserved >= 24 { room - reserved } else { room });
+            .fit(if room - reserved >= 24 {
+                room - reserved
+            } else {
+                room
+            });
         let name_end = left + name.width();
         row.add(name.at(left, middle));
         let note = self.note(context, group, mark, right - name_end - 6);
@@ -205,16 +209,17 @@ impl Entry {
                 [naming(keys::FIGURE_STALE_TO), Some(Mark::Stale.label())],
                 Colour::WARNING,
             ),
-            (Role::Swept, _) =>
-            {
-                (
-                    [naming(keys::FIGURE_SWEPT_TO), plain(keys::FIGURE_SWEPT)],
-                    Colour::DIM,
-                )
-            }
-            (Role::Accepted | Role::Left, _) => {
-                ([naming(keys::FIGURE_TO), None], Colour::FAINT)
-            }
+            (Role::Swept, _) => (
+                [
+                    naming(keys::FIGURE_SWEPT_TO),
+                    match context.state.phase() {
+                        Some(PhaseKind::Sweep) => plain(keys::FIGURE_SWEPT),
+                        _ => naming(keys::FIGURE_TO).or(plain(keys::FIGURE_SWEPT)),
+                    },
+                ],
+                Colour::DIM,
+            ),
+            (Role::Accepted | Role::Left, _) => ([naming(keys::FIGURE_TO), None], Colour::FAINT),
             _ if !group.pinned && context.state.removed_pins().any(|id| *id == group.id) => (
                 [
                     naming(keys::FIGURE_LOST_PIN_FROM),

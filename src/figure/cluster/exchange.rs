@@ -90,16 +90,18 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
 pub(super) fn noticed<'a>(context: &Context<'a>) -> Option<(&'a str, Health)> {
     let file = context.state.file()?;
     let mut brokers = context.scene.brokers.iter();
-    Some(match brokers.find(|other| file.health(&other.id) != Some(other.health)) {
-        Some(other) => (&*other.id, other.health),
-        None => {
-            let mut listed = file.brokers().ids().iter();
-            (
-                &**listed.find(|id| context.scene.broker(id).is_none())?,
-                Health::Dead,
-            )
-        }
-    })
+    Some(
+        match brokers.find(|other| file.health(&other.id) != Some(other.health)) {
+            Some(other) => (&*other.id, other.health),
+            None => {
+                let mut listed = file.brokers().ids().iter();
+                (
+                    &**listed.find(|id| context.scene.broker(id).is_none())?,
+                    Health::Dead,
+                )
+            }
+        },
+    )
 }
 
 /// What it has last done with the offsets file of the group whose route is drawn.

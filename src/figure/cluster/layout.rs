@@ -117,7 +117,14 @@ impl Layout {
         }
         // Figures side by side line up.
         let has_two_rows = !context.state.is_kafka() || context.options.caption.is_some();
-        self.panel_bottom = self.route.bottom + SLOT_HEIGHT + 6 + if has_two_rows { SETS_GAP + SLOT_HEIGHT } else { 0 };
+        self.panel_bottom = self.route.bottom
+            + SLOT_HEIGHT
+            + 6
+            + if has_two_rows {
+                SETS_GAP + SLOT_HEIGHT
+            } else {
+                0
+            };
         self.slots = self.slot_areas(context);
     }
 
@@ -125,19 +132,45 @@ impl Layout {
     fn slot_areas(&self, context: &Context<'_>) -> Vec<Area> {
         let (width, brokers) = (context.frame.width, &context.scene.brokers);
         let has_button = context.options.has_controls && !context.state.is_secondary;
-        let (left, right) = (self.set_names_width, width - 8 - if has_button { ADD_WIDTH } else { 0 });
-        let count = px(if self.is_aligned { self.order.len() } else { brokers.len() }).max(1);
-        let longest = brokers.iter().map(|broker| Text::name(&broker.id).bold().safe_width()).max();
+        let (left, right) = (
+            self.set_names_width,
+            width - 8 - if has_button { ADD_WIDTH } else { 0 },
+        );
+        let count = px(if self.is_aligned {
+            self.order.len()
+        } else {
+            brokers.len()
+        })
+        .max(1);
+        let longest = brokers
+            .iter()
+            .map(|broker| Text::name(&broker.id).bold().safe_width())
+            .max();
         let size = ((right - left) / count - 4).min(longest.unwrap_or_default() + 100);
-        let margin = if self.is_aligned { self.card_width / 2 } else { 0 };
-        let half = if self.is_aligned { size / 2 } else { (right - left) / count / 2 };
+        let margin = if self.is_aligned {
+            self.card_width / 2
+        } else {
+            0
+        };
+        let half = if self.is_aligned {
+            size / 2
+        } else {
+            (right - left) / count / 2
+        };
         let (first, last) = (margin.max(left + half), (width - margin).min(right - half));
         let area = |index| {
-            let column = self.order.iter().position(|own| *own == index).filter(|_| self.is_aligned);
+            let column = self
+                .order
+                .iter()
+                .position(|own| *own == index)
+                .filter(|_| self.is_aligned);
             let centre = first + px(column.unwrap_or(index)) * (last - first) / (count - 1).max(1);
             Area::new(centre - size / 2, self.route.bottom, size, SLOT_HEIGHT)
         };
-        (0..brokers.len()).map(area).filter(|_| size >= 20).collect()
+        (0..brokers.len())
+            .map(area)
+            .filter(|_| size >= 20)
+            .collect()
     }
 
     /// Makes each row of cards as tall as its fullest needs.
@@ -148,13 +181,28 @@ impl Layout {
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
             self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
         }
-        let least = if self.is_aligned { context.options.content_height } else { 0 };
+        let least = if self.is_aligned {
+            context.options.content_height
+        } else {
+            0
+        };
         for row in self.order.clone().chunks(self.columns) {
             let contents = row.iter().filter_map(|index| cards.get(*index));
-            let height = self.header.height() + contents.map(|card| card.content_height(self)).fold(least, i32::max);
+            let height = self.header.height()
+                + contents
+                    .map(|card| card.content_height(self))
+                    .fold(least, i32::max);
             for (column, index) in row.iter().enumerate() {
-                let area = Area::new(px(column) * (self.card_width + self.gap), y, self.card_width, height);
-                self.cards.get_mut(*index).into_iter().for_each(|own| *own = area);
+                let area = Area::new(
+                    px(column) * (self.card_width + self.gap),
+                    y,
+                    self.card_width,
+                    height,
+                );
+                self.cards
+                    .get_mut(*index)
+                    .into_iter()
+                    .for_each(|own| *own = area);
             }
             y += height + 8;
         }
@@ -173,7 +221,9 @@ impl Layout {
     /// Whether an arrow fits between two cards.
     pub(super) fn are_neighbours(&self, one: usize, other: usize) -> bool {
         let column = |index| self.order.iter().position(|own| *own == index);
-        let is_next = column(one).zip(column(other)).is_some_and(|(one, other)| one.abs_diff(other) == 1);
+        let is_next = column(one)
+            .zip(column(other))
+            .is_some_and(|(one, other)| one.abs_diff(other) == 1);
         self.is_aligned && self.gap >= 28 && is_next
     }
 }

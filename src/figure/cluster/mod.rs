@@ -240,7 +240,12 @@ impl<'a> Context<'a> {
 
     /// The groups that a broker has swept, divided into those that are still drawn in memory and the others.
     fn sweeps_of(&self, broker: &SceneBroker) -> (Vec<usize>, Vec<usize>) {
-        let is_unswept = |index: &usize| self.scene.groups.get(*index).is_some_and(|group| self.unswept.contains(&*group.id));
+        let is_unswept = |index: &usize| {
+            self.scene
+                .groups
+                .get(*index)
+                .is_some_and(|group| self.unswept.contains(&*group.id))
+        };
         broker.swept.iter().copied().partition(is_unswept)
     }
 
@@ -264,9 +269,8 @@ impl<'a> Context<'a> {
     }
 
     fn description(&self) -> String {
-        let share = |broker: &SceneBroker| {
-            format!("{}: {}", shown(&broker.id), broker.groups.len())
-        };
+        let share =
+            |broker: &SceneBroker| format!("{}: {}", shown(&broker.id), broker.groups.len());
         let shares: Vec<_> = self.scene.brokers.iter().map(share).collect();
         self.frame.say(
             Message::new(keys::FIGURE_CLUSTER)

@@ -70,7 +70,10 @@ impl<'a> ClusterState<'a> {
     #[doc(hidden)]
     #[must_use]
     pub const fn secondary(self, is_secondary: bool) -> Self {
-        Self { is_secondary, ..self }
+        Self {
+            is_secondary,
+            ..self
+        }
     }
 
     /// The phase that the figure brings out.
@@ -83,17 +86,34 @@ impl<'a> ClusterState<'a> {
         let Some(sweep) = self.run.and_then(|run| run.imminent(PhaseKind::Sweep)) else {
             return BTreeSet::new();
         };
-        let events = self.recent.iter().rev().take_while(|event| event.at == sweep.at);
-        let drops = events.filter(|event| matches!(event.what, EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }));
+        let events = self
+            .recent
+            .iter()
+            .rev()
+            .take_while(|event| event.at == sweep.at);
+        let drops = events.filter(|event| {
+            matches!(
+                event.what,
+                EventKind::GroupLost { .. } | EventKind::GroupRelinquished { .. }
+            )
+        });
         drops.filter_map(|event| event.group.as_deref()).collect()
     }
 
     /// The brokers that the last action has removed.
     pub(super) fn removed_brokers(&self) -> Vec<SceneBroker> {
         let before = self.before().map(|before| before.cluster().all_brokers());
-        let removed = before.into_iter().flatten().filter(|id| self.scene.broker(id).is_none());
+        let removed = before
+            .into_iter()
+            .flatten()
+            .filter(|id| self.scene.broker(id).is_none());
         let with_losses = |id: Arc<str>| SceneBroker {
-            lost: self.scene.groups.iter().filter(|group| group.moved_from.as_ref() == Some(&id)).count(),
+            lost: self
+                .scene
+                .groups
+                .iter()
+                .filter(|group| group.moved_from.as_ref() == Some(&id))
+                .count(),
             ..SceneBroker::new(id, false, false)
         };
         removed.map(with_losses).collect()
@@ -249,7 +269,9 @@ impl<'a> ClusterState<'a> {
     /// The broker set and the alive set of the assignment that routes clients.
     fn brokers(&self) -> Option<&'a Brokers> {
         Some(match self.source {
-            Source::Simulation(simulation, _) => simulation.system().kaas().ok()?.in_force()?.brokers(),
+            Source::Simulation(simulation, _) => {
+                simulation.system().kaas().ok()?.in_force()?.brokers()
+            }
             Source::Assignment(view) => view.brokers(),
         })
     }
@@ -267,7 +289,11 @@ impl<'a> ClusterState<'a> {
     pub(super) fn alive_index(&self, broker: &SceneBroker) -> Option<u32> {
         let brokers = self.brokers()?;
         let index = brokers.index_of(&broker.id)?;
-        brokers.alive().iter().position(|alive| *alive == index).map(u32_of)
+        brokers
+            .alive()
+            .iter()
+            .position(|alive| *alive == index)
+            .map(u32_of)
     }
 
     pub(super) fn consumers(&self, group: &str) -> &'a [ConsumerStatus] {

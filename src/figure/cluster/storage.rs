@@ -23,10 +23,19 @@ const ONE_ROW_WIDTH: i32 = 900;
 
 /// Returns its bottom.
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) -> i32 {
-    let top = layout.bottom() + if layout.is_aligned { layout.lane_height } else { 8 };
+    let top = layout.bottom()
+        + if layout.is_aligned {
+            layout.lane_height
+        } else {
+            8
+        };
     let has_two_rows = context.frame.width < ONE_ROW_WIDTH
         && matches!(context.state.system(), Some(System::Kaas(_)));
-    let height = if layout.is_compact && !context.state.is_kafka() { HEIGHT - 8 } else { HEIGHT };
+    let height = if layout.is_compact && !context.state.is_kafka() {
+        HEIGHT - 8
+    } else {
+        HEIGHT
+    };
     let area = Area::new(
         0,
         top,
@@ -43,8 +52,8 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         false => volume(context, layout, area, figure),
     }
     if let Some(travel) = travel::of(context, layout) {
- travel.draw(layout, figure);
-}
+        travel.draw(layout, figure);
+    }
     area.bottom()
 }
 
@@ -82,11 +91,25 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     } else {
         Colour::PIN
     };
-    let edit_width = if context.options.has_controls { EDIT_WIDTH } else { 0 };
+    let edit_width = if context.options.has_controls {
+        EDIT_WIDTH
+    } else {
+        0
+    };
     let text = Text::new(frame.say(assignment)).wrap(area.right() - x - 48 - edit_width, 1);
-    let file = Area::new(x, top, (text.safe_width() + 34 + edit_width).min(area.right() - x - 6), 28);
+    let file = Area::new(
+        x,
+        top,
+        (text.safe_width() + 34 + edit_width).min(area.right() - x - 6),
+        28,
+    );
     let edit = Area::new(file.right() - edit_width - 6, file.y + 2, edit_width, 24);
-    figure.parts.extend(context.options.has_controls.then(|| Figure::new(Subject::EditAssignment, edit)));
+    figure.parts.extend(
+        context
+            .options
+            .has_controls
+            .then(|| Figure::new(Subject::EditAssignment, edit)),
+    );
     let is_written = context.state.phase() == Some(PhaseKind::Write);
     figure.add(
         Shape::rect(file, 5)
@@ -161,7 +184,9 @@ fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: 
     for (broker, card) in brokers.filter(|(broker, _)| broker.health != Health::Dead) {
         let (top, bottom) = ((card.x + 20, card.bottom() + 1), (card.x + 20, area.y - 1));
         // The heartbeat's arrow says what the controller sees.
-        let exchange = exchange::of(context, broker).filter(|own| own.direction != Direction::None || travel::of(context, layout).is_none());
+        let exchange = exchange::of(context, broker).filter(|own| {
+            own.direction != Direction::None || travel::of(context, layout).is_none()
+        });
         let is_behind = broker.version != context.scene.file_version;
         match exchange
             .as_ref()
@@ -177,7 +202,10 @@ fn reads_and_writes(context: &Context<'_>, layout: &Layout, area: Area, figure: 
         }
         if let Some(exchange) = exchange {
             // Only the controller has a long label, and then the other brokers have none.
-            let room = if matches!(context.state.phase(), Some(PhaseKind::Action | PhaseKind::Load | PhaseKind::Rejoin)) {
+            let room = if matches!(
+                context.state.phase(),
+                Some(PhaseKind::Action | PhaseKind::Load | PhaseKind::Rejoin)
+            ) {
                 card.width
             } else {
                 area.width - card.x

@@ -19,15 +19,35 @@ pub(super) fn draw(track: &Track, rows: &Rows, figure: &mut Figure) {
             let Some((first, last)) = same.first().zip(same.last()) else {
                 continue;
             };
-            let start = |index: usize| states.get(index).map_or(track.end, |(_, (start, _))| *start);
+            let start = |index: usize| {
+                states
+                    .get(index)
+                    .map_or(track.end, |(_, (start, _))| *start)
+            };
             let (left, right) = (start(*first), start(last + 1));
-            let area = Area::new(left, rows.centre(row) - rows.each / 2 + 1, right - left, rows.each - 2);
+            let area = Area::new(
+                left,
+                rows.centre(row) - rows.each / 2 + 1,
+                right - left,
+                rows.each - 2,
+            );
             let ground = Shape::rect(area, 3);
-            figure.shapes.extend(health(*first).filter(|_| left < right).map(|health| match health {
-                Health::Alive => ground.fill(Colour::RAISED),
-                Health::Draining => ground.fill(Colour::WARNING_SOFT).stroke(Colour::WARNING, 1).dashes(2, 2),
-                Health::Dead => ground.pattern(Pattern::Dead).stroke(Colour::OUTLINE, 1).dashed().class("down"),
-            }));
+            figure
+                .shapes
+                .extend(health(*first).filter(|_| left < right).map(|health| {
+                    match health {
+                        Health::Alive => ground.fill(Colour::RAISED),
+                        Health::Draining => ground
+                            .fill(Colour::WARNING_SOFT)
+                            .stroke(Colour::WARNING, 1)
+                            .dashes(2, 2),
+                        Health::Dead => ground
+                            .pattern(Pattern::Dead)
+                            .stroke(Colour::OUTLINE, 1)
+                            .dashed()
+                            .class("down"),
+                    }
+                }));
         }
     }
 }

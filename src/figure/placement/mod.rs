@@ -11,8 +11,8 @@ mod strokes;
 
 use std::sync::Arc;
 
-use orrery_model::base::messages::grouped;
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::grouped;
 use orrery_session::{Placement, Session};
 
 use self::rows::Rows;
@@ -62,7 +62,10 @@ pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
 }
 
 fn count_width(placements: &[&Placement]) -> i32 {
-    let counts = placements.iter().flat_map(|placement| &placement.states).flat_map(|state| &state.counts);
+    let counts = placements
+        .iter()
+        .flat_map(|placement| &placement.states)
+        .flat_map(|state| &state.counts);
     let most = counts.copied().max().unwrap_or_default();
     (Text::new(grouped(u64_of(most))).bold().safe_width() + 6).max(COUNT_WIDTH)
 }
@@ -71,16 +74,26 @@ fn count_width(placements: &[&Placement]) -> i32 {
 #[must_use]
 pub fn height_range(placements: &[&Placement]) -> (i32, i32) {
     let height = |rows: usize, each: i32| {
-        let each = placements.iter().map(|placement| TITLE_HEIGHT + 6 + px(rows::count(placement).min(rows)) * each);
+        let each = placements
+            .iter()
+            .map(|placement| TITLE_HEIGHT + 6 + px(rows::count(placement).min(rows)) * each);
         each.sum::<i32>()
     };
-    (height(8, ROW_HEIGHT_MIN), height(usize::MAX, ROW_HEIGHT_MAX))
+    (
+        height(8, ROW_HEIGHT_MIN),
+        height(usize::MAX, ROW_HEIGHT_MAX),
+    )
 }
 
 impl Track {
     /// A run on a session's timeline.
     #[must_use]
-    pub fn new(title: Option<String>, placement: Arc<Placement>, session: &Session, timeline: &Timeline) -> Self {
+    pub fn new(
+        title: Option<String>,
+        placement: Arc<Placement>,
+        session: &Session,
+        timeline: &Timeline,
+    ) -> Self {
         let spans = timeline.spans(session, &placement.states);
         Self {
             title,
@@ -90,16 +103,35 @@ impl Track {
     }
 
     /// States without times.
-    pub(crate) const fn of_steps(placement: Arc<Placement>, spans: Vec<(i32, i32)>, end: i32) -> Self {
-        Self { title: None, placement, spans, end, preview: None, is_timed: false }
+    pub(crate) const fn of_steps(
+        placement: Arc<Placement>,
+        spans: Vec<(i32, i32)>,
+        end: i32,
+    ) -> Self {
+        Self {
+            title: None,
+            placement,
+            spans,
+            end,
+            preview: None,
+            is_timed: false,
+        }
     }
 
     /// The run of `edited`, in which the effect of the edit continues from the session's position in dashes.
     #[must_use]
-    pub fn with_preview(title: Option<String>, edited: Arc<Placement>, session: &Session, timeline: &Timeline) -> Self {
+    pub fn with_preview(
+        title: Option<String>,
+        edited: Arc<Placement>,
+        session: &Session,
+        timeline: &Timeline,
+    ) -> Self {
         let (action, start) = (session.actions_started(), timeline.x_of(session));
         let predicted = edited.states_of(action..action + 1);
-        let mut spans = timeline.spans(session, edited.states.get(..predicted.start).unwrap_or_default());
+        let mut spans = timeline.spans(
+            session,
+            edited.states.get(..predicted.start).unwrap_or_default(),
+        );
         let end = (start + timeline.right - timeline.end()).min(timeline.right);
         let pitch = (end - start) / (px(predicted.len()) + 1);
         let first = spans.len();
@@ -117,8 +149,17 @@ impl Track {
 
     /// Each drawn state's index, and where it lasts from the end of its change to the start of the next.
     fn periods(&self) -> impl Iterator<Item = (usize, i32, i32)> {
-        let next_starts = self.spans.iter().skip(1).map(|(start, _)| *start).chain([self.end]);
-        self.spans.iter().zip(next_starts).enumerate().map(|(index, ((_, end), next))| (index, *end, next))
+        let next_starts = self
+            .spans
+            .iter()
+            .skip(1)
+            .map(|(start, _)| *start)
+            .chain([self.end]);
+        self.spans
+            .iter()
+            .zip(next_starts)
+            .enumerate()
+            .map(|(index, ((_, end), next))| (index, *end, next))
     }
 
     /// The number of drawn states that are not predictions.
@@ -132,36 +173,72 @@ impl Track {
 pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<&str>) -> Chart {
     let each = frame.height / px(tracks.len()).max(1) - TITLE_HEIGHT - 6;
     let rows = Vec::from_iter(tracks.iter().map(|track| Rows::new(track, each)));
-    let peak = rows.iter().zip(tracks).map(|(rows, track)| rows.scale_peak(track)).max().unwrap_or_default();
-    let row_height = rows.iter().map(|rows| each / px(rows.len()).max(1)).min().unwrap_or_default();
+    let peak = rows
+        .iter()
+        .zip(tracks)
+        .map(|(rows, track)| rows.scale_peak(track))
+        .max()
+        .unwrap_or_default();
+    let row_height = rows
+        .iter()
+        .map(|rows| each / px(rows.len()).max(1))
+        .min()
+        .unwrap_or_default();
     let mut chart = Chart {
         figure: Figure::default(),
         plots: Vec::new(),
-        count_width: count_width(&Vec::from_iter(tracks.iter().map(|track| &*track.placement))),
+        count_width: count_width(&Vec::from_iter(
+            tracks.iter().map(|track| &*track.placement),
+        )),
     };
     let mut top = 0;
     for (mut rows, track) in rows.into_iter().zip(tracks) {
-        rows.place(top + TITLE_HEIGHT, row_height.clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX), peak);
-        let plot = Area::new(margins.0, top + TITLE_HEIGHT, frame.width - margins.0 - margins.1, rows.height());
+        rows.place(
+            top + TITLE_HEIGHT,
+            row_height.clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX),
+            peak,
+        );
+        let plot = Area::new(
+            margins.0,
+            top + TITLE_HEIGHT,
+            frame.width - margins.0 - margins.1,
+            rows.height(),
+        );
         let panel = Area::new(0, top, frame.width, plot.bottom() + 4 - top);
         let mut part = Figure::new(Subject::Picture, panel);
         part.add(Shape::panel(panel));
         lanes::draw(track, &rows, &mut part);
-        let traced = traced.and_then(|id| track.placement.groups.binary_search_by(|own| (**own).cmp(id)).ok());
+        let traced = traced.and_then(|id| {
+            track
+                .placement
+                .groups
+                .binary_search_by(|own| (**own).cmp(id))
+                .ok()
+        });
         let mut strokes = Strokes::new(track);
         match rows.line_pitch() {
             Some(pitch) => lines::draw(track, &rows, pitch, traced, &mut strokes),
             None => bands::draw(track, &rows, traced, &mut strokes),
         }
         part.shapes.extend(strokes.shapes(rows.line_pitch()));
-        labels::draw(frame, track, &rows, (plot, chart.count_width), traced, &mut part);
+        labels::draw(
+            frame,
+            track,
+            &rows,
+            (plot, chart.count_width),
+            traced,
+            &mut part,
+        );
         chart.figure.description += &part.description;
         chart.figure.parts.push(part);
         chart.plots.push((plot, rows, track.clone()));
         top = panel.bottom() + 2;
     }
     chart.figure.area = Area::new(0, 0, frame.width, top - 2);
-    let plots = chart.plots.iter().map(|(plot, ..)| Figure::new(Subject::Track, *plot));
+    let plots = chart
+        .plots
+        .iter()
+        .map(|(plot, ..)| Figure::new(Subject::Track, *plot));
     chart.figure.parts.extend(plots);
     chart
 }
@@ -174,14 +251,28 @@ impl Chart {
         for ((plot, rows, track), position) in self.plots.iter().zip(positions) {
             if x < track.end {
                 let later = Area::new(x, plot.y, track.end - x, plot.height);
-                figure.shapes.extend(track.preview.is_none().then(|| Shape::rect(later, 0).fill(Colour::SURFACE).translucent()));
-                figure.add(Line::straight((x, plot.y - 2), (x, plot.bottom() + 4)).style(Colour::ACCENT, 2).shape());
+                figure.shapes.extend(
+                    track
+                        .preview
+                        .is_none()
+                        .then(|| Shape::rect(later, 0).fill(Colour::SURFACE).translucent()),
+                );
+                figure.add(
+                    Line::straight((x, plot.y - 2), (x, plot.bottom() + 4))
+                        .style(Colour::ACCENT, 2)
+                        .shape(),
+                );
             }
             let state = track.placement.state_at(*position);
-            if let Some(state) = state.filter(|_| labels::has_now(self.figure.area.width, *plot, self.count_width)) {
+            if let Some(state) =
+                state.filter(|_| labels::has_now(self.figure.area.width, *plot, self.count_width))
+            {
                 for row in 0..rows.len() {
                     let text = Text::new(grouped(u64_of(rows.count(state, row)))).right();
-                    figure.add(text.at(plot.right() + self.count_width, rows.centre(row)).class("now"));
+                    figure.add(
+                        text.at(plot.right() + self.count_width, rows.centre(row))
+                            .class("now"),
+                    );
                 }
             }
         }
@@ -190,7 +281,12 @@ impl Chart {
 }
 
 /// The chart of what has happened up to a session's position, above its timeline, for a slide or a file.
-pub(crate) fn history(frame: Frame, session: &Session, title: Option<String>, traced: Option<&str>) -> [Figure; 2] {
+pub(crate) fn history(
+    frame: Frame,
+    session: &Session,
+    title: Option<String>,
+    traced: Option<&str>,
+) -> [Figure; 2] {
     let run = session.primary();
     let placement = Arc::new(run.placement().until(run.position(), session.now()));
     let margins = margins(frame, &[&placement]);
@@ -203,7 +299,10 @@ pub(crate) fn history(frame: Frame, session: &Session, title: Option<String>, tr
     let x = timeline.x_of(session);
     let mut track = Track::new(title, placement, session, &timeline);
     track.end = track.spans.last().map_or(x, |(_, end)| x.max(*end));
-    let frame = Frame { height: frame.height - timeline::height(session.runs().len()), ..frame };
+    let frame = Frame {
+        height: frame.height - timeline::height(session.runs().len()),
+        ..frame
+    };
     let mut chart = draw(frame, margins, &[track], traced);
     let playhead = chart.playhead(x, &[run.position()]);
     chart.figure.parts.push(playhead);

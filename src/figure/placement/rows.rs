@@ -43,7 +43,10 @@ impl Rows {
     /// If the lanes need more than `height`, the brokers that change least share the last row.
     pub(super) fn new(track: &Track, height: i32) -> Self {
         let placement = &*track.placement;
-        let (mut own, most) = (used(placement, track.spans.len()), slots(height, ROW_HEIGHT_MIN).max(3));
+        let (mut own, most) = (
+            used(placement, track.spans.len()),
+            slots(height, ROW_HEIGHT_MIN).max(3),
+        );
         let mut others = Vec::new();
         if own.len() > most {
             own.sort_by_cached_key(|lane| Reverse(significance(placement, *lane)));
@@ -52,7 +55,12 @@ impl Rows {
         }
         let mut lanes = Vec::from_iter(own.into_iter().map(|lane| vec![lane]));
         lanes.extend((!others.is_empty()).then_some(others));
-        let row_of = |lane| lanes.iter().position(|own| own.contains(&lane)).unwrap_or_default();
+        let row_of = |lane| {
+            lanes
+                .iter()
+                .position(|own| own.contains(&lane))
+                .unwrap_or_default()
+        };
         Self {
             rows: (0..=placement.unplaced_lane()).map(row_of).collect(),
             lanes,
@@ -106,7 +114,10 @@ impl Rows {
     /// The most groups that a row has in the first states.
     pub(super) fn peak_of(&self, track: &Track, row: usize, states: usize) -> usize {
         let states = track.placement.states.iter().take(states);
-        states.map(|state| self.count(state, row)).max().unwrap_or_default()
+        states
+            .map(|state| self.count(state, row))
+            .max()
+            .unwrap_or_default()
     }
 
     /// The peak that decides the scale.
@@ -132,6 +143,8 @@ fn significance(placement: &Placement, lane: usize) -> (bool, bool, usize) {
     let pairs = || placement.states.iter().zip(placement.states.iter().skip(1));
     let is_down = placement.states.iter().any(|state| !state.is_serving(lane));
     let changes = is_down || pairs().any(|(one, next)| one.health_of(lane) != next.health_of(lane));
-    let moved = pairs().map(|(one, next)| one.count(lane).abs_diff(next.count(lane))).sum();
+    let moved = pairs()
+        .map(|(one, next)| one.count(lane).abs_diff(next.count(lane)))
+        .sum();
     (lane == placement.unplaced_lane(), changes, moved)
 }

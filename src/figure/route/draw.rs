@@ -185,9 +185,15 @@ impl Route {
                 "route-before",
             );
         }
-        if let Some((stage, x)) = hashed.and_then(|(stage, broker, _)| Some((*stage, centre_of(broker)?))) {
+        if let Some((stage, x)) =
+            hashed.and_then(|(stage, broker, _)| Some((*stage, centre_of(broker)?)))
+        {
             let (colour, is_overridden) = self.hash_style();
-            let class = if is_overridden { "route-overridden" } else { "route-hash" };
+            let class = if is_overridden {
+                "route-overridden"
+            } else {
+                "route-hash"
+            };
             draw(from_stage(stage, 1, x), colour, self.is_pinned, class);
         }
         if let Some(x) = find(&self.coordinator).filter(|_| self.is_pinned) {

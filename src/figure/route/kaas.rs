@@ -46,12 +46,23 @@ impl Route {
                 _ => false,
             });
         let is_recorded = is_by_controller && now.owner.agrees();
-        let is_minted = |event: &Event| matches!(event.what, EventKind::EntryMinted { .. }) && event.group.as_deref() == Some(group);
+        let is_minted = |event: &Event| {
+            matches!(event.what, EventKind::EntryMinted { .. })
+                && event.group.as_deref() == Some(group)
+        };
         let is_pinned = now.pin.is_some() && !is_recorded;
         let pin = match is_recorded {
             true => recorded_pin(old.and_then(|old| old.pin)),
-            false if let Some(broker) = now.pin.filter(|_| is_by_controller && recent.iter().any(is_minted)) => {
-                Stage::new(keys::FIGURE_OVERRIDE_TITLE, naming(keys::FIGURE_PINNED_EARLIER, broker), Colour::PIN)
+            false
+                if let Some(broker) = now
+                    .pin
+                    .filter(|_| is_by_controller && recent.iter().any(is_minted)) =>
+            {
+                Stage::new(
+                    keys::FIGURE_OVERRIDE_TITLE,
+                    naming(keys::FIGURE_PINNED_EARLIER, broker),
+                    Colour::PIN,
+                )
             }
             false => now.pin_stage(old, moved.is_some()),
         };
@@ -204,7 +215,11 @@ impl<'v> Lookup<'v> {
             Health::Draining => !(is_up && is_draining),
             Health::Alive => !is_up || is_draining,
         });
-        let key = if is_only_listed { keys::FIGURE_LISTED_TITLE } else { keys::FIGURE_FALLBACK_TITLE };
+        let key = if is_only_listed {
+            keys::FIGURE_LISTED_TITLE
+        } else {
+            keys::FIGURE_FALLBACK_TITLE
+        };
         let title = naming(key, broker).with("health", health.as_str());
         (before.is_some() || self.fallback().is_some()).then(|| Stage {
             before,

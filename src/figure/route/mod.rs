@@ -93,7 +93,13 @@ impl Route {
                 match cluster.in_force() {
                     Some(view) => {
                         let process = |id: &str| cluster.process(id);
-                        Self::of_assignment(view, before.map(|view| &**view), group, recent, &process)
+                        Self::of_assignment(
+                            view,
+                            before.map(|view| &**view),
+                            group,
+                            recent,
+                            &process,
+                        )
                     }
                     None => {
                         let stage = Stage::new(
@@ -121,7 +127,9 @@ impl Route {
     pub(super) fn hash_style(&self) -> (Colour, bool) {
         let fallback = self.fallback().map(|(_, fallback)| fallback);
         match self.is_pinned {
-            true if fallback.is_none() || fallback != self.coordinator.as_ref() => (Colour::WARNING, true),
+            true if fallback.is_none() || fallback != self.coordinator.as_ref() => {
+                (Colour::WARNING, true)
+            }
             true => (Colour::OUTLINE, false),
             false => (Colour::ACCENT, false),
         }

@@ -28,13 +28,19 @@ impl Faults {
     pub fn check(&mut self, rule: &'static str, holds: bool, details: impl std::fmt::Debug) {
         if !holds {
             let place = &self.place;
-            self.found.entry(rule).or_insert_with(|| format!("{place}: {details:?}").replace("\"\", ", ""));
+            self.found
+                .entry(rule)
+                .or_insert_with(|| format!("{place}: {details:?}").replace("\"\", ", ""));
         }
     }
 
     pub fn check_lettering(&mut self, figure: &Figure) {
         let found = collisions(figure);
-        self.check("no text overlaps or leaves the figure", found.is_empty(), (figure.area.width, found));
+        self.check(
+            "no text overlaps or leaves the figure",
+            found.is_empty(),
+            (figure.area.width, found),
+        );
         for text in texts(figure) {
             self.check("no text is internal", !is_internal(&text), &text);
         }
@@ -42,7 +48,9 @@ impl Faults {
 }
 
 fn is_internal(text: &str) -> bool {
-    ["{", "figure-", "phase-", "flavor", "Some("].iter().any(|part| text.contains(part))
+    ["{", "figure-", "phase-", "flavor", "Some("]
+        .iter()
+        .any(|part| text.contains(part))
 }
 
 /// The number before these words.
@@ -81,7 +89,11 @@ fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
 }
 
 /// No text is cut at this width.
-pub const WIDE: Frame = Frame { width: 6000, height: 900, locale: Locale::English };
+pub const WIDE: Frame = Frame {
+    width: 6000,
+    height: 900,
+    locale: Locale::English,
+};
 
 fn drawn(run: &Run, frame: Frame) -> Figure {
     let options = ClusterOptions {
@@ -107,44 +119,94 @@ fn cards(faults: &mut Faults, run: &Run, truth: &Truth, figure: &Figure) {
                 _ => {}
             }
         }
-        let is_own = |group: &usize| state.coordinators.get(&scene.groups[*group].id) == Some(&Some(broker.clone()));
+        let is_own = |group: &usize| {
+            state.coordinators.get(&scene.groups[*group].id) == Some(&Some(broker.clone()))
+        };
         let is_exact = drawn.len() == state.count_on(broker) && drawn.iter().all(is_own);
         faults.check("a card has its broker's groups", is_exact, (broker, &texts));
-        let stale = texts.iter().filter(|text| text.starts_with("in memory, to")).count()
-            + texts.iter().filter_map(|text| number_before(text, " stale cop")).sum::<usize>();
+        let stale = texts
+            .iter()
+            .filter(|text| text.starts_with("in memory, to"))
+            .count()
+            + texts
+                .iter()
+                .filter_map(|text| number_before(text, " stale cop"))
+                .sum::<usize>();
         let note = texts.iter().find(|text| text.contains(" by hash, "));
         if let Some(resident) = note.and_then(|text| number_before(text, " in memory")) {
             let kaas = run.simulation().system().kaas().unwrap();
             let memory = kaas.resident(broker);
-            let own = memory.iter().filter(|id| kaas.coordinator(id) == Some(&**broker)).count();
-            faults.check("a card counts the copies that it shows", resident >= own + stale, (broker, &texts));
+            let own = memory
+                .iter()
+                .filter(|id| kaas.coordinator(id) == Some(&**broker))
+                .count();
+            faults.check(
+                "a card counts the copies that it shows",
+                resident >= own + stale,
+                (broker, &texts),
+            );
             let is_swept = run.imminent(PhaseKind::Sweep).is_none();
-            faults.check("a card counts its broker's memory", !is_swept || resident == memory.len(), (broker, &texts));
+            faults.check(
+                "a card counts its broker's memory",
+                !is_swept || resident == memory.len(),
+                (broker, &texts),
+            );
         }
     }
     let trails = count(figure, "trail");
-    faults.check("all moves have a trail, or none", trails == 0 || trails == scene.moved, (trails, scene.moved));
-    if run.phase().is_some_and(|phase| phase.kind == PhaseKind::Sweep) {
+    faults.check(
+        "all moves have a trail, or none",
+        trails == 0 || trails == scene.moved,
+        (trails, scene.moved),
+    );
+    if run
+        .phase()
+        .is_some_and(|phase| phase.kind == PhaseKind::Sweep)
+    {
         let is_shown = texts(figure).iter().any(|text| text.contains("swept"));
         faults.check("the sweep is drawn", is_shown, texts(figure));
     }
     let before = run.before().cluster().all_brokers();
     for gone in before.iter().filter(|id| scene.broker(id).is_none()) {
-        faults.check("a removed broker stays", texts(figure).contains(&gone.to_string()), gone);
+        faults.check(
+            "a removed broker stays",
+            texts(figure).contains(&gone.to_string()),
+            gone,
+        );
     }
 }
 
 fn route(faults: &mut Faults, session: &Session, run: &Run, figure: &Figure) {
     let (texts, live) = (texts(figure), run.simulation().cluster().live_brokers());
     for broker in &live {
-        faults.check("a running broker is not called dead", !texts.contains(&format!("{broker} is dead")), broker);
+        faults.check(
+            "a running broker is not called dead",
+            !texts.contains(&format!("{broker} is dead")),
+            broker,
+        );
     }
-    let only_scales = session.actions().iter().all(|action| action.is_setup() || matches!(action.kind, ActionKind::AddBrokers(_)));
-    faults.check("a scale-out moves groups by the divisor", !(only_scales && texts.contains(&"The pin changed".to_owned())), &texts);
-    if let Some((_, result)) = texts.iter().rev().find_map(|text| text.strip_prefix("Fallback: ")?.split_once(" = ")) {
+    let only_scales = session
+        .actions()
+        .iter()
+        .all(|action| action.is_setup() || matches!(action.kind, ActionKind::AddBrokers(_)));
+    faults.check(
+        "a scale-out moves groups by the divisor",
+        !(only_scales && texts.contains(&"The pin changed".to_owned())),
+        &texts,
+    );
+    if let Some((_, result)) = texts
+        .iter()
+        .rev()
+        .find_map(|text| text.strip_prefix("Fallback: ")?.split_once(" = "))
+    {
         let (index, broker) = result.split_once(", ").unwrap();
-        let is_past = texts.iter().any(|text| text.contains(" has slot ")) && count(figure, "route-fallback") == 0;
-        faults.check("the fallback's index is in the alive set", is_past || texts.contains(&format!("alive[{index}]: {broker}")), &texts);
+        let is_past = texts.iter().any(|text| text.contains(" has slot "))
+            && count(figure, "route-fallback") == 0;
+        faults.check(
+            "the fallback's index is in the alive set",
+            is_past || texts.contains(&format!("alive[{index}]: {broker}")),
+            &texts,
+        );
     }
 }
 
@@ -154,17 +216,33 @@ fn phase_names(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth,
     for (index, phase) in phases.filter(|(_, phase)| phase.flavor == Some(run.flavor())) {
         let title = session.phase_title(phase).unwrap().text();
         let caption = phase.explanation().unwrap().text();
-        faults.check("no text is internal", !is_internal(&title) && !is_internal(&caption), (&title, &caption));
+        faults.check(
+            "no text is internal",
+            !is_internal(&title) && !is_internal(&caption),
+            (&title, &caption),
+        );
         let is_later = Some(index) > session.phase_index();
-        faults.check("offsets are loaded in one phase", !(is_loaded && is_later && title.contains("ffsets are loaded")), &title);
+        faults.check(
+            "offsets are loaded in one phase",
+            !(is_loaded && is_later && title.contains("ffsets are loaded")),
+            &title,
+        );
         let Some(said) = number_before(&title, " moved") else {
             continue;
         };
-        let version = title.split_once(" v").and_then(|(_, rest)| rest.split(':').next()?.parse().ok());
+        let version = title
+            .split_once(" v")
+            .and_then(|(_, rest)| rest.split(':').next()?.parse().ok());
         let frames = run.playback().frames();
-        let moved = truth.moves().filter(|(frame, state, _)| frames[*frame].at == phase.at && state.version == version);
+        let moved = truth
+            .moves()
+            .filter(|(frame, state, _)| frames[*frame].at == phase.at && state.version == version);
         let moved: usize = moved.map(|(.., count)| count).sum();
-        faults.check("a phase counts its own moves", said == moved, (&title, moved));
+        faults.check(
+            "a phase counts its own moves",
+            said == moved,
+            (&title, moved),
+        );
     }
 }
 
@@ -173,19 +251,38 @@ fn totals(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth) {
         return;
     };
     let groups = truth.at(run).coordinators.len();
-    faults.check("a pin adds no group", outcome.groups == groups && run.scene().group(MISSPELT).is_none(), (outcome.groups, groups));
+    faults.check(
+        "a pin adds no group",
+        outcome.groups == groups && run.scene().group(MISSPELT).is_none(),
+        (outcome.groups, groups),
+    );
     for (_, reason) in run.skipped() {
-        faults.check("no text is internal", !is_internal(&reason.text()), reason.text());
+        faults.check(
+            "no text is internal",
+            !is_internal(&reason.text()),
+            reason.text(),
+        );
     }
 }
 
 fn ownership(faults: &mut Faults, run: &Run) {
-    let (history, workload) = (Ownership::of(run.playback(), "billing"), Workload::default());
+    let (history, workload) = (
+        Ownership::of(run.playback(), "billing"),
+        Workload::default(),
+    );
     let track = Track::new(chart::title().text(), history.into(), workload);
     let texts = texts(&chart::draw(WIDE, &[track], workload).figure);
     let has = |words: &str| texts.iter().any(|text| text.contains(words));
-    faults.check("a total says that it is one", has("In total: "), &texts[..3]);
+    faults.check(
+        "a total says that it is one",
+        has("In total: "),
+        &texts[..3],
+    );
     faults.check("the peak of the lag is labelled", has("peak lag"), ());
     let is_instant = run.unconsumed_partitions("billing") > 0 && has(": 0 partition-seconds");
-    faults.check("a gap of 0 ms is explained", !is_instant || has("0 ms"), &texts);
+    faults.check(
+        "a gap of 0 ms is explained",
+        !is_instant || has("0 ms"),
+        &texts,
+    );
 }

@@ -49,7 +49,9 @@ fn lines(element: &Element) -> Vec<(String, Area)> {
         let found = element.attributes.iter().find(|(own, _)| *own == name);
         found.map(|(_, value)| value.clone())
     };
-    let number = |element: &Element, name| attribute(element, name).map_or(0, |value| value.parse().unwrap());
+    let number = |element: &Element, name| {
+        attribute(element, name).map_or(0, |value| value.parse().unwrap())
+    };
     let (size, mut baseline) = (number(element, "font-size"), number(element, "y"));
     let advances = attribute(element, "font-weight").map_or(&REGULAR, |_| &BOLD);
     let advance = |character: char| match character {
@@ -71,7 +73,10 @@ fn lines(element: &Element) -> Vec<(String, Area)> {
                 Some("end") => width,
                 _ => 0,
             };
-        (span.text.clone(), Area::new(left, baseline - size * 3 / 4, width, size * 9 / 10))
+        (
+            span.text.clone(),
+            Area::new(left, baseline - size * 3 / 4, width, size * 9 / 10),
+        )
     });
     lines.filter(|(text, _)| !text.trim().is_empty()).collect()
 }

@@ -12,16 +12,27 @@ use crate::figures::{assert_says, count};
 use crate::lettering::collisions;
 use crate::support::*;
 
-const FRAME: Frame = Frame { width: 1240, height: 200, locale: Locale::English };
+const FRAME: Frame = Frame {
+    width: 1240,
+    height: 200,
+    locale: Locale::English,
+};
 
 fn cluster(brokers: u32, groups: usize, kind: NewGroups) -> Session {
-    let groups = (0..groups).map(|number| format!("group-{number}").into()).collect();
-    after(&Session::with_brokers(brokers).unwrap(), [Edit::AddGroups { groups, kind }])
+    let groups = (0..groups)
+        .map(|number| format!("group-{number}").into())
+        .collect();
+    after(
+        &Session::with_brokers(brokers).unwrap(),
+        [Edit::AddGroups { groups, kind }],
+    )
 }
 
 fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
     let start = PlanStart::of_simulation(session.primary().simulation(), None).unwrap();
-    let plan = plan::plan(&start, &[change], &PlanOptions::default()).unwrap().plan;
+    let plan = plan::plan(&start, &[change], &PlanOptions::default())
+        .unwrap()
+        .plan;
     let figure = orrery_figure::plan::draw(FRAME, &plan);
     assert_eq!(collisions(&figure), [""; 0]);
     (plan, figure)
@@ -42,7 +53,13 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let (timeline, chart) = drawn(&session, FRAME);
     assert_eq!(numbers(&chart, "peak"), numbers(&figure, "peak"));
     assert_eq!(count(&chart, "down"), 7);
-    assert!(timeline.draw(&session).parts.iter().any(|part| part.description.starts_with("Go to: Restart kaas-6: ")));
+    assert!(
+        timeline
+            .draw(&session)
+            .parts
+            .iter()
+            .any(|part| part.description.starts_with("Go to: Restart kaas-6: "))
+    );
     assert_eq!(undone(&session).actions(), before.actions());
 
     let saved = open(&session.to_scenario("Restart").unwrap());
@@ -50,7 +67,9 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     for copy in [saved, restored.finish().unwrap()] {
         assert_eq!(copy.restart_cost(Flavor::Kaas).as_ref(), Some(&cost));
     }
-    let kafka = shown(&session, Systems::Kafka).restart_cost(Flavor::Kafka).unwrap();
+    let kafka = shown(&session, Systems::Kafka)
+        .restart_cost(Flavor::Kafka)
+        .unwrap();
     assert_eq!((kafka.brokers, kafka.outage_ms), (7, 0));
 }
 
@@ -58,19 +77,41 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
 fn a_preview_continues_the_chart_in_dashes_and_counts_nothing_of_it() {
     let (session, margins) = (example(), (80, 86));
     let edited = after(&session, [kill("kaas-1")]);
-    let options = TimelineOptions { tail: Tail::Preview, ..TimelineOptions::new(FRAME, margins, &session) };
+    let options = TimelineOptions {
+        tail: Tail::Preview,
+        ..TimelineOptions::new(FRAME, margins, &session)
+    };
     let timeline = Timeline::new(&session, &[session.primary().placement()], options);
-    let track = Track::with_preview(None, edited.primary().placement().clone(), &session, &timeline);
+    let track = Track::with_preview(
+        None,
+        edited.primary().placement().clone(),
+        &session,
+        &timeline,
+    );
     let chart = placement::draw(FRAME, margins, &[track], None).figure;
-    assert_eq!(["placed", "flow", "preview"].map(|class| count(&chart, class)), [1, 0, 3]);
+    assert_eq!(
+        ["placed", "flow", "preview"].map(|class| count(&chart, class)),
+        [1, 0, 3]
+    );
     assert_eq!(numbers(&chart, "peak"), [3, 4, 3]);
 }
 
 #[test]
 fn the_brokers_that_change_are_never_left_out() {
     let before = cluster(40, 400, NewGroups::Inactive);
-    let (_, figure) = planned(&before, plan::Change::Down { down: "kaas-37".into() });
+    let (_, figure) = planned(
+        &before,
+        plan::Change::Down {
+            down: "kaas-37".into(),
+        },
+    );
     assert_says(&figure, &["kaas-0", "kaas-37", "kaas-39"]);
-    let (_, chart) = drawn(&after(&before, [kill("kaas-37")]), Frame { height: 90, ..FRAME });
+    let (_, chart) = drawn(
+        &after(&before, [kill("kaas-37")]),
+        Frame {
+            height: 90,
+            ..FRAME
+        },
+    );
     assert_says(&chart, &["kaas-37", "37 others"]);
 }

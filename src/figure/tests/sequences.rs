@@ -57,8 +57,12 @@ pub fn frames(session: &Session) -> impl Iterator<Item = (String, Session)> {
 
 fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
     let scene = session.primary().scene();
-    let broker = scene.brokers[random.below(scene.brokers.len() as u64) as usize].id.clone();
-    let group = scene.groups[random.below(scene.groups.len() as u64) as usize].id.clone();
+    let broker = scene.brokers[random.below(scene.brokers.len() as u64) as usize]
+        .id
+        .clone();
+    let group = scene.groups[random.below(scene.groups.len() as u64) as usize]
+        .id
+        .clone();
     let numbered = |count: u64| Vec::from_iter((0..count).map(|n| format!("job-{n}").into()));
     vec![match random.below(22) {
         0..=2 => Edit::Kill(broker),
@@ -69,7 +73,10 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         7 => return vec![Edit::AddBroker(None); 2],
         8 => Edit::RemoveBroker(broker),
         9 => Edit::Scale(2 + random.below(9) as u32),
-        10 => Edit::Pin { groups: vec![group], broker: Some(broker) },
+        10 => Edit::Pin {
+            groups: vec![group],
+            broker: Some(broker),
+        },
         11 => rewritten(session, |file| {
             let rows = file["brokers"].as_array_mut().unwrap();
             let index = random.below(rows.len() as u64) as usize;
@@ -90,7 +97,12 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         15 => add_consumers("billing", 1),
         16 => consumer("billing-1", Command::Crash),
         17 => {
-            let steps = [Edit::Drain(broker), Edit::Recompute, Edit::Read(None), Edit::Sweep];
+            let steps = [
+                Edit::Drain(broker),
+                Edit::Recompute,
+                Edit::Read(None),
+                Edit::Sweep,
+            ];
             return [Edit::SetManual(true)].into_iter().chain(steps).collect();
         }
         18 => Edit::RemoveGroups(vec![group]),

@@ -33,7 +33,9 @@ impl Truth {
             // A group that was only in a killed broker's memory still exists for its clients.
             for event in playback.events_of(frame) {
                 match &event.group {
-                    Some(group) if event.what == EventKind::ClientStarted => drop(groups.insert(group.clone())),
+                    Some(group) if event.what == EventKind::ClientStarted => {
+                        drop(groups.insert(group.clone()))
+                    }
                     Some(group) if event.deletes_group() => drop(groups.remove(group)),
                     _ => {}
                 }
@@ -57,18 +59,31 @@ impl Truth {
         let (mut since, mut longest) = (BTreeMap::new(), 0);
         let times = run.playback().frames().iter().map(|frame| frame.at);
         for (state, at) in self.0.iter().zip([0].into_iter().chain(times)) {
-            longest = since.values().fold(longest, |longest, start| longest.max(at - start));
-            let down = state.coordinators.values().filter(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)));
-            since = down.map(|own| (own, since.get(own).copied().unwrap_or(at))).collect();
+            longest = since
+                .values()
+                .fold(longest, |longest, start| longest.max(at - start));
+            let down = state
+                .coordinators
+                .values()
+                .filter(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)));
+            since = down
+                .map(|own| (own, since.get(own).copied().unwrap_or(at)))
+                .collect();
         }
-        since.values().fold(longest, |longest, start| longest.max(run.playback().end() - start))
+        since.values().fold(longest, |longest, start| {
+            longest.max(run.playback().end() - start)
+        })
     }
 
     /// Each frame's index, the state after it, and the number of groups that it gives another broker.
     pub fn moves(&self) -> impl Iterator<Item = (usize, &State, usize)> {
         self.0.windows(2).enumerate().map(|(frame, pair)| {
             let moved = pair[1].coordinators.iter().filter(|(group, now)| {
-                now.is_some() && pair[0].coordinators.get(*group).is_some_and(|old| old != *now)
+                now.is_some()
+                    && pair[0]
+                        .coordinators
+                        .get(*group)
+                        .is_some_and(|old| old != *now)
             });
             (frame, &pair[1], moved.count())
         })
@@ -81,17 +96,24 @@ impl State {
         let in_force = kaas.and_then(|kaas| kaas.in_force());
         let brokers = cluster.all_brokers();
         let is_broker = |id: &&str| {
-            brokers.iter().any(|own| **own == **id) || in_force.is_some_and(|view| view.health(id).is_some())
+            brokers.iter().any(|own| **own == **id)
+                || in_force.is_some_and(|view| view.health(id).is_some())
         };
         let coordinator = |group| cluster.coordinator(group).filter(is_broker).map(Arc::from);
         Self {
             version: in_force.map(|view| view.assignment().assignment_version),
             running: cluster.live_brokers(),
-            coordinators: groups.iter().map(|group| (group.clone(), coordinator(group))).collect(),
+            coordinators: groups
+                .iter()
+                .map(|group| (group.clone(), coordinator(group)))
+                .collect(),
         }
     }
 
     pub fn count_on(&self, broker: &str) -> usize {
-        self.coordinators.values().filter(|own| own.as_deref() == Some(broker)).count()
+        self.coordinators
+            .values()
+            .filter(|own| own.as_deref() == Some(broker))
+            .count()
     }
 }

@@ -34,30 +34,50 @@ impl Timeline {
         for (row, name) in self.rows.iter().enumerate() {
             let text = Text::new(name).bold().right().wrap(self.left - 8, 2);
             let y = TIMES_HEIGHT + px(row) * ROW_HEIGHT + ROW_HEIGHT / 2 + 8 - text.height() / 2;
-            figure.shapes.extend((self.left > 60).then(|| text.at(self.left - 6, y)));
+            figure
+                .shapes
+                .extend((self.left > 60).then(|| text.at(self.left - 6, y)));
         }
-        let phase = session.phase_index().and_then(|index| session.phases().get(index));
+        let phase = session
+            .phase_index()
+            .and_then(|index| session.phases().get(index));
         let current = phase.map(|phase| phase.position());
         for (index, segment) in self.segments.iter().enumerate() {
             let is_current = segment.phase.is_some() && Some(segment.target) == current;
-            let mut part = self.draw_segment(segment, is_current, segment.target <= session.position());
+            let mut part =
+                self.draw_segment(segment, is_current, segment.target <= session.position());
             if part.area.width < BUTTON_WIDTH_MIN && segment.phase.is_none() {
                 figure.shapes.append(&mut part.shapes);
             } else {
                 let is_phase = segment.phase.is_some();
-                figure.parts.push(Figure { subject: Subject::Segment { index, is_phase, is_current }, ..part });
+                figure.parts.push(Figure {
+                    subject: Subject::Segment {
+                        index,
+                        is_phase,
+                        is_current,
+                    },
+                    ..part
+                });
             }
         }
         if self.tail == Tail::Preview {
-            let area = Area::new(self.end() + 1, TIMES_HEIGHT + 1, self.right - self.end() - 2, area.height - TIMES_HEIGHT - 3);
-            let text = Text::new(self.frame.say(keys::TIMELINE_PREVIEW)).dim().centred().wrap(area.width - 4, 1);
+            let area = Area::new(
+                self.end() + 1,
+                TIMES_HEIGHT + 1,
+                self.right - self.end() - 2,
+                area.height - TIMES_HEIGHT - 3,
+            );
+            let text = Text::new(self.frame.say(keys::TIMELINE_PREVIEW))
+                .dim()
+                .centred()
+                .wrap(area.width - 4, 1);
             figure.add(Shape::rect(area, 8).stroke(Colour::OUTLINE, 1).dashed());
             figure.add(text.at(area.centre_x(), area.centre_y()));
         }
         figure
     }
 
-    /// Whether each phase has room for its whole name. Otherwise the phases are numbered.
+    /// Whether each phase has room for its whole name. One that has not shows its number.
     #[must_use]
     pub fn names_phases(&self) -> bool {
         let mut phases = self.segments.iter().filter(|segment| segment.row.is_some());
@@ -67,8 +87,15 @@ impl Timeline {
     /// The mark at a place on the axis. It goes on top.
     #[must_use]
     pub fn playhead(&self, x: i32) -> Figure {
-        let mut figure = Figure::new(Subject::Picture, Area::new(0, 0, self.frame.width, TIMES_HEIGHT));
-        figure.add(Shape::icon((x, TIMES_HEIGHT), "M0 1l-5 -6h10z").fill(Colour::ACCENT).class("playhead"));
+        let mut figure = Figure::new(
+            Subject::Picture,
+            Area::new(0, 0, self.frame.width, TIMES_HEIGHT),
+        );
+        figure.add(
+            Shape::icon((x, TIMES_HEIGHT), "M0 1l-5 -6h10z")
+                .fill(Colour::ACCENT)
+                .class("playhead"),
+        );
         figure
     }
 
@@ -78,7 +105,11 @@ impl Timeline {
         points.dedup_by_key(|(at, _)| *at);
         let mut limit = self.frame.width;
         if let Some((at, _)) = points.pop() {
-            let right = if self.tail == Tail::Preview { self.end() } else { self.right };
+            let right = if self.tail == Tail::Preview {
+                self.end()
+            } else {
+                self.right
+            };
             limit = right - label(at).safe_width() - 8;
             figure.add(label(at).right().at(right, 7).class("tick"));
         }
@@ -94,9 +125,16 @@ impl Timeline {
     }
 
     fn draw_segment(&self, segment: &Segment, is_current: bool, is_passed: bool) -> Figure {
-        let (first, rows) = segment.row.map_or((0, self.rows.len().max(1)), |row| (row, 1));
+        let (first, rows) = segment
+            .row
+            .map_or((0, self.rows.len().max(1)), |row| (row, 1));
         let top = TIMES_HEIGHT + px(first) * ROW_HEIGHT;
-        let area = Area::new(segment.left + 1, top + 1, segment.right - segment.left - 2, px(rows) * ROW_HEIGHT - 3);
+        let area = Area::new(
+            segment.left + 1,
+            top + 1,
+            segment.right - segment.left - 2,
+            px(rows) * ROW_HEIGHT - 3,
+        );
         let (fill, line, ink) = match (is_current, is_passed && segment.phase.is_some()) {
             (true, _) => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
             (false, true) => (Colour::ACCENT_SOFT, Colour::ACCENT, Colour::INK),
@@ -104,23 +142,35 @@ impl Timeline {
         };
         let mut part = Figure::new(Subject::Picture, area);
         part.add(Shape::rect(area, 8).fill(fill).stroke(line, 1));
-        let number = segment.phase.map(|index| Text::new((index + 1).to_string()));
+        let number = segment
+            .phase
+            .map(|index| Text::new((index + 1).to_string()));
         let text = match (number, self.names_phases()) {
-            (Some(number), false) => Some(number).filter(|number| number.width() <= area.width),
+            (Some(number), false) if fitting_name(segment).is_none() => {
+                Some(number).filter(|number| number.width() <= area.width)
+            }
             _ => fitting_name(segment).or_else(|| cut_name(segment)),
         };
-        let lines = text.map(|text| text.colour(ink).centred().split()).unwrap_or_default();
+        let lines = text
+            .map(|text| text.colour(ink).centred().split())
+            .unwrap_or_default();
         let top = area.centre_y() - (px(lines.len()) - 1) * LINE_PITCH / 2;
         for (index, line) in lines.into_iter().enumerate() {
             part.add(line.at(area.centre_x(), top + px(index) * LINE_PITCH));
         }
         let name = segment.names.first().cloned().unwrap_or_default();
         let name = match segment.row.and_then(|row| self.rows.get(row)) {
-            Some(system) => self.frame.say(Message::new(keys::TIMELINE_IN_SYSTEM).with("system", *system).with("text", name)),
+            Some(system) => self.frame.say(
+                Message::new(keys::TIMELINE_IN_SYSTEM)
+                    .with("system", *system)
+                    .with("text", name),
+            ),
             None => name,
         };
         part.description = self.frame.say(match segment.phase {
-            Some(index) => Message::new(keys::TIMELINE_PHASE).with("number", u64_of(index + 1)).with("text", name),
+            Some(index) => Message::new(keys::TIMELINE_PHASE)
+                .with("number", u64_of(index + 1))
+                .with("text", name),
             None => Message::new(keys::TIMELINE_GO_TO).with("text", name),
         });
         part
@@ -139,7 +189,10 @@ fn fitting_name(segment: &Segment) -> Option<Text> {
 
 /// The end of an action's name says which broker or group it is about.
 fn cut_name(segment: &Segment) -> Option<Text> {
-    let (room, name) = (segment.right - segment.left - PADDING / 2, segment.names.last()?);
+    let (room, name) = (
+        segment.right - segment.left - PADDING / 2,
+        segment.names.last()?,
+    );
     let subject = Text::new(name.rsplit(' ').next()?);
     match room {
         90.. => Some(Text::new(name).wrap(room * 8 / 9, 2)),

@@ -15,12 +15,17 @@ const INSTANT_WIDTH: i32 = 8;
 impl Timeline {
     pub(super) fn lay_out(&mut self, open: Option<usize>) {
         let whole = self.right - self.left;
-        let room = whole - match self.tail {
-            Tail::None => 0,
-            Tail::Until(_) => whole / 10,
-            Tail::Preview => whole / 4,
-        };
-        let shares = Vec::from_iter(self.knots.windows(2).filter_map(|pair| Some(share(pair.first()?, pair.last()?))));
+        let room = whole
+            - match self.tail {
+                Tail::None => 0,
+                Tail::Until(_) => whole / 10,
+                Tail::Preview => whole / 4,
+            };
+        let shares = Vec::from_iter(
+            self.knots
+                .windows(2)
+                .filter_map(|pair| Some(share(pair.first()?, pair.last()?))),
+        );
         let mut widths = Vec::from_iter(shares.iter().map(|(instant, time)| instant + time));
         for segment in &self.segments {
             let own = widths.get_mut(segment.knots.clone()).unwrap_or_default();
@@ -28,10 +33,21 @@ impl Timeline {
             resize(own, sum.max(needed(segment)));
         }
         let first = self.knots.partition_point(|knot| knot.action < open);
-        let opened = first..self.knots.partition_point(|knot| knot.action <= open).min(widths.len());
-        fit(&mut widths, if open.is_some() { opened } else { 0..0 }, room);
+        let opened = first
+            ..self
+                .knots
+                .partition_point(|knot| knot.action <= open)
+                .min(widths.len());
+        fit(
+            &mut widths,
+            if open.is_some() { opened } else { 0..0 },
+            room,
+        );
         let mut x = self.left;
-        let sizes = widths.iter().zip(&shares).map(|(width, (instant, time))| (*width, width * instant / (instant + time).max(1)));
+        let sizes = widths
+            .iter()
+            .zip(&shares)
+            .map(|(width, (instant, time))| (*width, width * instant / (instant + time).max(1)));
         for (knot, (width, instant)) in self.knots.iter_mut().zip(sizes.chain([(0, 0)])) {
             (knot.start, knot.end) = (x, x + instant);
             x += width;
@@ -45,11 +61,20 @@ impl Timeline {
 
     /// Where an action is too narrow for the phases of all systems in turn, each row uses its whole width.
     fn make_room_for_names(&mut self) {
-        let Some(start) = self.segments.iter().find(|segment| segment.phase == Some(0)).map(|action| action.right) else {
+        let Some(start) = self
+            .segments
+            .iter()
+            .find(|segment| segment.phase == Some(0))
+            .map(|action| action.right)
+        else {
             return;
         };
         for row in 0..self.rows.len().max(1) {
-            let mut own = Vec::from_iter(self.segments.iter_mut().filter(|segment| segment.row == Some(row)));
+            let mut own = Vec::from_iter(
+                self.segments
+                    .iter_mut()
+                    .filter(|segment| segment.row == Some(row)),
+            );
             let end = own.last().map_or(start, |last| last.right);
             let mut widths = Vec::from_iter(own.iter().map(|segment| needed(segment)));
             let sum = widths.iter().sum::<i32>();
@@ -89,15 +114,26 @@ fn needed(segment: &Segment) -> i32 {
 /// Scales the widths to the room. If it is short, the closed actions give way first.
 fn fit(widths: &mut [i32], open: Range<usize>, room: i32) {
     let sum = |widths: &[i32]| widths.iter().sum::<i32>();
-    let (all, opened) = (sum(widths), sum(widths.get(open.clone()).unwrap_or_default()));
+    let (all, opened) = (
+        sum(widths),
+        sum(widths.get(open.clone()).unwrap_or_default()),
+    );
     if all <= room || opened == 0 {
         return resize(widths, room);
     }
-    let least = (all - opened).min(room / 4).min(14 * px(widths.len() - open.len()));
+    let least = (all - opened)
+        .min(room / 4)
+        .min(14 * px(widths.len() - open.len()));
     let closed = (room - opened).max(least);
     let before = sum(widths.get(..open.start).unwrap_or_default());
-    let before = i32::try_from(i64::from(closed) * i64::from(before) / i64::from((all - opened).max(1))).unwrap_or_default();
-    let parts = [(0..open.start, before), (open.end..widths.len(), closed - before), (open, room - closed)];
+    let before =
+        i32::try_from(i64::from(closed) * i64::from(before) / i64::from((all - opened).max(1)))
+            .unwrap_or_default();
+    let parts = [
+        (0..open.start, before),
+        (open.end..widths.len(), closed - before),
+        (open, room - closed),
+    ];
     for (range, total) in parts {
         resize(widths.get_mut(range).unwrap_or_default(), total);
     }

@@ -129,14 +129,19 @@ impl Timeline {
     /// Where the session's position is.
     #[must_use]
     pub fn x_of(&self, session: &Session) -> i32 {
-        let next = self.knots.partition_point(|knot| knot.position <= session.position());
+        let next = self
+            .knots
+            .partition_point(|knot| knot.position <= session.position());
         self.x_after(next.saturating_sub(1), session.now())
     }
 
     /// The position at a distance from the figure's left edge.
     #[must_use]
     pub fn position_at(&self, session: &Session, x: i32) -> Position {
-        let index = self.knots.partition_point(|knot| knot.start < x).saturating_sub(1);
+        let index = self
+            .knots
+            .partition_point(|knot| knot.start < x)
+            .saturating_sub(1);
         let Some(knot) = self.knots.get(index) else {
             return session.position();
         };
@@ -144,9 +149,12 @@ impl Timeline {
             return knot.position;
         };
         let length = |length: i32| u64::from(length.max(1).unsigned_abs());
-        let passed = next.at.saturating_sub(knot.at) * length(x - knot.end) / length(next.start - knot.end);
+        let passed =
+            next.at.saturating_sub(knot.at) * length(x - knot.end) / length(next.start - knot.end);
         let started = session.actions_before(next.position);
-        session.position_at(started, knot.at + passed).clamp(knot.position, next.position)
+        session
+            .position_at(started, knot.at + passed)
+            .clamp(knot.position, next.position)
     }
 
     /// Where a click on the segment with this index leads.
@@ -174,7 +182,8 @@ impl Timeline {
     /// Each time at which the scale changes, with its place. An instant has two or more.
     pub(crate) fn points(&self) -> Vec<(Millis, i32)> {
         let knots = self.knots.iter();
-        let mut points = Vec::from_iter(knots.flat_map(|knot| [(knot.at, knot.start), (knot.at, knot.end)]));
+        let mut points =
+            Vec::from_iter(knots.flat_map(|knot| [(knot.at, knot.start), (knot.at, knot.end)]));
         if let Tail::Until(at) = self.tail {
             points.push((at, self.right));
         }
@@ -186,17 +195,32 @@ impl Timeline {
         let key = |state: &PlacementState| (state.at, segments::action_of(session, state));
         let states = states.get(..states.partition_point(|state| state.at <= session.end()));
         let mut spans = Vec::new();
-        for same in states.unwrap_or_default().chunk_by(|one, next| key(one) == key(next)) {
+        for same in states
+            .unwrap_or_default()
+            .chunk_by(|one, next| key(one) == key(next))
+        {
             let Some(own) = same.first().map(key) else {
                 continue;
             };
-            let first = self.knots.partition_point(|knot| (knot.at, knot.action) < own);
-            let knots = self.knots.iter().skip(first).take_while(|knot| (knot.at, knot.action) == own);
-            let mut x = knots.clone().next().map_or_else(|| self.x_after(first.saturating_sub(1), own.0), |knot| knot.start);
+            let first = self
+                .knots
+                .partition_point(|knot| (knot.at, knot.action) < own);
+            let knots = self
+                .knots
+                .iter()
+                .skip(first)
+                .take_while(|knot| (knot.at, knot.action) == own);
+            let mut x = knots.clone().next().map_or_else(
+                || self.x_after(first.saturating_sub(1), own.0),
+                |knot| knot.start,
+            );
             let mut moving = knots.filter(|knot| knot.has_moves);
             let start = moving.clone().next().map_or(x, |knot| knot.start);
             let width = moving.by_ref().last().map_or(0, |knot| knot.end - start);
-            let count = same.iter().filter(|state| segments::changes_lanes(state)).count();
+            let count = same
+                .iter()
+                .filter(|state| segments::changes_lanes(state))
+                .count();
             let mut done = 0;
             for state in same {
                 let share = |done| start + scaled(done, u64_of(count), width);

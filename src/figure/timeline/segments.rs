@@ -17,29 +17,52 @@ struct Name {
     segment: Segment,
 }
 
-pub(super) fn of(session: &Session, placements: &[&Placement], options: TimelineOptions) -> (Vec<Knot>, Vec<Segment>) {
+pub(super) fn of(
+    session: &Session,
+    placements: &[&Placement],
+    options: TimelineOptions,
+) -> (Vec<Knot>, Vec<Segment>) {
     let actions = session.actions().iter().enumerate().take(options.actions);
-    let own = Vec::from_iter(actions.filter(|(_, action)| !action.is_setup() && !action.is_recorded()).map(|(index, _)| index));
-    let phases = options.open.map_or(&[][..], |action| session.phases_of(action));
+    let own = Vec::from_iter(
+        actions
+            .filter(|(_, action)| !action.is_setup() && !action.is_recorded())
+            .map(|(index, _)| index),
+    );
+    let phases = options
+        .open
+        .map_or(&[][..], |action| session.phases_of(action));
     let knots = knots(session, placements, &own, phases, options.actions);
     let mut names = vec![opening(session, own.first().copied(), options)];
     let mut later = own.iter().copied().peekable();
     while let Some(action) = later.next() {
         if Some(action) == options.open {
-            names.extend(phases.iter().enumerate().map(|(index, phase)| of_phase(session, index, phase, options)));
+            names.extend(
+                phases
+                    .iter()
+                    .enumerate()
+                    .map(|(index, phase)| of_phase(session, index, phase, options)),
+            );
             continue;
         }
-        let restarts = |next: &usize| Some(*next) != options.open && restarted(session, action..*next + 1).is_some();
+        let restarts = |next: &usize| {
+            Some(*next) != options.open && restarted(session, action..*next + 1).is_some()
+        };
         later.next_if(restarts);
         let end = later.peek().copied().unwrap_or(options.actions);
         names.push(of_actions(session, placements, action..end, options));
     }
     let index_of = |position| knots.partition_point(|knot: &Knot| knot.position < position);
     let segments = names.iter().enumerate().map(|(index, name)| {
-        let shares_row = |next: &&Name| name.segment.row.zip(next.segment.row).is_none_or(|(own, other)| own == other);
+        let shares_row = |next: &&Name| {
+            name.segment
+                .row
+                .zip(next.segment.row)
+                .is_none_or(|(own, other)| own == other)
+        };
         let next = names.iter().skip(index + 1).find(shares_row);
         Segment {
-            knots: index_of(name.position)..next.map_or(knots.len() - 1, |next| index_of(next.position)),
+            knots: index_of(name.position)
+                ..next.map_or(knots.len() - 1, |next| index_of(next.position)),
             ..name.segment.clone()
         }
     });
@@ -48,7 +71,13 @@ pub(super) fn of(session: &Session, placements: &[&Placement], options: Timeline
 }
 
 /// The start, each action, each of the open action's phases, each other moment with moves, and the end.
-fn knots(session: &Session, placements: &[&Placement], actions: &[usize], phases: &[Phase], count: usize) -> Vec<Knot> {
+fn knots(
+    session: &Session,
+    placements: &[&Placement],
+    actions: &[usize],
+    phases: &[Phase],
+    count: usize,
+) -> Vec<Knot> {
     let knot = |position: Position, action| Knot {
         position,
         at: position.time(),
@@ -58,11 +87,16 @@ fn knots(session: &Session, placements: &[&Placement], actions: &[usize], phases
         end: 0,
     };
     let mut knots = vec![knot(Position::default(), None)];
-    knots.extend(actions.iter().map(|action| knot(session.start_of(*action), Some(*action))));
+    knots.extend(
+        actions
+            .iter()
+            .map(|action| knot(session.start_of(*action), Some(*action))),
+    );
     let end = session.position_at(count, u64::MAX);
     let states = placements.iter().flat_map(|placement| &placement.states);
     let moving = states.filter(|state| changes_lanes(state) && state.at <= end.time());
-    let mut moments = BTreeSet::from_iter(moving.map(|state| (state.at, action_of(session, state))));
+    let mut moments =
+        BTreeSet::from_iter(moving.map(|state| (state.at, action_of(session, state))));
     for phase in phases.iter().skip(1) {
         let moment = (phase.at, Some(phase.action));
         let moves = matches!(phase.kind, PhaseKind::Load | PhaseKind::Leaders);
@@ -78,7 +112,10 @@ fn knots(session: &Session, placements: &[&Placement], actions: &[usize], phases
             None => {
                 let next = actions.iter().copied().find(|next| Some(*next) > action);
                 let position = session.position_at(next.unwrap_or(count), at);
-                knots.push(Knot { has_moves: true, ..knot(position, action) });
+                knots.push(Knot {
+                    has_moves: true,
+                    ..knot(position, action)
+                });
             }
         }
     }
@@ -99,12 +136,20 @@ pub(super) fn action_of(session: &Session, state: &PlacementState) -> Option<usi
     let actions = session.actions();
     let least = actions.partition_point(|action| action.at < state.at);
     let most = actions.partition_point(|action| action.at <= state.at);
-    let started = state.action.map_or(0, |action| action + 1).clamp(least, most);
+    let started = state
+        .action
+        .map_or(0, |action| action + 1)
+        .clamp(least, most);
     let mut started = actions.iter().take(started);
     started.rposition(|action| !action.is_setup() && !action.is_recorded())
 }
 
-fn named(position: Position, target: Position, names: Vec<Message>, options: TimelineOptions) -> Name {
+fn named(
+    position: Position,
+    target: Position,
+    names: Vec<Message>,
+    options: TimelineOptions,
+) -> Name {
     let names = names.into_iter().map(|name| options.frame.say(name));
     let segment = Segment {
         knots: 0..0,
@@ -120,13 +165,23 @@ fn named(position: Position, target: Position, names: Vec<Message>, options: Tim
 
 fn opening(session: &Session, first: Option<usize>, options: TimelineOptions) -> Name {
     let target = session.position_at(first.unwrap_or(options.actions), u64::MAX);
-    named(Position::default(), target, vec![keys::TIMELINE_START.into()], options)
+    named(
+        Position::default(),
+        target,
+        vec![keys::TIMELINE_START.into()],
+        options,
+    )
 }
 
 fn of_phase(session: &Session, index: usize, phase: &Phase, options: TimelineOptions) -> Name {
     let action = || Some(session.actions().get(phase.action)?.kind.label());
     let title = session.phase_title(phase).or_else(action);
-    let mut name = named(phase.position(), phase.position(), Vec::from_iter(title), options);
+    let mut name = named(
+        phase.position(),
+        phase.position(),
+        Vec::from_iter(title),
+        options,
+    );
     let mut runs = session.runs().iter();
     name.segment.row = runs.position(|run| Some(run.flavor()) == phase.flavor);
     name.segment.phase = Some(index);
@@ -146,12 +201,23 @@ fn restarted(session: &Session, actions: Range<usize>) -> Option<&str> {
 }
 
 /// A closed action, or one broker's restart. The moves are named only where one run is shown.
-fn of_actions(session: &Session, placements: &[&Placement], actions: Range<usize>, options: TimelineOptions) -> Name {
+fn of_actions(
+    session: &Session,
+    placements: &[&Placement],
+    actions: Range<usize>,
+    options: TimelineOptions,
+) -> Name {
     let start = session.start_of(actions.start);
     let (label, target) = match restarted(session, actions.clone()) {
-        Some(broker) => (Some(Message::new(keys::TIMELINE_RESTART).with("broker", shown(broker))), start),
+        Some(broker) => (
+            Some(Message::new(keys::TIMELINE_RESTART).with("broker", shown(broker))),
+            start,
+        ),
         None => (
-            session.actions().get(actions.start).map(|action| action.kind.label()),
+            session
+                .actions()
+                .get(actions.start)
+                .map(|action| action.kind.label()),
             session.position_at(actions.end, u64::MAX),
         ),
     };
@@ -161,7 +227,14 @@ fn of_actions(session: &Session, placements: &[&Placement], actions: Range<usize
     };
     let with_moves = label.clone().filter(|_| moves > 0).map(|label| {
         let moves = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
-        Message::new(keys::TIMELINE_ACTION).with("action", vec![label]).with("moves", vec![moves])
+        Message::new(keys::TIMELINE_ACTION)
+            .with("action", vec![label])
+            .with("moves", vec![moves])
     });
-    named(start, target, with_moves.into_iter().chain(label).collect(), options)
+    named(
+        start,
+        target,
+        with_moves.into_iter().chain(label).collect(),
+        options,
+    )
 }

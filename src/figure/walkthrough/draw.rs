@@ -6,10 +6,10 @@ use orrery_scenario::walkthrough::FigureKind;
 use super::{ShownRun, ShownStep};
 use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
+use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
 use crate::{Area, Figure, Frame, Subject, offsets, placement};
-use crate::draw::px;
 
 /// Narrower figures do not fit side by side.
 const COLUMN_WIDTH_MIN: i32 = 380;
@@ -133,11 +133,15 @@ impl ShownStep {
 
     /// Each run's chart and timeline, one above the other.
     fn placements(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Drawn {
-        let each = Frame { height: frame.height.max(PLACEMENT_HEIGHT_MIN) / px(runs.len()).max(1) - 8, ..frame };
+        let each = Frame {
+            height: frame.height.max(PLACEMENT_HEIGHT_MIN) / px(runs.len()).max(1) - 8,
+            ..frame
+        };
         let mut drawn = Drawn::default();
         for (index, run) in runs {
             let title = (self.runs.len() > 1).then(|| self.label(*index, frame.locale));
-            for figure in placement::history(each, &run.session, title, self.step.group.as_deref()) {
+            for figure in placement::history(each, &run.session, title, self.step.group.as_deref())
+            {
                 let top = drawn.size.1;
                 drawn.size = (frame.width, top + figure.area.height + 2);
                 drawn.figures.push(((0, top), figure));

@@ -106,7 +106,15 @@ impl ShownStep {
         }
         let own = positioned(session, step);
         let run = own.primary();
-        let has_group = |id: &str| run.scene().group(id).is_some() || !run.consumers(id).is_empty() || run.placement().unknown.iter().any(|(pinned, _)| **pinned == *id);
+        let has_group = |id: &str| {
+            run.scene().group(id).is_some()
+                || !run.consumers(id).is_empty()
+                || run
+                    .placement()
+                    .unknown
+                    .iter()
+                    .any(|(pinned, _)| **pinned == *id)
+        };
         let group = match step.group.as_deref() {
             Some(id) if has_group(id) => Some(id.into()),
             Some(id) => {
@@ -201,7 +209,11 @@ impl ShownStep {
         };
         let start = match (self.step.from, previous) {
             _ if own.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
-            _ if matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement) || !self.step.code.is_empty() => return,
+            _ if matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
+                || !self.step.code.is_empty() =>
+            {
+                return;
+            }
             (Some(from), _) => &Step {
                 at: Some(from),
                 ..Step::default()

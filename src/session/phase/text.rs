@@ -23,7 +23,11 @@ impl Session {
         let states = self.run(phase.flavor?)?.placement().states.iter();
         let own = states.filter(|state| (state.at, state.version) == (phase.at, version));
         let moves = own.map(|state| state.moves).sum();
-        Some(Message::new(keys::PHASE_MOVES).with("title", vec![title]).with("count", u64_of(moves)))
+        Some(
+            Message::new(keys::PHASE_MOVES)
+                .with("title", vec![title])
+                .with("count", u64_of(moves)),
+        )
     }
 }
 

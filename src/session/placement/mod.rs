@@ -86,7 +86,10 @@ impl Placement {
     /// The indexes of the states that these actions lead to.
     #[must_use]
     pub fn states_of(&self, actions: Range<usize>) -> Range<usize> {
-        let first = |action| self.states.partition_point(|state| state.action < Some(action));
+        let first = |action| {
+            self.states
+                .partition_point(|state| state.action < Some(action))
+        };
         first(actions.start)..first(actions.end)
     }
 
@@ -112,7 +115,10 @@ impl Placement {
         for lane in 0..=self.unplaced_lane() {
             let is_out = |state: &PlacementState| state.count(lane) > 0 && !state.is_serving(lane);
             let mut start = 0;
-            for run in self.states.chunk_by(|one, next| is_out(one) == is_out(next)) {
+            for run in self
+                .states
+                .chunk_by(|one, next| is_out(one) == is_out(next))
+            {
                 let states = start..start + run.len();
                 start = states.end;
                 if let Some(first) = run.first().filter(|first| is_out(first)) {
@@ -132,7 +138,8 @@ impl Placement {
     /// The duration of the longest outage that overlaps these states.
     #[must_use]
     pub fn longest_outage(&self, states: Range<usize>) -> Millis {
-        let overlaps = |outage: &Outage| outage.states.start < states.end && states.start < outage.states.end;
+        let overlaps =
+            |outage: &Outage| outage.states.start < states.end && states.start < outage.states.end;
         let outages = self.outages().into_iter().filter(overlaps);
         outages.map(|outage| outage.ms).max().unwrap_or_default()
     }
@@ -140,7 +147,10 @@ impl Placement {
     /// The placement up to a position and its time, without what happens later.
     #[must_use]
     pub fn until(&self, frames: u32, end: Millis) -> Self {
-        let states = self.states.iter().take_while(|state| state.frames <= frames);
+        let states = self
+            .states
+            .iter()
+            .take_while(|state| state.frames <= frames);
         Self {
             brokers: self.brokers.clone(),
             groups: self.groups.clone(),
@@ -167,6 +177,7 @@ impl PlacementState {
     /// Whether a lane has a running broker.
     #[must_use]
     pub fn is_serving(&self, lane: usize) -> bool {
-        self.health_of(lane).is_some_and(|health| health != Health::Dead)
+        self.health_of(lane)
+            .is_some_and(|health| health != Health::Dead)
     }
 }

@@ -52,17 +52,26 @@ impl Placement {
         let playback = &*run.playback;
         let mut replay = Replay::new(playback, &playback.frame_state(0, None));
         replay.record(PlacementState::default(), 0..replay.exists.len());
-        let (mut assignments, mut action) = (playback.assignments().iter().skip(1).peekable(), None);
+        let (mut assignments, mut action) =
+            (playback.assignments().iter().skip(1).peekable(), None);
         for (position, frame) in (1..).zip(playback.frames()) {
-            action = frame.step.and_then(|step| run.action_of_step(step)).or(action);
+            action = frame
+                .step
+                .and_then(|step| run.action_of_step(step))
+                .or(action);
             let mut effect = Effect::default();
             let events = playback.events_of(position - 1);
             for event in events {
                 replay.apply(event, position, &mut effect);
             }
             if let Some(change) = assignments.next_if(|change| change.frames <= position) {
-                if let Some(file) = change.file.as_ref().filter(|_| events.iter().any(is_manual_write)) {
-                    let is_edit = action.is_some_and(|action| run.projection.manual_writes.contains(&action));
+                if let Some(file) = change
+                    .file
+                    .as_ref()
+                    .filter(|_| events.iter().any(is_manual_write))
+                {
+                    let is_edit =
+                        action.is_some_and(|action| run.projection.manual_writes.contains(&action));
                     replay.note_pins(file, is_edit.then_some(position));
                 }
                 effect.reroutes |= replay.load(change.in_force.clone());
@@ -95,7 +104,10 @@ impl<'r> Replay<'r> {
         let (routing, processes) = match start.system() {
             System::Kaas(cluster) => {
                 let processes = brokers.iter().map(|id| cluster.process(id));
-                (Routing::Assignment(cluster.in_force().cloned()), Vec::from_iter(processes))
+                (
+                    Routing::Assignment(cluster.in_force().cloned()),
+                    Vec::from_iter(processes),
+                )
             }
             System::Kafka(cluster) => {
                 let partitions = groups.iter().map(|id| cluster.partition(id));
@@ -110,7 +122,9 @@ impl<'r> Replay<'r> {
                 )
             }
         };
-        let health = |process: Option<_>| process.map(|(is_up, is_draining)| crate::scene::health(is_up, is_draining));
+        let health = |process: Option<_>| {
+            process.map(|(is_up, is_draining)| crate::scene::health(is_up, is_draining))
+        };
         Self {
             playback,
             lanes: brokers.iter().cloned().zip(0..).collect(),
@@ -130,7 +144,10 @@ impl<'r> Replay<'r> {
     }
 
     fn index_of(&self, group: &str) -> Option<usize> {
-        self.placement.groups.binary_search_by(|own| (**own).cmp(group)).ok()
+        self.placement
+            .groups
+            .binary_search_by(|own| (**own).cmp(group))
+            .ok()
     }
 
     fn apply(&mut self, event: &Event, position: u32, effect: &mut Effect) {
@@ -141,14 +158,20 @@ impl<'r> Replay<'r> {
                 (*process, effect.changes_health) = (health, true);
             }
         }
-        if let (EventKind::OffsetsLeaderChanged { partitions, to }, Routing::Leaders(_, leaders)) = (&event.what, &mut self.routing) {
+        if let (EventKind::OffsetsLeaderChanged { partitions, to }, Routing::Leaders(_, leaders)) =
+            (&event.what, &mut self.routing)
+        {
             for partition in partitions {
-                leaders.get_mut(usize_of(*partition)).into_iter().for_each(|leader| leader.clone_from(to));
+                leaders
+                    .get_mut(usize_of(*partition))
+                    .into_iter()
+                    .for_each(|leader| leader.clone_from(to));
             }
             effect.reroutes = true;
         }
         if let Some(group) = created(event).and_then(|id| self.index_of(id)) {
-            let is_only_a_pin = matches!(event.what, EventKind::EntryRetired { .. }) && self.unknown.contains_key(&group);
+            let is_only_a_pin = matches!(event.what, EventKind::EntryRetired { .. })
+                && self.unknown.contains_key(&group);
             if !is_only_a_pin {
                 self.doubtful.remove(&group);
                 self.end_unknown(group, position);
@@ -169,7 +192,11 @@ impl<'r> Replay<'r> {
     }
 
     fn end_unknown(&mut self, group: usize, position: u32) {
-        if let Some((since, id)) = self.unknown.remove(&group).zip(self.placement.groups.get(group)) {
+        if let Some((since, id)) = self
+            .unknown
+            .remove(&group)
+            .zip(self.placement.groups.get(group))
+        {
             self.placement.unknown.push((id.clone(), since..position));
         }
     }
@@ -204,9 +231,17 @@ impl<'r> Replay<'r> {
         if !effect.casts_doubt || self.doubtful.is_empty() {
             return;
         }
-        let known = self.playback.frame_state(position, None).cluster().all_groups();
+        let known = self
+            .playback
+            .frame_state(position, None)
+            .cluster()
+            .all_groups();
         for group in self.doubtful.clone() {
-            let exists = self.placement.groups.get(group).is_some_and(|id| known.contains(id));
+            let exists = self
+                .placement
+                .groups
+                .get(group)
+                .is_some_and(|id| known.contains(id));
             self.set_exists(group, exists, effect);
         }
     }
@@ -219,10 +254,16 @@ impl<'r> Replay<'r> {
     }
 
     fn lane_of(&self, group: usize, health: &[Option<Health>]) -> Option<usize> {
-        let id = self.placement.groups.get(group).filter(|_| self.exists.get(group) == Some(&true))?;
+        let id = self
+            .placement
+            .groups
+            .get(group)
+            .filter(|_| self.exists.get(group) == Some(&true))?;
         let coordinator = match &self.routing {
             Routing::Assignment(view) => view.as_ref().and_then(|view| view.coordinator(id)),
-            Routing::Leaders(partitions, leaders) => leaders.get(usize_of(*partitions.get(group)?))?.as_deref(),
+            Routing::Leaders(partitions, leaders) => {
+                leaders.get(usize_of(*partitions.get(group)?))?.as_deref()
+            }
         };
         let lane = coordinator.and_then(|id| self.lanes.get(id).copied());
         let lane = lane.filter(|lane| health.get(*lane).is_some_and(Option::is_some));
@@ -236,24 +277,45 @@ impl<'r> Replay<'r> {
         // A broker that is only listed still has its groups routed to it.
         let listed = |id: &str| view.and_then(|view| view.health(id)).map(|_| Health::Dead);
         let brokers = self.placement.brokers.iter().zip(&self.processes);
-        state.health = brokers.map(|(id, process)| process.or_else(|| listed(id))).collect();
+        state.health = brokers
+            .map(|(id, process)| process.or_else(|| listed(id)))
+            .collect();
         let last = self.placement.states.last();
         state.counts = last.map_or_else(|| vec![0; unplaced + 1], |last| last.counts.clone());
         for group in groups {
             let to = self.lane_of(group, &state.health);
-            let Some(from) = self.placed.get_mut(group).map(|lane| std::mem::replace(lane, to)).filter(|from| *from != to) else {
+            let Some(from) = self
+                .placed
+                .get_mut(group)
+                .map(|lane| std::mem::replace(lane, to))
+                .filter(|from| *from != to)
+            else {
                 continue;
             };
-            from.and_then(|lane| state.counts.get_mut(lane)).into_iter().for_each(|count| *count -= 1);
-            to.and_then(|lane| state.counts.get_mut(lane)).into_iter().for_each(|count| *count += 1);
+            from.and_then(|lane| state.counts.get_mut(lane))
+                .into_iter()
+                .for_each(|count| *count -= 1);
+            to.and_then(|lane| state.counts.get_mut(lane))
+                .into_iter()
+                .for_each(|count| *count += 1);
             state.moves += usize::from(from.is_some() && to.is_some_and(|lane| lane != unplaced));
             state.changes.push(LaneChange { group, from, to });
         }
-        let only_adds = |state: &PlacementState| state.changes.iter().all(|change| change.from.is_none());
+        let only_adds =
+            |state: &PlacementState| state.changes.iter().all(|change| change.from.is_none());
         match self.placement.states.as_mut_slice() {
             [.., last] if last.health == state.health && state.changes.is_empty() => {}
             // Each consumer of a batch starts in a frame of its own.
-            [_, .., last] if (last.at, last.action, &last.health) == (state.at, state.action, &state.health) && only_adds(&state) && last.changes.last().is_some_and(|change| change.from.is_none()) && last.moves == 0 => {
+            [_, .., last]
+                if (last.at, last.action, &last.health)
+                    == (state.at, state.action, &state.health)
+                    && only_adds(&state)
+                    && last
+                        .changes
+                        .last()
+                        .is_some_and(|change| change.from.is_none())
+                    && last.moves == 0 =>
+            {
                 last.changes.append(&mut state.changes);
                 (last.frames, last.counts) = (state.frames, state.counts);
             }
@@ -263,7 +325,11 @@ impl<'r> Replay<'r> {
 }
 
 /// All brokers and groups of a run, in order.
-fn names(playback: &Playback, start: &Simulation, mut groups: BTreeSet<Arc<str>>) -> (Vec<Arc<str>>, Vec<Arc<str>>) {
+fn names(
+    playback: &Playback,
+    start: &Simulation,
+    mut groups: BTreeSet<Arc<str>>,
+) -> (Vec<Arc<str>>, Vec<Arc<str>>) {
     let mut brokers = BTreeSet::from_iter(start.cluster().all_brokers());
     for event in playback.events() {
         brokers.extend(process_after(event).and_then(|_| event.broker.clone()));
@@ -275,8 +341,13 @@ fn names(playback: &Playback, start: &Simulation, mut groups: BTreeSet<Arc<str>>
         let listed = change.in_force.iter().flat_map(|view| view.brokers().ids());
         brokers.extend(listed.map(|id| Arc::from(id.as_str())));
         let frame = change.frames.checked_sub(1);
-        let is_manual = frame.is_some_and(|frame| playback.events_of(frame).iter().any(is_manual_write));
-        let pins = change.file.iter().filter(|_| is_manual).flat_map(|file| &file.assignment().consumer_groups);
+        let is_manual =
+            frame.is_some_and(|frame| playback.events_of(frame).iter().any(is_manual_write));
+        let pins = change
+            .file
+            .iter()
+            .filter(|_| is_manual)
+            .flat_map(|file| &file.assignment().consumer_groups);
         groups.extend(pins.map(|entry| entry.group_id.clone()));
     }
     let mut brokers = Vec::from_iter(brokers);
@@ -298,7 +369,10 @@ const fn process_after(event: &Event) -> Option<Option<Health>> {
 /// The group whose existence an event shows.
 fn created(event: &Event) -> Option<&str> {
     match &event.what {
-        EventKind::GroupCreated | EventKind::GroupLoaded { .. } | EventKind::ClientStarted | EventKind::EntryRetired { .. } => event.group.as_deref(),
+        EventKind::GroupCreated
+        | EventKind::GroupLoaded { .. }
+        | EventKind::ClientStarted
+        | EventKind::EntryRetired { .. } => event.group.as_deref(),
         EventKind::FileWritten { path } => offsets_group(path),
         _ => None,
     }

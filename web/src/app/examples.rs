@@ -31,24 +31,44 @@ struct Prepared {
 
 /// In menu order.
 pub const EXAMPLES: &[Example] = &[
-    Example { title: keys::EXAMPLE_FIRST, content: Content::FirstVisit },
-    Example::prepared(keys::EXAMPLE_BOTH, || Prepared::new(vec![DocumentAction::Show(Systems::Both)], kill())),
+    Example {
+        title: keys::EXAMPLE_FIRST,
+        content: Content::FirstVisit,
+    },
+    Example::prepared(keys::EXAMPLE_BOTH, || {
+        Prepared::new(vec![DocumentAction::Show(Systems::Both)], kill())
+    }),
     Example::prepared(keys::EXAMPLE_RESTART, rolling_restart),
-    Example::prepared(keys::EXAMPLE_SWEEP, || Prepared::new(Vec::new(), Edit::AddBroker(None))),
+    Example::prepared(keys::EXAMPLE_SWEEP, || {
+        Prepared::new(Vec::new(), Edit::AddBroker(None))
+    }),
     Example::prepared(keys::EXAMPLE_SCALE_UP, scale_out_with_pins),
-    Example::prepared(keys::EXAMPLE_CRASH, || Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill())),
+    Example::prepared(keys::EXAMPLE_CRASH, || {
+        Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill())
+    }),
     Example::prepared(keys::EXAMPLE_WRONG_HASH, hash_over_alive_brokers),
     Example::prepared(keys::PROTOCOL_EXAMPLE, consumer_protocol),
-    Example { title: keys::EXAMPLE_VOLUME, content: Content::SampleVolume },
+    Example {
+        title: keys::EXAMPLE_VOLUME,
+        content: Content::SampleVolume,
+    },
 ];
 
 impl Example {
     const fn prepared(title: Key, prepare: fn() -> Prepared) -> Self {
-        Self { title, content: Content::Prepared(prepare) }
+        Self {
+            title,
+            content: Content::Prepared(prepare),
+        }
     }
 
     pub async fn open(&self, task: &Task) -> TaskResult<Open> {
-        let Prepared { start, before, event, route } = match self.content {
+        let Prepared {
+            start,
+            before,
+            event,
+            route,
+        } = match self.content {
             Content::FirstVisit => return Ok(Open::new(Document::example())),
             Content::SampleVolume => return sample_volume(task).await,
             Content::Prepared(prepare) => prepare(),
@@ -67,7 +87,12 @@ impl Example {
 impl Prepared {
     /// On the cluster of the first visit.
     fn new(before: Vec<DocumentAction>, event: Edit) -> Self {
-        Self { start: Document::example(), before, event, route: Route::default() }
+        Self {
+            start: Document::example(),
+            before,
+            event,
+            route: Route::default(),
+        }
     }
 }
 
@@ -100,25 +125,43 @@ fn kill() -> Edit {
 
 fn pin(groups: &[&str], broker: &str) -> DocumentAction {
     let groups = groups.iter().map(|id| (*id).into()).collect();
-    Edit::Pin { groups, broker: Some(broker.into()) }.into()
+    Edit::Pin {
+        groups,
+        broker: Some(broker.into()),
+    }
+    .into()
 }
 
 fn rolling_restart() -> Prepared {
-    let groups = (1..=20).map(|number| format!("group-{number}").into()).collect();
-    let groups = Edit::AddGroups { groups, kind: NewGroups::Consumers(1) };
+    let groups = (1..=20)
+        .map(|number| format!("group-{number}").into())
+        .collect();
+    let groups = Edit::AddGroups {
+        groups,
+        kind: NewGroups::Consumers(1),
+    };
     Prepared {
         start: Document::empty(),
-        ..Prepared::new(vec![DocumentAction::StartWithBrokers(5), groups.into()], Edit::RollingRestart)
+        ..Prepared::new(
+            vec![DocumentAction::StartWithBrokers(5), groups.into()],
+            Edit::RollingRestart,
+        )
     }
 }
 
 /// The hash over four brokers would move these two.
 fn scale_out_with_pins() -> Prepared {
-    Prepared::new(vec![pin(&["billing", "fraud-check"], "kaas-1")], Edit::AddBroker(None))
+    Prepared::new(
+        vec![pin(&["billing", "fraud-check"], "kaas-1")],
+        Edit::AddBroker(None),
+    )
 }
 
 fn hash_over_alive_brokers() -> Prepared {
-    let rule = Edit::SetRule { rule: "divisor".into(), variant: "alive-count".into() };
+    let rule = Edit::SetRule {
+        rule: "divisor".into(),
+        variant: "alive-count".into(),
+    };
     Prepared {
         route: Route::default().after(Setting::Comparison(Some(Comparison::Rules)).into()),
         ..Prepared::new(vec![rule.into()], kill())
@@ -126,11 +169,18 @@ fn hash_over_alive_brokers() -> Prepared {
 }
 
 fn consumer_protocol() -> Prepared {
-    let groups = Edit::AddGroups { groups: vec!["orders".into()], kind: NewGroups::ConsumerProtocol(2) };
+    let groups = Edit::AddGroups {
+        groups: vec!["orders".into()],
+        kind: NewGroups::ConsumerProtocol(2),
+    };
     Prepared {
         start: Document::empty(),
         before: vec![DocumentAction::Show(Systems::Kafka), groups.into()],
-        event: Edit::AddConsumers { group: "orders".into(), count: 1, settings: None },
+        event: Edit::AddConsumers {
+            group: "orders".into(),
+            count: 1,
+            settings: None,
+        },
         route: group_route(&Route::default(), "orders"),
     }
 }
@@ -143,13 +193,21 @@ mod tests {
     use crate::app::progress::block_on;
 
     fn opened(example: &Example) -> Document {
-        block_on(async |task| open::computed(example.open(task).await?.document, task).await).unwrap()
+        block_on(async |task| open::computed(example.open(task).await?.document, task).await)
+            .unwrap()
     }
 
     /// The example with this title as it opens, and at its end.
     fn played(title: Key) -> (Document, Document) {
-        let before = opened(EXAMPLES.iter().find(|example| example.title == title).unwrap());
-        let after = before.apply(DocumentAction::SeekTime(before.end())).unwrap();
+        let before = opened(
+            EXAMPLES
+                .iter()
+                .find(|example| example.title == title)
+                .unwrap(),
+        );
+        let after = before
+            .apply(DocumentAction::SeekTime(before.end()))
+            .unwrap();
         (before, after)
     }
 
@@ -157,28 +215,54 @@ mod tests {
     fn every_example_opens_before_its_event_with_groups_and_no_skipped_step() {
         for example in EXAMPLES {
             let (document, title) = (opened(example), t(example.title));
-            assert!(document.title().to_lowercase().ends_with(&title.to_lowercase()), "{title}");
+            assert!(
+                document
+                    .title()
+                    .to_lowercase()
+                    .ends_with(&title.to_lowercase()),
+                "{title}"
+            );
             assert!(!document.primary().scene().groups.is_empty(), "{title}");
             assert_eq!(document.primary().skipped(), [], "{title}");
             let has_event = matches!(example.content, Content::Prepared(_));
-            assert_eq!(document.actions_started() < document.actions().len(), has_event, "{title}");
+            assert_eq!(
+                document.actions_started() < document.actions().len(),
+                has_event,
+                "{title}"
+            );
         }
     }
 
     #[test]
     fn the_events_show_what_the_titles_say() {
         let (_, swept) = played(keys::EXAMPLE_SWEEP);
-        assert!(swept.phases().iter().any(|phase| phase.kind == PhaseKind::Sweep));
+        assert!(
+            swept
+                .phases()
+                .iter()
+                .any(|phase| phase.kind == PhaseKind::Sweep)
+        );
 
         let (before, scaled) = played(keys::EXAMPLE_SCALE_UP);
         let (before, scaled) = (before.primary().scene(), scaled.primary().scene());
         let pinned = before.groups.iter().filter(|group| group.pinned);
         let pinned = Vec::from_iter(pinned.map(|group| scaled.group(&group.id).unwrap()));
         assert!(scaled.moved > 0 && !pinned.is_empty());
-        assert!(pinned.iter().all(|group| !group.moved && group.coordinator != group.hash_broker));
+        assert!(
+            pinned
+                .iter()
+                .all(|group| !group.moved && group.coordinator != group.hash_broker)
+        );
 
         let (_, crashed) = played(keys::EXAMPLE_CRASH);
-        assert_eq!(crashed.outcome(crashed.primary().flavor()).unwrap().effects.pins_removed, 2);
+        assert_eq!(
+            crashed
+                .outcome(crashed.primary().flavor())
+                .unwrap()
+                .effects
+                .pins_removed,
+            2
+        );
 
         let (_, faulty) = played(keys::EXAMPLE_WRONG_HASH);
         assert!(faulty.primary().scene().moved > 4);

@@ -95,7 +95,11 @@ impl State {
             DocumentAction::Follow(latest) if session.is_live() && session.is_at_end() => {
                 session.clone_from(&latest)
             }
-            DocumentAction::StartWithBrokers(count) => return Session::with_brokers(count)?.show(session.systems()).map(Some),
+            DocumentAction::StartWithBrokers(count) => {
+                return Session::with_brokers(count)?
+                    .show(session.systems())
+                    .map(Some);
+            }
             DocumentAction::KeepBranch => session.keep_branch(),
             DocumentAction::SwitchBranch(index) => session.switch_branch(index),
             DocumentAction::DropBranch(index) => session.drop_branch(index),

@@ -19,12 +19,22 @@ const NOTES: &str = "main .plan :not(.callout) > .plan-list > li";
 pub fn image() -> Result<String, String> {
     // The chart and the timeline go below what the stage has yet to scroll to.
     let stage = dom::find(".cluster-stage");
-    let hidden = stage.map_or(0, |stage| stage.scroll_height() - stage.client_height() - stage.scroll_top());
+    let hidden = stage.map_or(0, |stage| {
+        stage.scroll_height() - stage.client_height() - stage.scroll_top()
+    });
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();
         let is_overlay = dom::is_within(&element, ".figure-overlay");
         (
-            (bounds.left() as i32, bounds.top() as i32 + if dom::is_within(&element, ".cluster-dock") { hidden } else { 0 }),
+            (
+                bounds.left() as i32,
+                bounds.top() as i32
+                    + if dom::is_within(&element, ".cluster-dock") {
+                        hidden
+                    } else {
+                        0
+                    },
+            ),
             is_overlay,
             figure,
         )

@@ -171,7 +171,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
         }
     });
     let clear = on_filter.reform(|()| {
-        dom::focus(".cluster-stage");
+        dom::focus(".cluster-figures");
         Filter::default()
     });
     let onkeydown = {

@@ -17,7 +17,7 @@ use crate::widgets::ui;
 
 pub fn breadcrumbs(group: &str, on_setting: &Callback<Setting>) -> Html {
     let onclick = on_setting.reform(|_| {
-        dom::focus(".cluster-stage");
+        dom::focus(".cluster-figures");
         Setting::GroupFigure(false)
     });
     html! {

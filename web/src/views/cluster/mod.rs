@@ -80,7 +80,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     );
     let outcomes = use_outcomes(document.clone());
     let previewed = use_state_eq(|| None::<Preview>);
-    let previewer = use_callback(previewed.setter(), |preview, previewed| previewed.set(preview));
+    let previewer = use_callback(previewed.setter(), |preview, previewed| {
+        previewed.set(preview)
+    });
     let preview = Option::as_ref(&previewed).and_then(|preview| preview.of(document));
     let on_find = filter.opener(&on_filter);
     use_shortcuts(Shortcuts {

@@ -19,7 +19,8 @@ pub type Previewer = Callback<Option<Preview>>;
 impl Preview {
     /// The edited session, unless the document has changed or moved since.
     pub fn of(&self, document: &Document) -> Option<Same<Session>> {
-        let is_current = self.document.has_same_script(document) && self.document.position() == document.position();
+        let is_current = self.document.has_same_script(document)
+            && self.document.position() == document.position();
         is_current.then(|| self.edited.clone())
     }
 }
@@ -27,9 +28,12 @@ impl Preview {
 /// Offers a preview for as long as the component has it.
 #[hook]
 pub fn use_preview(preview: Option<Preview>) {
-    use_effect_with((preview, use_context::<Previewer>()), |(preview, previewer)| {
+    let previewer = use_context::<Previewer>();
+    use_effect_with((preview, previewer), |(preview, previewer)| {
         let previewer = previewer.clone().filter(|_| preview.is_some());
-        previewer.iter().for_each(|previewer| previewer.emit(preview.clone()));
+        previewer
+            .iter()
+            .for_each(|previewer| previewer.emit(preview.clone()));
         move || previewer.iter().for_each(|previewer| previewer.emit(None))
     });
 }

@@ -25,17 +25,25 @@ pub struct DrillChartProps {
 }
 
 #[component]
-pub fn DrillChart(DrillChartProps { drill, scenario, is_named }: &DrillChartProps) -> Html {
+pub fn DrillChart(
+    DrillChartProps {
+        drill,
+        scenario,
+        is_named,
+    }: &DrillChartProps,
+) -> Html {
     let room = use_node_ref();
     let frame = use_frame(room.clone()).map(|frame| Frame {
         height: 190,
         ..frame
     });
-    let (history, _) = use_background((drill.clone(), scenario.clone()), async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
-        let document =
-            open::computed(Document::of_text(scenario)?, task).await?;
-        Ok(Ownership::of(document.primary().playback(), drill.group()))
-    });
+    let (history, _) = use_background(
+        (drill.clone(), scenario.clone()),
+        async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
+            let document = open::computed(Document::of_text(scenario)?, task).await?;
+            Ok(Ownership::of(document.primary().playback(), drill.group()))
+        },
+    );
     let drawn = use_memo((history, frame, *is_named), |(history, frame, is_named)| {
         let mut history = Ownership::clone(history.as_ref()?.as_ref().ok()?);
         history.waits.retain(|_| *is_named);

@@ -126,11 +126,13 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
         previous = Some(session);
     }
     let placement = document.primary().placement();
-    steps.extend((placement.moves(0..placement.states.len()) > 0).then(|| Step {
-        title: worded(keys::PRESENT_MOVES),
-        figure: FigureKind::Placement,
-        ..Step::default()
-    }));
+    steps.extend(
+        (placement.moves(0..placement.states.len()) > 0).then(|| Step {
+            title: worded(keys::PRESENT_MOVES),
+            figure: FigureKind::Placement,
+            ..Step::default()
+        }),
+    );
     let chart = |group| Step {
         title: worded(keys::PRESENT_COST),
         figure: FigureKind::Chart,
@@ -197,7 +199,14 @@ fn words(run: &Run, outcome: &Outcome, previous: Option<&Session>) -> (Text, Tex
 
 /// The suggested steps at whose place the document's walkthrough has none.
 pub async fn missing(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
-    let place = |step: &Step| (step.at, step.actions, step.phase, step.figure == FigureKind::Placement);
+    let place = |step: &Step| {
+        (
+            step.at,
+            step.actions,
+            step.phase,
+            step.figure == FigureKind::Placement,
+        )
+    };
     let mut steps = suggested(document, task).await?;
     steps.retain(|step| {
         document

@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub use self::built_in::PresentBuiltIn;
 use self::editor::Editor;
 use self::figure::StepFigure;
-pub use self::make::{plain, start, suggested, worded};
+pub use self::make::{plain, start, worded};
 use self::print::Printout;
 use self::question::Question;
 use crate::app::Open;

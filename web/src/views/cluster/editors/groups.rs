@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use super::{EditorProps, Submitter, use_field, use_submitter};
 use crate::app::document::DocumentAction;
-use crate::widgets::callback::filter_map;
 use crate::app::drafts::{self, Draft};
 use crate::app::messages::{Key, keys, say, t};
 use crate::platform::dom;
 use crate::views::cluster::inspector::remainder;
+use crate::widgets::callback::filter_map;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::SameArc;
 use crate::widgets::ui;
@@ -96,7 +96,12 @@ pub fn Groups(props: &EditorProps) -> Html {
 /// The number of brokers that a new cluster starts with.
 fn broker_count(props: &EditorProps) -> Html {
     let count = props.document.primary().scene().brokers.len();
-    let onchange = filter_map(&props.on_action, |event: Event| dom::value(&event).parse().ok().map(DocumentAction::StartWithBrokers));
+    let onchange = filter_map(&props.on_action, |event: Event| {
+        dom::value(&event)
+            .parse()
+            .ok()
+            .map(DocumentAction::StartWithBrokers)
+    });
     html! {
         <label class="field">{ t(keys::EDITOR_BROKER_COUNT) }
             <select {onchange}>

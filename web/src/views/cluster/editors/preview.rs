@@ -38,7 +38,15 @@ impl PartialEq for PreviewProps {
 pub fn Preview(props: &PreviewProps) -> Html {
     let (edited, is_pending) = use_background(props.clone(), simulate);
     let edited = edited.filter(|_| !is_pending);
-    preview::use_preview(edited.clone().and_then(Result::ok).map(|edited| preview::Preview { document: props.document.clone(), edited }));
+    preview::use_preview(
+        edited
+            .clone()
+            .and_then(Result::ok)
+            .map(|edited| preview::Preview {
+                document: props.document.clone(),
+                edited,
+            }),
+    );
     let scene = match edited {
         Some(Ok(edited)) => edited.primary().scene().clone(),
         Some(Err(error)) => return html! { <p class="callout warn">{ error }</p> },

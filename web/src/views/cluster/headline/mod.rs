@@ -54,7 +54,9 @@ pub fn Headline(props: &HeadlineProps) -> Html {
                 t(keys::HEADLINE_GROUP_HINT).into(),
             )
         }
-        Some(_) if let Some((title, details)) = text::rolling_restart(document) => (title, details.into()),
+        Some(_) if let Some((title, details)) = text::rolling_restart(document) => {
+            (title, details.into())
+        }
         None => outage(props).unwrap_or_else(|| (opening_title(document), introduction(props))),
         Some(outcome) if document.systems() == Systems::Both => {
             (text::action(outcome), comparison(props))
@@ -91,11 +93,16 @@ fn phase_explanation(document: &Document) -> Option<Html> {
         .filter(|_| document.is_within_phases())?;
     let text = tell(&phase.explanation()?);
     let text = match phase.flavor.filter(|_| document.runs().len() > 1) {
-        Some(flavor) => say(keys::CLUSTER_PHASE_IN).arg("system", flavor.name()).arg("text", text).text(),
+        Some(flavor) => say(keys::CLUSTER_PHASE_IN)
+            .arg("system", flavor.name())
+            .arg("text", text)
+            .text(),
         None => text,
     };
     // A narrow timeline has only the numbers of the phases.
-    let name = document.phase_title(phase).map(|name| say(keys::HEADLINE_SENTENCE).arg("text", tell(&name)).text());
+    let name = document
+        .phase_title(phase)
+        .map(|name| say(keys::HEADLINE_SENTENCE).arg("text", tell(&name)).text());
     Some(html! { <><b class="cluster-phase-name">{ name }{ " " }</b>{ text }</> })
 }
 

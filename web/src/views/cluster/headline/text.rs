@@ -28,17 +28,36 @@ pub fn title(outcome: &Outcome) -> String {
 
 /// The title and the details at the end of a rolling restart.
 pub fn rolling_restart(document: &Document) -> Option<(String, String)> {
-    let costs = document.runs().iter().map(|run| Some((run.flavor(), document.restart_cost(run.flavor())?)));
+    let costs = document
+        .runs()
+        .iter()
+        .map(|run| Some((run.flavor(), document.restart_cost(run.flavor())?)));
     let costs = costs.collect::<Option<Vec<_>>>()?;
     let title = say(keys::HEADLINE_ROLLING_RESTART).count("count", costs.first()?.1.brokers);
-    let warning = document.run(Flavor::Kaas).map(|_| t(keys::HEADLINE_RESTART_OFFSETS));
+    let warning = document
+        .run(Flavor::Kaas)
+        .map(|_| t(keys::HEADLINE_RESTART_OFFSETS));
     Some(match costs.as_slice() {
         [(_, kaas), (_, kafka)] => {
-            let moves = say(keys::HEADLINE_RESTART_MOVES).count("kaas", kaas.moves).count("kafka", kafka.moves);
-            let title = say(keys::HEADLINE_TITLE).arg("action", title.text()).arg("effect", moves.text());
-            (title.text(), sentences([Some(t(keys::HEADLINE_RESTART_ASSUMPTION)), warning]))
+            let moves = say(keys::HEADLINE_RESTART_MOVES)
+                .count("kaas", kaas.moves)
+                .count("kafka", kafka.moves);
+            let title = say(keys::HEADLINE_TITLE)
+                .arg("action", title.text())
+                .arg("effect", moves.text());
+            (
+                title.text(),
+                sentences([Some(t(keys::HEADLINE_RESTART_ASSUMPTION)), warning]),
+            )
         }
-        _ => (title.text(), sentences([Some(tell(&costs[0].1.summary())), warning, Some(t(keys::HEADLINE_RESTART_ASSUMPTION))])),
+        _ => (
+            title.text(),
+            sentences([
+                Some(tell(&costs[0].1.summary())),
+                warning,
+                Some(t(keys::HEADLINE_RESTART_ASSUMPTION)),
+            ]),
+        ),
     })
 }
 
@@ -101,8 +120,11 @@ fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
         ActionKind::Start(id) => named(keys::HEADLINE_START, id),
         ActionKind::Drain(id) => named(keys::HEADLINE_DRAIN, id),
         ActionKind::MoveController(id) => named(keys::HEADLINE_CONTROLLER, id),
-        ActionKind::RemoveBrokers(ids) if ids.len() <= 2 && ids.len() + outcome.brokers == outcome.brokers_before => {
-            say(keys::HEADLINE_REMOVE_BROKERS).arg("brokers", list(ids, keys::HEADLINE_BROKER_COUNT))
+        ActionKind::RemoveBrokers(ids)
+            if ids.len() <= 2 && ids.len() + outcome.brokers == outcome.brokers_before =>
+        {
+            say(keys::HEADLINE_REMOVE_BROKERS)
+                .arg("brokers", list(ids, keys::HEADLINE_BROKER_COUNT))
         }
         ActionKind::AddBrokers(_) | ActionKind::RemoveBrokers(_)
             if outcome.brokers != outcome.brokers_before =>
@@ -111,10 +133,12 @@ fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
                 .count("before", outcome.brokers_before)
                 .count("count", outcome.brokers)
         }
-        ActionKind::AddGroups(count) => match outcome.groups_added.filter(|_| *action == outcome.action) {
-            Some(0) => say(keys::HEADLINE_NO_NEW_GROUPS).count("count", *count),
-            added => say(keys::HEADLINE_ADD_GROUPS).count("count", added.unwrap_or(*count)),
-        },
+        ActionKind::AddGroups(count) => {
+            match outcome.groups_added.filter(|_| *action == outcome.action) {
+                Some(0) => say(keys::HEADLINE_NO_NEW_GROUPS).count("count", *count),
+                added => say(keys::HEADLINE_ADD_GROUPS).count("count", added.unwrap_or(*count)),
+            }
+        }
         ActionKind::RemoveGroups(count) => say(keys::HEADLINE_REMOVE_GROUPS).count("count", *count),
         ActionKind::AddConsumers { group, count } => {
             named(keys::HEADLINE_ADD_CONSUMERS, group).count("count", *count)
@@ -327,7 +351,8 @@ fn stale_copies(scene: &Scene) -> Option<String> {
 }
 
 fn is_failover(outcome: &Outcome) -> bool {
-    matches!(outcome.action, ActionKind::Kill(_) | ActionKind::Stop(_)) && !outcome.destinations.is_empty()
+    matches!(outcome.action, ActionKind::Kill(_) | ActionKind::Stop(_))
+        && !outcome.destinations.is_empty()
 }
 
 /// What the user is likely to ask next.

@@ -14,11 +14,11 @@ use crate::app::messages::{Key, keys, say, t};
 use crate::app::names;
 use crate::platform::{browser, dom};
 use crate::views::cluster::headline;
+use crate::views::cluster::preview::{Preview, use_preview};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
-use crate::views::cluster::preview::{Preview, use_preview};
 
 /// Tries an edit, and describes its result in one system.
 pub type Forecaster = Callback<(Flavor, Edit), Option<(String, Preview)>>;
@@ -153,7 +153,11 @@ fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
 }
 
 /// The button on a broker's entry in the broker set, or else on that in the alive set.
-pub fn set_button(broker: &SceneBroker, is_slot: bool, on_action: &Callback<DocumentAction>) -> Html {
+pub fn set_button(
+    broker: &SceneBroker,
+    is_slot: bool,
+    on_action: &Callback<DocumentAction>,
+) -> Html {
     let id = broker.id.clone();
     let edit = |edit: Edit| on_action.reform(move |()| edit.clone().into());
     let (label, icon, on_click) = match broker.health {
@@ -186,7 +190,10 @@ fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<(String, 
     }
     let edited = document.apply(edit.into()).ok().filter(is_ready)?;
     let edited = edited.apply(DocumentAction::Finish).ok()?;
-    let preview = Preview { document: document.clone(), edited: Same::new(edited.session().clone()) };
+    let preview = Preview {
+        document: document.clone(),
+        edited: Same::new(edited.session().clone()),
+    };
     Some((headline::forecast(&edited.outcome(flavor)?), preview))
 }
 

@@ -43,7 +43,15 @@ pub struct ClusterFiguresProps {
 }
 
 #[component]
-pub fn ClusterFigures(ClusterFiguresProps { stage, runs, frame, group, on_point }: &ClusterFiguresProps) -> Html {
+pub fn ClusterFigures(
+    ClusterFiguresProps {
+        stage,
+        runs,
+        frame,
+        group,
+        on_point,
+    }: &ClusterFiguresProps,
+) -> Html {
     let StageProps {
         document,
         options,
@@ -199,7 +207,10 @@ fn System(props: &SystemProps) -> Html {
         notes: props.note.as_slice(),
         ..figure_options(props.options, props.frame, run.scene())
     };
-    let drawn = Same::new(cluster::draw(&ClusterState::of_run(run).secondary(props.is_secondary), options));
+    let drawn = Same::new(cluster::draw(
+        &ClusterState::of_run(run).secondary(props.is_secondary),
+        options,
+    ));
     let parts = Parts {
         props,
         groups: &groups,
@@ -312,14 +323,27 @@ impl Parts<'_> {
             }
             Subject::AddBroker => {
                 let onclick = props.on_action.reform(|_| Edit::AddBroker(None).into());
-                figure::named_controls("add", area, html! { <button type="button" class="btn small" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> })
+                figure::named_controls(
+                    "add",
+                    area,
+                    html! { <button type="button" class="btn small" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> },
+                )
             }
             Subject::SlotAction(index) | Subject::AliveAction(index) => {
-                let (broker, is_slot) = (&scene.brokers[*index], part.subject == Subject::SlotAction(*index));
-                figure::named_controls(&format!("set {is_slot} {}", broker.id), area, set_button(broker, is_slot, &props.on_action))
+                let (broker, is_slot) = (
+                    &scene.brokers[*index],
+                    part.subject == Subject::SlotAction(*index),
+                );
+                figure::named_controls(
+                    &format!("set {is_slot} {}", broker.id),
+                    area,
+                    set_button(broker, is_slot, &props.on_action),
+                )
             }
             Subject::EditAssignment => {
-                let onclick = props.on_setting.reform(|_| Setting::Editor(Some(Editor::Assignment)));
+                let onclick = props
+                    .on_setting
+                    .reform(|_| Setting::Editor(Some(Editor::Assignment)));
                 let link = html! { <button type="button" class="link" aria-label={t(keys::CLUSTER_KEY_ASSIGNMENT)} {onclick}>{ t(keys::CLUSTER_EDIT) }</button> };
                 figure::named_controls("assignment", area, link)
             }

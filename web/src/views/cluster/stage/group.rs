@@ -8,8 +8,8 @@ use orrery::assignment::Health;
 use orrery::figure::chart::{self, Track};
 use orrery::figure::group::{self, GroupOptions, GroupState};
 use orrery::figure::records::{self, RecordOptions};
-use orrery::figure::{Figure, Frame, Subject};
 use orrery::figure::timeline::{self, Tail};
+use orrery::figure::{Figure, Frame, Subject};
 use orrery::session::Edit;
 use orrery::view::inspect;
 use yew::prelude::*;
@@ -35,7 +35,10 @@ const OBSERVE_MS: u32 = 500;
 #[component]
 pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let group = &stage.group.clone().unwrap_or_default();
-    let frame = &Frame { height: (frame.height - timeline::height(stage.document.runs().len())).max(0), ..*frame };
+    let frame = &Frame {
+        height: (frame.height - timeline::height(stage.document.runs().len())).max(0),
+        ..*frame
+    };
     let (now, workload) = (stage.document.now(), stage.options.workload);
     let observed = use_observed(stage.document.lab().cloned(), group.clone());
     let playbacks: Vec<_> = runs
@@ -69,9 +72,21 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             histories.iter().map(track).collect::<Vec<_>>()
         },
     ));
-    let end = histories.iter().map(|(_, ownership)| ownership.end).max().filter(|end| *end > stage.document.end());
-    let margins = *use_memo((tracks.clone(), frame.width), |(tracks, _)| chart::margins(*frame, tracks));
-    let axis = use_axis(stage, &placements(runs), *frame, margins, end.map_or(Tail::None, Tail::Until));
+    let end = histories
+        .iter()
+        .map(|(_, ownership)| ownership.end)
+        .max()
+        .filter(|end| *end > stage.document.end());
+    let margins = *use_memo((tracks.clone(), frame.width), |(tracks, _)| {
+        chart::margins(*frame, tracks)
+    });
+    let axis = use_axis(
+        stage,
+        &placements(runs),
+        *frame,
+        margins,
+        end.map_or(Tail::None, Tail::Until),
+    );
     let x = axis.timeline.x_of(&stage.document);
     let only = runs
         .first()
@@ -127,7 +142,10 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             }
         </div>
     };
-    super::stacked(upper, html! { <TimelineView document={stage.document.clone()} {axis} on_action={&stage.on_action} /> })
+    super::stacked(
+        upper,
+        html! { <TimelineView document={stage.document.clone()} {axis} on_action={&stage.on_action} /> },
+    )
 }
 
 /// Keeps asking a running lab what it has seen of the group's real consumers.
@@ -252,10 +270,17 @@ struct OwnershipChartProps {
 /// Only the playhead is redrawn while the clock runs.
 #[component]
 fn OwnershipChart(props: &OwnershipChartProps) -> Html {
-    let chart = use_memo((props.tracks.clone(), props.frame, props.axis.timeline.clone()), |(tracks, frame, timeline)| {
-        let chart = chart::draw_on(timeline, *frame, tracks, props.workload);
-        (Same::new(chart.figure.clone()), chart)
-    });
+    let chart = use_memo(
+        (
+            props.tracks.clone(),
+            props.frame,
+            props.axis.timeline.clone(),
+        ),
+        |(tracks, frame, timeline)| {
+            let chart = chart::draw_on(timeline, *frame, tracks, props.workload);
+            (Same::new(chart.figure.clone()), chart)
+        },
+    );
     let playhead = Same::new(chart.1.playhead_at(props.frame, props.now, props.x));
     html! {
         <div class="figure-stack">
@@ -274,7 +299,9 @@ struct ChartBodyProps {
 #[component]
 fn ChartBody(ChartBodyProps { figure, on_drag }: &ChartBodyProps) -> Html {
     figure::drawing(figure, &|part, area| {
-        let label = say(keys::CLUSTER_CHART_OF).arg("summary", &part.description).text();
+        let label = say(keys::CLUSTER_CHART_OF)
+            .arg("summary", &part.description)
+            .text();
         matches!(part.subject, Subject::Plot(..)).then(|| html! {
             <Scrubber key={format!("plot {}", area.y)} {area} class="cluster-chart" {label} {on_drag}>{ figure::content(part, &|_, _| None) }</Scrubber>
         })

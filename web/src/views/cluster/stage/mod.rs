@@ -77,7 +77,7 @@ struct FiguresProps {
 
 /// The figures of some runs, which scroll, and the timeline below them.
 #[derive(Clone, PartialEq, Properties)]
-struct Stacked {
+pub struct Stacked {
     stage: StageProps,
     runs: Vec<ShownRun>,
     /// The room for both.
@@ -93,7 +93,11 @@ fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
             true => frame.height = 0,
             false => frame.width -= SCROLL_BAR_WIDTH,
         }
-        let stacked = Stacked { stage: stage.clone(), runs: runs.clone(), frame };
+        let stacked = Stacked {
+            stage: stage.clone(),
+            runs: runs.clone(),
+            frame,
+        };
         match stage.group {
             Some(_) => html! { <group::GroupStage ..stacked /> },
             None => html! { <placement::ClusterStage ..stacked /> },

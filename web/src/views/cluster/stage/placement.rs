@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::cluster::ClusterFigures;
 use super::runs::{ShownRun, placements};
 use super::timeline::{Drag, Scrubber, TimelineView, use_axis};
-use super::{StageProps, Stacked};
+use super::{Stacked, StageProps};
 use crate::widgets::figure::{self, Drawing};
 use crate::widgets::same::Same;
 
@@ -24,26 +24,76 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let (document, options) = (&stage.document, stage.options);
     let (traced, on_point) = use_traced(stage, runs);
     let own = placements(runs);
-    let preview = stage.preview.clone().filter(|_| options.comparison.is_none());
+    let preview = stage
+        .preview
+        .clone()
+        .filter(|_| options.comparison.is_none());
     let (margins, (least, most)) = *use_memo((own.clone(), frame.width), |(own, _)| {
         let own = Vec::from_iter(own.iter().map(|placement| &*placement.0));
-        (placement::margins(*frame, &own), placement::height_range(&own))
+        (
+            placement::margins(*frame, &own),
+            placement::height_range(&own),
+        )
     });
-    let axis = use_axis(stage, &own, *frame, margins, preview.as_ref().map_or(Tail::None, |_| Tail::Preview));
+    let axis = use_axis(
+        stage,
+        &own,
+        *frame,
+        margins,
+        preview.as_ref().map_or(Tail::None, |_| Tail::Preview),
+    );
     let free = frame.height - timeline::height(document.runs().len());
-    let (needed, wanted) = if options.table { TABLE_HEIGHTS } else { cluster::height_range(options.density, runs.len() > 1) };
+    let (needed, wanted) = if options.table {
+        TABLE_HEIGHTS
+    } else {
+        cluster::height_range(options.density, runs.len() > 1)
+    };
     let is_docked = free - least >= needed;
-    let height = if is_docked { (free - wanted).clamp(least, most) } else { most.min(2 * least) };
-    let titles = Vec::from_iter(runs.iter().map(|shown| (runs.len() > 1).then(|| shown.title.clone())));
+    let height = if is_docked {
+        (free - wanted).clamp(least, most)
+    } else {
+        most.min(2 * least)
+    };
+    let titles = Vec::from_iter(
+        runs.iter()
+            .map(|shown| (runs.len() > 1).then(|| shown.title.clone())),
+    );
     let chart = use_memo(
-        (axis.timeline.clone(), titles, preview, traced.clone(), height),
+        (
+            axis.timeline.clone(),
+            titles,
+            preview,
+            traced.clone(),
+            height,
+        ),
         |(timeline, titles, preview, traced, height)| {
-            let track = |(shown, title): (&ShownRun, &Option<String>)| match preview.as_ref().and_then(|edited| edited.run(shown.run.flavor())) {
-                Some(edited) => Track::with_preview(title.clone(), edited.placement().clone(), document, timeline),
-                None => Track::new(title.clone(), shown.run.placement().clone(), document, timeline),
+            let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
+                .as_ref()
+                .and_then(|edited| edited.run(shown.run.flavor()))
+            {
+                Some(edited) => Track::with_preview(
+                    title.clone(),
+                    edited.placement().clone(),
+                    document,
+                    timeline,
+                ),
+                None => Track::new(
+                    title.clone(),
+                    shown.run.placement().clone(),
+                    document,
+                    timeline,
+                ),
             };
             let tracks = Vec::from_iter(runs.iter().zip(titles).map(track));
-            let chart = placement::draw(Frame { height: *height, ..*frame }, margins, &tracks, traced.as_deref());
+            let chart = placement::draw(
+                Frame {
+                    height: *height,
+                    ..*frame
+                },
+                margins,
+                &tracks,
+                traced.as_deref(),
+            );
             (Same::new(chart.figure.clone()), chart)
         },
     );
@@ -55,7 +105,13 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             <Drawing figure={playhead.clone()} class="figure-overlay">{ figure::content(&playhead, &|_, _| None) }</Drawing>
         </div>
     };
-    let left = (free - if is_docked { chart.0.area.height + 4 } else { 0 }).max(0);
+    let left = (free
+        - if is_docked {
+            chart.0.area.height + 4
+        } else {
+            0
+        })
+    .max(0);
     let upper = html! {
         <>
             <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={Frame { height: left, ..*frame }} group={traced} {on_point} />
@@ -70,22 +126,41 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
 ///
 /// Without a selection, the last group that was pointed at stays, so that its link can be reached.
 #[hook]
-fn use_traced(stage: &StageProps, runs: &[ShownRun]) -> (Option<Arc<str>>, Callback<Option<Arc<str>>>) {
+fn use_traced(
+    stage: &StageProps,
+    runs: &[ShownRun],
+) -> (Option<Arc<str>>, Callback<Option<Arc<str>>>) {
     let selected = stage.selected.groups.first().cloned();
-    let (pointed, context) = (use_state_eq(|| None), (stage.document.actions_started(), selected.clone()));
-    let on_point = use_callback((pointed.setter(), context.clone()), |group: Option<Arc<str>>, (pointed, context)| {
-        if group.is_some() || context.1.is_some() {
-            pointed.set(group.map(|group| (group, context.clone())));
-        }
-    });
+    let (pointed, context) = (
+        use_state_eq(|| None),
+        (stage.document.actions_started(), selected.clone()),
+    );
+    let on_point = use_callback(
+        (pointed.setter(), context.clone()),
+        |group: Option<Arc<str>>, (pointed, context)| {
+            if group.is_some() || context.1.is_some() {
+                pointed.set(group.map(|group| (group, context.clone())));
+            }
+        },
+    );
     let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
     let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
     let notable = use_memo((scenes, own.run.phase_group().cloned()), |(scenes, _)| {
         let scenes = Vec::from_iter(scenes.iter().map(|scene| &*scene.0));
-        ClusterState::of_run(&own.run).notable_group_among(&scenes).cloned()
+        ClusterState::of_run(&own.run)
+            .notable_group_among(&scenes)
+            .cloned()
     });
-    let pointed = (*pointed).clone().filter(|(id, when)| *when == context && own.run.scene().group(id).is_some());
-    (pointed.map(|(id, _)| id).or(selected).or((*notable).clone()), on_point)
+    let pointed = (*pointed)
+        .clone()
+        .filter(|(id, when)| *when == context && own.run.scene().group(id).is_some());
+    (
+        pointed
+            .map(|(id, _)| id)
+            .or(selected)
+            .or((*notable).clone()),
+        on_point,
+    )
 }
 
 #[derive(PartialEq, Properties)]

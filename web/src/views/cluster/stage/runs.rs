@@ -34,7 +34,9 @@ pub struct ShownRun {
 }
 
 pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
-    runs.iter().map(|shown| SameArc(shown.run.placement().clone())).collect()
+    runs.iter()
+        .map(|shown| SameArc(shown.run.placement().clone()))
+        .collect()
 }
 
 /// The document's systems.

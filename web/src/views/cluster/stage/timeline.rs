@@ -33,28 +33,46 @@ pub enum Drag {
 
 /// Lays the axis out. During a drag the same action stays open, so that nothing moves under the pointer.
 #[hook]
-pub fn use_axis(stage: &StageProps, placements: &[SameArc<Placement>], frame: Frame, margins: (i32, i32), tail: Tail) -> Axis {
+pub fn use_axis(
+    stage: &StageProps,
+    placements: &[SameArc<Placement>],
+    frame: Frame,
+    margins: (i32, i32),
+    tail: Tail,
+) -> Axis {
     let (document, held) = (&stage.document, use_state_eq(|| None));
     let options = TimelineOptions {
         open: held.unwrap_or_else(|| timeline::open_action(document)),
         tail,
         ..TimelineOptions::new(Frame { height: 0, ..frame }, margins, document)
     };
-    let timeline = Same(use_memo((placements.to_vec(), options), |(placements, options)| {
-        Timeline::new(document, &Vec::from_iter(placements.iter().map(|own| &*own.0)), *options)
-    }));
+    let timeline = Same(use_memo(
+        (placements.to_vec(), options),
+        |(placements, options)| {
+            Timeline::new(
+                document,
+                &Vec::from_iter(placements.iter().map(|own| &*own.0)),
+                *options,
+            )
+        },
+    ));
     let latest = use_mut_ref(|| None);
     latest.replace(Some((document.clone(), timeline.clone(), options.open)));
-    let on_drag = use_callback((stage.on_action.clone(), held.setter()), move |drag, (on_action, held)| {
-        let Some((document, timeline, open)) = latest.borrow().clone() else {
-            return;
-        };
-        match drag {
-            Drag::Start => held.set(Some(open)),
-            Drag::Seek(x) => on_action.emit(DocumentAction::Seek(timeline.position_at(&document, x))),
-            Drag::End => held.set(None),
-        }
-    });
+    let on_drag = use_callback(
+        (stage.on_action.clone(), held.setter()),
+        move |drag, (on_action, held)| {
+            let Some((document, timeline, open)) = latest.borrow().clone() else {
+                return;
+            };
+            match drag {
+                Drag::Start => held.set(Some(open)),
+                Drag::Seek(x) => {
+                    on_action.emit(DocumentAction::Seek(timeline.position_at(&document, x)))
+                }
+                Drag::End => held.set(None),
+            }
+        },
+    );
     Axis { timeline, on_drag }
 }
 
@@ -67,11 +85,23 @@ pub struct TimelineViewProps {
 
 /// Only the playhead and the slider are rendered with every tick of the clock.
 #[component]
-pub fn TimelineView(TimelineViewProps { document, axis, on_action }: &TimelineViewProps) -> Html {
+pub fn TimelineView(
+    TimelineViewProps {
+        document,
+        axis,
+        on_action,
+    }: &TimelineViewProps,
+) -> Html {
     let reached = (document.actions_started(), document.phase_index());
-    let drawn = Same(use_memo((axis.timeline.clone(), reached), |(timeline, _)| timeline.draw(document)));
+    let drawn = Same(use_memo(
+        (axis.timeline.clone(), reached),
+        |(timeline, _)| timeline.draw(document),
+    ));
     let playhead = Same::new(axis.timeline.playhead(axis.timeline.x_of(document)));
-    let track = drawn.parts.iter().find(|part| part.subject == Subject::Track);
+    let track = drawn
+        .parts
+        .iter()
+        .find(|part| part.subject == Subject::Track);
     html! {
         <nav class="figure-stack cluster-timeline" aria-label={t(keys::CLUSTER_TIMELINE)}>
             if let Some(track) = track {
@@ -91,9 +121,20 @@ struct SegmentsProps {
 }
 
 #[component]
-fn Segments(SegmentsProps { drawn, timeline, on_action }: &SegmentsProps) -> Html {
+fn Segments(
+    SegmentsProps {
+        drawn,
+        timeline,
+        on_action,
+    }: &SegmentsProps,
+) -> Html {
     figure::drawing(drawn, &|part, area| {
-        let Subject::Segment { index, is_phase, is_current } = part.subject else {
+        let Subject::Segment {
+            index,
+            is_phase,
+            is_current,
+        } = part.subject
+        else {
             return None;
         };
         let target = timeline.target(index)?;
@@ -118,8 +159,9 @@ struct SegmentProps {
 
 #[component]
 fn Segment(props: &SegmentProps) -> Html {
+    let node = use_area(props.area);
     html! {
-        <button ref={use_area(props.area)} type="button" class={classes!("figure-part", "cluster-segment", props.is_phase.then_some("phase"))}
+        <button ref={node} type="button" class={classes!("figure-part", "cluster-segment", props.is_phase.then_some("phase"))}
             aria-label={props.label.clone()} title={props.label.clone()} aria-current={props.is_current.then_some("step")} onclick={&props.onclick}>
             { props.children.clone() }
         </button>
@@ -147,8 +189,11 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         let (node, on_drag) = (node.clone(), props.on_drag.clone());
         move |event: PointerEvent| {
             if let Some(element) = node.cast::<Element>() {
-                let x = left + event.client_x() - element.get_bounding_client_rect().left().round() as i32;
-                handle(&event, &element, Drag::Seek(x)).into_iter().for_each(|drag| on_drag.emit(drag));
+                let x = left + event.client_x()
+                    - element.get_bounding_client_rect().left().round() as i32;
+                handle(&event, &element, Drag::Seek(x))
+                    .into_iter()
+                    .for_each(|drag| on_drag.emit(drag));
             }
         }
     };
@@ -156,9 +201,18 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         if event.button() != 0 || element.set_pointer_capture(event.pointer_id()).is_err() {
             return Vec::new();
         }
-        [Drag::Start].into_iter().chain((event.pointer_type() != "touch").then_some(seek)).collect()
+        [Drag::Start]
+            .into_iter()
+            .chain((event.pointer_type() != "touch").then_some(seek))
+            .collect()
     });
-    let while_pressed = |event: &PointerEvent, element: &Element, seek| Vec::from_iter(element.has_pointer_capture(event.pointer_id()).then_some(seek));
+    let while_pressed = |event: &PointerEvent, element: &Element, seek| {
+        Vec::from_iter(
+            element
+                .has_pointer_capture(event.pointer_id())
+                .then_some(seek),
+        )
+    };
     html! {
         <div ref={&node} class={classes!("figure-part", "cluster-scrubber", props.class.clone())} role={props.label.as_ref().map(|_| "img")} aria-label={props.label.clone()}
             {onpointerdown} onpointermove={handler(while_pressed)} onpointerup={handler(while_pressed)} onlostpointercapture={props.on_drag.reform(|_| Drag::End)}>
@@ -169,7 +223,12 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
 
 /// The axis for the keyboard and for screen readers. Arrow keys move by event, because many share a millisecond.
 fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
-    let oninput = filter_map(on_action, |event: InputEvent| dom::value(&event).parse().ok().map(DocumentAction::SeekTime));
+    let oninput = filter_map(on_action, |event: InputEvent| {
+        dom::value(&event)
+            .parse()
+            .ok()
+            .map(DocumentAction::SeekTime)
+    });
     let onkeydown = filter_map(on_action, |event: KeyboardEvent| {
         let action = match event.key().as_str() {
             _ if event.alt_key() => return None,
@@ -181,7 +240,10 @@ fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
         Some(action)
     });
     let action = document.actions()[..document.actions_started()].last();
-    let label = action.map_or_else(|| t(keys::DRAWER_INITIAL_STATE), |action| action_label(&action.kind));
+    let label = action.map_or_else(
+        || t(keys::DRAWER_INITIAL_STATE),
+        |action| action_label(&action.kind),
+    );
     html! {
         <input type="range" min="0" max={document.end().to_string()} value={document.now().to_string()} aria-label={t(keys::DRAWER_TIME)}
             aria-valuetext={format!("{}, {label}", ui::clock(document.now()))} {oninput} {onkeydown} />
