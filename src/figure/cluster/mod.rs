@@ -148,7 +148,7 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 #[must_use]
 pub const fn height_range(density: Density, is_compared: bool) -> (i32, i32) {
     match (density, is_compared) {
-        (Density::Chips, false) => (380, 520),
+        (Density::Chips, false) => (380, 490),
         (Density::Chips, true) => (470, 590),
         (_, false) => (300, 470),
         (_, true) => (220, 400),

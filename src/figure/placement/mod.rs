@@ -57,7 +57,7 @@ pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let brokers = placements.iter().flat_map(|placement| &placement.brokers);
     let widest = brokers.map(|id| Text::name(id).bold().safe_width()).max();
     let (least, columns) = if frame.width < 600 { (56, 1) } else { (76, 2) };
-    let left = (widest.unwrap_or_default() + 16).clamp(least, (frame.width / 6).max(least));
+    let left = (widest.unwrap_or_default() + 16).clamp(least, (frame.width / 9).max(least));
     (left, columns * count_width(placements) + 6)
 }
 
@@ -206,7 +206,7 @@ pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<
         );
         let panel = Area::new(0, top, frame.width, plot.bottom() + 4 - top);
         let mut part = Figure::new(Subject::Picture, panel);
-        part.add(Shape::panel(panel));
+        chart.figure.add(Shape::panel(panel));
         lanes::draw(track, &rows, &mut part);
         let traced = traced.and_then(|id| {
             track

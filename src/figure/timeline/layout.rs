@@ -9,6 +9,7 @@ use crate::draw::{Text, px};
 pub(super) const PADDING: i32 = 12;
 /// A longer name is cut.
 const NAME_WIDTH_MAX: i32 = 150;
+const ACTION_NAME_WIDTH_MAX: i32 = 84;
 const MOVE_WIDTH: i32 = 48;
 const INSTANT_WIDTH: i32 = 8;
 
@@ -108,7 +109,10 @@ fn share(knot: &Knot, next: &Knot) -> (i32, i32) {
 /// The width at which a segment's name fits on two lines.
 fn needed(segment: &Segment) -> i32 {
     let name = Text::new(segment.names.first().map_or("", String::as_str));
-    (name.width_on_two_lines() * 9 / 8).min(NAME_WIDTH_MAX) + PADDING
+    let most = segment
+        .row
+        .map_or(ACTION_NAME_WIDTH_MAX, |_| NAME_WIDTH_MAX);
+    (name.width_on_two_lines() * 9 / 8).min(most) + PADDING
 }
 
 /// Scales the widths to the room. If it is short, the closed actions give way first.
@@ -123,7 +127,7 @@ fn fit(widths: &mut [i32], open: Range<usize>, room: i32) {
     }
     let least = (all - opened)
         .min(room / 4)
-        .min(14 * px(widths.len() - open.len()));
+        .min(6 * px(widths.len() - open.len()));
     let closed = (room - opened).max(least);
     let before = sum(widths.get(..open.start).unwrap_or_default());
     let before =

@@ -26,7 +26,7 @@ use crate::widgets::figure::{self, Drawing};
 use crate::widgets::same::{Same, SameArc};
 
 /// The least height that the group figure leaves for the chart.
-const CHART_HEIGHT: i32 = 215;
+const CHART_HEIGHT: i32 = 237;
 const GAP: i32 = 8;
 /// The timers of the group figure move in steps of this many ms.
 const TICK_MS: u64 = 100;
