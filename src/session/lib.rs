@@ -101,7 +101,7 @@ pub use prelude::{InitialState, Prelude};
 pub use ranking::Ranking;
 pub use record::Record;
 #[doc(hidden)]
-pub use rolling::RestartCost;
+pub use rolling::{RestartCost, restarted_broker};
 pub use run::Run;
 #[doc(hidden)]
 pub use scene::broker_order;

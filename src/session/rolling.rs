@@ -128,11 +128,19 @@ impl RestartCost {
 
 /// Whether the actions of one edit shut brokers down and start them again, one after the other.
 pub(super) fn is_rolling_restart(actions: &[Arc<Action>]) -> bool {
-    let restarts = |pair: &[Arc<Action>]| match pair {
-        [stop, start] => {
-            matches!((&stop.kind, &start.kind), (ActionKind::Stop(one), ActionKind::Start(other)) if one == other)
-        }
-        _ => false,
+    let mut pairs = actions.chunks(2);
+    !actions.is_empty() && pairs.all(|pair| restarted_broker(pair).is_some())
+}
+
+/// The broker that two actions shut down and start again.
+#[doc(hidden)]
+#[must_use]
+pub fn restarted_broker(actions: &[Arc<Action>]) -> Option<&str> {
+    let [stop, start] = actions else {
+        return None;
     };
-    !actions.is_empty() && actions.chunks(2).all(restarts)
+    match (&stop.kind, &start.kind) {
+        (ActionKind::Stop(one), ActionKind::Start(other)) if one == other => Some(one),
+        _ => None,
+    }
 }

@@ -410,19 +410,23 @@ impl SceneGroup {
 /// The cluster's groups, and those that it has lost track of although they were not deleted, such
 /// as a group that existed only in a killed broker's memory.
 pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<str>> {
-    let changes = events.iter().filter_map(|event| match &event.what {
-        EventKind::GroupCreated | EventKind::ClientStarted | EventKind::EntryRetired { .. } => {
-            Some((event.group.clone()?, true))
-        }
-        _ if event.deletes_group() => Some((event.group.clone()?, false)),
-        EventKind::FileRemoved { path } => Some((offsets_group(path)?.into(), false)),
-        _ => None,
-    });
-    let exists: BTreeMap<Arc<str>, bool> = changes.collect();
+    let exists = BTreeMap::from_iter(events.iter().filter_map(existence));
     let existing = exists
         .into_iter()
-        .filter_map(|(id, exists)| exists.then_some(id));
+        .filter_map(|(id, exists)| exists.then(|| id.into()));
     existing.chain(system.cluster().all_groups()).collect()
+}
+
+/// The group that an event shows to exist (`true`), or that it deletes.
+pub(super) fn existence(event: &Event) -> Option<(&str, bool)> {
+    match &event.what {
+        EventKind::GroupCreated | EventKind::ClientStarted | EventKind::EntryRetired { .. } => {
+            Some((event.group.as_deref()?, true))
+        }
+        _ if event.deletes_group() => Some((event.group.as_deref()?, false)),
+        EventKind::FileRemoved { path } => Some((offsets_group(path)?, false)),
+        _ => None,
+    }
 }
 
 /// The key that sorts brokers by node id.

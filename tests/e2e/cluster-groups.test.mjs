@@ -133,11 +133,11 @@ test("five brokers share a row beside the editor, and the drawer leaves the insp
   // Not a double click: a headline of another height moves the button.
   for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const inspector = await inspect(page, "search");
-  await button(page, "assignment.json").click();
+  await button(page, "Edit assignment.json").click();
   await settled(page);
   const top = async (broker) => (await brokerCard(page, broker).boundingBox()).y;
   assert.equal(await top("kaas-4"), await top("kaas-0"));
-  await button(page, "assignment.json").click();
+  await button(region(page, "assignment.json"), "Close").click();
   await button(inspector, "Sequence diagram").click();
   await assertInViewport(button(inspector, "Actions for search-2"));
   await assertInViewport(groupChip(page, "search"));

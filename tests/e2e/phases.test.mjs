@@ -6,7 +6,7 @@ import { PHONE, showTab } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
 import { assertTexts, brokerCard, groupChip, openAssignment, paste, region } from "./support/panels.mjs";
 
-const strip = (page) => page.getByRole("navigation", { name: "Phases" });
+const strip = (page) => page.getByRole("navigation", { name: "Actions and phases" });
 const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 
 async function withNewConsumer(t) {
@@ -18,14 +18,14 @@ async function withNewConsumer(t) {
 test("the phases of a scale-out stay, and each shows its own change", async (t) => {
   const page = await openPage(t);
   await button(page, "+ Broker").click();
-  await assertTexts(strip(page).locator("div > button"), [
+  await assertTexts(strip(page).locator("button.phase"), [
     "1 Scaled from 3 to 4 brokers",
     "2 Controller notices",
     "3 Controller writes v2",
     "4 Brokers load v2: 8 moved",
     "5 Stale copies are swept",
     "6 Consumers rejoin",
-    "7 Offsets are loaded",
+    "7 Consumers resume",
   ]);
   await button(page, "3 Controller writes v2").click();
   await page.getByText("No broker has loaded it yet.").waitFor();

@@ -160,7 +160,7 @@ test("a stored session comes back with its workload, paused at a phase", async (
   await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
   await button(page, "Dismiss").click();
   assert.deepEqual(await coordinators(page), mustComeBack.coordinators);
-  const phase = page.getByRole("navigation", { name: "Phases" }).locator("[aria-current]");
+  const phase = page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]");
   assert.equal(Number.parseInt(await phase.innerText(), 10), mustComeBack.phase);
   const [, entry] = Object.entries(localStorage).find(([name]) => name.startsWith("orrery.session."));
   const { session, look } = JSON.parse(entry);

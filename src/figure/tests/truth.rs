@@ -34,9 +34,9 @@ impl Truth {
             for event in playback.events_of(frame) {
                 match &event.group {
                     Some(group) if event.what == EventKind::ClientStarted => {
-                        drop(groups.insert(group.clone()))
+                        groups.insert(group.clone());
                     }
-                    Some(group) if event.deletes_group() => drop(groups.remove(group)),
+                    Some(group) if event.deletes_group() => _ = groups.remove(group),
                     _ => {}
                 }
                 if let EventKind::FileRemoved { path } = &event.what {

@@ -145,8 +145,8 @@ impl Timeline {
         let number = segment
             .phase
             .map(|index| Text::new((index + 1).to_string()));
-        let text = match (number, self.names_phases()) {
-            (Some(number), false) if fitting_name(segment).is_none() => {
+        let text = match number {
+            Some(number) if fitting_name(segment).is_none() => {
                 Some(number).filter(|number| number.width() <= area.width)
             }
             _ => fitting_name(segment).or_else(|| cut_name(segment)),

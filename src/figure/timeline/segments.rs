@@ -6,7 +6,9 @@ use std::ops::Range;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_session::{ActionKind, Phase, PhaseKind, Placement, PlacementState, Position, Session};
+use orrery_session::{
+    Phase, PhaseKind, Placement, PlacementState, Position, Session, restarted_broker,
+};
 
 use super::{Knot, Segment, TimelineOptions};
 use crate::keys;
@@ -105,19 +107,16 @@ fn knots(
             ..knot(phase.position(), Some(phase.action))
         });
     }
+    for knot in &mut knots {
+        knot.has_moves |= moments.remove(&(knot.at, knot.action));
+    }
     for (at, action) in moments {
-        let same = |knot: &&mut Knot| (knot.at, knot.action) == (at, action);
-        match knots.iter_mut().find(same) {
-            Some(knot) => knot.has_moves = true,
-            None => {
-                let next = actions.iter().copied().find(|next| Some(*next) > action);
-                let position = session.position_at(next.unwrap_or(count), at);
-                knots.push(Knot {
-                    has_moves: true,
-                    ..knot(position, action)
-                });
-            }
-        }
+        let next = actions.get(actions.partition_point(|next| Some(*next) <= action));
+        let position = session.position_at(next.copied().unwrap_or(count), at);
+        knots.push(Knot {
+            has_moves: true,
+            ..knot(position, action)
+        });
     }
     knots.sort_by_key(|knot| knot.position);
     let last = knots.last().map_or(end, |last| last.position.max(end));
@@ -191,13 +190,7 @@ fn of_phase(session: &Session, index: usize, phase: &Phase, options: TimelineOpt
 /// The broker that these two actions of a rolling restart stop and start.
 fn restarted(session: &Session, actions: Range<usize>) -> Option<&str> {
     session.rolling_restart_of(actions.start)?;
-    match session.actions().get(actions)? {
-        [stop, start] => match (&stop.kind, &start.kind) {
-            (ActionKind::Stop(one), ActionKind::Start(other)) if one == other => Some(one),
-            _ => None,
-        },
-        _ => None,
-    }
+    restarted_broker(session.actions().get(actions)?)
 }
 
 /// A closed action, or one broker's restart. The moves are named only where one run is shown.

@@ -43,9 +43,6 @@ impl ShownStep {
             .iter()
             .filter_map(|index| Some((*index, self.runs.get(*index)?)))
             .collect();
-        if self.step.figure == FigureKind::Placement {
-            return self.placements(frame, &runs);
-        }
         let is_row = self.fits(frame.width, runs.len());
         let width = if is_row {
             column_width(frame.width, runs.len())
@@ -56,7 +53,8 @@ impl ShownStep {
         let (group, mut drawn) = (self.group.as_deref().unwrap_or_default(), Drawn::default());
         let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
         let figures: Vec<_> = match self.step.figure {
-            FigureKind::Cluster | FigureKind::Placement => self.clusters(column, &runs),
+            FigureKind::Placement => return self.placements(frame, &runs),
+            FigureKind::Cluster => self.clusters(column, &runs),
             FigureKind::Group => runs
                 .iter()
                 .map(|(_, run)| self.group_figure(column, run))

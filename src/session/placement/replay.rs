@@ -13,7 +13,7 @@ use orrery_scenario::Playback;
 
 use super::{LaneChange, Placement, PlacementState};
 use crate::Run;
-use crate::scene::{broker_order, is_manual_write};
+use crate::scene::{broker_order, existence, is_manual_write};
 
 /// What decides a group's coordinator.
 enum Routing {
@@ -178,7 +178,9 @@ impl<'r> Replay<'r> {
                 self.set_exists(group, true, effect);
             }
         }
-        if let Some(group) = deleted(event).and_then(|id| self.index_of(id)) {
+        if let Some((id, false)) = existence(event)
+            && let Some(group) = self.index_of(id)
+        {
             self.doubtful.insert(group);
             effect.casts_doubt = true;
         }
@@ -366,21 +368,11 @@ const fn process_after(event: &Event) -> Option<Option<Health>> {
     })
 }
 
-/// The group whose existence an event shows.
+/// The group whose existence an event shows. A scene asks the cluster for loaded groups and offsets files instead.
 fn created(event: &Event) -> Option<&str> {
     match &event.what {
-        EventKind::GroupCreated
-        | EventKind::GroupLoaded { .. }
-        | EventKind::ClientStarted
-        | EventKind::EntryRetired { .. } => event.group.as_deref(),
+        EventKind::GroupLoaded { .. } => event.group.as_deref(),
         EventKind::FileWritten { path } => offsets_group(path),
-        _ => None,
-    }
-}
-
-fn deleted(event: &Event) -> Option<&str> {
-    match &event.what {
-        EventKind::FileRemoved { path } => offsets_group(path),
-        _ => event.group.as_deref().filter(|_| event.deletes_group()),
+        _ => existence(event).and_then(|(id, exists)| exists.then_some(id)),
     }
 }
