@@ -200,6 +200,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         run: None,
         parts: Parts::ALL,
         is_secondary: false,
+        is_captioned: false,
     };
     let frame = options.frame(260);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);

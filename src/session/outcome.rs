@@ -38,9 +38,6 @@ pub struct Outcome {
     pub brokers: usize,
     /// The number of groups.
     pub groups: usize,
-    /// How many of them the action has created, if it adds groups.
-    #[doc(hidden)]
-    pub groups_added: Option<usize>,
     /// The number of groups that have another coordinator than before.
     pub moved: usize,
     /// The brokers that gained groups, and how many each.
@@ -132,7 +129,10 @@ impl Session {
         let topics = |simulation: &Simulation| simulation.cluster().partition_counts().len();
         let empty_brokers = empty_brokers(run);
         Some(Outcome {
-            action: action.kind.clone(),
+            action: match action.kind {
+                ActionKind::AddGroups(_) => ActionKind::AddGroups(groups_added(run, index)),
+                ref other => other.clone(),
+            },
             earlier: earlier.collect(),
             created_topic: topics(run.simulation()) > topics(run.before()),
             finished,
@@ -140,8 +140,6 @@ impl Session {
             brokers_before: run.before().cluster().all_brokers().len(),
             brokers: run.simulation().cluster().all_brokers().len(),
             groups: scene.groups.len(),
-            groups_added: matches!(action.kind, ActionKind::AddGroups(_))
-                .then(|| groups_added(run, index)),
             moved: scene.moved,
             destinations: gainers
                 .map(|broker| (broker.id.clone(), broker.gained))
@@ -179,6 +177,7 @@ fn skipped(run: &Run, action: usize) -> Option<Message> {
     (!run.projection.steps_of(action).any(took_effect)).then_some(reason)
 }
 
+/// The number of groups that did not exist before an action.
 fn groups_added(run: &Run, action: usize) -> usize {
     let placement = run.placement();
     let states = placement

@@ -59,7 +59,7 @@ test("a phone can kill a broker and see why a group moved", async (t) => {
   const page = await openPage(t, {
     context: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
   });
-  await assertInViewport(page.getByRole("img", { name: /^Route of/ }));
+  await assertInViewport(button(page, "Kill kaas-1"));
   await button(page, "Kill kaas-1").click();
   await page.evaluate(() => scrollTo(0, 0));
   await assertHeadline(page, TITLE);

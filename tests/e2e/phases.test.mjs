@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { PHONE, showTab } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
-import { assertTexts, brokerCard, groupChip, openAssignment, paste, region } from "./support/panels.mjs";
+import { brokerCard, groupChip, openAssignment, paste, region, settled } from "./support/panels.mjs";
 
 const strip = (page) => page.getByRole("navigation", { name: "Actions and phases" });
 const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
@@ -18,17 +18,23 @@ async function withNewConsumer(t) {
 test("the phases of a scale-out stay, and each shows its own change", async (t) => {
   const page = await openPage(t);
   await button(page, "+ Broker").click();
-  await assertTexts(strip(page).locator("button.phase"), [
-    "1 Scaled from 3 to 4 brokers",
-    "2 Controller notices",
-    "3 Controller writes v2",
-    "4 Brokers load v2: 8 moved",
-    "5 Stale copies are swept",
-    "6 Consumers rejoin",
-    "7 Consumers resume",
-  ]);
+  await settled(page);
+  assert.deepEqual(
+    await strip(page)
+      .locator("button.phase")
+      .evaluateAll((all) => all.map((one) => one.ariaLabel)),
+    [
+      "1 Add kaas-3",
+      "2 Controller notices",
+      "3 Controller writes v2",
+      "4 Brokers load v2: 8 moved",
+      "5 Stale copies are swept",
+      "6 Consumers rejoin",
+      "7 Consumers resume",
+    ],
+  );
   await button(page, "3 Controller writes v2").click();
-  await page.getByText("No broker has loaded it yet.").waitFor();
+  await page.locator(".cluster-headline").getByText("No broker has loaded it yet.").waitFor();
   await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();
   await button(page, "Next phase").click();
   await page.getByText("The divisor changed", { exact: true }).waitFor();

@@ -70,6 +70,29 @@ impl Axis {
         first.map_or_else(|| self.x(time), |(_, x)| *x)
     }
 
+    /// The places of a curve's samples. Where the scale changes between two, it gets another, so it is level across an instant.
+    pub(super) fn curve(&self, samples: impl Iterator<Item = (Millis, i32)>) -> Vec<(i32, i32)> {
+        let (mut curve, mut previous) = (Vec::new(), None);
+        for (at, y) in samples {
+            if let Some((from, from_y)) = previous.replace((at, y)).filter(|_| self.is_shared) {
+                let after = |time| self.points.partition_point(|(at, _)| *at <= time);
+                let between = self.points.get(after(from)..after(at)).unwrap_or_default();
+                let height = |time| {
+                    from_y
+                        + (y - from_y).signum() * scaled(time - from, at - from, (y - from_y).abs())
+                };
+                let x = self.x(at);
+                curve.extend(
+                    between
+                        .iter()
+                        .map(|(time, own)| (x.min(*own), height(*time))),
+                );
+            }
+            curve.push((self.x(at), y));
+        }
+        curve
+    }
+
     /// The strip between two times. The shortest is one pixel wide.
     pub(super) fn strip(&self, (start, end): (Millis, Millis), y: i32, height: i32) -> Area {
         Area::new(

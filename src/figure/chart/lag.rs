@@ -22,13 +22,9 @@ pub(super) fn draw(
     let curve = |value: fn(&Backlog) -> u64| {
         let start = lag.samples.first().map_or(axis.start, |(at, _)| *at);
         let mut data = format!("M{} {}", axis.x(start), area.bottom());
-        for (at, backlog) in &lag.samples {
-            let _ = write!(
-                data,
-                "L{} {}",
-                axis.x(*at),
-                area.bottom() - scaled(value(backlog), peak, area.height - 2)
-            );
+        let y = |backlog| area.bottom() - scaled(value(backlog), peak, area.height - 2);
+        for (x, y) in axis.curve(lag.samples.iter().map(|(at, backlog)| (*at, y(backlog)))) {
+            let _ = write!(data, "L{x} {y}");
         }
         Shape::path(format!("{data}V{}z", area.bottom()))
     };

@@ -27,7 +27,7 @@ pub use self::cells::Cells;
 use self::layout::Layout;
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
-use super::draw::{Area, Colour, Text};
+use super::draw::{Area, Colour, Text, px};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
@@ -144,12 +144,14 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 }
 
 /// The height that the route and the cards need, and that at which the whole figure is comfortable.
+/// The fullest card has `rows` groups.
 #[doc(hidden)]
 #[must_use]
-pub const fn height_range(density: Density, is_compared: bool) -> (i32, i32) {
+pub fn height_range(density: Density, is_compared: bool, rows: usize) -> (i32, i32) {
+    let rows = 26 * px(rows.clamp(3, 7));
     match (density, is_compared) {
-        (Density::Chips, false) => (380, 490),
-        (Density::Chips, true) => (470, 590),
+        (Density::Chips, false) => (380, 320 + rows),
+        (Density::Chips, true) => (470, 430 + rows),
         (_, false) => (300, 470),
         (_, true) => (220, 400),
     }

@@ -31,6 +31,8 @@ pub struct ClusterState<'a> {
     pub(crate) parts: Parts<'a>,
     /// Whether another figure beside it has the button that adds a broker.
     pub(crate) is_secondary: bool,
+    /// Whether it explains its phase.
+    pub(crate) is_captioned: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -54,6 +56,7 @@ impl<'a> ClusterState<'a> {
             run: Some(run),
             parts: Parts::ALL,
             is_secondary: false,
+            is_captioned: false,
         }
     }
 
@@ -72,6 +75,16 @@ impl<'a> ClusterState<'a> {
     pub const fn secondary(self, is_secondary: bool) -> Self {
         Self {
             is_secondary,
+            ..self
+        }
+    }
+
+    /// Explains the phase beside what it changes, if there is room.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn captioned(self, is_captioned: bool) -> Self {
+        Self {
+            is_captioned,
             ..self
         }
     }
@@ -137,6 +150,7 @@ impl<'a> ClusterState<'a> {
             run: None,
             parts: Parts::ALL,
             is_secondary: false,
+            is_captioned: false,
         }
     }
 

@@ -11,7 +11,7 @@ use super::Context;
 use super::exchange::{self, Direction};
 use super::layout::Layout;
 use super::travel;
-use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::keys;
 use crate::{Figure, Mark, Subject};
 
@@ -120,6 +120,11 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
         .shapes
         .extend(Mark::Pinned.symbol((x + 14, file.centre_y())));
     figure.add(text.at(x + 27, file.centre_y()));
+    let mut free = Area {
+        x: file.right() + 12,
+        width: area.right() - file.right() - 24,
+        ..file
+    };
     if let Some((group, cluster)) = context
         .group
         .zip(kaas)
@@ -127,33 +132,46 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     {
         let room = match area.height > HEIGHT {
             true => Area::new(x, file.y + FILE_PITCH, area.right() - x - 12, 28),
-            false => Area::new(
-                file.right() + 12,
-                file.y,
-                area.right() - file.right() - 24,
-                28,
-            ),
+            false => free,
         };
         let since = context.state.before().map_or(0, Simulation::now);
-        draw_offsets_file(
-            context,
-            &offsets_file(cluster, context.state.events, since, group),
-            room,
-            figure,
-        );
+        free.width -= 12
+            + draw_offsets_file(
+                context,
+                &offsets_file(cluster, context.state.events, since, group),
+                room,
+                figure,
+            );
     }
     if layout.is_aligned && kaas.is_some() {
         reads_and_writes(context, layout, area, figure);
+        figure.shapes.extend(phase_caption(context, free));
     }
 }
 
-/// Draws it at the right of its room.
+/// What happens in the phase, below the arrows that show it, if all of it fits there.
+fn phase_caption(context: &Context<'_>, room: Area) -> Option<Shape> {
+    let phase = context
+        .state
+        .run?
+        .phase()
+        .filter(|_| context.state.is_captioned)?;
+    let text = Text::new(context.frame.say(phase.explanation()?));
+    let width = room.width * 8 / 9;
+    (text.width_on_two_lines() <= width).then(|| {
+        let text = text.wrap(width, 2);
+        let y = room.centre_y() - (text.height() - LINE_HEIGHT) / 2;
+        text.at(room.x, y).class("phase-caption")
+    })
+}
+
+/// Draws it at the right of its room, and returns its width.
 fn draw_offsets_file(
     context: &Context<'_>,
     file: &OffsetsFileSummary,
     room: Area,
     figure: &mut Figure,
-) {
+) -> i32 {
     let is_used = matches!(
         context.state.phase(),
         Some(PhaseKind::Loss | PhaseKind::Rejoin)
@@ -176,6 +194,7 @@ fn draw_offsets_file(
         .stroke(line, if is_used { 3 } else { 1 });
     figure.add(if file.exists { shape } else { shape.dashed() });
     figure.add(text.at(area.x + 9, area.centre_y()).class("offsets-file"));
+    width
 }
 
 /// A line to each running broker, dashed until it has loaded the file, and an arrow for what it does now.

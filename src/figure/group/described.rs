@@ -143,6 +143,7 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
             poll_deadline: None,
             held: None,
             last_request: None,
+            last_lookup: None,
         };
         (card, lag)
     };

@@ -62,6 +62,8 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     );
     let side_by_side = rows_height.max(cards_height);
     let top = HEADING_HEIGHT;
+    // On the page, the chart takes the rest.
+    let most = if options.has_controls { 300 } else { 480 };
     let has_coordinator = state.shows(Part::Coordinator);
     let coordinator_height = match (has_coordinator, state.shows(Part::States)) {
         (false, _) => 0,
@@ -70,7 +72,7 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     };
     let (partitions, members, coordinator) = match width {
         560.. if !has_coordinator => {
-            let height = side_by_side.max((frame.height - top - PADDING).min(300));
+            let height = side_by_side.max((frame.height - top - PADDING).min(most));
             let column = |x, share: i32| Area::new(x, top, width * share / 100 - PADDING, height);
             (
                 column(PADDING, 44),
@@ -80,7 +82,7 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
         }
         900.. => {
             let height =
-                side_by_side.max((frame.height - top - PADDING).clamp(coordinator::HEIGHT, 300));
+                side_by_side.max((frame.height - top - PADDING).clamp(coordinator::HEIGHT, most));
             let coordinator = Area::new(
                 width - PADDING - COORDINATOR_WIDTH,
                 top,
@@ -230,7 +232,7 @@ pub(super) fn sort_for_colours(consumers: &mut Vec<Arc<str>>) {
 
 /// Divides an area into rows of at most `height`, with equal room around each.
 fn spread(area: Area, count: usize, height: i32) -> impl Iterator<Item = Area> {
-    let pitch = (area.height / px(count).max(1)).min(2 * height);
+    let pitch = (area.height / px(count).max(1)).min((2 * height).max(area.height / 4));
     let (top, height) = (
         area.y + (area.height - pitch * px(count)) / 2,
         height.min(pitch - 4),

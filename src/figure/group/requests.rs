@@ -17,7 +17,9 @@ use crate::keys;
 use crate::{Figure, Subject};
 
 /// A request takes no time in the model. Its mark is shown for this long, so that it can be seen.
-const TRAVEL_MS: Millis = 1_200;
+pub(super) const TRAVEL_MS: Millis = 1_200;
+/// The room that a FindCoordinator needs below a consumer.
+const LOOKUP_HEIGHT: i32 = 44;
 
 pub(super) fn held(api: ApiKey) -> Message {
     Message::new(keys::FIGURE_HELD).with("api", api.as_str())
@@ -85,7 +87,57 @@ pub(super) fn draw(
             );
         }
     }
+    let limits = cards
+        .iter()
+        .skip(1)
+        .map(|(_, next)| next.y)
+        .chain([coordinator.bottom()]);
+    for ((member, card), limit) in cards.iter().zip(limits) {
+        if let Some((broker, at)) = &member.last_lookup
+            && options.now < at + TRAVEL_MS
+            && limit - card.bottom() >= LOOKUP_HEIGHT
+            && state.shows(Part::Requests)
+        {
+            lookup(options, broker, *card, coordinator.x, &mut figure);
+        }
+    }
     figure
+}
+
+/// Below a consumer: its FindCoordinator to any broker, whose answer points at the coordinator.
+fn lookup(options: GroupOptions<'_>, broker: &str, card: Area, right: i32, figure: &mut Figure) {
+    let (left, y) = (card.x + 14, card.bottom() + 26);
+    let text = |text: &str| Text::new(text).bold().colour(Colour::ACCENT).centred();
+    let request = text(ApiKey::FindCoordinator.as_str());
+    let asked = Area::new(left + request.safe_width() + 20, y - 12, 92, 24);
+    let line = |from, to| Line::straight(from, to).style(Colour::ACCENT, 2);
+    figure.add(line((left, card.bottom()), (left, y + 1)).shape());
+    figure
+        .shapes
+        .extend(line((left, y), (asked.x - 1, y)).arrow("lookup"));
+    figure.add(request.at(left.midpoint(asked.x) - 2, y - 12));
+    figure.add(
+        Shape::rect(asked, 6)
+            .fill(Colour::RAISED)
+            .stroke(Colour::OUTLINE, 1),
+    );
+    figure.add(
+        Text::name(broker)
+            .bold()
+            .centred()
+            .fit_safely(asked.width - 4)
+            .at(asked.centre_x(), y),
+    );
+    figure.shapes.extend(
+        line((asked.right(), y), (right - 1, y))
+            .dashed_if(true)
+            .arrow(""),
+    );
+    let answer = text(&options.frame.say(keys::FIGURE_NAMES_COORDINATOR));
+    let fits = answer.safe_width() < right - asked.right();
+    figure
+        .shapes
+        .extend(fits.then(|| answer.at(asked.right().midpoint(right), y + 13)));
 }
 
 /// Like [`mark`], for the request or response that the present phase is about.

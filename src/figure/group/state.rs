@@ -18,6 +18,7 @@ use orrery_session::Trigger;
 use orrery_session::view::inspect::{self, Activity, CoordinatorView};
 
 use super::focus::{Focus, last_transition};
+use super::requests::TRAVEL_MS;
 
 /// More partitions or consumers collapse: those with a problem come first, and the rest is a count.
 pub(super) const PARTITION_ROWS_MAX: usize = 12;
@@ -76,6 +77,8 @@ pub(super) struct Member {
     /// The request whose response the coordinator holds back.
     pub(super) held: Option<ApiKey>,
     pub(super) last_request: Option<Request>,
+    /// The broker that has answered its last FindCoordinator, and when.
+    pub(super) last_lookup: Option<(Arc<str>, Millis)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -317,6 +320,7 @@ fn members(
             },
             held,
             last_request: None,
+            last_lookup: None,
         });
         names.insert(member_id, consumer.id().clone());
     }
@@ -355,6 +359,7 @@ fn members(
             poll_deadline: None,
             held: member.pending_request,
             last_request: None,
+            last_lookup: None,
         });
         names.insert(member_id, name);
     }
@@ -468,21 +473,26 @@ fn add_last_requests(simulation: &Simulation, members: &mut [Member]) {
         let client = consumer
             .and_then(|consumer| consumer.settings().client_id.as_ref())
             .unwrap_or(&member.id);
-        let mut recent = simulation
-            .network()
-            .requests()
-            .rev()
-            .take(REQUESTS_SEARCHED);
-        member.last_request = recent
-            .find(|sent| sent.client == *client)
-            .map(|sent| Request {
-                api: sent.api,
-                arrives_at: sent.arrives_at,
-                error: sent
-                    .error
-                    .filter(|error| *error != ErrorCode::None)
-                    .map(ErrorCode::as_str)
-                    .filter(|error| is_failure(error)),
-            });
+        let own = || {
+            let recent = simulation
+                .network()
+                .requests()
+                .rev()
+                .take(REQUESTS_SEARCHED);
+            recent.filter(|sent| sent.client == *client)
+        };
+        member.last_lookup = own()
+            .take_while(|sent| simulation.now() < sent.arrives_at + TRAVEL_MS)
+            .find(|sent| sent.api == ApiKey::FindCoordinator && sent.error == Some(ErrorCode::None))
+            .map(|sent| (sent.broker.clone(), sent.arrives_at));
+        member.last_request = own().next().map(|sent| Request {
+            api: sent.api,
+            arrives_at: sent.arrives_at,
+            error: sent
+                .error
+                .filter(|error| *error != ErrorCode::None)
+                .map(ErrorCode::as_str)
+                .filter(|error| is_failure(error)),
+        });
     }
 }

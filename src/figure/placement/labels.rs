@@ -130,7 +130,7 @@ fn totals(track: &Track) -> Option<Message> {
     } else {
         keys::PLACEMENT_TOTALS
     });
-    (moves > 0 || outage > 0).then(|| {
+    ((moves > 0 || outage > 0) && !track.is_live).then(|| {
         totals
             .with("moves", vec![count])
             .with("seconds", duration::tenths(outage))

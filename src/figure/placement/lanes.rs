@@ -1,4 +1,4 @@
-//! The ground of each row, which shows the state of its broker.
+//! The ground of each row, which shows the state of its broker, or the worst state of several.
 
 use orrery_model::kaas::assignment::Health;
 
@@ -10,9 +10,13 @@ use crate::draw::{Area, Colour, Pattern, Shape};
 pub(super) fn draw(track: &Track, rows: &Rows, figure: &mut Figure) {
     let states = Vec::from_iter(track.placement.states.iter().zip(&track.spans));
     for row in 0..rows.len() {
-        let health = |index: usize| match rows.only_lane(row) {
-            Some(lane) => states.get(index)?.0.health_of(lane),
-            None => Some(Health::Alive),
+        let health = |index: usize| {
+            let (state, _) = states.get(index)?;
+            let own = rows
+                .lanes(row)
+                .iter()
+                .filter_map(|lane| state.health_of(*lane));
+            own.max_by_key(|health| (*health == Health::Dead, *health == Health::Draining))
         };
         let indexes = Vec::from_iter(0..states.len());
         for same in indexes.chunk_by(|one, next| health(*one) == health(*next)) {

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::grouped;
-use orrery_session::{Placement, Session};
+use orrery_session::{Placement, Run, Session};
 
 use self::rows::Rows;
 use self::strokes::Strokes;
@@ -40,6 +40,8 @@ pub struct Track {
     preview: Option<(usize, i32)>,
     /// Whether its states have times.
     is_timed: bool,
+    /// A live run forgets its oldest frames, so it has no totals.
+    is_live: bool,
 }
 
 /// The charts of some runs, on the same scales.
@@ -98,6 +100,7 @@ impl Track {
         Self {
             title,
             is_timed: true,
+            is_live: session.is_live(),
             ..Self::of_steps(placement, spans, timeline.end())
         }
     }
@@ -115,6 +118,7 @@ impl Track {
             end,
             preview: None,
             is_timed: false,
+            is_live: false,
         }
     }
 
@@ -287,24 +291,57 @@ pub(crate) fn history(
     title: Option<String>,
     traced: Option<&str>,
 ) -> [Figure; 2] {
-    let run = session.primary();
-    let placement = Arc::new(run.placement().until(run.position(), session.now()));
-    let margins = margins(frame, &[&placement]);
+    history_of(frame, session, &[(session.primary(), title)], traced)
+}
+
+/// Like the chart of a slide, with all systems of the session on the same scales.
+#[must_use]
+pub fn history_of_systems(frame: Frame, session: &Session) -> [Figure; 2] {
+    let runs = session.runs().iter();
+    let runs = Vec::from_iter(runs.map(|run| (run, Some(run.flavor().name().to_owned()))));
+    let (_, height) = height_range(&Vec::from_iter(
+        runs.iter().map(|(run, _)| &**run.placement()),
+    ));
+    history_of(
+        Frame {
+            height: height.min(frame.height),
+            ..frame
+        },
+        session,
+        &runs,
+        None,
+    )
+}
+
+fn history_of(
+    frame: Frame,
+    session: &Session,
+    runs: &[(&Run, Option<String>)],
+    traced: Option<&str>,
+) -> [Figure; 2] {
+    let until = |run: &Run| Arc::new(run.placement().until(run.position(), session.now()));
+    let placements = Vec::from_iter(runs.iter().map(|(run, _)| until(run)));
+    let borrowed = Vec::from_iter(placements.iter().map(Arc::as_ref));
+    let margins = margins(frame, &borrowed);
     let options = TimelineOptions {
         actions: session.actions_started(),
         open: None,
         ..TimelineOptions::new(frame, margins, session)
     };
-    let timeline = Timeline::new(session, &[&placement], options);
+    let timeline = Timeline::new(session, &borrowed, options);
     let x = timeline.x_of(session);
-    let mut track = Track::new(title, placement, session, &timeline);
-    track.end = track.spans.last().map_or(x, |(_, end)| x.max(*end));
+    let tracks = runs.iter().zip(placements).map(|((_, title), placement)| {
+        let mut track = Track::new(title.clone(), placement, session, &timeline);
+        track.end = track.spans.last().map_or(x, |(_, end)| x.max(*end));
+        track
+    });
     let frame = Frame {
         height: frame.height - timeline::height(session.runs().len()),
         ..frame
     };
-    let mut chart = draw(frame, margins, &[track], traced);
-    let playhead = chart.playhead(x, &[run.position()]);
+    let mut chart = draw(frame, margins, &Vec::from_iter(tracks), traced);
+    let positions = Vec::from_iter(runs.iter().map(|(run, _)| run.position()));
+    let playhead = chart.playhead(x, &positions);
     chart.figure.parts.push(playhead);
     [chart.figure, timeline.draw(session)]
 }

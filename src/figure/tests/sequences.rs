@@ -2,7 +2,7 @@
 
 use orrery_testing::random::Random;
 
-use crate::support::*;
+use super::support::*;
 
 /// Only pins name this group.
 pub const MISSPELT: &str = "biling";
@@ -64,7 +64,7 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         .id
         .clone();
     let numbered = |count: u64| Vec::from_iter((0..count).map(|n| format!("job-{n}").into()));
-    vec![match random.below(22) {
+    vec![match random.below(23) {
         0..=2 => Edit::Kill(broker),
         3 => Edit::Stop(broker),
         4 => Edit::Drain(broker),
@@ -108,6 +108,10 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         18 => Edit::RemoveGroups(vec![group]),
         19 => Edit::AddBroker(Some("a-broker-with-a-very-long-name-in-zone-b-17".into())),
         20 => Edit::RollingRestart,
+        21 => Edit::AddGroups {
+            groups: vec![random.one_of(&["", "x"]).repeat(10_000).into()],
+            kind: NewGroups::Consumers(1),
+        },
         _ => Edit::Start(broker),
     }]
 }

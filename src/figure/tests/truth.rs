@@ -7,7 +7,7 @@ use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
 use orrery_session::Run;
 
-use crate::sequences::MISSPELT;
+use super::sequences::MISSPELT;
 
 /// The cluster after a frame.
 #[derive(Clone, PartialEq)]
@@ -54,7 +54,7 @@ impl Truth {
         &self.0[run.position() as usize]
     }
 
-    /// The longest time in which a broker that was down, or no broker, had groups.
+    /// The longest time in which one group had no running coordinator.
     pub fn longest_outage(&self, run: &Run) -> u64 {
         let (mut since, mut longest) = (BTreeMap::new(), 0);
         let times = run.playback().frames().iter().map(|frame| frame.at);
@@ -62,12 +62,10 @@ impl Truth {
             longest = since
                 .values()
                 .fold(longest, |longest, start| longest.max(at - start));
-            let down = state
-                .coordinators
-                .values()
-                .filter(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)));
-            since = down
-                .map(|own| (own, since.get(own).copied().unwrap_or(at)))
+            let groups = state.coordinators.iter();
+            since = groups
+                .filter(|(_, own)| own.as_ref().is_none_or(|id| !state.running.contains(id)))
+                .map(|(group, _)| (group, since.get(group).copied().unwrap_or(at)))
                 .collect();
         }
         since.values().fold(longest, |longest, start| {
@@ -75,17 +73,20 @@ impl Truth {
         })
     }
 
-    /// Each frame's index, the state after it, and the number of groups that it gives another broker.
+    /// Each frame's index, the state after it, and the number of groups that it gives another broker than their last.
     pub fn moves(&self) -> impl Iterator<Item = (usize, &State, usize)> {
-        self.0.windows(2).enumerate().map(|(frame, pair)| {
-            let moved = pair[1].coordinators.iter().filter(|(group, now)| {
-                now.is_some()
-                    && pair[0]
-                        .coordinators
-                        .get(*group)
-                        .is_some_and(|old| old != *now)
-            });
-            (frame, &pair[1], moved.count())
+        let mut last = self.0[0].coordinators.clone();
+        self.0[1..].iter().enumerate().map(move |(frame, state)| {
+            last.retain(|group, _| state.coordinators.contains_key(group));
+            let mut moved = 0;
+            for (group, now) in &state.coordinators {
+                let old = last.entry(group.clone()).or_insert_with(|| now.clone());
+                if now.is_some() && old != now {
+                    old.clone_from(now);
+                    moved += 1;
+                }
+            }
+            (frame, state, moved)
         })
     }
 }

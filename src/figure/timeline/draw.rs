@@ -6,7 +6,7 @@ use orrery_model::base::messages::Message;
 use orrery_session::Session;
 
 use super::layout::PADDING;
-use super::{Segment, Tail, Timeline};
+use super::{Knot, Segment, Tail, Timeline};
 use crate::draw::{Area, Colour, Line, Shape, Text, px};
 use crate::{Figure, Subject, keys};
 
@@ -26,6 +26,31 @@ impl Timeline {
     /// Everything but the playhead. The segment of the session's phase stands out.
     #[must_use]
     pub fn draw(&self, session: &Session) -> Figure {
+        match self.tail {
+            Tail::Preview => self.until(session).draw_segments(session),
+            _ => self.draw_segments(session),
+        }
+    }
+
+    /// Ends at the session's position, where a preview continues.
+    fn until(&self, session: &Session) -> Self {
+        let (x, mut cut) = (self.x_of(session), self.clone());
+        cut.right = x + self.right - self.end();
+        cut.knots.retain(|knot| knot.position <= session.position());
+        let last = cut.knots.last().filter(|last| last.end < x);
+        cut.knots.extend(last.map(|last| Knot {
+            at: session.now(),
+            start: x,
+            end: x,
+            ..*last
+        }));
+        for segment in &mut cut.segments {
+            (segment.left, segment.right) = (segment.left.min(x), segment.right.min(x));
+        }
+        cut
+    }
+
+    fn draw_segments(&self, session: &Session) -> Figure {
         let area = Area::new(0, 0, self.frame.width, height(self.rows.len()));
         let mut figure = Figure::new(Subject::Picture, area);
         let track = Area::new(self.left, 0, self.end() - self.left, TIMES_HEIGHT);
@@ -42,7 +67,8 @@ impl Timeline {
             .phase_index()
             .and_then(|index| session.phases().get(index));
         let current = phase.map(|phase| phase.position());
-        for (index, segment) in self.segments.iter().enumerate() {
+        let segments = self.segments.iter().enumerate();
+        for (index, segment) in segments.filter(|(_, segment)| segment.right - segment.left > 2) {
             let is_current = segment.phase.is_some() && Some(segment.target) == current;
             let mut part =
                 self.draw_segment(segment, is_current, segment.target <= session.position());

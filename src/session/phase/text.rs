@@ -21,7 +21,15 @@ impl Session {
             _ => return Some(title),
         };
         let states = self.run(phase.flavor?)?.placement().states.iter();
-        let own = states.filter(|state| (state.at, state.version) == (phase.at, version));
+        // Apache Kafka has no version that tells the actions of one instant apart.
+        let is_of_action = |action: usize| {
+            let later = self.actions().get(phase.action + 1..=action);
+            later.is_some_and(|later| later.iter().all(|action| action.is_recorded()))
+        };
+        let own = states.filter(|state| {
+            (state.at, state.version) == (phase.at, version)
+                && (version.is_some() || state.action.is_some_and(is_of_action))
+        });
         let moves = own.map(|state| state.moves).sum();
         Some(
             Message::new(keys::PHASE_MOVES)

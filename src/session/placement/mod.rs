@@ -1,5 +1,6 @@
 //! Which broker coordinates each group over a whole run: every move, outage and peak.
 
+mod outage;
 mod replay;
 
 use std::ops::Range;
@@ -7,6 +8,8 @@ use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
+
+pub use self::outage::Outage;
 
 /// The placement of all groups over time.
 ///
@@ -57,19 +60,6 @@ pub struct LaneChange {
     pub to: Option<usize>,
 }
 
-/// A period in which the groups of a lane have no running coordinator.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outage {
-    /// The lane.
-    pub lane: usize,
-    /// The indexes of its states.
-    pub states: Range<usize>,
-    /// The most groups that it affects at once.
-    pub groups: usize,
-    /// Its duration, up to the end of the run.
-    pub ms: Millis,
-}
-
 impl Placement {
     /// The lane of the groups without a coordinator.
     #[must_use]
@@ -108,40 +98,24 @@ impl Placement {
         counts.max().unwrap_or_default()
     }
 
-    /// The outages of all lanes.
+    /// The most groups that one lane has before these states or gains in them.
     #[must_use]
-    pub fn outages(&self) -> Vec<Outage> {
-        let mut outages = Vec::new();
-        for lane in 0..=self.unplaced_lane() {
-            let is_out = |state: &PlacementState| state.count(lane) > 0 && !state.is_serving(lane);
-            let mut start = 0;
-            for run in self
-                .states
-                .chunk_by(|one, next| is_out(one) == is_out(next))
-            {
-                let states = start..start + run.len();
-                start = states.end;
-                if let Some(first) = run.first().filter(|first| is_out(first)) {
-                    let end = self.states.get(states.end).map_or(self.end, |next| next.at);
-                    outages.push(Outage {
-                        lane,
-                        groups: self.peak(lane, states.clone()),
-                        states,
-                        ms: end.saturating_sub(first.at),
-                    });
-                }
-            }
+    pub fn most_hosted(&self, states: Range<usize>) -> usize {
+        let before = self.states.get(states.start.saturating_sub(1));
+        let mut counts = before.map(|state| state.counts.clone()).unwrap_or_default();
+        let changes = self
+            .states
+            .get(states)
+            .into_iter()
+            .flatten()
+            .flat_map(|state| &state.changes);
+        for lane in changes.filter_map(|change| change.to) {
+            counts
+                .get_mut(lane)
+                .into_iter()
+                .for_each(|count| *count += 1);
         }
-        outages
-    }
-
-    /// The duration of the longest outage that overlaps these states.
-    #[must_use]
-    pub fn longest_outage(&self, states: Range<usize>) -> Millis {
-        let overlaps =
-            |outage: &Outage| outage.states.start < states.end && states.start < outage.states.end;
-        let outages = self.outages().into_iter().filter(overlaps);
-        outages.map(|outage| outage.ms).max().unwrap_or_default()
+        counts.into_iter().max().unwrap_or_default()
     }
 
     /// The placement up to a position and its time, without what happens later.

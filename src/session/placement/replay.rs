@@ -31,6 +31,8 @@ struct Replay<'r> {
     processes: Vec<Option<Health>>,
     exists: Vec<bool>,
     placed: Vec<Option<usize>>,
+    /// The last broker of each group that has had no coordinator since.
+    origins: BTreeMap<usize, usize>,
     /// The groups that exist only as long as the cluster has a pin, a file or a copy of them.
     doubtful: BTreeSet<usize>,
     /// The groups that only an edit has named, with the position of that edit.
@@ -132,6 +134,7 @@ impl<'r> Replay<'r> {
             processes: processes.into_iter().map(health).collect(),
             exists: groups.iter().map(|id| initial.contains(id)).collect(),
             placed: vec![None; groups.len()],
+            origins: BTreeMap::new(),
             doubtful: BTreeSet::new(),
             unknown: BTreeMap::new(),
             placement: Placement {
@@ -244,6 +247,9 @@ impl<'r> Replay<'r> {
                 .groups
                 .get(group)
                 .is_some_and(|id| known.contains(id));
+            if !exists && self.exists.get(group) == Some(&true) {
+                self.doubtful.remove(&group);
+            }
             self.set_exists(group, exists, effect);
         }
     }
@@ -300,7 +306,12 @@ impl<'r> Replay<'r> {
             to.and_then(|lane| state.counts.get_mut(lane))
                 .into_iter()
                 .for_each(|count| *count += 1);
-            state.moves += usize::from(from.is_some() && to.is_some_and(|lane| lane != unplaced));
+            let origin = self.origins.remove(&group).or(from);
+            if to == Some(unplaced) {
+                self.origins.extend(origin.map(|lane| (group, lane)));
+            } else if origin.zip(to).is_some_and(|(origin, to)| origin != to) {
+                state.moves += 1;
+            }
             state.changes.push(LaneChange { group, from, to });
         }
         let only_adds =

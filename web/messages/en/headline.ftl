@@ -31,16 +31,16 @@ headline-add-groups = { $count ->
      [one] Added { $count } group
     *[other] Added { $count } groups
     }
-headline-no-new-groups = { $count ->
-     [one] Clients used 1 group, which is not new
-    *[other] Clients used { $count } groups, none of them new
-    }
+headline-no-new-groups = Clients used existing groups only
 headline-remove-brokers = Removed { $brokers }
 headline-rolling-restart = { $count ->
      [one] Restart of 1 broker
     *[other] Rolling restart of { $count } brokers
     }
-headline-restart-moves = { $kaas } moves in kaas, { $kafka } in Apache Kafka
+headline-restart-moves = { $kaas ->
+     [one] 1 move
+    *[other] { $kaas } moves
+    } in kaas, { $kafka } in Apache Kafka
 headline-restart-assumption = Assumes 10 s down and 10 s between brokers.
 headline-restart-offsets = A kaas failover can lose offsets.
 headline-remove-groups = { $count ->

@@ -70,7 +70,7 @@ figure-alive-set = Alive set
 figure-leaders = Leaders
 figure-not-alive = not alive
 figure-listed-title = { $broker } is listed { $health }
-figure-pinned-earlier = To { $broker }, where an earlier hash pointed
+figure-pinned-earlier = To { $broker }, by an earlier hash
 figure-no-slot = no slot
 figure-partition-count = { $count ->
     [one] { $count } partition
@@ -190,6 +190,7 @@ figure-not-member = no longer a member
 figure-cut-off = cut off
 figure-session-left = { $seconds } s left in its session
 figure-held = { $api } held
+figure-names-coordinator = names the coordinator
 figure-generation = generation { $number }
 figure-epoch = epoch { $number }
 figure-diagram = State diagram, current state: { $state }

@@ -78,7 +78,7 @@ figure-listed-title = { $broker } 被标记为{ $health ->
     [draining] 排空中
    *[dead] 宕机
 }
-figure-pinned-earlier = 固定到 { $broker }，即先前哈希所指之处
+figure-pinned-earlier = 固定到 { $broker }（先前的哈希结果）
 figure-no-slot = 无槽位
 figure-partition-count = { $count } 个分区
 
@@ -191,6 +191,7 @@ figure-not-member = 已不是成员
 figure-cut-off = 网络已断开
 figure-session-left = 会话剩余 { $seconds } 秒
 figure-held = { $api } 等待中
+figure-names-coordinator = 指出协调器
 figure-generation = 第 { $number } 代
 figure-epoch = epoch { $number }
 figure-diagram = 状态图，当前状态：{ $state }

@@ -227,9 +227,12 @@ restart-moves = { $count ->
    *[other] { $count } moves.
 }
 restart-outage = No coordinator for up to { $seconds } s.
-restart-no-outage = Always a coordinator.
+restart-no-outage = Every group always had a coordinator.
 restart-unconsumed = { $count ->
     [one] 1 partition-second
    *[other] { $count } partition-seconds
 } unconsumed.
-restart-peak = Peak: { $count } on { $broker }.
+restart-peak = Peak: { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} on { $broker }.

@@ -206,6 +206,6 @@ action-command = { $command ->
 restart-summary = { $moves }{ $outage }{ $unconsumed }{ $peak }
 restart-moves = { $count } 次迁移。
 restart-outage = 最长 { $seconds } 秒没有协调器。
-restart-no-outage = 始终有协调器。
+restart-no-outage = 每个组始终有协调器。
 restart-unconsumed = { $count } 分区·秒未被消费。
 restart-peak = 峰值：{ $broker } 上 { $count } 个组。

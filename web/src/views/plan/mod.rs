@@ -11,6 +11,7 @@ use yew::prelude::*;
 use self::compare::{CompareView, Kind};
 use self::deployment::DeploymentView;
 use self::rollout::RolloutView;
+pub use self::rollout::edits::applied;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, t};

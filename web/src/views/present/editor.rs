@@ -13,8 +13,9 @@ use crate::platform::dom;
 use crate::widgets::choice::Choice;
 
 const GROUPS_MAX: usize = 500;
-const FIGURES: [(FigureKind, Key); 5] = [
+const FIGURES: [(FigureKind, Key); 6] = [
     (FigureKind::Cluster, keys::PRESENT_FIGURE_CLUSTER),
+    (FigureKind::Placement, keys::PRESENT_FIGURE_PLACEMENT),
     (FigureKind::Group, keys::PRESENT_FIGURE_GROUP),
     (FigureKind::Chart, keys::PRESENT_FIGURE_CHART),
     (FigureKind::Records, keys::CLUSTER_RECORDS),

@@ -56,12 +56,7 @@ pub fn start(
             if !document.is_at_end() {
                 return Err(t(keys::PRESENT_PLAN_PAST).into());
             }
-            let mut planned = document;
-            for edit in edits {
-                planned = open::computed(planned.apply(edit.into())?, task)
-                    .await?
-                    .apply(DocumentAction::Finish)?;
-            }
+            let planned = plan::applied(document, edits, task).await?;
             let steps = [planned.walkthrough(), &missing(&planned, task).await?].concat();
             let document = planned.apply(DocumentAction::SetWalkthrough(steps))?;
             let route = Route::default()

@@ -3,6 +3,8 @@
 mod effects;
 mod protocol;
 mod ranked;
+#[cfg(test)]
+mod tests;
 mod text;
 
 use orrery::session::{Difference, Outcome, Ranking, Systems};
@@ -103,7 +105,9 @@ fn phase_explanation(document: &Document) -> Option<Html> {
     let name = document
         .phase_title(phase)
         .map(|name| say(keys::HEADLINE_SENTENCE).arg("text", tell(&name)).text());
-    Some(html! { <><b class="cluster-phase-name">{ name }{ " " }</b>{ text }</> })
+    Some(
+        html! { <><b class="cluster-phase-name">{ name }{ " " }</b><span class="cluster-phase-text">{ text }</span></> },
+    )
 }
 
 /// The title and details for Kafka's tables before the first edit.

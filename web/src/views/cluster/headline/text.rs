@@ -133,12 +133,8 @@ fn past_tense(action: &ActionKind, outcome: &Outcome) -> String {
                 .count("before", outcome.brokers_before)
                 .count("count", outcome.brokers)
         }
-        ActionKind::AddGroups(count) => {
-            match outcome.groups_added.filter(|_| *action == outcome.action) {
-                Some(0) => say(keys::HEADLINE_NO_NEW_GROUPS).count("count", *count),
-                added => say(keys::HEADLINE_ADD_GROUPS).count("count", added.unwrap_or(*count)),
-            }
-        }
+        ActionKind::AddGroups(0) => say(keys::HEADLINE_NO_NEW_GROUPS),
+        ActionKind::AddGroups(count) => say(keys::HEADLINE_ADD_GROUPS).count("count", *count),
         ActionKind::RemoveGroups(count) => say(keys::HEADLINE_REMOVE_GROUPS).count("count", *count),
         ActionKind::AddConsumers { group, count } => {
             named(keys::HEADLINE_ADD_CONSUMERS, group).count("count", *count)

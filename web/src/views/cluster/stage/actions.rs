@@ -163,7 +163,12 @@ pub fn set_button(
     let (label, icon, on_click) = match broker.health {
         _ if is_slot => (keys::CLUSTER_LEAVE_BROKER_SET, "x", remove(id, on_action)),
         Health::Alive => (keys::CLUSTER_LEAVE_ALIVE_SET, "x", edit(Edit::Kill(id))),
-        _ => (keys::CLUSTER_JOIN_ALIVE_SET, "plus", edit(Edit::Start(id))),
+        Health::Draining => (
+            keys::CLUSTER_REJOIN_ALIVE_SET,
+            "plus",
+            edit(Edit::Start(id)),
+        ),
+        Health::Dead => (keys::CLUSTER_JOIN_ALIVE_SET, "plus", edit(Edit::Start(id))),
     };
     let label = say(label).name("broker", &broker.id).text();
     html! { <button type="button" class="cluster-set-button" title={label.clone()} aria-label={label} onclick={on_click.reform(|_| ())}>{ ui::icon(icon) }</button> }

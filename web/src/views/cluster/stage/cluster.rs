@@ -101,7 +101,7 @@ pub fn ClusterFigures(
         html! {
             <section key={shown.title.clone()} class="cluster-system" aria-label={shown.title.clone()}>
                 <System shown={shown.clone()} options={*options} {frame} has_caption={count > 1} content_height={*content_height}
-                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} forecast={&forecast}
+                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} is_captioned={count == 1 && document.is_within_phases()} forecast={&forecast}
                     {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
             </section>
         }
@@ -141,6 +141,8 @@ struct SystemProps {
     suggests_kill: bool,
     /// Whether an earlier figure has the button that adds a broker.
     is_secondary: bool,
+    /// Whether the figure explains the phase, in place of the headline.
+    is_captioned: bool,
     forecast: Forecaster,
     on_point: Callback<Option<Arc<str>>>,
     on_action: Callback<DocumentAction>,
@@ -208,7 +210,9 @@ fn System(props: &SystemProps) -> Html {
         ..figure_options(props.options, props.frame, run.scene())
     };
     let drawn = Same::new(cluster::draw(
-        &ClusterState::of_run(run).secondary(props.is_secondary),
+        &ClusterState::of_run(run)
+            .secondary(props.is_secondary)
+            .captioned(props.is_captioned),
         options,
     ));
     let parts = Parts {

@@ -43,10 +43,20 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         preview.as_ref().map_or(Tail::None, |_| Tail::Preview),
     );
     let free = frame.height - timeline::height(document.runs().len());
+    let rows = *use_memo(
+        (own.clone(), document.actions_started()),
+        |(own, started)| {
+            let last = started.saturating_sub(1)..*started;
+            let rows = own
+                .iter()
+                .map(|placement| placement.0.most_hosted(placement.0.states_of(last.clone())));
+            rows.max().unwrap_or_default()
+        },
+    );
     let (needed, wanted) = if options.table {
         TABLE_HEIGHTS
     } else {
-        cluster::height_range(options.density, runs.len() > 1)
+        cluster::height_range(options.density, runs.len() > 1, rows)
     };
     let is_docked = free - least >= needed;
     let height = if is_docked {

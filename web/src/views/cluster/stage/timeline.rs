@@ -21,6 +21,7 @@ use crate::widgets::ui;
 pub struct Axis {
     pub timeline: Same<Timeline>,
     pub on_drag: Callback<Drag>,
+    is_previewing: bool,
 }
 
 /// What the pointer does on the axis. A place is a distance from the figure's left edge.
@@ -73,7 +74,11 @@ pub fn use_axis(
             }
         },
     );
-    Axis { timeline, on_drag }
+    Axis {
+        timeline,
+        on_drag,
+        is_previewing: tail == Tail::Preview,
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -92,7 +97,11 @@ pub fn TimelineView(
         on_action,
     }: &TimelineViewProps,
 ) -> Html {
-    let reached = (document.actions_started(), document.phase_index());
+    let reached = (
+        document.actions_started(),
+        document.phase_index(),
+        axis.is_previewing.then(|| document.now()),
+    );
     let drawn = Same(use_memo(
         (axis.timeline.clone(), reached),
         |(timeline, _)| timeline.draw(document),

@@ -1,12 +1,13 @@
-//! A plan as edits, for a walkthrough.
+//! A plan as edits, for a walkthrough or for both systems.
 
 use orrery::plan::PlanStep;
 use orrery::session::Edit;
 
 use super::request::{Request, steps};
 use super::start_of;
-use crate::app::document::Document;
+use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
+use crate::app::open;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::views::background::StepCounter;
@@ -39,6 +40,19 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
         .collect::<Option<Vec<_>>>()
         .ok_or_else(|| t(keys::PRESENT_NO_PLAN))?
         .concat())
+}
+
+/// The document at the end of the edits, each of which starts when the last has settled.
+pub async fn applied(
+    mut document: Document,
+    edits: Vec<Edit>,
+    task: &Task,
+) -> TaskResult<Document> {
+    for edit in edits {
+        let edited = open::computed(document.apply(edit.into())?, task).await?;
+        document = edited.apply(DocumentAction::Finish)?;
+    }
+    Ok(document)
 }
 
 /// `None` for a step that no edit simulates. Kafka's tables name a broker by its number alone.

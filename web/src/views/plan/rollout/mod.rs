@@ -8,6 +8,7 @@ mod moves;
 mod request;
 mod sentences;
 mod steps;
+mod systems;
 
 use orrery::plan::{Forecast, PlanStart, VolumeHealth};
 use orrery::protocol::rules::Rules;
@@ -46,7 +47,8 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 rules: document.rules(),
                 options: props.options.clone(),
             };
-            html! { <Planner {request} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
+            let compared = (document.runs().len() > 1).then(|| document.clone());
+            html! { <Planner {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
         }
         _ if document.run(Flavor::Kaas).is_none() && !is_pending => {
             parts::kaas_only(&props.on_action)
@@ -112,6 +114,8 @@ fn start_of_volume(
 struct PlannerProps {
     request: Request,
     title: String,
+    /// The document, if it shows both systems.
+    compared: Option<Document>,
     /// The opened files, if the plan starts from them unchanged.
     paths: Option<Vec<String>>,
     on_navigate: Callback<Navigation>,
@@ -192,6 +196,7 @@ fn details(
                     { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
                 </div>
             </section>
+            if let Some(document) = props.compared.clone() { <systems::BothSystems {document} options={props.request.options.clone()} /> }
             <steps::StepTable forecast={forecast.clone()} />
             <steps::PlanFigure forecast={forecast.clone()} />
             <div class="card">

@@ -1,0 +1,106 @@
+//! The periods in which groups have no running coordinator.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use orrery_model::base::time::Millis;
+
+use super::{Placement, PlacementState};
+
+/// A period in which the groups of a lane have no running coordinator.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outage {
+    /// The lane.
+    pub lane: usize,
+    /// The indexes of its states.
+    pub states: Range<usize>,
+    /// The most groups that it affects at once.
+    pub groups: usize,
+    /// Its duration, up to the end of the run.
+    pub ms: Millis,
+}
+
+/// The states at which the outages of one lane's groups began.
+struct Starts {
+    /// For the groups that the lane had when its broker stopped.
+    own: usize,
+    /// For each group that came later.
+    arrived: BTreeMap<usize, usize>,
+}
+
+impl Placement {
+    /// The outages of all lanes.
+    #[must_use]
+    pub fn outages(&self) -> Vec<Outage> {
+        let mut outages = Vec::new();
+        for lane in 0..=self.unplaced_lane() {
+            let is_out = |state: &PlacementState| state.count(lane) > 0 && !state.is_serving(lane);
+            let mut start = 0;
+            for run in self
+                .states
+                .chunk_by(|one, next| is_out(one) == is_out(next))
+            {
+                let states = start..start + run.len();
+                start = states.end;
+                if let Some(first) = run.first().filter(|first| is_out(first)) {
+                    let end = self.states.get(states.end).map_or(self.end, |next| next.at);
+                    outages.push(Outage {
+                        lane,
+                        groups: self.peak(lane, states.clone()),
+                        states,
+                        ms: end.saturating_sub(first.at),
+                    });
+                }
+            }
+        }
+        outages
+    }
+
+    /// The longest time for which one group has no running coordinator, of those that overlap these states.
+    /// An outage continues when its group passes from one lane without a running broker to another.
+    #[must_use]
+    pub fn longest_outage(&self, states: Range<usize>) -> Millis {
+        let time = |index: usize| self.states.get(index).map_or(self.end, |state| state.at);
+        let mut longest = 0;
+        let mut finish = |start: Option<usize>, end: usize| {
+            if let Some(start) = start.filter(|start| *start < states.end && states.start < end) {
+                longest = time(end).saturating_sub(time(start)).max(longest);
+            }
+        };
+        let (mut down, mut previous) = (BTreeMap::<usize, Starts>::new(), None);
+        for (index, state) in self.states.iter().enumerate() {
+            for (lane, starts) in down.iter().filter(|(lane, _)| state.is_serving(**lane)) {
+                finish(starts.earliest(previous, *lane), index);
+            }
+            for lane in (0..=self.unplaced_lane()).filter(|lane| !state.is_serving(*lane)) {
+                down.entry(lane).or_insert(Starts {
+                    own: index,
+                    arrived: BTreeMap::new(),
+                });
+            }
+            for change in &state.changes {
+                let left = change.from.and_then(|lane| down.get_mut(&lane));
+                let start = left.map(|left| left.arrived.remove(&change.group).unwrap_or(left.own));
+                let lane = change.to.filter(|lane| !state.is_serving(*lane));
+                match lane.and_then(|lane| down.get_mut(&lane)) {
+                    Some(starts) => _ = starts.arrived.insert(change.group, start.unwrap_or(index)),
+                    None => finish(start, index),
+                }
+            }
+            down.retain(|lane, _| !state.is_serving(*lane));
+            previous = Some(state);
+        }
+        for (lane, starts) in &down {
+            finish(starts.earliest(previous, *lane), self.states.len());
+        }
+        longest
+    }
+}
+
+impl Starts {
+    /// The first start among the groups that a lane has in a state.
+    fn earliest(&self, state: Option<&PlacementState>, lane: usize) -> Option<usize> {
+        let own = (state?.count(lane) > self.arrived.len()).then_some(self.own);
+        self.arrived.values().copied().chain(own).min()
+    }
+}

@@ -1,0 +1,94 @@
+// The three inputs, the placement chart and the timeline.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertHeadline, showSystem } from "./support/cluster.mjs";
+import { position } from "./support/drawer.mjs";
+import { assertAccessible, assertInViewport, button, choose, openPage, rendered, showView } from "./support/page.mjs";
+import { brokerCard, groupChip, paste, region, settled } from "./support/panels.mjs";
+
+const charts = (scope) => scope.getByRole("img", { name: /In total: \d+ move/ });
+const peaks = async (scope) => (await scope.locator(".peak").allTextContents()).map(Number);
+
+test("both sets are edited in the figure, and the chart keeps the moves of every action", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Alive set: kill kaas-1").click();
+  await assertHeadline(page, "kaas-1 crashed: 4 of 10 groups moved to kaas-2");
+  await assertInViewport(page.getByText("alive[1]: kaas-2"));
+  await button(page, "Alive set: start kaas-1").click();
+  await settled(page);
+  await assertInViewport(page.getByText("In total: 8 moves, no coordinator for up to 2.0 s."));
+  assert.deepEqual(await peaks(page), [3, 4, 7]);
+
+  await page.getByRole("button", { name: /kaas-2 from the broker set/ }).press("Enter");
+  await assertHeadline(page, /^Removed kaas-2: /);
+  await assertInViewport(page.getByText("removed", { exact: true }));
+  assert.equal(await page.locator(".cluster-figures:focus-within").count(), 1);
+  await assertAccessible(page);
+});
+
+test("a preview continues the chart, and the route of a group stays on the way to its link", async (t) => {
+  const page = await openPage(t);
+  const preview = page.getByRole("navigation", { name: "Actions and phases" }).getByText("Preview");
+  await button(page, "Kill kaas-1").hover();
+  await preview.waitFor();
+  await groupChip(page, "shipping").hover();
+  await preview.waitFor({ state: "detached" });
+  await page.getByRole("button", { name: /^Open shipping/ }).click();
+  await assertHeadline(page, "Who consumes each partition of shipping?");
+});
+
+test("dragging across the chart seeks, and a closed action opens", async (t) => {
+  const page = await openPage(t);
+  for (const name of ["Kill kaas-1", "Start kaas-1"]) {
+    await button(page, name).click();
+    await settled(page);
+  }
+  const { x, y, width } = await page.locator(".cluster-lanes").boundingBox();
+  await page.mouse.move(x + width - 2, y + 5);
+  await page.mouse.down();
+  await page.mouse.move(x + 2, y + 5, { steps: 4 });
+  await page.mouse.up();
+  await rendered(page);
+  assert.match(await position(page), /^00:00/);
+  await page.getByRole("button", { name: /^Go to: Kill kaas-1/ }).click();
+  await button(page, "2 Controller notices").click();
+  await assertInViewport(page.getByText("missed heartbeats"));
+});
+
+test("New starts from the given brokers, whose rolling restart is one edit in both systems", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).and(page.locator(":focus")).waitFor();
+  await paste(page, Array.from({ length: 30 }, (_, n) => `service-${n}`).join("\n"));
+  await page.getByLabel("Brokers in the cluster").fill("5");
+  await button(page, "Add 30 groups").click();
+  await settled(page);
+  await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
+  await showSystem(page, "Both");
+  await button(page, "Rolling restart").click();
+  await assertHeadline(page, /^Rolling restart of 5 brokers: \d+ moves in kaas, \d+ in Apache Kafka$/);
+  assert.equal(await charts(page).count(), 2);
+  await choose(page, "View", "Table");
+  await button(page, "Undo").click();
+  await charts(page).first().waitFor({ state: "detached" });
+});
+
+test("with both systems shown, Plan simulates its steps in both", async (t) => {
+  const page = await openPage(t);
+  await showSystem(page, "Both");
+  await showView(page, "Plan");
+  const chart = charts(region(page, "These steps in both systems"));
+  const [, kaas] = /^kaas\b.*?In total: (\d+) moves.*Apache Kafka.*In total/.exec(
+    await chart.getAttribute("aria-label"),
+  );
+  assert.match(await page.getByRole("row", { name: /^Total/ }).innerText(), new RegExp(`^Total\\s+${kaas}\\s`));
+  await assertAccessible(page);
+});
+
+test("the lesson on finding the coordinator draws FindCoordinator", async (t) => {
+  const page = await openPage(t, { path: "/#lesson=finding-the-coordinator&step=4" });
+  for (const text of ["FindCoordinator", "broker-1"]) {
+    await assertInViewport(page.locator("svg").getByText(text, { exact: true }).first());
+  }
+});

@@ -1,0 +1,132 @@
+//! The headline agrees with the simulation in every phase of the figures' generated sequences.
+
+#[path = "../../../../../src/figure/tests/sequences.rs"]
+mod sequences;
+#[allow(dead_code, reason = "the tests of the session use the rest")]
+#[path = "../../../../../src/session/tests/support.rs"]
+mod support;
+#[allow(dead_code, reason = "the tests of the figures use the rest")]
+#[path = "../../../../../src/figure/tests/truth.rs"]
+mod truth;
+
+use std::collections::BTreeSet;
+
+use orrery::session::{Outcome, Run};
+use orrery_testing::random::every_seed;
+
+use self::sequences::{frames, sessions};
+use self::truth::{State, Truth};
+use super::{effects, text};
+use crate::app::messages::Locale;
+
+#[test]
+fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
+    crate::app::messages::set_locale(Locale::English);
+    let mut checked = BTreeSet::new();
+    every_seed(24, |seed, _| {
+        for (name, session) in sessions(seed) {
+            let truths = Vec::from_iter(session.runs().iter().map(Truth::of));
+            for (phase, session) in frames(&session) {
+                for (run, truth) in session.runs().iter().zip(&truths) {
+                    let Some(outcome) = session.outcome(run.flavor()) else {
+                        continue;
+                    };
+                    for (rule, holds) in rules(run, &outcome, truth.at(run)) {
+                        assert!(
+                            holds,
+                            "{rule}: SEED={seed} {name}, {phase}: {:?}",
+                            text::caption(run, &outcome)
+                        );
+                        checked.insert(rule);
+                    }
+                }
+            }
+        }
+    });
+    assert_eq!(checked.len(), 7, "only these rules applied: {checked:?}");
+}
+
+/// The rules that apply to a headline, and whether each holds.
+fn rules(run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)> {
+    let (title, sentences) = text::caption(run, outcome);
+    let (before, total) = (run.before().cluster(), now.coordinators.len());
+    let mut earlier = before.all_groups();
+    earlier.extend(
+        run.events()
+            .iter()
+            .take(run.events().len() - run.recent_events().len())
+            .filter_map(|event| event.group.clone()),
+    );
+    let moved = now.coordinators.iter().filter(|(group, broker)| {
+        earlier.contains(*group)
+            && broker.is_some()
+            && before.coordinator(group) != broker.as_deref()
+    });
+    let destinations = Vec::from_iter(moved.filter_map(|(_, broker)| broker.as_deref()));
+    let unserved = now
+        .coordinators
+        .values()
+        .filter(|own| own.as_ref().is_none_or(|id| !now.running.contains(id)))
+        .count();
+    let is_internal = |text: &String| {
+        ["{", "headline-", "flavor", "Some("]
+            .iter()
+            .any(|part| text.contains(part))
+    };
+    let mut rules = vec![(
+        "no text is internal",
+        !sentences.iter().chain([&title]).any(is_internal),
+    )];
+    let effect = title.rsplit_once(": ").map_or("", |(_, effect)| effect);
+    let numbers = Vec::from_iter(
+        effect
+            .split(' ')
+            .filter_map(|word| word.parse::<usize>().ok()),
+    );
+    if effect.contains("groups moved") {
+        rules.push((
+            "it counts the moved groups",
+            numbers.starts_with(&[destinations.len(), total]),
+        ));
+    }
+    if let Some((_, names)) = effect
+        .split_once(" moved to ")
+        .filter(|(_, names)| !names.contains('…'))
+    {
+        let named = BTreeSet::from_iter(names.split(" and "));
+        rules.push((
+            "it names their brokers",
+            named == BTreeSet::from_iter(destinations.iter().copied()),
+        ));
+    }
+    if effect.starts_with("no group") {
+        rules.push(("no group has moved", destinations.is_empty()));
+    }
+    if effect.ends_with("no live coordinator") {
+        rules.push((
+            "it counts the groups without a coordinator",
+            numbers == [unserved, total],
+        ));
+    }
+    if let Some((_, counts)) = title.split_once("Scaled from ") {
+        let (old, new) = (
+            before.all_brokers().len(),
+            run.simulation().cluster().all_brokers().len(),
+        );
+        rules.push((
+            "it counts the brokers",
+            counts.starts_with(&format!("{old} to {new} ")),
+        ));
+    }
+    if title.contains("crashed") && !destinations.is_empty() && outcome.earlier.is_empty() {
+        let rules_in_force = run.playback().scenario().head.setup.rules;
+        let warning = effects::offsets_kept(run.flavor(), rules_in_force, outcome);
+        rules.extend(warning.map(|warning| {
+            (
+                "a slide keeps the warning about offsets",
+                sentences.contains(&warning),
+            )
+        }));
+    }
+    rules
+}

@@ -1,0 +1,60 @@
+//! The steps of a plan, simulated in both systems.
+
+use orrery::figure::{Frame, placement};
+use yew::prelude::*;
+
+use super::edits;
+use crate::app::document::Document;
+use crate::app::messages::{keys, t};
+use crate::app::progress::Task;
+use crate::app::route::Options;
+use crate::views::background::use_background;
+use crate::widgets::figure;
+use crate::widgets::same::Same;
+use crate::widgets::size::use_frame;
+
+const HEIGHT_MAX: i32 = 560;
+
+#[derive(PartialEq, Properties)]
+pub struct BothSystemsProps {
+    pub document: Document,
+    pub options: Options,
+}
+
+#[component]
+pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) -> Html {
+    let (planned, is_pending) = use_background(
+        (document.clone(), options.clone()),
+        async |(document, options): &(Document, Options), task: &Task| {
+            let edits = edits::of(document, options.clone(), task).await?;
+            edits::applied(document.clone(), edits, task).await
+        },
+    );
+    let room = use_node_ref();
+    let frame = use_frame(room.clone()).map(|frame| Frame {
+        height: HEIGHT_MAX,
+        ..frame
+    });
+    let content = use_memo((planned, frame), |(planned, frame)| {
+        match planned.as_ref().zip(*frame) {
+            Some((Ok(planned), frame)) => {
+                let [chart, timeline] =
+                    placement::history_of_systems(frame, planned).map(Same::new);
+                html! {
+                    <div role="img" aria-label={chart.description.clone()}>
+                        { figure::drawing(&chart, &|_, _| None) }{ figure::drawing(&timeline, &|_, _| None) }
+                    </div>
+                }
+            }
+            Some((Err(error), _)) => html! { <p class="callout warn">{ error }</p> },
+            None => Html::default(),
+        }
+    });
+    html! {
+        <section class="card stack" aria-label={t(keys::PLAN_BOTH)} aria-busy={is_pending.to_string()}>
+            <h2>{ t(keys::PLAN_BOTH) }</h2>
+            <p class="hint">{ t(keys::PLAN_BOTH_HINT) }</p>
+            <div ref={room}>{ (*content).clone() }</div>
+        </section>
+    }
+}
