@@ -12,6 +12,7 @@ import {
   openFile,
   openPage,
   openScenario,
+  rendered,
   showView,
   snapshot,
 } from "./support/page.mjs";
@@ -28,16 +29,26 @@ function unconsumedMs(scenario) {
   return bills[0].partitions.reduce((sum, { unreadMs }) => sum + unreadMs, 0);
 }
 
-/** The hatched widths in ms of the time axis, and the error that rounding to pixels allows. */
-function measureGaps(plot) {
-  const ticks = [...plot.closest(".figure").querySelectorAll(".tick")].slice(1, 3).map((tick) => {
-    const [minutes, seconds] = tick.textContent.split(":").map(Number);
-    return { x: Number(tick.getAttribute("x")), ms: (minutes * 60 + seconds) * 1000 };
-  });
-  const msPerPixel = (ticks[1].ms - ticks[0].ms) / (ticks[1].x - ticks[0].x);
-  const widths = [...plot.querySelectorAll(".gap")].map((gap) => gap.getBoundingClientRect().width);
-  const ms = widths.reduce((sum, width) => sum + width, 0) * msPerPixel;
-  return { ms, error: widths.length * msPerPixel + ms / 100 };
+const now = async (page) => Number(await page.getByRole("slider").inputValue());
+
+/** The least and the most time that the hatched widths stand for. The axis is not linear, so a drag reads it. */
+async function measureGaps(page) {
+  const boxes = await Promise.all((await chart(page).locator(".gap").all()).map((gap) => gap.boundingBox()));
+  const y = boxes[0].y + 2;
+  const timeAt = async (x) => {
+    await page.mouse.move(x, y);
+    await rendered(page);
+    return now(page);
+  };
+  await page.mouse.move(boxes[0].x, y);
+  await page.mouse.down();
+  let [least, most] = [0, 0];
+  for (const { x, width } of boxes) {
+    least += Math.max(0, (await timeAt(x + width - 2)) - (await timeAt(x + 2)));
+    most += (await timeAt(x + width + 2)) - (await timeAt(x - 2));
+  }
+  await page.mouse.up();
+  return { least, most };
 }
 
 // src/figure/tests/chart_gaps.rs checks the shapes for every system, protocol and kind of incident.
@@ -57,8 +68,10 @@ test("the chart's gaps on the page add up to the unconsumed time that `run` repo
   const page = await openPage(t);
   await openScenario(page, scenario);
   await button(page, "Open search: consumers and partitions ›").click();
-  const [drawn, reported] = [await chart(page).evaluate(measureGaps), unconsumedMs(scenario)];
-  assert.ok(reported > 0 && Math.abs(drawn.ms - reported) <= drawn.error, `drawn ${drawn.ms}, reported ${reported}`);
+  await chart(page).waitFor();
+  const [{ least, most }, reported] = [await measureGaps(page), unconsumedMs(scenario)];
+  assert.ok(least <= reported && reported <= most, `drawn ${least} to ${most}, reported ${reported}`);
+  assert.ok(most - least < reported / 5, `drawn ${least} to ${most}`);
 });
 
 test("pointing at a group draws its route, and a crash leaves a trail per group", async (t) => {
@@ -76,6 +89,10 @@ test("pointing at a group draws its route, and a crash leaves a trail per group"
     /kaas-1 is dead: before, kaas-1 has slot 1; now, Fallback: 1 mod 2 alive = 1, kaas-2/,
   );
   assert.equal(await page.locator(".trail").count(), 4);
+  await assertInViewport(brokerCard(page, "kaas-2"));
+  await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await rendered(page);
   await assertInViewport(page.getByRole("list", { name: "Legend" }));
 });
 
@@ -84,10 +101,12 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   await choose(page, "Actions for search-2", "Crash");
   await settled(page);
   const gap = await page.locator(".gap").first().boundingBox();
-  await page.mouse.click(gap.x + gap.width / 2, gap.y + 4);
-  await assertInViewport(
-    page.getByRole("group", { name: /^search-2, stopped, still a member.* 2[1-3] s left in its session$/ }),
-  );
+  await page.mouse.click(gap.x + gap.width / 4, gap.y + 4);
+  const member = page.getByRole("group", { name: /^search-2, stopped, still a member.* s left in its session$/ });
+  await assertInViewport(member);
+  // It crashed at 10 s, at most 3 s after its last heartbeat, with a session timeout of 45 s.
+  const expiry = (await now(page)) / 1000 + Number(/(\d+) s left/.exec(await member.getAttribute("aria-label"))[1]);
+  assert.ok(expiry >= 51 && expiry <= 56, `the session ends at ${expiry} s`);
   assert.equal(await page.getByRole("img", { name: /^events\/\d: not consumed$/ }).count(), 3);
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: Stable" }));
   await assertInViewport(chart(page));
@@ -194,7 +213,7 @@ test("protocols and branches share the chart's clock", async (t) => {
   assert.deepEqual(await titles(), ["Eager", "Cooperative", "KIP-848, with the broker's timeouts"]);
   await page.getByRole("slider").fill("12000");
   const playheads = await page
-    .locator(".playhead")
+    .locator(".playhead:not(.cluster-timeline *)")
     .evaluateAll((lines) => lines.map((line) => line.getBoundingClientRect().x));
   assert.deepEqual(playheads, Array(3).fill(playheads[0]));
   const [plot, playhead] = [

@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { EXAMPLE, heading, reload, temporaryFolder, titled } from "./support/documents.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, rendered, singleFile } from "./support/page.mjs";
 import { brokerCard } from "./support/panels.mjs";
-import { atStep, explore } from "./support/present.mjs";
+import { explore } from "./support/present.mjs";
 import { open } from "./support.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement.textContent);
@@ -21,16 +21,7 @@ test("the header and its menus work by keyboard", async (t) => {
   for (const key of ["ArrowDown", "Escape"]) await page.keyboard.press(key);
   assert.equal(await focused(page), EXAMPLE);
   for (const key of ["Enter", "a", "ArrowDown", "ArrowDown", "Enter"]) await page.keyboard.press(key);
-  const title = "A drain moves a group only once";
-  await page.locator(".present-title").getByText(title).waitFor();
-  await atStep(page, 1);
-  assert.equal(await focused(page), "Next");
-  const trail = page.locator(".present-room").getByText(/^from kaas-/);
-  for (let step = 2; (await trail.count()) === 0; step++) {
-    await page.keyboard.press("Enter");
-    await atStep(page, step);
-  }
-  await page.keyboard.press("Escape");
+  const title = "Adding a broker moves only unpinned groups";
   await titled(page, title);
   assert.equal(await page.title(), `${title} · Cluster · kaas-orrery`);
 

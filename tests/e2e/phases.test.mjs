@@ -22,7 +22,7 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   assert.deepEqual(
     await strip(page)
       .locator("button.phase")
-      .evaluateAll((all) => all.map((one) => one.ariaLabel)),
+      .evaluateAll((all) => all.map((one) => one.title)),
     [
       "1 Add kaas-3",
       "2 Controller notices",

@@ -61,7 +61,7 @@ test("New starts from the given brokers, whose rolling restart is one edit in bo
   await button(page, "New").click();
   await page.getByRole("textbox", { name: "Group ids" }).and(page.locator(":focus")).waitFor();
   await paste(page, Array.from({ length: 30 }, (_, n) => `service-${n}`).join("\n"));
-  await page.getByLabel("Brokers in the cluster").fill("5");
+  await page.getByLabel("Brokers in the cluster").selectOption("5");
   await button(page, "Add 30 groups").click();
   await settled(page);
   await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
@@ -78,10 +78,9 @@ test("with both systems shown, Plan simulates its steps in both", async (t) => {
   const page = await openPage(t);
   await showSystem(page, "Both");
   await showView(page, "Plan");
-  const chart = charts(region(page, "These steps in both systems"));
-  const [, kaas] = /^kaas\b.*?In total: (\d+) moves.*Apache Kafka.*In total/.exec(
-    await chart.getAttribute("aria-label"),
-  );
+  const both = charts(region(page, "These steps in both systems"));
+  assert.match(await both.nth(1).getAttribute("aria-label"), /^Apache Kafka/);
+  const [, kaas] = /^kaas\. In total: (\d+) moves/.exec(await both.first().getAttribute("aria-label"));
   assert.match(await page.getByRole("row", { name: /^Total/ }).innerText(), new RegExp(`^Total\\s+${kaas}\\s`));
   await assertAccessible(page);
 });

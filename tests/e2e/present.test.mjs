@@ -73,10 +73,10 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await idle(page);
   await button(page, "Present").click();
   await atStep(page, 1);
-  assert.equal(await steps(page).count(), 8);
-  await goToStep(page, 8);
+  assert.equal(await steps(page).count(), 9);
+  await goToStep(page, 9);
   await button(page, "Drop").click();
-  await atStep(page, 7);
+  await atStep(page, 8);
   await goToStep(page, 2);
   await page.keyboard.press("Control+z");
   await field(page, "Title").fill("<b>{down}</b> is down");
@@ -89,7 +89,7 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await atStep(reader, 1);
   assert.equal(await stepTitle(reader).innerText(), "<b>kaas-1</b> is down");
   assert.match(await reader.locator(".present-room").innerText(), /Apache Kafka/);
-  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, 7);
+  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, 8);
 });
 
 test("an exported presentation opens on its first step", async (t) => {

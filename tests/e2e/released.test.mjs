@@ -161,7 +161,7 @@ test("a stored session comes back with its workload, paused at a phase", async (
   await button(page, "Dismiss").click();
   assert.deepEqual(await coordinators(page), mustComeBack.coordinators);
   const phase = page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]");
-  assert.equal(Number.parseInt(await phase.innerText(), 10), mustComeBack.phase);
+  assert.equal(Number.parseInt(await phase.getAttribute("title"), 10), mustComeBack.phase);
   const [, entry] = Object.entries(localStorage).find(([name]) => name.startsWith("orrery.session."));
   const { session, look } = JSON.parse(entry);
   assert.deepEqual(differences({ ...unpack(`#${session}`), look }, unpack(await copyLink(page))), []);

@@ -49,6 +49,15 @@ pub(super) struct Layout {
     gap: i32,
 }
 
+/// The number of cards that fit into one row.
+pub(super) fn columns_max(width: i32) -> usize {
+    if width < 3 * CARD_WIDTH_MIN + 2 * GAP_MIN {
+        1
+    } else {
+        slots(width + GAP_MIN, CARD_WIDTH_MIN + GAP_MIN)
+    }
+}
+
 impl Layout {
     pub(super) fn new(context: &Context<'_>) -> Self {
         let (width, scene) = (context.frame.width, context.scene);
@@ -57,12 +66,7 @@ impl Layout {
         let mut order = Vec::from_iter(brokers.iter().map(|(index, _)| *index));
         order.extend((!scene.unplaced.is_empty()).then_some(order.len()));
         let count = order.len().max(1);
-        let most = if width < 3 * CARD_WIDTH_MIN + 2 * GAP_MIN {
-            1
-        } else {
-            slots(width + GAP_MIN, CARD_WIDTH_MIN + GAP_MIN)
-        };
-        let columns = count.div_ceil(count.div_ceil(most));
+        let columns = count.div_ceil(count.div_ceil(columns_max(width)));
         let is_aligned = columns == count;
         let spare = (width - px(columns) * 170) / px(columns - 1).max(1);
         let gap = if is_aligned {

@@ -144,14 +144,20 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 }
 
 /// The height that the route and the cards need, and that at which the whole figure is comfortable.
-/// The fullest card has `rows` groups.
+/// The fullest card has `rows` groups, and the cards of `brokers` share the frame's width.
 #[doc(hidden)]
 #[must_use]
-pub fn height_range(density: Density, is_compared: bool, rows: usize) -> (i32, i32) {
+pub fn height_range(
+    frame: Frame,
+    density: Density,
+    is_compared: bool,
+    (brokers, rows): (usize, usize),
+) -> (i32, i32) {
     let rows = 26 * px(rows.clamp(3, 7));
     match (density, is_compared) {
-        (Density::Chips, false) => (380, 320 + rows),
+        (Density::Chips, false) => ((232 + rows).max(380), 320 + rows),
         (Density::Chips, true) => (470, 430 + rows),
+        (_, false) if brokers > layout::columns_max(frame.width) => (430, 600),
         (_, false) => (300, 470),
         (_, true) => (220, 400),
     }

@@ -149,13 +149,13 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     }
 }
 
-/// What happens in the phase, below the arrows that show it, if all of it fits there.
+/// What happens in the phase, below the arrows that show it, if all of it fits there and is in view.
 fn phase_caption(context: &Context<'_>, room: Area) -> Option<Shape> {
     let phase = context
         .state
         .run?
         .phase()
-        .filter(|_| context.state.is_captioned)?;
+        .filter(|_| context.state.is_captioned && room.bottom() <= context.frame.height)?;
     let text = Text::new(context.frame.say(phase.explanation()?));
     let width = room.width * 8 / 9;
     (text.width_on_two_lines() <= width).then(|| {

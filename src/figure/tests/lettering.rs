@@ -21,22 +21,6 @@ const BOLD: [i32; 95] = [
     667, 611, 333, 278, 333, 584, 556, 333, 556, 611, 556, 611, 556, 333, 611, 611, 278, 278, 556,
     278, 889, 611, 611, 611, 611, 389, 556, 333, 611, 556, 778, 556, 556, 500, 389, 280, 389, 584,
 ];
-#[rustfmt::skip]
-const DEJAVU: [i32; 95] = [
-    318, 401, 460, 838, 636, 950, 780, 275, 390, 390, 500, 838, 318, 361, 318, 337, 636, 636, 636,
-    636, 636, 636, 636, 636, 636, 636, 337, 337, 838, 838, 838, 531, 1000, 684, 686, 698, 770, 632,
-    575, 775, 752, 295, 295, 656, 557, 863, 748, 787, 603, 787, 695, 635, 611, 732, 684, 989, 685,
-    611, 685, 390, 337, 390, 838, 500, 500, 613, 635, 550, 635, 615, 352, 635, 634, 278, 278, 579,
-    278, 974, 634, 612, 635, 635, 411, 521, 392, 634, 592, 818, 592, 592, 525, 636, 337, 636, 838,
-];
-#[rustfmt::skip]
-const DEJAVU_BOLD: [i32; 95] = [
-    348, 456, 521, 838, 696, 1002, 872, 306, 457, 457, 523, 838, 380, 415, 380, 365, 696, 696, 696,
-    696, 696, 696, 696, 696, 696, 696, 400, 400, 838, 838, 838, 580, 1000, 774, 762, 734, 830, 683,
-    683, 821, 837, 372, 372, 775, 637, 995, 837, 850, 733, 850, 770, 720, 682, 812, 774, 1103, 771,
-    724, 725, 457, 365, 457, 838, 500, 500, 675, 716, 593, 716, 678, 435, 716, 712, 343, 343, 665,
-    343, 1042, 712, 687, 716, 716, 493, 595, 478, 712, 652, 924, 645, 652, 582, 712, 365, 712, 838,
-];
 
 /// The lines that overlap another one, or that leave the figure.
 pub fn collisions(figure: &Figure) -> Vec<String> {
@@ -54,11 +38,6 @@ pub fn collisions(figure: &Figure) -> Vec<String> {
         });
         found.extend(others.map(|(other, _)| format!("{text:?} overlaps {other:?}")));
     }
-    if std::env::var("DV").is_ok() {
-        for f in found.drain(..) {
-            eprintln!("COLL {} {f}", figure.area.width);
-        }
-    }
     found
 }
 
@@ -75,11 +54,6 @@ fn lines(element: &Element) -> Vec<(String, Area)> {
     };
     let (size, mut baseline) = (number(element, "font-size"), number(element, "y"));
     let advances = attribute(element, "font-weight").map_or(&REGULAR, |_| &BOLD);
-    let advances = if std::env::var("DV").is_ok() {
-        attribute(element, "font-weight").map_or(&DEJAVU, |_| &DEJAVU_BOLD)
-    } else {
-        advances
-    };
     let advance = |character: char| match character {
         ' '..='~' => advances[character as usize - 32],
         '·' => 333,

@@ -72,7 +72,9 @@ impl Timeline {
             let is_current = segment.phase.is_some() && Some(segment.target) == current;
             let mut part =
                 self.draw_segment(segment, is_current, segment.target <= session.position());
-            if part.area.width < BUTTON_WIDTH_MIN && segment.phase.is_none() {
+            if (part.area.width < BUTTON_WIDTH_MIN && segment.phase.is_none())
+                || self.segments.len() == 1
+            {
                 figure.shapes.append(&mut part.shapes);
             } else {
                 let is_phase = segment.phase.is_some();

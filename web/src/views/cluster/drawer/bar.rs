@@ -50,7 +50,7 @@ pub fn Controls(props: &ControlsProps) -> Html {
     let arrow = |class: &'static str, label: Key, is_possible: bool, action: DocumentAction| {
         let onclick = is_possible.then(|| props.on_action.reform(move |_| action.clone()));
         html! {
-            <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
+            <button type="button" class="btn icon drawer-later" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
         }
     };
     html! {
@@ -71,8 +71,12 @@ pub fn Controls(props: &ControlsProps) -> Html {
 fn History(props: &ControlsProps) -> Html {
     let document = &props.document;
     let button = |label, title: Option<String>, is_possible: bool, action: DocumentAction| {
+        let class = classes!(
+            "btn",
+            (action == DocumentAction::Redo).then_some("drawer-later")
+        );
         let onclick = is_possible.then(|| props.emit::<MouseEvent>(move |_| action.clone()));
-        html! { <button type="button" class="btn" {title} aria-disabled={(!is_possible).to_string()} {onclick}>{ t(label) }</button> }
+        html! { <button type="button" {class} {title} aria-disabled={(!is_possible).to_string()} {onclick}>{ t(label) }</button> }
     };
     html! {
         <>

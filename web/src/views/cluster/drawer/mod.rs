@@ -62,9 +62,16 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     let toggle = props
         .on_tab
         .reform(move |_| (!is_open).then(|| *last_tab.borrow()));
+    let is_untouched = !props.document.can_undo()
+        && !props.document.can_redo()
+        && props
+            .document
+            .actions()
+            .iter()
+            .all(|action| action.is_setup());
     html! {
         <section class="drawer" aria-label={t(keys::DRAWER_TITLE)}>
-            <div class="drawer-bar">
+            <div class={classes!("drawer-bar", is_untouched.then_some("untouched"))}>
                 <bar::Controls document={props.document.clone()} on_action={&props.on_action} speed={*speed} />
                 <button type="button" class="btn drawer-toggle" aria-expanded={is_open.to_string()} onclick={toggle}>
                     <span>{ t(keys::DRAWER_TITLE) }</span>{ ui::icon_as("chev", "menu-arrow") }

@@ -56,7 +56,12 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let (needed, wanted) = if options.table {
         TABLE_HEIGHTS
     } else {
-        cluster::height_range(options.density, runs.len() > 1, rows)
+        cluster::height_range(
+            *frame,
+            options.density,
+            runs.len() > 1,
+            (document.primary().scene().brokers.len(), rows),
+        )
     };
     let is_docked = free - least >= needed;
     let height = if is_docked {

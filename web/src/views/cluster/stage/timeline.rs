@@ -171,8 +171,8 @@ fn Segment(props: &SegmentProps) -> Html {
     let node = use_area(props.area);
     html! {
         <button ref={node} type="button" class={classes!("figure-part", "cluster-segment", props.is_phase.then_some("phase"))}
-            aria-label={props.label.clone()} title={props.label.clone()} aria-current={props.is_current.then_some("step")} onclick={&props.onclick}>
-            { props.children.clone() }
+            title={props.label.clone()} aria-current={props.is_current.then_some("step")} onclick={&props.onclick}>
+            <span role="img" aria-label={props.label.clone()}>{ props.children.clone() }</span>
         </button>
     }
 }

@@ -41,9 +41,9 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
                 let [chart, timeline] =
                     placement::history_of_systems(frame, planned).map(Same::new);
                 html! {
-                    <div role="img" aria-label={chart.description.clone()}>
+                    <>
                         { figure::drawing(&chart, &|_, _| None) }{ figure::drawing(&timeline, &|_, _| None) }
-                    </div>
+                    </>
                 }
             }
             Some((Err(error), _)) => html! { <p class="callout warn">{ error }</p> },
