@@ -18,7 +18,8 @@ test("each crate of the core has one binary of integration tests, which builds w
   const { packages, workspace_default_members: defaults } = JSON.parse(
     output("cargo", "metadata", "--no-deps", "--format-version=1"),
   );
-  const core = packages.filter(({ dependencies }) => dependencies.some(({ name }) => name === "orrery-testing"));
+  const tested = packages.filter(({ dependencies }) => dependencies.some(({ name }) => name === "orrery-testing"));
+  const core = tested.filter(({ name }) => name !== "orrery-web");
   assert.equal(core.length, trackedFiles(":(glob)src/*/build.rs").length + 1);
   assert.deepEqual(defaults.sort(), core.map(({ id }) => id).sort());
   for (const { name, targets } of core) {

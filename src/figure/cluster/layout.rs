@@ -58,6 +58,11 @@ pub(super) fn columns_max(width: i32) -> usize {
     }
 }
 
+/// A narrow route is tall. The page then has the cards first, so that a broker can be killed without scrolling.
+const fn has_cards_first(context: &Context<'_>, route: &RouteLayout) -> bool {
+    route.is_vertical() && context.options.has_controls
+}
+
 impl Layout {
     pub(super) fn new(context: &Context<'_>) -> Self {
         let (width, scene) = (context.frame.width, context.scene);
@@ -67,7 +72,9 @@ impl Layout {
         order.extend((!scene.unplaced.is_empty()).then_some(order.len()));
         let count = order.len().max(1);
         let columns = count.div_ceil(count.div_ceil(columns_max(width)));
-        let is_aligned = columns == count;
+        let top = context.options.caption.map_or(0, |_| CAPTION_HEIGHT);
+        let route = RouteLayout::new(width, top);
+        let is_aligned = columns == count && !has_cards_first(context, &route);
         let spare = (width - px(columns) * 170) / px(columns - 1).max(1);
         let gap = if is_aligned {
             spare.clamp(
@@ -82,11 +89,10 @@ impl Layout {
             GAP_MIN
         };
         let card_width = (width - px(columns - 1) * gap) / px(columns);
-        let top = context.options.caption.map_or(0, |_| CAPTION_HEIGHT);
         let is_compact = (1..COMPACT_HEIGHT).contains(&context.frame.height);
         Self {
             top,
-            route: RouteLayout::new(width, top),
+            route,
             panel_bottom: top - PANEL_GAP,
             is_aligned,
             card_width,
@@ -94,7 +100,7 @@ impl Layout {
             header: Header::of(context, card_width),
             lane_height: if is_compact { 22 } else { 28 },
             is_compact,
-            set_names_width: if width < 520 { 60 } else { 94 },
+            set_names_width: if width < 520 { 66 } else { 94 },
             cards: vec![Area::default(); order.len()],
             order,
             slots: Vec::new(),
@@ -103,9 +109,8 @@ impl Layout {
         }
     }
 
-    /// On a phone the page has the cards first, so that a broker can be killed without scrolling.
     pub(super) fn place(&mut self, context: &Context<'_>, cards: &[Card]) {
-        if self.route.is_vertical() && context.options.has_controls && !self.is_aligned {
+        if has_cards_first(context, &self.route) {
             self.place_cards(context, cards);
             self.route = RouteLayout::new(context.frame.width, self.cards_bottom() + 8);
             self.place_panel(context);
@@ -185,7 +190,7 @@ impl Layout {
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
             self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
         }
-        let least = if self.is_aligned {
+        let least = if self.columns == self.order.len() {
             context.options.content_height
         } else {
             0
