@@ -61,8 +61,8 @@ async function failover(t, volume) {
   await page.locator("#open-folder").setInputFiles(volume);
   await page.getByRole("button", { name: "Show the cluster" }).click();
   for (const broker of ["kaas-4", "kaas-5", "kaas-6"]) {
-    await page.getByRole("button", { name: `Kill ${broker}` }).click();
-    await page.getByRole("button", { name: `Start ${broker}` }).waitFor();
+    await page.getByRole("button", { name: `Kill ${broker}`, exact: true }).click();
+    await page.getByRole("button", { name: `Start ${broker}`, exact: true }).waitFor();
     await page.locator(".cluster-headline[aria-busy=false]").waitFor();
   }
   return page;

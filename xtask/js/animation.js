@@ -15,7 +15,7 @@ import { executable, FLAGS, singleFile } from "../../tests/e2e/support.mjs";
 const OUTPUT = new URL("../../docs/failover.png", import.meta.url);
 const COMPARISON = new URL("../../docs/protocols.svg", import.meta.url);
 const DEPLOYMENT = ["deploy", "--partitions=12", "--assign-ms=500", "--format=svg"];
-const VIEWPORT = { width: 1200, height: 720 };
+const VIEWPORT = { width: 1280, height: 880 };
 const FRAME_MS = 80;
 const MAX_FRAMES = 200;
 const COLOURS = 256;
@@ -36,7 +36,7 @@ try {
 async function record(page) {
   await page.clock.install({ time: 0 });
   await page.goto(singleFile);
-  const kill = page.getByRole("button", { name: "Kill kaas-1" });
+  const kill = page.getByRole("button", { name: "Kill kaas-1", exact: true });
   await kill.waitFor();
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(useSmallFrameIds);
