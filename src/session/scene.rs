@@ -413,7 +413,8 @@ pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<st
     let exists = BTreeMap::from_iter(events.iter().filter_map(existence));
     let existing = exists
         .into_iter()
-        .filter_map(|(id, exists)| exists.then(|| id.into()));
+        .filter(|(_, exists)| *exists)
+        .map(|(id, _)| id.into());
     existing.chain(system.cluster().all_groups()).collect()
 }
 
