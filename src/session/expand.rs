@@ -218,7 +218,7 @@ impl Session {
     /// The registered brokers, by node id.
     pub(super) fn brokers(&self) -> Vec<Arc<str>> {
         let mut brokers = self.primary().simulation().cluster().all_brokers();
-        brokers.sort_by_cached_key(|id| node_id(id).parse::<u64>().ok());
+        brokers.sort_by_cached_key(crate::broker_order);
         brokers
     }
 

@@ -38,12 +38,7 @@ struct Keyframe {
 impl Pacing {
     pub(super) fn new(stops: &[Stop], phases: &[Phase], runs: &[Run], script: &Script) -> Self {
         let end = script.end;
-        let is_restart_step = |action: usize| {
-            script
-                .rolling_restarts
-                .iter()
-                .any(|own| own.contains(&action))
-        };
+        let is_restart_step = |action| script.rolling_restart_of(action).is_some();
         // An action without consequences is not held.
         let chains = phases.chunk_by(|one, next| one.action == next.action);
         let held = chains

@@ -62,8 +62,7 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn rolling_restart_of(&self, action: usize) -> Option<Range<usize>> {
-        let mut restarts = self.script.rolling_restarts.iter();
-        restarts.find(|actions| actions.contains(&action)).cloned()
+        self.script.rolling_restart_of(action)
     }
 
     /// The cost of the rolling restart that has just ended at the position.

@@ -410,12 +410,18 @@ impl SceneGroup {
 /// The cluster's groups, and those that it has lost track of although they were not deleted, such
 /// as a group that existed only in a killed broker's memory.
 pub(super) fn known_groups(system: &System, events: &[Event]) -> BTreeSet<Arc<str>> {
-    let exists = BTreeMap::from_iter(events.iter().filter_map(existence));
-    let existing = exists
-        .into_iter()
-        .filter(|(_, exists)| *exists)
-        .map(|(id, _)| id.into());
-    existing.chain(system.cluster().all_groups()).collect()
+    let mut groups = system.cluster().all_groups();
+    let unlisted = events
+        .iter()
+        .filter_map(existence)
+        .filter(|(id, _)| !groups.contains(*id));
+    let unlisted = BTreeMap::from_iter(unlisted).into_iter();
+    groups.extend(
+        unlisted
+            .filter(|(_, exists)| *exists)
+            .map(|(id, _)| id.into()),
+    );
+    groups
 }
 
 /// The group that an event shows to exist (`true`), or that it deletes.

@@ -142,6 +142,12 @@ impl Script {
         self.actions.iter().position(|own| Arc::ptr_eq(own, action))
     }
 
+    /// The actions of the rolling restart that an action is part of.
+    pub(super) fn rolling_restart_of(&self, action: usize) -> Option<Range<usize>> {
+        let mut restarts = self.rolling_restarts.iter();
+        restarts.find(|actions| actions.contains(&action)).cloned()
+    }
+
     pub(super) fn last_action_at(&self) -> Millis {
         self.actions.last().map_or(0, |action| action.at)
     }
