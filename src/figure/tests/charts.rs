@@ -48,11 +48,26 @@ pub fn check(faults: &mut Faults, session: &Session, truths: &[Truth], frame: Fr
     let axis = timeline.draw(session);
     faults.check_lettering(&chart);
     faults.check_lettering(&axis);
+    let is_cut = |text: &String| {
+        (text.starts_with("In total") || text.starts_with("总计")) && text.contains('…')
+    };
+    faults.check(
+        "no total is cut",
+        !texts(&chart).iter().any(is_cut),
+        (frame.width, texts(&chart)),
+    );
     let is_roomy = frame.width >= 1240 && session.phases().len() <= 14
         || frame.width >= 820 && session.phases().len() <= 7;
+    let mut phases = axis
+        .parts
+        .iter()
+        .filter(|part| matches!(part.subject, Subject::Segment { is_phase: true, .. }));
+    let is_named = |part: &Figure| texts(part).concat().chars().any(char::is_alphabetic);
+    // The first is the action, whose name can be a long id.
+    phases.next();
     faults.check(
         "phases keep their names",
-        !is_roomy || timeline.names_phases(),
+        !is_roomy || phases.all(is_named),
         (frame.width, texts(&axis)),
     );
     let current = axis.parts.iter().filter(|part| {

@@ -211,7 +211,13 @@ fn route(faults: &mut Faults, session: &Session, run: &Run, figure: &Figure) {
 }
 
 fn phase_names(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth, figure: &Figure) {
-    let is_loaded = texts(figure).iter().any(|text| text.contains("loaded by"));
+    let scene = run.scene();
+    let mut gainers = scene.brokers.iter().filter(|broker| broker.gained > 0);
+    let is_loaded = gainers.any(|broker| {
+        texts(figure)
+            .iter()
+            .any(|text| text.contains(&format!("loaded by {}", broker.id)))
+    });
     let phases = session.phases().iter().enumerate();
     for (index, phase) in phases.filter(|(_, phase)| phase.flavor == Some(run.flavor())) {
         let title = session.phase_title(phase).unwrap().text();
@@ -224,8 +230,11 @@ fn phase_names(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth,
         let is_later = Some(index) > session.phase_index();
         faults.check(
             "offsets are loaded in one phase",
-            !(is_loaded && is_later && title.contains("ffsets are loaded")),
-            &title,
+            !(is_loaded
+                && is_later
+                && (title.contains("ffsets are loaded")
+                    || caption.contains("load the group's offsets"))),
+            (&title, texts(figure)),
         );
         let Some(said) = number_before(&title, " moved") else {
             continue;
@@ -282,7 +291,7 @@ fn ownership(faults: &mut Faults, run: &Run) {
     let is_instant = run.unconsumed_partitions("billing") > 0 && has(": 0 partition-seconds");
     faults.check(
         "a gap of 0 ms is explained",
-        !is_instant || has("0 ms"),
+        !is_instant || has("takes 0 ms"),
         &texts,
     );
 }

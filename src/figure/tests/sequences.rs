@@ -6,7 +6,9 @@ use super::support::*;
 
 /// Only pins name this group.
 pub const MISSPELT: &str = "biling";
-const HOSTILE_IDS: [&str; 6] = [
+const HOSTILE_IDS: [&str; 8] = [
+    "__proto__",
+    "../x",
     "<script>alert(1)</script>",
     "订单处理服务的消费者组",
     "a.very.long.group.id.that.names.its.team.its.service.and.its.environment",
@@ -19,8 +21,13 @@ const HOSTILE_IDS: [&str; 6] = [
 pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     let mut random = Random::new(seed);
     let systems = random.one_of(&[Systems::Kaas, Systems::Kaas, Systems::Kafka, Systems::Both]);
-    let mut session = shown(&example(), systems);
-    let (mut name, mut all) = (format!("{systems:?}"), Vec::new());
+    let (origin, start) = if seed % 6 == 5 {
+        ("volume", volume())
+    } else {
+        ("example", example())
+    };
+    let mut session = shown(&start, systems);
+    let (mut name, mut all) = (format!("{origin}, {systems:?}"), Vec::new());
     for _ in 0..2 + random.below(3) {
         let phases = session.phases().len() as u64;
         if phases > 1 && random.below(4) == 0 {
@@ -43,6 +50,20 @@ pub fn sessions(seed: u64) -> Vec<(String, Session)> {
         all.push((name + ", in Kafka", shown(&session, Systems::Kafka)));
     }
     all
+}
+
+/// The files of the example after a pin and a failover, opened as a volume.
+fn volume() -> Session {
+    let source = after(&example(), [pin("search", Some("kaas-0")), kill("kaas-1")]);
+    let cluster = source.primary().simulation().system().kaas().unwrap();
+    let file = |path: Arc<str>| {
+        (
+            path.to_string(),
+            cluster.file_text(&path).unwrap().to_string(),
+        )
+    };
+    let files = cluster.file_paths().into_iter().map(file).collect();
+    Session::of_volume(files).unwrap().finish().unwrap()
 }
 
 /// The session at each phase of its action, and at the action's end.

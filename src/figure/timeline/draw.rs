@@ -105,13 +105,6 @@ impl Timeline {
         figure
     }
 
-    /// Whether each phase has room for its whole name. One that has not shows its number.
-    #[must_use]
-    pub fn names_phases(&self) -> bool {
-        let mut phases = self.segments.iter().filter(|segment| segment.row.is_some());
-        phases.all(|segment| fitting_name(segment).is_some())
-    }
-
     /// The mark at a place on the axis. It goes on top.
     #[must_use]
     pub fn playhead(&self, x: i32) -> Figure {

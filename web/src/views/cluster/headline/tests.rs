@@ -43,7 +43,7 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
             }
         }
     });
-    assert_eq!(checked.len(), 7, "only these rules applied: {checked:?}");
+    assert_eq!(checked.len(), 8, "only these rules applied: {checked:?}");
 }
 
 /// The rules that apply to a headline, and whether each holds.
@@ -116,6 +116,21 @@ fn rules(run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)>
         rules.push((
             "it counts the brokers",
             counts.starts_with(&format!("{old} to {new} ")),
+        ));
+    }
+    if let Some((count, _)) = title
+        .strip_prefix("Added ")
+        .and_then(|rest| rest.split_once(" group"))
+        .filter(|_| outcome.finished && outcome.earlier.is_empty())
+    {
+        let new = now
+            .coordinators
+            .keys()
+            .filter(|group| !earlier.contains(*group))
+            .count();
+        rules.push((
+            "it counts the new groups",
+            count.parse().unwrap_or(0) == new,
         ));
     }
     if title.contains("crashed") && !destinations.is_empty() && outcome.earlier.is_empty() {
