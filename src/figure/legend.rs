@@ -23,7 +23,7 @@ pub(super) fn legend(
     for (mark, label) in labels.chain(notes.iter().map(|note| (None, note.clone()))) {
         let indent = mark.map_or(0, |_| SYMBOL_WIDTH);
         let text = Text::new(label).dim().wrap(frame.width - indent, 4);
-        if x > 0 && x + indent + text.safe_width() > frame.width {
+        if x > 0 && x + indent + text.width() > frame.width {
             (x, y) = (0, bottom);
         }
         let area = Area::new(
@@ -40,10 +40,7 @@ pub(super) fn legend(
         );
         item.add(text.at(x + indent, middle));
         items.push(item);
-        (x, bottom) = (
-            area.right() + GAP + area.width / 16,
-            bottom.max(area.bottom()),
-        );
+        (x, bottom) = (area.right() + GAP, bottom.max(area.bottom()));
     }
     Figure {
         parts: items,

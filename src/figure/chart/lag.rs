@@ -47,7 +47,7 @@ pub(super) fn draw(
             .at(area.x - 6, area.y + 9),
     );
     figure.add(
-        Text::new(frame.say(if area.x < 70 {
+        Text::new(frame.say(if area.x < 80 {
             keys::PLACEMENT_PEAK
         } else {
             keys::FIGURE_PEAK_LAG

@@ -125,7 +125,8 @@ pub fn margins(frame: Frame, tracks: &[Track]) -> (i32, i32) {
     } + if frame.width > 600 {
         rows::label_width(tracks).clamp(84, frame.width / 5)
     } else {
-        44
+        let peak = tracks.iter().map(|track| track.lag.peak()).max();
+        (Text::new(grouped(peak.unwrap_or_default())).width() + 10).max(44)
     };
     (left, 14)
 }

@@ -145,8 +145,8 @@ pub(super) fn line(
         frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", labels(frame, track))),
     )
     .dim();
-    let (x, y) = match title.safe_width() + PADDING + totals.width() <= width && !track.has_link {
-        true => (2 * PADDING + title.safe_width(), top + 17),
+    let (x, y) = match title.width() + PADDING + totals.width() <= width && !track.has_link {
+        true => (2 * PADDING + title.width(), top + 17),
         false => (PADDING, top + 40),
     };
     let totals = totals.wrap(width, 3);

@@ -176,7 +176,9 @@ impl CellBlock {
             .enumerate()
             .filter(|(_, index)| is_outlined(index));
         Self {
-            heading: Text::new(heading.join(", ")).dim().wrap(width, 7),
+            heading: Text::new(heading.join(", "))
+                .dim()
+                .wrap_after(", ", width, 9),
             names: None,
             consumers: Vec::new(),
             outlined: outlined.map(|(cell, _)| cell).take(OUTLINES_MAX).collect(),
@@ -281,7 +283,7 @@ fn moved_names(context: &Context<'_>, broker: &SceneBroker, width: i32) -> Optio
     let names = moved.filter_map(|index| Some(shown(&context.scene.groups.get(*index)?.id)));
     let names = Vec::from_iter(names.take(NAMES_MAX));
     let text = Text::new(names.join(", ")).colour(Colour::MOVE);
-    (!names.is_empty()).then(|| text.wrap(width * 8 / 9, 2))
+    (!names.is_empty()).then(|| text.wrap(width, 2))
 }
 
 /// A broker's new groups, counted by their most frequent origins.

@@ -153,7 +153,7 @@ impl Layout {
         .max(1);
         let longest = brokers
             .iter()
-            .map(|broker| Text::name(&broker.id).bold().safe_width())
+            .map(|broker| Text::name(&broker.id).bold().width())
             .max();
         let size = ((right - left) / count - 4).min(longest.unwrap_or_default() + 100);
         let margin = if self.is_aligned {

@@ -4,6 +4,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::api::node_id;
 use orrery_session::SceneBroker;
 
 use super::Context;
@@ -166,7 +167,7 @@ fn draw_broker(
         .slots
         .get(index + 1)
         .map_or(context.frame.width - ADD_WIDTH - 8, |next| next.x);
-    if is_previous && slot.right() + old.safe_width() + 12 <= next {
+    if is_previous && slot.right() + old.width() + 12 <= next {
         figure.add(old.at(slot.right() + 6, slot.centre_y()));
     }
 }
@@ -244,6 +245,12 @@ fn slot_labels(
                 .into_iter()
                 .chain([short, Text::new(slot.to_string())])
                 .collect()
+        }
+        (None, false)
+            if Text::name(&broker.id).bold().width() + 8 > width
+                && broker.id.ends_with(|c: char| c.is_ascii_digit()) =>
+        {
+            vec![Text::new(node_id(&broker.id))]
         }
         (None, false) => vec![name()],
         (None, true) if context.state.is_kafka() => {

@@ -65,7 +65,7 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
             .size(14)
             .bold()
             .colour(Colour::PIN);
-        let width = title.safe_width();
+        let width = title.width();
         figure.add(title.at(x, top + 14));
         x += width + 14;
     }
@@ -100,7 +100,7 @@ fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figur
     let file = Area::new(
         x,
         top,
-        (text.safe_width() + 34 + edit_width).min(area.right() - x - 6),
+        (text.width() + 34 + edit_width).min(area.right() - x - 6),
         28,
     );
     let edit = Area::new(file.right() - edit_width - 6, file.y + 2, edit_width, 24);
@@ -157,7 +157,7 @@ fn phase_caption(context: &Context<'_>, room: Area) -> Option<Shape> {
         .phase()
         .filter(|_| context.state.is_captioned && room.bottom() <= context.frame.height)?;
     let text = Text::new(context.frame.say(phase.explanation()?));
-    let width = room.width * 8 / 9;
+    let width = room.width;
     (text.width_on_two_lines() <= width).then(|| {
         let text = text.wrap(width, 2);
         let y = room.centre_y() - (text.height() - LINE_HEIGHT) / 2;
@@ -183,7 +183,7 @@ fn draw_offsets_file(
     let text = Text::new(context.frame.say(file.text.clone()))
         .colour(ink)
         .fit(room.width - 14);
-    let width = (text.safe_width() + 16).min(room.width);
+    let width = (text.width() + 16).min(room.width);
     let area = Area {
         x: room.right() - width,
         width,

@@ -96,7 +96,7 @@ impl Travel {
             .colour(colour)
             .centred()
             .wrap((end - start).abs() - 8, 1);
-        let (x, width) = (start.midpoint(end), text.safe_width() + 6);
+        let (x, width) = (start.midpoint(end), text.width() + 6);
         figure.add(
             Shape::rect(Area::new(x - width / 2, y - 8, width, 16), 3).fill(Colour::BACKGROUND),
         );

@@ -154,18 +154,13 @@ impl Text {
         self.fit(width.max(1) + 1)
     }
 
-    /// Like [`Self::fit`], with room for DejaVu Sans, whose digits are a ninth wider than the estimate.
-    pub fn fit_safely(self, width: i32) -> Self {
-        self.fit(width * 8 / 9)
-    }
-
-    /// The width with that room, for a text that another follows.
-    pub fn safe_width(&self) -> i32 {
-        self.width() * 9 / 8
-    }
-
     /// Breaks a sentence into at most `lines` lines, and cuts its end if that is not enough.
-    pub fn wrap(mut self, width: i32, lines: usize) -> Self {
+    pub fn wrap(self, width: i32, lines: usize) -> Self {
+        self.wrap_after(" ", width, lines)
+    }
+
+    /// Like [`Self::wrap`], but a line ends after its last `separator`, if it has one.
+    pub fn wrap_after(mut self, separator: &str, width: i32, lines: usize) -> Self {
         let text = self.lines.concat();
         let mut rest = text.as_str();
         self.lines.clear();
@@ -180,11 +175,11 @@ impl Text {
                 .char_indices()
                 .filter(|(_, c)| *c == ' ' || is_wide(*c));
             let whole = rest.ceil_char_boundary(fitting.len().max(1));
-            let (line, later) = rest.split_at(
-                breaks
-                    .next_back()
-                    .map_or(whole, |(at, c)| at + c.len_utf8()),
-            );
+            let last = breaks
+                .next_back()
+                .map_or(whole, |(at, c)| at + c.len_utf8());
+            let preferred = fitting.rfind(separator).filter(|_| separator != " ");
+            let (line, later) = rest.split_at(preferred.map_or(last, |at| at + separator.len()));
             self.lines.push(line.to_owned());
             rest = later;
         }
@@ -221,23 +216,23 @@ impl Text {
     fn prefix(&self, chars: impl Iterator<Item = char>, width: i32) -> String {
         let mut used = 0;
         let fitting = chars.take_while(|c| {
-            used += advance(*c);
+            used += self.advance(*c);
             self.pixels(used) <= width
         });
         fitting.collect()
     }
 
     fn width_of(&self, line: &str) -> i32 {
-        self.pixels(line.chars().take(10_000).map(advance).sum())
+        self.pixels(line.chars().take(10_000).map(|c| self.advance(c)).sum())
+    }
+
+    const fn advance(&self, character: char) -> i32 {
+        let (regular, bold) = advances(character);
+        if self.is_bold { bold } else { regular }
     }
 
     const fn pixels(&self, hundredths: i32) -> i32 {
-        let weighted = if self.is_bold {
-            hundredths * 108 / 100
-        } else {
-            hundredths
-        };
-        (weighted * self.size + 99) / 100
+        (hundredths * self.size + 99) / 100
     }
 }
 
@@ -245,19 +240,29 @@ const fn is_wide(character: char) -> bool {
     character >= '\u{2e80}'
 }
 
-/// The width of a character in hundredths of the font size, in common sans-serif fonts.
-const fn advance(character: char) -> i32 {
+/// The regular and the bold width of a character, in hundredths of the font size.
+/// They suit DejaVu Sans, the widest common fallback font.
+const fn advances(character: char) -> (i32, i32) {
     match character {
-        'i' | 'j' | 'l' | '\'' | '|' => 25,
-        ' ' | '.' | ',' | ':' | ';' | '/' | 'I' | 'f' | 't' | '!' | '[' | ']' => 30,
-        'r' | '-' | '(' | ')' => 37,
-        'c' | 'k' | 's' | 'v' | 'x' | 'y' | 'z' => 52,
-        'm' | 'w' | 'M' | '%' => 84,
-        'W' | '@' | '…' | '→' => 100,
-        'A'..='Z' => 70,
-        _ if is_wide(character) => 100,
-        _ if character.is_ascii() => 58,
-        _ => 70,
+        'i' | 'j' | 'l' | '\'' => (28, 35),
+        ' ' => (32, 35),
+        '.' | ',' | ':' | ';' | '/' | '|' | 'I' | 'J' => (33, 39),
+        'f' | '-' => (36, 43),
+        'r' | 't' | '(' | ')' | '[' | ']' | '!' => (40, 48),
+        'c' | 's' | 'z' | '_' | '?' | '"' => (53, 60),
+        'k' | 'v' | 'x' | 'y' => (59, 66),
+        'a' | 'e' | 'o' => (62, 68),
+        '0'..='9' => (64, 70),
+        'w' | 'M' | '#' | '&' | '+' | '<' | '=' | '>' | '^' | '~' | '←' | '→' | '≥' => {
+            (84, 93)
+        }
+        'm' | 'W' | '%' | '@' => (99, 108),
+        'D' | 'G' | 'H' | 'N' | 'O' | 'Q' | 'U' => (78, 85),
+        'A'..='Z' => (68, 77),
+        '…' => (100, 100),
+        _ if is_wide(character) => (100, 100),
+        _ if character.is_ascii() => (64, 72),
+        _ => (70, 76),
     }
 }
 

@@ -108,7 +108,7 @@ fn card(
         area.x + 2 * RING_RADIUS + 18,
         area.right() - if has_menu { 38 } else { 6 },
     );
-    let name = Text::name(&member.id).size(14).bold().fit_safely(right - x);
+    let name = Text::name(&member.id).size(14).bold().fit(right - x);
     let roles = [
         (
             member.is_leader && state.shows(Part::States),
@@ -121,7 +121,7 @@ fn card(
         .filter(|(has, _)| *has)
         .map(|(_, key)| frame.say(key))
         .collect();
-    let (roles_x, roles_text) = (x + name.safe_width() + 6, Text::new(roles.join(", ")).dim());
+    let (roles_x, roles_text) = (x + name.width() + 6, Text::new(roles.join(", ")).dim());
     card.shapes.extend(
         (!roles.is_empty() && roles_x + roles_text.width() <= right + 4)
             .then(|| roles_text.at(roles_x, middle - 9)),

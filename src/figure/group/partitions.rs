@@ -230,7 +230,7 @@ fn draw_bar(
     );
     let text = Text::new(&status).bold_if(owners.len() != 1);
     part.add(
-        text.fit_safely(bar.width - width - 12)
+        text.fit(bar.width - width - 12)
             .at(bar.x + 6, bar.centre_y()),
     );
     status

@@ -109,7 +109,7 @@ fn lookup(options: GroupOptions<'_>, broker: &str, card: Area, right: i32, figur
     let (left, y) = (card.x + 14, card.bottom() + 26);
     let text = |text: &str| Text::new(text).bold().colour(Colour::ACCENT).centred();
     let request = text(ApiKey::FindCoordinator.as_str());
-    let asked = Area::new(left + request.safe_width() + 20, y - 12, 92, 24);
+    let asked = Area::new(left + request.width() + 20, y - 12, 92, 24);
     let line = |from, to| Line::straight(from, to).style(Colour::ACCENT, 2);
     figure.add(line((left, card.bottom()), (left, y + 1)).shape());
     figure
@@ -125,7 +125,7 @@ fn lookup(options: GroupOptions<'_>, broker: &str, card: Area, right: i32, figur
         Text::name(broker)
             .bold()
             .centred()
-            .fit_safely(asked.width - 4)
+            .fit(asked.width - 4)
             .at(asked.centre_x(), y),
     );
     figure.shapes.extend(
@@ -134,7 +134,7 @@ fn lookup(options: GroupOptions<'_>, broker: &str, card: Area, right: i32, figur
             .arrow(""),
     );
     let answer = text(&options.frame.say(keys::FIGURE_NAMES_COORDINATOR));
-    let fits = answer.safe_width() < right - asked.right();
+    let fits = answer.width() < right - asked.right();
     figure
         .shapes
         .extend(fits.then(|| answer.at(asked.right().midpoint(right), y + 13)));

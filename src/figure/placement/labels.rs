@@ -72,14 +72,12 @@ pub(super) fn draw(
             .with("totals", totals.clone())
             .with("peaks", peaks.join(", ")),
     );
-    let title = Text::new(title)
-        .bold()
-        .wrap((plot.right() - PADDING) * 8 / 9, 1);
-    let mut x = PADDING + title.safe_width() + PADDING;
+    let title = Text::new(title).bold().wrap(plot.right() - PADDING, 1);
+    let mut x = PADDING + title.width() + PADDING;
     figure.add(title.at(PADDING, y));
     if !totals.is_empty() && plot.right() - x > 80 {
-        let totals = Text::new(totals).dim().wrap((plot.right() - x) * 8 / 9, 1);
-        let width = totals.safe_width();
+        let totals = Text::new(totals).dim().wrap(plot.right() - x, 1);
+        let width = totals.width();
         figure.add(totals.at(x, y).class("moves"));
         x += width;
     }
@@ -160,7 +158,7 @@ fn key(
     ];
     let mut right = room.right();
     for (kind, text) in entries.into_iter().flatten() {
-        let left = right - text.safe_width() - 22;
+        let left = right - text.width() - 22;
         if left >= room.x {
             figure.add(
                 Line::straight((left, room.y), (left + 17, room.y))
@@ -201,6 +199,6 @@ fn outage_label(frame: Frame, track: &Track, rows: &Rows, outage: &Outage) -> Op
             .with("seconds", seconds.clone());
         Text::new(frame.say(message)).bold().colour(Colour::ERROR)
     });
-    let text = texts.find(|text| text.safe_width() + 4 <= right - left)?;
+    let text = texts.find(|text| text.width() + 4 <= right - left)?;
     Some(text.at(left + 2, rows.centre(row)).class("outage-time"))
 }

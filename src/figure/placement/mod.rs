@@ -57,9 +57,9 @@ pub struct Chart {
 #[must_use]
 pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let brokers = placements.iter().flat_map(|placement| &placement.brokers);
-    let widest = brokers.map(|id| Text::name(id).bold().safe_width()).max();
+    let widest = brokers.map(|id| Text::name(id).bold().width()).max();
     let (least, columns) = if frame.width < 600 { (56, 1) } else { (76, 2) };
-    let left = (widest.unwrap_or_default() + 16).clamp(least, (frame.width / 9).max(least));
+    let left = (widest.unwrap_or_default() + 14).clamp(least, (frame.width / 9).max(82));
     (left, columns * count_width(placements) + 6)
 }
 
@@ -69,7 +69,7 @@ fn count_width(placements: &[&Placement]) -> i32 {
         .flat_map(|placement| &placement.states)
         .flat_map(|state| &state.counts);
     let most = counts.copied().max().unwrap_or_default();
-    (Text::new(grouped(u64_of(most))).bold().safe_width() + 6).max(COUNT_WIDTH)
+    (Text::new(grouped(u64_of(most))).bold().width() + 6).max(COUNT_WIDTH)
 }
 
 /// The least and the most height that is useful for the charts of these runs.

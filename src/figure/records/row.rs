@@ -71,14 +71,14 @@ impl RecordRow<'_> {
             .dim();
         let left = PADDING
             + if is_wide {
-                (name.safe_width() + 12).clamp(100, 220)
+                (name.width() + 12).clamp(100, 220)
             } else {
                 0
             };
         let digits = Text::new(self.records.end.to_string())
             .size(self.size())
             .bold()
-            .safe_width();
+            .width();
         let pitch = (digits + 12).max(if self.is_large && is_wide { 48 } else { 40 });
         let room = width - left - PADDING - if is_wide { 190 } else { 0 };
         let mut canvas = Canvas {
@@ -97,7 +97,7 @@ impl RecordRow<'_> {
         if !is_wide {
             canvas
                 .figure
-                .add(number.clone().at(PADDING + name.safe_width() + 6, canvas.y));
+                .add(number.clone().at(PADDING + name.width() + 6, canvas.y));
             canvas.figure.add(name.clone().at(PADDING, canvas.y));
             canvas.y += LANE - 4;
         }
@@ -175,7 +175,7 @@ impl RecordRow<'_> {
             .colour(Colour::owner_line(colour));
         let x = self.within(
             (canvas.x(read.offsets.end) - text.width() - 4).max(canvas.left),
-            text.safe_width(),
+            text.width(),
         );
         canvas.figure.add(text.at(x, canvas.y));
         canvas.bracket(&read.offsets, canvas.y + 12, 6, Colour::owner_line(colour));
@@ -201,7 +201,7 @@ impl RecordRow<'_> {
                     )
                     .bold();
                 let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
-                let x = self.within(middle - text.width() / 2, text.safe_width());
+                let x = self.within(middle - text.width() / 2, text.width());
                 canvas
                     .figure
                     .add(text.colour(Colour::ERROR).at(x, canvas.y));
@@ -293,10 +293,9 @@ impl RecordRow<'_> {
                 canvas.bracket(&(committed..records.end), canvas.y - 8, -5, Colour::OUTLINE);
             }
             let x = canvas.x(committed).midpoint(canvas.x(records.end)) - text.width() / 2;
-            canvas.figure.add(
-                text.clone()
-                    .at(self.within(x, text.safe_width()), canvas.y + 4),
-            );
+            canvas
+                .figure
+                .add(text.clone().at(self.within(x, text.width()), canvas.y + 4));
             canvas.y += LANE;
         }
     }
@@ -313,7 +312,7 @@ impl RecordRow<'_> {
         let text = self.text(canvas, message.with("consumer", name)).bold();
         let (x, width, line) = (
             canvas.x(read.offsets.end),
-            text.safe_width() + 10,
+            text.width() + 10,
             Colour::owner_line(colour),
         );
         let middle = beside.map_or(canvas.y + 4, |_| cells.centre_y());
@@ -375,14 +374,10 @@ impl RecordRow<'_> {
                 .shape()
                 .class("committed"),
         );
-        canvas
-            .figure
-            .add(match x - text.safe_width() - 8 >= PADDING {
-                true => text.right().at(x - 8, canvas.y),
-                false => text
-                    .clone()
-                    .at(self.within(x + 8, text.safe_width()), canvas.y),
-            });
+        canvas.figure.add(match x - text.width() - 8 >= PADDING {
+            true => text.right().at(x - 8, canvas.y),
+            false => text.clone().at(self.within(x + 8, text.width()), canvas.y),
+        });
         canvas.y += LANE;
     }
 }

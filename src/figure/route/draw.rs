@@ -34,7 +34,7 @@ impl Route {
             ..Figure::new(Subject::Picture, area)
         };
         let name = Text::name(&self.group).size(15).bold();
-        let group = layout.group(name.safe_width());
+        let group = layout.group(name.width());
         figure.add(
             Shape::rect(group, 6)
                 .fill(Colour::ACCENT_SOFT)
@@ -211,7 +211,7 @@ impl Content {
     fn label_width(&self) -> i32 {
         let labels = self.lines.iter().filter_map(|(label, _)| label.as_ref());
         labels
-            .map(|label| label.safe_width() + 6)
+            .map(|label| label.width() + 6)
             .max()
             .unwrap_or_default()
     }
@@ -220,8 +220,8 @@ impl Content {
         let lines = self
             .lines
             .iter()
-            .map(|(_, line)| line.safe_width() + self.label_width());
-        lines.fold(self.title.safe_width(), i32::max).max(WIDTH_MIN) + 2 * INSET
+            .map(|(_, line)| line.width() + self.label_width());
+        lines.fold(self.title.width(), i32::max).max(WIDTH_MIN) + 2 * INSET
     }
 }
 

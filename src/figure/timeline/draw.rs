@@ -131,12 +131,12 @@ impl Timeline {
             } else {
                 self.right
             };
-            limit = right - label(at).safe_width() - 8;
+            limit = right - label(at).width() - 8;
             figure.add(label(at).right().at(right, 7).class("tick"));
         }
         let mut free = 0;
         for (at, x) in points {
-            let end = x + 4 + label(at).safe_width();
+            let end = x + 4 + label(at).width();
             if x >= free && end <= limit {
                 figure.add(Line::straight((x, 1), (x, TIMES_HEIGHT)).shape());
                 figure.add(label(at).at(x + 4, 7).class("tick"));
@@ -203,9 +203,7 @@ fn fitting_name(segment: &Segment) -> Option<Text> {
     let room = segment.right - segment.left - PADDING / 2;
     let mut names = segment.names.iter().map(Text::new);
     let name = names.find(|name| name.width_on_two_lines() <= room)?;
-    // A wider font than the estimate still fits if there is room for it.
-    let width = (room * 8 / 9).max(name.width_on_two_lines());
-    Some(name.wrap(width, 2))
+    Some(name.wrap(room, 2))
 }
 
 /// The end of an action's name says which broker or group it is about.
@@ -216,7 +214,7 @@ fn cut_name(segment: &Segment) -> Option<Text> {
     );
     let subject = Text::new(name.rsplit(' ').next()?);
     match room {
-        90.. => Some(Text::new(name).wrap(room * 8 / 9, 2)),
+        90.. => Some(Text::new(name).wrap(room, 2)),
         _ => (subject.width() <= room).then_some(subject),
     }
 }

@@ -112,7 +112,7 @@ fn needed(segment: &Segment) -> i32 {
     let most = segment
         .row
         .map_or(ACTION_NAME_WIDTH_MAX, |_| NAME_WIDTH_MAX);
-    (name.width_on_two_lines() * 9 / 8).min(most) + PADDING
+    name.width_on_two_lines().min(most) + PADDING
 }
 
 /// Scales the widths to the room. If it is short, the closed actions give way first.
