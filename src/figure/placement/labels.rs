@@ -8,8 +8,8 @@ use orrery_session::Outage;
 
 use super::rows::Rows;
 use super::strokes::Kind;
-use super::{TITLE_HEIGHT, Track};
-use crate::draw::{Area, Colour, Line, Shape, Text};
+use super::{TITLE_HEIGHT, Track, title_height};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text};
 use crate::{Figure, Frame, keys};
 
 const PADDING: i32 = 10;
@@ -63,22 +63,29 @@ pub(super) fn draw(
             keys::PLACEMENT_TITLE
         })
     });
-    let totals = totals(track)
-        .map(|totals| frame.say(totals))
-        .unwrap_or_default();
+    let totals = Vec::from_iter(totals(track).into_iter().map(|totals| frame.say(totals)));
     figure.description = frame.say(
         Message::new(keys::PLACEMENT)
             .with("title", title.clone())
-            .with("totals", totals.clone())
+            .with("totals", totals.first().cloned().unwrap_or_default())
             .with("peaks", peaks.join(", ")),
     );
-    let title = Text::new(title).bold().wrap(plot.right() - PADDING, 1);
-    let mut x = PADDING + title.width() + PADDING;
-    figure.add(title.at(PADDING, y));
-    if !totals.is_empty() && plot.right() - x > 80 {
-        let totals = Text::new(totals).dim().wrap(plot.right() - x, 1);
+    let title = Text::new(title).bold().wrap(
+        plot.right() / if totals.is_empty() { 1 } else { 2 } - PADDING,
+        1,
+    );
+    let (mut x, top) = (
+        PADDING + title.width() + PADDING,
+        y - (title_height(frame) - TITLE_HEIGHT),
+    );
+    figure.add(title.at(PADDING, top));
+    let (room, lines) = (plot.right() - x, title_height(frame) / LINE_HEIGHT);
+    let mut totals = totals
+        .iter()
+        .map(|totals| Text::new(totals).dim().wrap(room, 9));
+    if let Some(totals) = totals.find(|totals| totals.height() <= lines * LINE_HEIGHT) {
         let width = totals.width();
-        figure.add(totals.at(x, y).class("moves"));
+        figure.add(totals.at(x, top).class("moves"));
         x += width;
     }
     key(
@@ -89,16 +96,6 @@ pub(super) fn draw(
         Area::new(x + PADDING, y, plot.right() - x - 2 * PADDING, 0),
         figure,
     );
-    for outage in track
-        .placement
-        .outages()
-        .iter()
-        .filter(|outage| outage.states.start < track.spans.len())
-    {
-        figure
-            .shapes
-            .extend(outage_label(frame, track, rows, outage));
-    }
 }
 
 fn row_name(frame: Frame, track: &Track, rows: &Rows, row: usize) -> String {
@@ -113,8 +110,8 @@ fn row_name(frame: Frame, track: &Track, rows: &Rows, row: usize) -> String {
     }
 }
 
-/// The moves and the longest outage of the whole run, if it has either.
-fn totals(track: &Track) -> Option<Message> {
+/// The moves and the longest outage of the whole run, if it has either, and then the moves alone.
+fn totals(track: &Track) -> Vec<Message> {
     let (placement, states) = (&track.placement, 0..track.certain());
     let moves = placement.moves(states.clone());
     let outage = if track.is_timed {
@@ -123,16 +120,20 @@ fn totals(track: &Track) -> Option<Message> {
         0
     };
     let count = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
-    let totals = Message::new(if outage > 0 {
-        keys::PLACEMENT_TOTALS_OUTAGE
-    } else {
-        keys::PLACEMENT_TOTALS
-    });
-    ((moves > 0 || outage > 0) && !track.is_live).then(|| {
-        totals
-            .with("moves", vec![count])
-            .with("seconds", duration::tenths(outage))
-    })
+    let forms = [
+        (keys::PLACEMENT_TOTALS_OUTAGE, outage > 0),
+        (keys::PLACEMENT_TOTALS, moves > 0),
+    ];
+    let forms = forms
+        .into_iter()
+        .filter(|(_, applies)| *applies && !track.is_live);
+    forms
+        .map(|(key, _)| {
+            Message::new(key)
+                .with("moves", vec![count.clone()])
+                .with("seconds", duration::tenths(outage))
+        })
+        .collect()
 }
 
 /// As many entries of the legend as fit at the right of the room, the least obvious first.
@@ -148,7 +149,16 @@ fn key(
     let stays = rows
         .line_pitch()
         .map_or(keys::PLACEMENT_BAND, |_| keys::PLACEMENT_LINE);
+    let mut outages = placement.outages().into_iter();
     let entries = [
+        outages
+            .any(|outage| outage.ms > 0 && outage.states.start < track.spans.len())
+            .then(|| {
+                (
+                    Kind::Outage,
+                    Text::new(frame.say(keys::PLACEMENT_NO_COORDINATOR)),
+                )
+            }),
         traced
             .and_then(|group| placement.groups.get(group))
             .map(|id| (Kind::Traced, Text::name(id).fit(140))),
@@ -171,12 +181,26 @@ fn key(
     }
 }
 
-/// Says how long an outage lasted, in the empty part of its row that follows it.
-fn outage_label(frame: Frame, track: &Track, rows: &Rows, outage: &Outage) -> Option<Shape> {
+/// How long each outage lasted, with the place at which it ended.
+pub(super) fn outages(frame: Frame, track: &Track, rows: &Rows) -> Vec<(i32, [Shape; 2])> {
+    let outages = track.placement.outages();
+    outages
+        .iter()
+        .filter_map(|outage| outage_label(frame, track, rows, outage))
+        .collect()
+}
+
+/// It is in the empty part of the row that follows the outage, on a ground that hides the moves across that row.
+fn outage_label(
+    frame: Frame,
+    track: &Track,
+    rows: &Rows,
+    outage: &Outage,
+) -> Option<(i32, [Shape; 2])> {
     let row = rows.row_of(outage.lane);
     rows.only_lane(row)
         .filter(|_| track.is_timed && outage.ms > 0)?;
-    let (_, left) = *track.spans.get(outage.states.end)?;
+    let (end, left) = *track.spans.get(outage.states.end)?;
     let mut later = track
         .placement
         .states
@@ -199,6 +223,14 @@ fn outage_label(frame: Frame, track: &Track, rows: &Rows, outage: &Outage) -> Op
             .with("seconds", seconds.clone());
         Text::new(frame.say(message)).bold().colour(Colour::ERROR)
     });
-    let text = texts.find(|text| text.width() + 4 <= right - left)?;
-    Some(text.at(left + 2, rows.centre(row)).class("outage-time"))
+    let text = texts.find(|text| text.width() + 8 <= right - left)?;
+    let ground = Area::new(left + 2, rows.centre(row) - 7, text.width() + 4, 14);
+    Some((
+        end,
+        [
+            Shape::rect(ground, 3).fill(Colour::SURFACE),
+            text.at(ground.x + 2, ground.centre_y())
+                .class("outage-time"),
+        ],
+    ))
 }

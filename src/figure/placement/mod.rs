@@ -17,11 +17,13 @@ use orrery_session::{Placement, Run, Session};
 
 use self::rows::Rows;
 use self::strokes::Strokes;
-use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::timeline::{self, Timeline, TimelineOptions};
 use crate::{Figure, Frame, Subject};
 
 const TITLE_HEIGHT: i32 = 22;
+/// A narrower chart has two lines for its totals.
+const ONE_LINE_WIDTH: i32 = 640;
 const ROW_HEIGHT_MIN: i32 = 14;
 const ROW_HEIGHT_MAX: i32 = 46;
 const COUNT_WIDTH: i32 = 40;
@@ -47,9 +49,11 @@ pub struct Track {
 /// The charts of some runs, on the same scales.
 #[derive(Clone, Debug)]
 pub struct Chart {
-    /// Everything but the playhead.
+    /// Everything but the playhead and the labels that can lie above its veil.
     pub figure: Figure,
     plots: Vec<(Area, Rows, Track)>,
+    /// The label of each outage, with the place at which the outage ends.
+    outages: Vec<(i32, [Shape; 2])>,
     count_width: i32,
 }
 
@@ -63,6 +67,15 @@ pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     (left, columns * count_width(placements) + 6)
 }
 
+const fn title_height(frame: Frame) -> i32 {
+    TITLE_HEIGHT
+        + if frame.width < ONE_LINE_WIDTH {
+            LINE_HEIGHT
+        } else {
+            0
+        }
+}
+
 fn count_width(placements: &[&Placement]) -> i32 {
     let counts = placements
         .iter()
@@ -74,11 +87,11 @@ fn count_width(placements: &[&Placement]) -> i32 {
 
 /// The least and the most height that is useful for the charts of these runs.
 #[must_use]
-pub fn height_range(placements: &[&Placement]) -> (i32, i32) {
+pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let height = |rows: usize, each: i32| {
         let each = placements
             .iter()
-            .map(|placement| TITLE_HEIGHT + 6 + px(rows::count(placement).min(rows)) * each);
+            .map(|placement| title_height(frame) + 6 + px(rows::count(placement).min(rows)) * each);
         each.sum::<i32>()
     };
     (
@@ -175,7 +188,7 @@ impl Track {
 /// Draws the runs one above the other, within `frame.height` if their brokers allow it.
 #[must_use]
 pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<&str>) -> Chart {
-    let each = frame.height / px(tracks.len()).max(1) - TITLE_HEIGHT - 6;
+    let each = frame.height / px(tracks.len()).max(1) - title_height(frame) - 6;
     let rows = Vec::from_iter(tracks.iter().map(|track| Rows::new(track, each)));
     let peak = rows
         .iter()
@@ -191,6 +204,7 @@ pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<
     let mut chart = Chart {
         figure: Figure::default(),
         plots: Vec::new(),
+        outages: Vec::new(),
         count_width: count_width(&Vec::from_iter(
             tracks.iter().map(|track| &*track.placement),
         )),
@@ -198,13 +212,13 @@ pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<
     let mut top = 0;
     for (mut rows, track) in rows.into_iter().zip(tracks) {
         rows.place(
-            top + TITLE_HEIGHT,
+            top + title_height(frame),
             row_height.clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX),
             peak,
         );
         let plot = Area::new(
             margins.0,
-            top + TITLE_HEIGHT,
+            top + title_height(frame),
             frame.width - margins.0 - margins.1,
             rows.height(),
         );
@@ -235,6 +249,7 @@ pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<
         );
         chart.figure.description += &part.description;
         chart.figure.parts.push(part);
+        chart.outages.extend(labels::outages(frame, track, &rows));
         chart.plots.push((plot, rows, track.clone()));
         top = panel.bottom() + 2;
     }
@@ -252,6 +267,14 @@ impl Chart {
     #[must_use]
     pub fn playhead(&self, x: i32, positions: &[u32]) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
+        let labels = |has_ended: bool| {
+            let own = self
+                .outages
+                .iter()
+                .filter(move |(end, _)| (*end <= x) == has_ended);
+            own.flat_map(|(_, shapes)| shapes.clone())
+        };
+        figure.shapes.extend(labels(false));
         for ((plot, rows, track), position) in self.plots.iter().zip(positions) {
             if x < track.end {
                 let later = Area::new(x, plot.y, track.end - x, plot.height);
@@ -280,6 +303,7 @@ impl Chart {
                 }
             }
         }
+        figure.shapes.extend(labels(true));
         figure
     }
 }
@@ -299,9 +323,10 @@ pub(crate) fn history(
 pub fn history_of_systems(frame: Frame, session: &Session) -> [Figure; 2] {
     let runs = session.runs().iter();
     let runs = Vec::from_iter(runs.map(|run| (run, Some(run.flavor().name().to_owned()))));
-    let (_, height) = height_range(&Vec::from_iter(
-        runs.iter().map(|(run, _)| &**run.placement()),
-    ));
+    let (_, height) = height_range(
+        frame,
+        &Vec::from_iter(runs.iter().map(|(run, _)| &**run.placement())),
+    );
     history_of(
         Frame {
             height: height.min(frame.height),

@@ -360,6 +360,7 @@ placement-others = { $count } others
 placement-line = one group
 placement-band = groups, to scale
 placement-move = move
+placement-no-coordinator = no coordinator
 placement-outage = { $count ->
     [one] 1 group
    *[other] { $count } groups

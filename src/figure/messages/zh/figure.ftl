@@ -333,6 +333,7 @@ placement-others = 其他 { $count } 个
 placement-line = 一个组
 placement-band = 组，按比例
 placement-move = 迁移
+placement-no-coordinator = 没有协调器
 placement-outage = { $count } 个组有 { $seconds } 秒没有协调器
 placement-outage-short = { $seconds } 秒没有协调器
 placement-outage-shortest = { $seconds } 秒

@@ -32,7 +32,7 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
         let own = Vec::from_iter(own.iter().map(|placement| &*placement.0));
         (
             placement::margins(*frame, &own),
-            placement::height_range(&own),
+            placement::height_range(*frame, &own),
         )
     });
     let axis = use_axis(
