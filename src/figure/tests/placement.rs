@@ -9,6 +9,7 @@ use orrery_scenario::Flavor;
 
 use crate::charts::{drawn, numbers};
 use crate::figures::{assert_says, count};
+use crate::frames::number_before;
 use crate::lettering::collisions;
 use crate::support::*;
 
@@ -71,6 +72,37 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
         .restart_cost(Flavor::Kafka)
         .unwrap();
     assert_eq!((kafka.brokers, kafka.outage_ms), (7, 0));
+
+    let in_kafka = shown(&session, Systems::Kafka);
+    let segments = drawn(&in_kafka, FRAME).0.draw(&in_kafka).parts;
+    let moves = |part: &Figure| number_before(&part.description, " move").unwrap_or_default();
+    assert!(
+        segments
+            .last()
+            .unwrap()
+            .description
+            .starts_with("Go to: Leaders return: ")
+    );
+    assert_eq!(segments.iter().map(moves).sum::<usize>(), kafka.moves);
+
+    let (timeline, chart) = drawn(
+        &session,
+        Frame {
+            width: 366,
+            ..FRAME
+        },
+    );
+    assert_says(
+        &chart,
+        &[
+            "kaas-0",
+            &format!(
+                "In total: {} moves, no coordinator for up to 2.0 s.",
+                cost.moves
+            ),
+        ],
+    );
+    assert_says(&timeline.draw(&session), &["6", "0"]);
 }
 
 #[test]

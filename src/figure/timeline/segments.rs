@@ -6,6 +6,8 @@ use std::ops::Range;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::node_id;
 use orrery_session::{
     Phase, PhaseKind, Placement, PlacementState, Position, Session, restarted_broker,
 };
@@ -51,7 +53,7 @@ pub(super) fn of(
         };
         later.next_if(restarts);
         let end = later.peek().copied().unwrap_or(options.actions);
-        names.push(of_actions(session, placements, action..end, options));
+        names.extend(of_actions(session, placements, action..end, options));
     }
     let index_of = |position| knots.partition_point(|knot: &Knot| knot.position < position);
     let segments = names.iter().enumerate().map(|(index, name)| {
@@ -194,40 +196,51 @@ fn restarted(session: &Session, actions: Range<usize>) -> Option<&str> {
 }
 
 /// A closed action, or one broker's restart. The moves are named only where one run is shown.
+///
+/// Apache Kafka's preferred leaders return minutes after a restart, so they have a segment of their own.
 fn of_actions(
     session: &Session,
     placements: &[&Placement],
     actions: Range<usize>,
     options: TimelineOptions,
-) -> Name {
+) -> Vec<Name> {
     let start = session.start_of(actions.start);
-    let (label, target) = match restarted(session, actions.clone()) {
-        Some(broker) => (
-            Some(Message::new(keys::TIMELINE_RESTART).with("broker", shown(broker))),
-            start,
-        ),
-        None => (
-            session
-                .actions()
-                .get(actions.start)
-                .map(|action| action.kind.label()),
-            session.position_at(actions.end, u64::MAX),
-        ),
+    let names = |label: Message, times: Range<Millis>| {
+        let states = match placements {
+            [only] => only.states.get(only.states_of(actions.clone())),
+            _ => None,
+        };
+        let own = states
+            .into_iter()
+            .flatten()
+            .filter(|state| times.contains(&state.at));
+        let moves: usize = own.map(|state| state.moves).sum();
+        let with_moves = (moves > 0).then(|| {
+            let moves = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
+            Message::new(keys::TIMELINE_ACTION)
+                .with("action", vec![label.clone()])
+                .with("moves", vec![moves])
+        });
+        Vec::from_iter(with_moves.into_iter().chain([label]))
     };
-    let moves = match placements {
-        [only] => only.moves(only.states_of(actions)),
-        _ => 0,
+    let Some(broker) = restarted(session, actions.clone()) else {
+        let action = session.actions().get(actions.start);
+        let names = action.map(|action| names(action.kind.label(), 0..Millis::MAX));
+        let target = session.position_at(actions.end, u64::MAX);
+        return vec![named(start, target, names.unwrap_or_default(), options)];
     };
-    let with_moves = label.clone().filter(|_| moves > 0).map(|label| {
-        let moves = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
-        Message::new(keys::TIMELINE_ACTION)
-            .with("action", vec![label])
-            .with("moves", vec![moves])
+    let mut phases = session.phases_of(actions.end - 1).iter();
+    let election = phases.find(|phase| phase.is_preferred_election());
+    let label = Message::new(keys::TIMELINE_RESTART).with("broker", shown(broker));
+    let until = election.map_or(Millis::MAX, |phase| phase.at);
+    let mut restart = named(start, start, names(label, 0..until), options);
+    restart
+        .segment
+        .names
+        .extend([shown(broker), node_id(broker).to_owned()]);
+    let election = election.map(|phase| {
+        let names = names(keys::TIMELINE_LEADERS_RETURN.into(), until..Millis::MAX);
+        named(phase.position(), phase.position(), names, options)
     });
-    named(
-        start,
-        target,
-        with_moves.into_iter().chain(label).collect(),
-        options,
-    )
+    [restart].into_iter().chain(election).collect()
 }

@@ -40,6 +40,14 @@ impl Session {
 }
 
 impl Phase {
+    /// Whether it is Apache Kafka's periodic election of preferred leaders.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_preferred_election(&self) -> bool {
+        let timer = self.event.as_ref().and_then(|event| event.because.timer());
+        self.kind == PhaseKind::Leaders && timer == Some(Timer::PreferredLeader)
+    }
+
     /// A sentence or two on what happens and why. `None` for the action.
     #[must_use]
     pub fn explanation(&self) -> Option<Message> {
@@ -55,11 +63,10 @@ impl Phase {
             }
             _ => ("", 0),
         };
-        let kind = match self.kind {
-            PhaseKind::Leaders if event.because.timer() == Some(Timer::PreferredLeader) => {
-                "preferred"
-            }
-            kind => kind.into(),
+        let kind = if self.is_preferred_election() {
+            "preferred"
+        } else {
+            self.kind.into()
         };
         let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
         Some(

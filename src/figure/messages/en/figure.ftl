@@ -370,6 +370,7 @@ placement-outage-shortest = { $seconds } s
 timeline-start = Start
 timeline-action = { $action }: { $moves }
 timeline-restart = Restart { $broker }
+timeline-leaders-return = Leaders return
 timeline-preview = Preview
 timeline-in-system = { $system }: { $text }
 timeline-phase = { $number } { $text }

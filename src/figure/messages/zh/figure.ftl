@@ -340,6 +340,7 @@ placement-outage-shortest = { $seconds } 秒
 timeline-start = 开始
 timeline-action = { $action }：{ $moves }
 timeline-restart = 重启 { $broker }
+timeline-leaders-return = 首选 leader 回归
 timeline-preview = 预览
 timeline-in-system = { $system }：{ $text }
 timeline-phase = { $number } { $text }
