@@ -24,6 +24,8 @@ const STEP_MS: Millis = 10_000;
 pub struct RestartCost {
     /// The number of restarted brokers.
     pub brokers: usize,
+    /// Whether its actions are still 10 s apart. They can be moved.
+    pub has_default_pace: bool,
     /// The number of moves. A group that leaves and returns counts twice.
     pub moves: usize,
     /// The broker that had the most groups, and their number.
@@ -85,8 +87,17 @@ impl Session {
         let unconsumed =
             |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
         let is_start = |action: &&Arc<Action>| matches!(action.kind, ActionKind::Start(_));
+        let own = self.actions().get(actions)?;
+        let is_step = |action: &&Arc<Action>| {
+            matches!(action.kind, ActionKind::Stop(_) | ActionKind::Start(_))
+        };
+        let times = Vec::from_iter(own.iter().filter(is_step).map(|action| action.at));
         Some(RestartCost {
-            brokers: self.actions().get(actions)?.iter().filter(is_start).count(),
+            brokers: own.iter().filter(is_start).count(),
+            has_default_pace: times
+                .iter()
+                .zip(times.iter().skip(1))
+                .all(|(one, next)| next - one == STEP_MS),
             moves: placement.moves(states.clone()),
             peak: peaks
                 .filter(|(_, count)| *count > 0)

@@ -106,6 +106,16 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
 }
 
 #[test]
+fn a_rolling_restart_with_a_moved_step_does_not_claim_the_default_pace() {
+    let session = after(&example(), [Edit::RollingRestart]);
+    let index = session.actions().len() - 3;
+    let at = session.actions()[index].at - 4_000;
+    let moved = after(&session, [Edit::MoveAction { index, at }]);
+    let has_pace = |session: &Session| session.restart_cost(Flavor::Kaas).unwrap().has_default_pace;
+    assert_eq!([&session, &moved].map(has_pace), [true, false]);
+}
+
+#[test]
 fn a_preview_continues_the_chart_in_dashes_and_counts_nothing_of_it() {
     let (session, margins) = (example(), (80, 86));
     let edited = after(&session, [kill("kaas-1")]);

@@ -37,6 +37,10 @@ pub fn rolling_restart(document: &Document) -> Option<(String, String)> {
     let warning = document
         .run(Flavor::Kaas)
         .map(|_| t(keys::HEADLINE_RESTART_OFFSETS));
+    let pace = costs[0]
+        .1
+        .has_default_pace
+        .then(|| t(keys::HEADLINE_RESTART_ASSUMPTION));
     Some(match costs.as_slice() {
         [(_, kaas), (_, kafka)] => {
             let moves = say(keys::HEADLINE_RESTART_MOVES)
@@ -45,18 +49,11 @@ pub fn rolling_restart(document: &Document) -> Option<(String, String)> {
             let title = say(keys::HEADLINE_TITLE)
                 .arg("action", title.text())
                 .arg("effect", moves.text());
-            (
-                title.text(),
-                sentences([Some(t(keys::HEADLINE_RESTART_ASSUMPTION)), warning]),
-            )
+            (title.text(), sentences([pace, warning]))
         }
         _ => (
             title.text(),
-            sentences([
-                Some(tell(&costs[0].1.summary())),
-                warning,
-                Some(t(keys::HEADLINE_RESTART_ASSUMPTION)),
-            ]),
+            sentences([Some(tell(&costs[0].1.summary())), warning, pace]),
         ),
     })
 }
