@@ -18,7 +18,11 @@ use crate::widgets::same::Same;
 /// A table needs less room than a figure.
 const TABLE_HEIGHTS: (i32, i32) = (240, 480);
 
+/// The least height of the figures above the chart of a rolling restart.
+const BESIDE_RESTART_MIN: i32 = 120;
+
 /// The chart stays in view if that leaves room for the route and the cards. Otherwise it scrolls with them.
+/// Only the chart shows a whole rolling restart, so it then has priority.
 #[component]
 pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let (document, options) = (&stage.document, stage.options);
@@ -63,7 +67,19 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             (document.primary().scene().brokers.len(), rows),
         )
     };
-    let is_docked = free - least >= needed;
+    let last = document.actions_started().checked_sub(1);
+    let is_restart = last.is_some_and(|action| document.rolling_restart_of(action).is_some());
+    let is_docked = match frame.height {
+        0 => is_restart,
+        _ => {
+            free - least
+                >= if is_restart {
+                    BESIDE_RESTART_MIN
+                } else {
+                    needed
+                }
+        }
+    };
     let height = if is_docked {
         (free - wanted).clamp(least, most)
     } else {
