@@ -22,6 +22,9 @@ const CARD_WIDTH_MIN: i32 = 132;
 const GAP_MIN: i32 = 12;
 /// The lane, the storage and the legend.
 const BELOW_CARDS: i32 = 100;
+/// The lane and the volume in a low frame.
+const VOLUME_ROOM: i32 = 54;
+const ROW_HEIGHT_MIN: i32 = 20;
 
 pub(super) struct Layout {
     top: i32,
@@ -189,6 +192,11 @@ impl Layout {
             let room = context.frame.height - y - BELOW_CARDS - self.header.height() - 10;
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
             self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
+            // The volume is one of the three inputs, so rows give way to it. The legend may scroll.
+            let tight = (room + BELOW_CARDS - VOLUME_ROOM) / px(rows).max(1);
+            if (ROW_HEIGHT_MIN..self.row_height).contains(&tight) {
+                self.row_height = tight;
+            }
         }
         let least = if self.columns == self.order.len() {
             context.options.content_height

@@ -156,7 +156,7 @@ pub fn height_range(
     let rows = 26 * px(rows.clamp(3, 7));
     match (density, is_compared) {
         (Density::Chips, false) => ((232 + rows).max(380), 320 + rows),
-        (Density::Chips, true) => (470, 430 + rows),
+        (Density::Chips, true) => (420, 430 + rows),
         (_, false) if brokers > layout::columns_max(frame.width) => (430, 600),
         (_, false) => (300, 470),
         (_, true) => (220, 400),
