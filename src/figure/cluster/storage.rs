@@ -33,6 +33,8 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         && matches!(context.state.system(), Some(System::Kaas(_)));
     let height = if layout.is_compact && !context.state.is_kafka() {
         HEIGHT - 8
+    } else if context.state.is_kafka() && has_caption_room(context, layout) {
+        HEIGHT + LINE_HEIGHT
     } else {
         HEIGHT
     };
@@ -55,6 +57,14 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         travel.draw(layout, figure);
     }
     area.bottom()
+}
+
+/// Whether Kafka's offsets topic has a second line for a phase's caption.
+const fn has_caption_room(context: &Context<'_>, layout: &Layout) -> bool {
+    layout.is_aligned
+        && !layout.is_compact
+        && context.options.has_controls
+        && context.options.caption.is_none()
 }
 
 fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figure) {
@@ -250,11 +260,17 @@ fn offsets_topic(context: &Context<'_>, layout: &Layout, area: Area, figure: &mu
     let title = Text::new(context.frame.say(title))
         .bold()
         .colour(Colour::PIN);
-    figure.add(
-        title
-            .wrap(area.width - 24, 1)
-            .at(area.x + 12, area.bottom() - 11),
-    );
+    let line = Area::new(area.x + 12, area.y + 22, area.width - 24, area.height - 24);
+    let taken = title.width() + 16;
+    figure.add(title.wrap(line.width, 1).at(line.x, line.centre_y()));
+    if has_caption_room(context, layout) {
+        let room = Area {
+            x: line.x + taken,
+            width: line.width - taken,
+            ..line
+        };
+        figure.shapes.extend(phase_caption(context, room));
+    }
     let count = px(context.scene.brokers.len()).max(1);
     for (index, (broker, card)) in context.scene.brokers.iter().zip(&layout.cards).enumerate() {
         let share = Area::new(px(index) * area.width / count, 0, area.width / count, 0);
