@@ -43,12 +43,14 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
 }
 
 /// The document at the end of the edits, each of which starts when the last has settled.
+/// A plan starts from the present state, so the actions after it are left out.
 pub async fn applied(
     mut document: Document,
     edits: Vec<Edit>,
     task: &Task,
 ) -> TaskResult<Document> {
-    for edit in edits {
+    let later = (document.actions_started()..document.actions().len()).rev();
+for edit in later.map(Edit::RemoveAction).chain(edits) {
         let edited = open::computed(document.apply(edit.into())?, task).await?;
         document = edited.apply(DocumentAction::Finish)?;
     }
