@@ -358,8 +358,12 @@ fn marks_of(ownership: &Ownership) -> [Option<Mark>; 3] {
     ]
 }
 
-/// Whether partitions were without a consumer, but never for any time.
+/// Whether a partition was without a consumer, but not for any time.
 fn has_instant_gap(ownership: &Ownership) -> bool {
-    let mut rows = ownership.rows.iter();
-    ownership.unconsumed_ms() == 0 && rows.any(|row| ownership.revocations(row).next().is_some())
+    ownership.rows.iter().any(|row| {
+        let intervals = ownership.intervals(row);
+        ownership
+            .revocations(row)
+            .any(|at| rows::is_instant(&intervals, at))
+    })
 }

@@ -1,11 +1,13 @@
 //! One row per partition, or their number where rows would be too thin.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Consumption, Interval, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 
 use super::{Axis, Track};
 use crate::draw::{Area, Colour, Shape, Text, px, scaled, slots};
@@ -113,6 +115,7 @@ pub(super) fn draw(
                 .unwrap_or_default(),
         )
     };
+    let mut labelled = BTreeSet::new();
     let (mut on_top, mut revocations, mut last_label) = (Vec::new(), String::new(), i32::MIN);
     for (index, (row, intervals)) in ownership.rows.iter().zip(&rows).enumerate() {
         let (y, partition) = (plot.y + px(index) * each, &row.partition);
@@ -144,6 +147,23 @@ pub(super) fn draw(
                 (gap.width > 0)
                     .then(|| Mark::Unconsumed.paint(Shape::rect(gap, 0)).class("instant")),
             );
+            let text = Text::new("0 ms").bold().centred();
+            if each >= LABELLED_HEIGHT
+                && text.width() + 8 <= gap.width
+                && is_instant(intervals, at)
+                && labelled.insert(at)
+            {
+                let ground = Area::new(
+                    gap.centre_x() - text.width() / 2 - 2,
+                    gap.centre_y() - 7,
+                    text.width() + 4,
+                    14,
+                );
+                on_top.extend([
+                    Shape::rect(ground, 3).fill(Colour::SURFACE),
+                    text.at(gap.centre_x(), gap.centre_y()),
+                ]);
+            }
         }
         let mut named = None;
         for Interval {
@@ -185,6 +205,17 @@ pub(super) fn draw(
         (!revocations.is_empty())
             .then(|| Shape::path(revocations).fill(Colour::INK).class("revoked")),
     );
+}
+
+/// Whether a partition that was revoked at a time had an owner again at once.
+pub(super) fn is_instant(intervals: &[Interval], at: Millis) -> bool {
+    let next = intervals.get(intervals.partition_point(|interval| interval.end <= at));
+    next.is_some_and(|next| {
+        matches!(
+            next.consumption,
+            Consumption::Consumed(_) | Consumption::Stalled(_)
+        )
+    })
 }
 
 /// For each column of pixels, how many partitions are unconsumed at some time in it.
