@@ -12,6 +12,8 @@ test("a drill is solved after a wrong cause and a wrong fix, and Back returns to
   await showTab(page, "Drills");
   await assertInViewport(page.getByText("some records were processed twice"));
   await assertInViewport(page.locator(".drill-chart").getByRole("img").first());
+  await assertInViewport(page.getByText(/records skipped/));
+  assert.equal(await page.getByText("finds no committed offset").count(), 0);
   await showTab(page, "Broker events");
   await assertInViewport(page.getByText("Removed expired offsets"));
   await button(page, "A consumer took too long between polls").click();
@@ -24,6 +26,7 @@ test("a drill is solved after a wrong cause and a wrong fix, and Back returns to
   await page.getByRole("button", { name: "offsets.retention.minutes" }).click();
   await assertInViewport(page.getByText("The fix worked"));
   await page.getByRole("row", { name: "Offsets lost 6 0" }).waitFor();
+  await page.getByRole("row", { name: /^Records skipped [1-9][\d,]* 0$/ }).waitFor();
   await assertAccessible(page);
 
   await button(page, "Watch it with the fix").click();

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_content::{Drill, LabDrill};
 use orrery_diagnose::incident::Cause;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Playback};
+use orrery_session::Session;
 use serde_json::{Value, json};
 
 /// One round through all kinds of incident.
@@ -106,4 +108,23 @@ fn is_solved_by(drill: &LabDrill, step: Value) -> bool {
     let end = scenario.steps.last().unwrap().at + 20_000;
     let playback = Playback::new(scenario, end).unwrap();
     drill.is_solved(&playback.state_at(playback.len()))
+}
+
+#[test]
+fn a_drill_whose_alert_is_about_records_repeats_or_skips_some() {
+    let drills = (0..=2 * ROUND).map(|seed| (seed, Drill::new(seed).unwrap()));
+    let about_records = Vec::from_iter(drills.filter(|(_, drill)| {
+        drill
+            .briefing()
+            .text()
+            .contains("processed twice or not at all")
+    }));
+    assert!(about_records.len() >= 6);
+    for (seed, drill) in about_records {
+        let file = scenario::parse(&drill.scenario().to_string()).unwrap();
+        let session = Session::open(&file, None).unwrap().finish().unwrap();
+        let lag =
+            Ownership::of(session.primary().playback(), drill.group()).lag(Workload::default());
+        assert!(lag.repeated + lag.skipped > 0, "drill {seed}");
+    }
 }

@@ -36,6 +36,8 @@ pub struct Track {
     /// Replaces the measures of a run that failed.
     warning: Option<Message>,
     has_link: bool,
+    /// Whether a note may say why records were skipped.
+    explains: bool,
     /// When a deployment stops each consumer.
     stops: Vec<(Millis, String)>,
     workload: Workload,
@@ -85,6 +87,7 @@ impl Track {
             lag,
             warning: None,
             has_link: false,
+            explains: true,
             stops: Vec::new(),
             workload,
         }
@@ -265,7 +268,10 @@ impl Chart {
                     track.ownership.lag_source(workload)
                 })
             }),
-            (shows(keys::FIGURE_SKIPPED) && !is_observed).then(|| keys::FIGURE_WHY_SKIPPED.into()),
+            (shows(keys::FIGURE_SKIPPED)
+                && !is_observed
+                && tracks.iter().all(|track| track.explains))
+            .then(|| keys::FIGURE_WHY_SKIPPED.into()),
             (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
                 .then(|| keys::FIGURE_WHY_REPEATED.into()),
             tracks

@@ -76,15 +76,13 @@ impl Track {
         self
     }
 
-    /// Like [`Self::without_record_counts`], but keeps the repeated records if there are any.
+    /// Leaves out totals of records that are 0. Unless it `explains`, no note says why records were skipped.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_repeats_only(mut self) -> Self {
-        self.measures.retain(|measure| {
-            measure.kind != keys::FIGURE_SKIPPED
-                && (measure.kind != keys::FIGURE_REPEATED || measure.value > 0)
-        });
-        self
+    pub fn for_drill(mut self, explains: bool) -> Self {
+        self.measures
+            .retain(|measure| measure.kind != keys::FIGURE_REPEATED || measure.value > 0);
+        Self { explains, ..self }
     }
 }
 

@@ -97,9 +97,17 @@ fn steps(document: &Document, group: &str, cause: Cause, fixed: Option<&FixedRep
     steps
 }
 
-/// The impact without the fix and, if there is one, with it.
-pub fn comparison(original: &Measures, fixed: Option<&Measures>) -> Html {
-    let rows = original.compare(fixed.unwrap_or(original));
+/// The impact without the fix and, if there is one, with it. `more` has further rows.
+pub fn comparison(
+    original: &Measures,
+    fixed: Option<&Measures>,
+    more: impl IntoIterator<Item = (String, u64, u64)>,
+) -> Html {
+    let rows = original.compare(fixed.unwrap_or(original)).into_iter();
+    let rows = Vec::from_iter(
+        rows.map(|(measure, before, after)| (tell(&measure), before, after))
+            .chain(more),
+    );
     html! {
         if !rows.is_empty() {
             <table class="table">
@@ -111,7 +119,7 @@ pub fn comparison(original: &Measures, fixed: Option<&Measures>) -> Html {
                 <tbody>
                     for (measure, before, after) in rows {
                         <tr>
-                            <td>{ tell(&measure) }</td>
+                            <td>{ measure }</td>
                             <td class="number">{ grouped(before) }</td>
                             if fixed.is_some() { <td class={classes!("number", (after < before).then_some("replay-better"))}>{ grouped(after) }</td> }
                         </tr>

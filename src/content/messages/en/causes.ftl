@@ -15,7 +15,7 @@ runbook-explanation = { $symptom } { $cause }
 ## Drills
 
 drill-briefing = The group `{ $group }` consumes `{ $topic }` on { $system }. { $alert }
-drill-alert-duplicates = Its owners report that some records were processed twice.
+drill-alert-duplicates = Its owners report that some records were processed twice or not at all.
 drill-alert-lag = Its lag rose without any change in traffic.
 drill-alert-commits = An alert says that its committed offsets stopped advancing.
 drill-alert-exit = An alert says that fewer consumers are running than were started.

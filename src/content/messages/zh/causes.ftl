@@ -15,7 +15,7 @@ runbook-explanation = { $symptom }{ $cause }
 ## Drills
 
 drill-briefing = 消费者组 `{ $group }` 在 { $system } 上消费 `{ $topic }`。{ $alert }
-drill-alert-duplicates = 负责人报告有些记录被处理了两次。
+drill-alert-duplicates = 负责人报告有些记录被处理了两次，或者没有被处理。
 drill-alert-lag = 流量没有变化，消费延迟却上升了。
 drill-alert-commits = 告警显示它已提交的 Offset 停止了增长。
 drill-alert-exit = 告警显示运行中的消费者少于已启动的数量。

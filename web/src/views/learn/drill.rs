@@ -3,13 +3,13 @@
 use orrery::content::{Drill, Observation};
 use yew::prelude::*;
 
-use super::drill_chart::DrillChart;
+use super::drill_chart::{DrillChart, FixTable};
 use super::{result, set_option};
 use crate::app::Open;
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::route::{Navigation, Options, Route, View};
 use crate::platform::dom;
-use crate::views::replay::{ReplayButtons, comparison};
+use crate::views::replay::ReplayButtons;
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
 use crate::widgets::ui;
@@ -160,7 +160,7 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
     Some(html! {
         <>
             <p class={classes!("callout", class)}>{ t(verdict) }</p>
-            { comparison(drill.measures(), Some(&fixed.measures)) }
+            <FixTable drill={drill.clone()} scenario={fixed.scenario.to_string()} measures={fixed.measures.clone()} />
             { buttons.buttons(drill.scenario(), Some(&fixed)) }
             <DrillChart drill={drill.clone()} scenario={fixed.scenario.to_string()} is_named=true />
             if fixed.resolved {

@@ -1,16 +1,20 @@
-//! A drill's ownership chart.
+//! A drill's ownership chart, and the table of a fix's effect.
 
 use std::sync::Arc;
 
 use orrery::analysis::ownership::{Ownership, Workload};
 use orrery::content::Drill;
+use orrery::diagnose::incident::Measures;
 use orrery::figure::Frame;
 use orrery::figure::chart::{self, Track};
 use yew::prelude::*;
 
 use crate::app::document::Document;
+use crate::app::messages::{keys, t};
 use crate::app::open;
+use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;
+use crate::views::replay::comparison;
 use crate::widgets::figure::drawing;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
@@ -40,8 +44,7 @@ pub fn DrillChart(
     let (history, _) = use_background(
         (drill.clone(), scenario.clone()),
         async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
-            let document = open::computed(Document::of_text(scenario)?, task).await?;
-            Ok(Ownership::of(document.primary().playback(), drill.group()))
+            ownership(drill, scenario, task).await
         },
     );
     let drawn = use_memo((history, frame, *is_named), |(history, frame, is_named)| {
@@ -53,10 +56,57 @@ pub fn DrillChart(
             Arc::new(history),
             Workload::default(),
         )
-        .with_repeats_only();
+        .for_drill(*is_named);
         Some(Same::new(
             chart::draw(frame.filter(|_| has_rows)?, &[track], Workload::default()).figure,
         ))
     });
     html! { <div ref={room} class="drill-chart">{ Option::as_ref(&drawn).map(|drawn| drawing(drawn, &|_, _| None)) }</div> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FixTableProps {
+    pub drill: Same<Drill>,
+    /// The scenario file of the incident with the fix.
+    pub scenario: AttrValue,
+    pub measures: Measures,
+}
+
+/// The impact without and with a fix. The counts of records are those of the two charts.
+#[component]
+pub fn FixTable(
+    FixTableProps {
+        drill,
+        scenario,
+        measures,
+    }: &FixTableProps,
+) -> Html {
+    let (lags, is_pending) = use_background(
+        (drill.clone(), scenario.clone()),
+        async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
+            let original = ownership(drill, &drill.scenario().to_string(), task).await?;
+            let fixed = ownership(drill, scenario, task).await?;
+            Ok([original, fixed].map(|history| history.lag(Workload::default())))
+        },
+    );
+    let records = lags
+        .and_then(Result::ok)
+        .filter(|_| !is_pending)
+        .map(|lags| {
+            let [original, fixed] = &*lags;
+            [
+                (t(keys::REPLAY_REPEATED), original.repeated, fixed.repeated),
+                (t(keys::REPLAY_SKIPPED), original.skipped, fixed.skipped),
+            ]
+        });
+    let records = records
+        .into_iter()
+        .flatten()
+        .filter(|(_, original, fixed)| original + fixed > 0);
+    comparison(drill.measures(), Some(measures), records)
+}
+
+async fn ownership(drill: &Drill, scenario: &str, task: &Task) -> TaskResult<Ownership> {
+    let document = open::computed(Document::of_text(scenario)?, task).await?;
+    Ok(Ownership::of(document.primary().playback(), drill.group()))
 }

@@ -124,7 +124,7 @@ fn replay(props: &CardProps) -> Html {
         <>
             <p class={classes!("callout", (!replay.reproduced).then_some("warn"))}>{ prose(&replay.verdict) }</p>
             if let Some(fixed) = fixed { <p>{ prose(&fixed.introduction()) }{ " " }<b>{ tell(&fixed.outcome) }</b></p> }
-            { comparison(&replay.measures, fixed.map(|fixed| &fixed.measures)) }
+            { comparison(&replay.measures, fixed.map(|fixed| &fixed.measures), []) }
             { buttons.buttons(&replay.scenario, fixed) }
             <h4>{ t(keys::LOGS_ASSUMPTIONS) }</h4>
             <ul class="bullets hint">for assumption in &replay.assumptions { <li>{ prose(assumption) }</li> }</ul>
