@@ -4,7 +4,7 @@ headline-question = Which broker is the coordinator of each Kafka consumer group
 headline-before = The cluster before the first action
 headline-kaas = kaas is a Kafka-compatible broker that keeps its data on a shared volume.
 headline-hint = Kill a broker to see its groups move, or select a group to see why it is there.
-headline-hint-paused = Press Play to continue.
+headline-hint-paused = Press Play to see: { $action }.
 headline-hint-empty = Add your group ids with + Groups to see where they go.
 
 ## Composition

@@ -4,7 +4,7 @@ headline-question = 每个 Kafka 消费者组的协调器是哪个 broker？
 headline-before = 第一个操作之前的集群
 headline-kaas = kaas 是兼容 Kafka 的 broker，数据存放在共享卷上。
 headline-hint = 终止一个 broker，观察它的组如何迁移。选择一个组，查看它为何在那里。
-headline-hint-paused = 点击“播放”继续。
+headline-hint-paused = 点击“播放”查看：{ $action }。
 headline-hint-empty = 通过“+ 消费者组”添加组 ID，查看它们的位置。
 
 ## Composition

@@ -36,7 +36,10 @@ pub const EXAMPLES: &[Example] = &[
         content: Content::FirstVisit,
     },
     Example::prepared(keys::EXAMPLE_BOTH, || {
-        Prepared::new(vec![DocumentAction::Show(Systems::Both)], kill())
+        Prepared::new(
+            vec![DocumentAction::Show(Systems::Both)],
+            Edit::Kill("kaas-2".into()),
+        )
     }),
     Example::prepared(keys::EXAMPLE_RESTART, rolling_restart),
     Example::prepared(keys::EXAMPLE_SWEEP, || {
@@ -263,6 +266,9 @@ mod tests {
                 .pins_removed,
             2
         );
+
+        let (_, both) = played(keys::EXAMPLE_BOTH);
+        assert!(both.runs().iter().all(|run| run.scene().moved > 1));
 
         let (_, faulty) = played(keys::EXAMPLE_WRONG_HASH);
         assert!(faulty.primary().scene().moved > 4);

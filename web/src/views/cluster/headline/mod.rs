@@ -14,7 +14,7 @@ pub use self::protocol::failure;
 pub use self::ranked::Ranked;
 pub use self::text::{action_title, caption, forecast, system_summary};
 use super::selection::SelectionChange;
-use crate::app::document::{Document, DocumentAction};
+use crate::app::document::{Document, DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::tables::OpenedTables;
 use crate::widgets::same::Same;
@@ -75,6 +75,15 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             (title.text(), explanation(props, outcome))
         }
         Some(outcome) => (text::title(outcome), explanation(props, outcome)),
+    };
+    let is_waiting = props
+        .outcome
+        .as_ref()
+        .is_some_and(|outcome| outcome.finished)
+        && !document.is_playing();
+    let details = match next_action(document).filter(|_| is_waiting && props.ranking.is_none()) {
+        Some(next) => html! { <><b>{ next }</b>{ " " }{ details }</> },
+        None => details,
     };
     let details = phase_explanation(document)
         .filter(|_| props.ranking.is_none())
@@ -164,15 +173,25 @@ fn introduction(props: &HeadlineProps) -> Html {
         };
     }
     let has_groups = !props.document.primary().scene().groups.is_empty();
-    let hint = if has_later_actions(&props.document) {
-        keys::HEADLINE_HINT_PAUSED
-    } else if has_groups {
-        keys::HEADLINE_HINT
-    } else {
-        keys::HEADLINE_HINT_EMPTY
-    };
-    let hint = text::sentences([Some(t(keys::HEADLINE_KAAS)), Some(t(hint))]);
+    let hint = next_action(&props.document).unwrap_or_else(|| {
+        t(if has_groups {
+            keys::HEADLINE_HINT
+        } else {
+            keys::HEADLINE_HINT_EMPTY
+        })
+    });
+    let hint = text::sentences([Some(t(keys::HEADLINE_KAAS)), Some(hint)]);
     html! { <span class="cluster-introduction">{ hint }{ link(t(keys::PRESENT_TOUR), &props.on_tour) }</span> }
+}
+
+/// Names the action that Play shows next.
+fn next_action(document: &Document) -> Option<String> {
+    let next = document.actions_started();
+    let action = match document.rolling_restart_of(next) {
+        Some(actions) if actions.start == next => t(keys::DOCUMENT_ROLLING_RESTART),
+        _ => action_label(&document.actions().get(next)?.kind),
+    };
+    Some(say(keys::HEADLINE_HINT_PAUSED).arg("action", action).text())
 }
 
 /// Whether Play, rather than a new edit, is the natural next step.
