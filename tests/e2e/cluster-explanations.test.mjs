@@ -103,7 +103,7 @@ for (const system of ["kaas", "Apache Kafka"]) {
     await kill(page, "kaas-1");
     await showTab(page, "Steps");
     assert.match((await texts(rows(page, "All steps"))).at(-1), new RegExp(`Kill kaas-1 ${count} move`));
-    await showTab(page, "Timeline");
+    await showTab(page, "States");
     await assertInViewport(
       drawer(page)
         .getByRole("img", { name: /^kaas-1:/ })

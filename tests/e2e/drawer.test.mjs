@@ -32,7 +32,7 @@ test("the drawer takes its space from the cluster, and the focus moves in and ou
   const page = await openPage(t);
   assert.equal(await page.getByRole("tabpanel").count(), 0);
   await button(page, "Timeline and events").press("Enter");
-  assert.equal(await page.locator(":focus").innerText(), "Timeline");
+  assert.equal(await page.locator(":focus").innerText(), "States");
   await assertInViewport(page.getByRole("tabpanel"));
   await assertInViewport(page.locator("[data-group=search]"));
   await page.keyboard.press("Escape");
@@ -43,7 +43,7 @@ test("the drawer takes its space from the cluster, and the focus moves in and ou
 test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
   const page = await openPage(t, { path: "/#group=billing" });
   await kill(page, "kaas-1");
-  await showTab(page, "Timeline");
+  await showTab(page, "States");
   const states = async (name) => (await lane(page, name).getAttribute("aria-label")).split(", ").slice(1);
   assert.deepEqual(await states("kaas-1"), ["00:10.000 dead", "00:12.000 groups gained: 0; lost: 4"]);
   assert.deepEqual(await states("billing"), [
@@ -201,7 +201,7 @@ test("a pending timer leads to its deadline", async (t) => {
 test("every tab is accessible and fits a phone", async (t) => {
   const page = await openPage(t, { context: PHONE });
   await kill(page, "kaas-1");
-  for (const name of ["Timeline", "Steps", "Events", "Requests", "Impact", "Timers", "Group list"]) {
+  for (const name of ["States", "Steps", "Events", "Requests", "Impact", "Timers", "Group list"]) {
     await showTab(page, name);
     await assertNoHorizontalScroll(page);
     await assertAccessible(page);

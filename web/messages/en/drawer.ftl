@@ -1,7 +1,7 @@
 drawer-title = Timeline and events
 drawer-show-tab = Show { $tab }
 drawer-tab = { $tab ->
-    [lanes] Timeline
+    [lanes] States
     [steps] Steps
     [events] Events
     [requests] Requests
@@ -91,7 +91,7 @@ drawer-replace = Replace
 drawer-invalid-time = Enter the seconds since the start, such as 12.5.
 drawer-branch = Branch { $number }
 drawer-keep-branch = Keep as a branch
-drawer-branch-hint = A branch is a copy of these steps. Change a step afterwards, then compare both runs under Timeline and Impact.
+drawer-branch-hint = A branch is a copy of these steps. Change a step afterwards, then compare both runs under States and Impact.
 drawer-switch = Switch
 drawer-discard = Discard
 

@@ -1,7 +1,7 @@
 drawer-title = 时间线与事件
 drawer-show-tab = 显示{ $tab }
 drawer-tab = { $tab ->
-    [lanes] 时间线
+    [lanes] 状态
     [steps] 步骤
     [events] 事件
     [requests] 请求
@@ -88,7 +88,7 @@ drawer-replace = 替换
 drawer-invalid-time = 请输入从开始算起的秒数，例如 12.5。
 drawer-branch = 分支 { $number }
 drawer-keep-branch = 保留为分支
-drawer-branch-hint = 分支是这些步骤的副本。保留后修改某个步骤，即可在“时间线”和“影响”中比较两次运行。
+drawer-branch-hint = 分支是这些步骤的副本。保留后修改某个步骤，即可在“状态”和“影响”中比较两次运行。
 drawer-switch = 切换
 drawer-discard = 丢弃
 
