@@ -6,6 +6,17 @@ import { labWithClients, until } from "../node/support/kafka.mjs";
 import { assertAccessible, button, downloaded, openPage } from "./support/page.mjs";
 import { brokerCard, inspect } from "./support/panels.mjs";
 
+/** Hooks run in order. The pages close before the lab, because a request to a closed lab is logged as an error. */
+async function labWithPages(t, options) {
+  const pages = [];
+  t.after(() => Promise.all(pages.map((page) => page.close())));
+  async function open(url) {
+    pages.push(await openPage(t, { url }));
+    return pages.at(-1);
+  }
+  return { ...(await labWithClients(t, options)), open };
+}
+
 function readingOn(page, broker) {
   return brokerCard(page, broker)
     .getByRole("button", { name: /^search,.*Stable, 1 consumer reading$/ })
@@ -15,8 +26,8 @@ function readingOn(page, broker) {
 test("Kill in the live page stops a real consumer's coordinator, and the consumer rejoins", {
   timeout: 180_000,
 }, async (t) => {
-  const { lab, ...clients } = await labWithClients(t, { page: true });
-  const page = await openPage(t, { url: lab.pageUrl });
+  const { lab, open, ...clients } = await labWithPages(t, { page: true });
+  const page = await open(lab.pageUrl);
   const origins = new Set();
   page.on("request", (request) => origins.add(new URL(request.url()).origin));
   const bar = page.getByRole("region", { name: "Lab", exact: true });
@@ -61,8 +72,8 @@ test("Kill in the live page stops a real consumer's coordinator, and the consume
 });
 
 test("a drill shows its task in the page, and its cause once it is solved there", { timeout: 180_000 }, async (t) => {
-  const { lab } = await labWithClients(t, { drill: 2, page: true });
-  const page = await openPage(t, { url: lab.pageUrl });
+  const { lab, open } = await labWithPages(t, { drill: 2, page: true });
+  const page = await open(lab.pageUrl);
   const drill = page.getByRole("complementary", { name: "Drill" });
   assert.match(await drill.innerText(), /^Your task: The group search commits no offsets/);
   await assertAccessible(page);
@@ -76,11 +87,11 @@ test("a drill shows its task in the page, and its cause once it is solved there"
 });
 
 test("a copy of a long recording shows progress while it opens", { timeout: 180_000 }, async (t) => {
-  const { lab } = await labWithClients(t, { flavor: "kafka", page: true });
+  const { lab, open } = await labWithPages(t, { flavor: "kafka", page: true });
   const request = { request: "ListGroups", broker: "kafka-0", clientId: "x".repeat(900), body: {} };
   for (let round = 0; round < 2; round++) await lab.apply(Array(600).fill(request));
   assert.ok(lab.scenario().text.length > 2 ** 20);
-  const page = await openPage(t, { url: lab.pageUrl });
+  const page = await open(lab.pageUrl);
   const bar = page.getByRole("region", { name: "Lab", exact: true });
   await bar.waitFor();
   const shown = await page.evaluateHandle(() => {
@@ -95,8 +106,8 @@ test("a copy of a long recording shows progress while it opens", { timeout: 180_
 });
 
 test("the page says when its lab has stopped", async (t) => {
-  const { lab } = await labWithClients(t, { flavor: "kafka", page: true });
-  const page = await openPage(t, { url: lab.pageUrl });
+  const { lab, open } = await labWithPages(t, { flavor: "kafka", page: true });
+  const page = await open(lab.pageUrl);
   await lab.close();
   await page.getByRole("alert").getByText("The lab is not running").waitFor();
   await until(t, () => page.problems.length > 0);
@@ -104,8 +115,8 @@ test("the page says when its lab has stopped", async (t) => {
 });
 
 test("without the token, the page says that it does not show the lab", async (t) => {
-  const { lab } = await labWithClients(t, { page: true });
-  const page = await openPage(t, { url: new URL(lab.pageUrl).origin });
+  const { lab, open } = await labWithPages(t, { page: true });
+  const page = await open(new URL(lab.pageUrl).origin);
   await page.getByRole("status").getByText("does not show the running lab").waitFor();
 });
 
@@ -114,13 +125,13 @@ test("the Group figure and its chart show a consumer that hangs, also from a che
 }, async (t) => {
   const config = { "group.initial.rebalance.delay.ms": 0 };
   const options = { page: true, flavor: "kafka", topics: { events: 2 }, config, stallMs: 1000 };
-  const { lab, ...clients } = await labWithClients(t, options);
+  const { lab, open, ...clients } = await labWithPages(t, options);
   const consumer = await clients.consumer("search", "my-service");
   consumer.pause([{ topic: "events" }]);
   lab.produce({ events: 20 });
   const list = { request: "ListGroups", broker: "kafka-0" };
   for (let count = 0; count < 4200; count++) await lab.apply(list);
-  const page = await openPage(t, { url: `${lab.pageUrl}&group=search&cluster.figure=group` });
+  const page = await open(`${lab.pageUrl}&group=search&cluster.figure=group`);
   await page.getByText(/^no progress for \d+ s$/).waitFor();
   await page.getByText(/partition-seconds? stalled · 0 records fetched again/).waitFor();
   await assertAccessible(page);
