@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertHeadline, showSystem } from "./support/cluster.mjs";
-import { position } from "./support/drawer.mjs";
+import { PHONE, position } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, rendered, showView } from "./support/page.mjs";
 import { brokerCard, groupChip, paste, region, settled } from "./support/panels.mjs";
 
@@ -90,4 +90,63 @@ test("the lesson on finding the coordinator draws FindCoordinator", async (t) =>
   for (const text of ["FindCoordinator", "broker-1"]) {
     await assertInViewport(page.locator("svg").getByText(text, { exact: true }).first());
   }
+});
+
+test("at 1280x720, the three inputs and the chart are in view after a kill", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await settled(page);
+  for (const text of ["Broker set", "Alive set", /^assignment\.json v\d/, /^In total: 4 moves/]) {
+    await assertInViewport(page.locator("svg").getByText(text).first());
+  }
+});
+
+for (const [name, context] of [
+  ["at 1280x720", {}],
+  ["on a phone", PHONE],
+]) {
+  test(`${name}, the charts of a rolling restart are in view in both systems`, async (t) => {
+    const page = await openPage(t, { context });
+    await showSystem(page, "Both");
+    await button(page, "Rolling restart").click();
+    await assertHeadline(page, /^Rolling restart of 3 brokers: /);
+    await assertInViewport(page.locator(".moves").first());
+    await assertInViewport(page.locator(".peak").last());
+    await assertAccessible(page);
+  });
+}
+
+test("Plan leaves out the actions after the playhead", async (t) => {
+  const page = await openPage(t);
+  await showSystem(page, "Both");
+  await button(page, "Kill kaas-1").first().click();
+  await settled(page);
+  await button(page, "Go to: Start").click();
+  await page.getByText("Press Play to see: Kill kaas-1.").waitFor();
+  await showView(page, "Plan");
+  const both = region(page, "These steps in both systems");
+  const [, kaas] = /^kaas\. In total: (\d+) moves/.exec(await charts(both).first().getAttribute("aria-label"));
+  assert.match(await page.getByRole("row", { name: /^Total/ }).innerText(), new RegExp(`^Total\\s+${kaas}\\s`));
+  assert.equal(await both.getByRole("img", { name: /Kill kaas-1/ }).count(), 0);
+});
+
+test("in Apache Kafka, a phase's caption stands in the figure", async (t) => {
+  const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
+  await showSystem(page, "Apache Kafka");
+  await button(page, "Kill kaas-2").click();
+  await settled(page);
+  await page.getByRole("button", { name: /Leaders change/ }).click();
+  await assertInViewport(page.locator(".phase-caption"));
+});
+
+test("the link to a group with a long id stays clear of the legend", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).and(page.locator(":focus")).waitFor();
+  await paste(page, "W".repeat(120));
+  await button(page, "Add 1 group").click();
+  await settled(page);
+  const link = await page.getByRole("button", { name: /^Open WWW/ }).boundingBox();
+  const legend = await page.getByRole("list", { name: "Legend" }).boundingBox();
+  assert.ok(legend.x + legend.width <= link.x && link.x + link.width <= 1280, JSON.stringify([legend, link]));
 });
