@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{natural_key, shown};
+use orrery_model::protocol::api::node_id;
 use orrery_model::protocol::group::GroupState;
 use orrery_session::{ConsumerStatus, PhaseKind, SceneBroker, SceneGroup};
 
@@ -164,7 +165,7 @@ impl Entry {
         Some(row)
     }
 
-    /// The longest form of the row's note that fits. The last one names only the other broker.
+    /// The longest form of the row's note that fits. The last ones have only the other broker, or its node id.
     fn note(
         &self,
         context: &Context<'_>,
@@ -180,7 +181,11 @@ impl Entry {
         let notes = notes
             .into_iter()
             .map(|note| Text::new(context.frame.say(note)));
-        let shortest = other.map(|id| short_note(arrow, id));
+        let numbered = other.filter(|id| id.ends_with(|c: char| c.is_ascii_digit()));
+        let shortest = other
+            .into_iter()
+            .chain(numbered.map(node_id))
+            .map(|id| short_note(arrow, id));
         let mut fitting = notes.chain(shortest).filter(|note| note.width() <= room);
         Some(fitting.next()?.colour(colour))
     }

@@ -105,9 +105,12 @@ fn row_name(frame: Frame, track: &Track, rows: &Rows, row: usize) -> String {
     {
         Some(Some(broker)) => shown(broker),
         Some(None) => frame.say(keys::PLACEMENT_UNPLACED),
-        None => frame
-            .say(Message::new(keys::PLACEMENT_OTHERS).with("count", u64_of(rows.lanes(row).len()))),
+        None => others(frame, rows.lanes(row).len()),
     }
+}
+
+pub(super) fn others(frame: Frame, count: usize) -> String {
+    frame.say(Message::new(keys::PLACEMENT_OTHERS).with("count", u64_of(count)))
 }
 
 /// The moves and the longest outage of the whole run, if it has either, and then the moves alone.

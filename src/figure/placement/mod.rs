@@ -61,7 +61,18 @@ pub struct Chart {
 #[must_use]
 pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let brokers = placements.iter().flat_map(|placement| &placement.brokers);
-    let widest = brokers.map(|id| Text::name(id).bold().width()).max();
+    let count = placements
+        .iter()
+        .map(|placement| placement.brokers.len())
+        .max();
+    let others = count
+        .filter(|count| *count > 3 && frame.width >= 600)
+        .map(|count| Text::new(labels::others(frame, count)));
+    let widest = brokers
+        .map(|id| Text::name(id))
+        .chain(others)
+        .map(|name| name.bold().width())
+        .max();
     let (least, columns) = if frame.width < 600 { (56, 1) } else { (76, 2) };
     let left = (widest.unwrap_or_default() + 14).clamp(least, (frame.width / 9).max(82));
     (left, columns * count_width(placements) + 6)

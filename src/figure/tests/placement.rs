@@ -4,6 +4,7 @@ use orrery_analysis::plan::{self, PlanOptions, PlanStart};
 use orrery_figure::placement::{self, Track};
 use orrery_figure::timeline::{Tail, Timeline, TimelineOptions};
 use orrery_figure::{Figure, Frame};
+use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::Flavor;
 
@@ -97,8 +98,9 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
         &[
             "kaas-0",
             &format!(
-                "In total: {} moves, no coordinator for up to 2.0 s.",
-                cost.moves
+                "In total: {} moves, no coordinator for up to {} s.",
+                cost.moves,
+                duration::tenths(cost.outage_ms)
             ),
         ],
     );
