@@ -177,7 +177,7 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                 .count()
         };
         let arrivals = starting(["from kaas-", "lost its pin to"])
-            .max(starting(["to kaas-", "in memory, to"]) + starting(["swept, to"; 2]));
+            .max(starting(["to kaas-", "in memory, to"]) + starting(["swept, to", "→ "]));
         assert_eq!(
             arrivals,
             outcome.moved,
