@@ -265,6 +265,25 @@ impl Session {
         parser.parse(step)
     }
 
+    /// The session without the actions after its position.
+    ///
+    /// # Errors
+    /// The run exceeds a limit.
+    #[doc(hidden)]
+    pub fn without_later_actions(&self) -> Result<Job, SessionError> {
+        let mut history = EditHistory::clone(&self.history);
+        for index in (self.actions_started()..self.actions().len()).rev() {
+            history.changes.push((
+                Change::Replace {
+                    index,
+                    actions: Vec::new(),
+                },
+                self.end(),
+            ));
+        }
+        Job::new(history, self.systems(), Some(self), self.here())
+    }
+
     fn change_for(&self, edit: &Edit) -> Result<Change, SessionError> {
         let existing = |index: usize| {
             let action = self.actions().get(index);

@@ -11,7 +11,7 @@ plan-download = Download { $format }
 plan-kaas-only = Plans and comparisons are available for kaas only
 plan-show-kaas = Switch to kaas
 plan-both = These steps in both systems
-plan-both-hint = The chart simulates the steps after the actions in Cluster, and its totals include those actions. The rest of this page is about one system: kaas, or Apache Kafka if you opened its tables.
+plan-both-hint = The chart simulates the steps after the actions up to the playhead in Cluster, and its totals include those actions. The rest of this page is about one system: kaas, or Apache Kafka if you opened its tables.
 
 ## Rollouts
 

@@ -100,6 +100,7 @@ impl State {
                     .show(session.systems())
                     .map(Some);
             }
+            DocumentAction::DropLaterActions => return session.without_later_actions().map(Some),
             DocumentAction::KeepBranch => session.keep_branch(),
             DocumentAction::SwitchBranch(index) => session.switch_branch(index),
             DocumentAction::DropBranch(index) => session.drop_branch(index),

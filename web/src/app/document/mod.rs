@@ -75,6 +75,7 @@ pub enum DocumentAction {
     Rename(String),
     /// Gives a [blank](Document::is_blank) document this many brokers.
     StartWithBrokers(u32),
+    DropLaterActions,
     KeepBranch,
     SwitchBranch(usize),
     DropBranch(usize),

@@ -49,8 +49,10 @@ pub async fn applied(
     edits: Vec<Edit>,
     task: &Task,
 ) -> TaskResult<Document> {
-    let later = (document.actions_started()..document.actions().len()).rev();
-for edit in later.map(Edit::RemoveAction).chain(edits) {
+    if document.actions_started() < document.actions().len() {
+        document = open::computed(document.apply(DocumentAction::DropLaterActions)?, task).await?;
+    }
+    for edit in edits {
         let edited = open::computed(document.apply(edit.into())?, task).await?;
         document = edited.apply(DocumentAction::Finish)?;
     }
