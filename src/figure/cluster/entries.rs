@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{natural_key, shown};
-use orrery_model::protocol::api::node_id;
+
 use orrery_model::protocol::group::GroupState;
 use orrery_session::{ConsumerStatus, PhaseKind, SceneBroker, SceneGroup};
 
 use super::Context;
 use crate::draw::{Area, Colour, Point, Shape, Text};
 use crate::keys;
-use crate::{Figure, Mark, Subject};
+use crate::{Figure, Mark, Subject, broker_number};
 
 /// In a longer list, the groups that the last action concerns come first.
 const SHORT_LIST_MAX: usize = 10;
@@ -181,10 +181,10 @@ impl Entry {
         let notes = notes
             .into_iter()
             .map(|note| Text::new(context.frame.say(note)));
-        let numbered = other.filter(|id| id.ends_with(|c: char| c.is_ascii_digit()));
+
         let shortest = other
             .into_iter()
-            .chain(numbered.map(node_id))
+            .chain(other.and_then(broker_number))
             .map(|id| short_note(arrow, id));
         let mut fitting = notes.chain(shortest).filter(|note| note.width() <= room);
         Some(fitting.next()?.colour(colour))

@@ -4,14 +4,14 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
-use orrery_model::protocol::api::node_id;
+
 use orrery_session::SceneBroker;
 
 use super::Context;
 use super::layout::{ADD_WIDTH, Layout, SETS_GAP};
 use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::route::Route;
-use crate::{Figure, Subject, keys};
+use crate::{Figure, Subject, broker_number, keys};
 
 const BUTTON_WIDTH: i32 = 24;
 /// A narrower entry has no button.
@@ -246,11 +246,8 @@ fn slot_labels(
                 .chain([short, Text::new(slot.to_string())])
                 .collect()
         }
-        (None, false)
-            if Text::name(&broker.id).bold().width() + 8 > width
-                && broker.id.ends_with(|c: char| c.is_ascii_digit()) =>
-        {
-            vec![Text::new(node_id(&broker.id))]
+        (None, false) if let Some(number) = broker_number(&broker.id) => {
+            vec![Text::name(&broker.id).bold(), Text::new(number)]
         }
         (None, false) => vec![name()],
         (None, true) if context.state.is_kafka() => {

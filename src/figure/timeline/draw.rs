@@ -7,7 +7,7 @@ use orrery_session::Session;
 
 use super::layout::PADDING;
 use super::{Knot, Segment, Tail, Timeline};
-use crate::draw::{Area, Colour, Line, Shape, Text, px};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::{Figure, Subject, keys};
 
 const TIMES_HEIGHT: i32 = 18;
@@ -203,7 +203,12 @@ fn fitting_name(segment: &Segment) -> Option<Text> {
     let room = segment.right - segment.left - PADDING / 2;
     let mut names = segment.names.iter().map(Text::new);
     let name = names.find(|name| name.width_on_two_lines() <= room)?;
-    Some(name.wrap(room, 2))
+    let at_colon = name.clone().wrap_after(": ", room, 3);
+    Some(if at_colon.height() <= 2 * LINE_HEIGHT {
+        at_colon
+    } else {
+        name.wrap(room, 2)
+    })
 }
 
 /// The end of an action's name says which broker or group it is about.

@@ -28,6 +28,13 @@ impl Timeline {
                 .filter_map(|pair| Some(share(pair.first()?, pair.last()?))),
         );
         let mut widths = Vec::from_iter(shares.iter().map(|(instant, time)| instant + time));
+        // If all names fit, actions with many moves do not take their room.
+        if open.is_none()
+            && self.segments.iter().map(needed).sum::<i32>() <= room
+            && widths.iter().sum::<i32>() > room
+        {
+            resize(&mut widths, room / 2);
+        }
         for segment in &self.segments {
             let own = widths.get_mut(segment.knots.clone()).unwrap_or_default();
             let sum = own.iter().sum::<i32>();

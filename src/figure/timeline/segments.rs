@@ -7,13 +7,13 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::api::node_id;
+
 use orrery_session::{
     Phase, PhaseKind, Placement, PlacementState, Position, Session, restarted_broker,
 };
 
 use super::{Knot, Segment, TimelineOptions};
-use crate::keys;
+use crate::{broker_number, keys};
 
 /// A segment before the knots are known.
 struct Name {
@@ -234,12 +234,20 @@ fn of_actions(
     let label = Message::new(keys::TIMELINE_RESTART).with("broker", shown(broker));
     let until = election.map_or(Millis::MAX, |phase| phase.at);
     let mut restart = named(start, start, names(label, 0..until), options);
+    restart.segment.names.push(shown(broker));
     restart
         .segment
         .names
-        .extend([shown(broker), node_id(broker).to_owned()]);
+        .extend(broker_number(broker).map(str::to_owned));
     let election = election.map(|phase| {
-        let names = names(keys::TIMELINE_LEADERS_RETURN.into(), until..Millis::MAX);
+        let mut label = Message::new(keys::TIMELINE_ELECTION);
+        if let Some(flavor) = phase.flavor.filter(|_| session.runs().len() > 1) {
+            label = Message::new(keys::TIMELINE_IN_SYSTEM)
+                .with("system", flavor.name())
+                .with("text", vec![label]);
+        }
+        let mut names = names(label, until..Millis::MAX);
+        names.push(keys::TIMELINE_ELECTION_SHORT.into());
         named(phase.position(), phase.position(), names, options)
     });
     [restart].into_iter().chain(election).collect()

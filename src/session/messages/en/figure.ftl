@@ -43,7 +43,7 @@ phase-title = { $kind ->
     [ignore] Brokers ignore the file
     [load] Brokers load v{ $version }
     [leaders] Leaders change
-    [preferred] Leaders return
+    [preferred] Preferred leaders return
     [sweep] Stale copies are swept
     [restore] Groups are loaded
     [loss] Offsets are lost
