@@ -13,6 +13,8 @@ use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text};
 use crate::{Figure, Frame, keys};
 
 const PADDING: i32 = 10;
+/// The title gives way to the totals down to this width.
+const TITLE_WIDTH_MIN: i32 = 70;
 
 /// Whether there is a column for the present counts beside that of the peaks.
 pub(super) const fn has_now(width: i32, plot: Area, count_width: i32) -> bool {
@@ -70,16 +72,24 @@ pub(super) fn draw(
             .with("totals", totals.first().cloned().unwrap_or_default())
             .with("peaks", peaks.join(", ")),
     );
-    let title = Text::new(title).bold().wrap(
-        plot.right() / if totals.is_empty() { 1 } else { 2 } - PADDING,
-        1,
-    );
+    let lines = title_height(frame) / LINE_HEIGHT;
+    let needed = totals.first().map(Text::new).map_or(0, |totals| {
+        PADDING
+            + if lines > 1 {
+                totals.width_on_two_lines()
+            } else {
+                totals.width()
+            }
+    });
+    let title = Text::new(title)
+        .bold()
+        .wrap((plot.right() - PADDING - needed).max(TITLE_WIDTH_MIN), 1);
     let (mut x, top) = (
         PADDING + title.width() + PADDING,
         y - (title_height(frame) - TITLE_HEIGHT),
     );
     figure.add(title.at(PADDING, top));
-    let (room, lines) = (plot.right() - x, title_height(frame) / LINE_HEIGHT);
+    let room = plot.right() - x;
     let mut totals = totals
         .iter()
         .map(|totals| Text::new(totals).dim().wrap(room, 9));

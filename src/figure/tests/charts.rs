@@ -1,8 +1,10 @@
 //! The judge's rules for the placement chart and the timeline.
 
 use orrery_figure::placement::{self, Track};
-use orrery_figure::timeline::{Timeline, TimelineOptions};
+use orrery_figure::timeline::{self, Timeline, TimelineOptions};
 use orrery_figure::{Figure, Frame, Subject};
+use orrery_model::base::duration;
+use orrery_model::base::messages::grouped;
 
 use crate::figures::{count, elements, texts};
 use crate::frames::{Faults, WIDE, number_before};
@@ -18,10 +20,15 @@ pub fn drawn(session: &Session, frame: Frame) -> (Timeline, Figure) {
         &placements,
         TimelineOptions::new(frame, margins, session),
     );
-    let tracks = session
-        .runs()
-        .iter()
-        .map(|run| Track::new(None, run.placement().clone(), session, &timeline));
+    let tracks = session.runs().iter().map(|run| {
+        Track::new(
+            (session.runs().len() > 1)
+                .then(|| format!("{}, with a long name for its run", run.flavor().name())),
+            run.placement().clone(),
+            session,
+            &timeline,
+        )
+    });
     let mut chart = placement::draw(frame, margins, &Vec::from_iter(tracks), Some("billing"));
     let positions = Vec::from_iter(session.runs().iter().map(|run| run.position()));
     let playhead = chart.playhead(timeline.x_of(session), &positions);
@@ -48,14 +55,24 @@ pub fn check(faults: &mut Faults, session: &Session, truths: &[Truth], frame: Fr
     let axis = timeline.draw(session);
     faults.check_lettering(&chart);
     faults.check_lettering(&axis);
-    let is_cut = |text: &String| {
-        (text.starts_with("In total") || text.starts_with("总计")) && text.contains('…')
-    };
-    faults.check(
-        "no total is cut",
-        !texts(&chart).iter().any(is_cut),
-        (frame.width, texts(&chart)),
-    );
+    for ((run, truth), part) in session.runs().iter().zip(truths).zip(&chart.parts) {
+        let texts = texts(part);
+        let total = texts
+            .iter()
+            .find(|text| text.starts_with("In total") || text.starts_with("总计"));
+        let has = |words: String| total.is_some_and(|total| total.contains(&words));
+        let (moves, outage): (usize, _) = (
+            truth.moves().map(|(.., count)| count).sum(),
+            truth.longest_outage(run),
+        );
+        let is_whole = (moves == 0 || has(grouped(moves as u64)))
+            && (outage == 0 || has(duration::tenths(outage)));
+        faults.check(
+            "the totals are whole at every width",
+            is_whole,
+            (frame.width, &texts),
+        );
+    }
     let is_roomy = frame.width >= 1240 && session.phases().len() <= 14
         || frame.width >= 820 && session.phases().len() <= 7;
     let mut phases = axis
@@ -65,9 +82,11 @@ pub fn check(faults: &mut Faults, session: &Session, truths: &[Truth], frame: Fr
     let is_named = |part: &Figure| texts(part).concat().chars().any(char::is_alphabetic);
     // The first is the action, whose name can be a long id.
     phases.next();
+    let later =
+        timeline::open_action(session).map_or(0, |action| session.phases_of(action).len() - 1);
     faults.check(
         "phases keep their names",
-        !is_roomy || phases.all(is_named),
+        !is_roomy || phases.filter(|part| is_named(part)).count() == later,
         (frame.width, texts(&axis)),
     );
     let current = axis.parts.iter().filter(|part| {
@@ -133,10 +152,7 @@ pub fn check(faults: &mut Faults, session: &Session, truths: &[Truth], frame: Fr
         let is_drawn = count(part, "flow") + count(part, "traced") > 0;
         faults.check("the chart draws the moves", moves == 0 || is_drawn, moves);
         let outage = truth.longest_outage(run);
-        let words = format!(
-            "no coordinator for up to {} s",
-            orrery_model::base::duration::tenths(outage)
-        );
+        let words = format!("no coordinator for up to {} s", duration::tenths(outage));
         let has = |words: &str| texts(part).iter().any(|text| text.contains(words));
         faults.check(
             "the chart has the longest outage",
