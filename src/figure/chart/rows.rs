@@ -153,15 +153,10 @@ pub(super) fn draw(
                 && is_instant(intervals, at)
                 && labelled.insert(at)
             {
-                let ground = Area::new(
-                    gap.centre_x() - text.width() / 2 - 2,
-                    gap.centre_y() - 7,
-                    text.width() + 4,
-                    14,
-                );
+                let ground = Area::new(gap.x + 2, gap.centre_y() - 7, text.width() + 4, 14);
                 on_top.extend([
                     Shape::rect(ground, 3).fill(Colour::SURFACE),
-                    text.at(gap.centre_x(), gap.centre_y()),
+                    text.at(ground.centre_x(), gap.centre_y()),
                 ]);
             }
         }

@@ -61,10 +61,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
 
 /// Whether Kafka's offsets topic has a second line for a phase's caption.
 const fn has_caption_room(context: &Context<'_>, layout: &Layout) -> bool {
-    layout.is_aligned
-        && !layout.is_compact
-        && context.options.has_controls
-        && context.options.caption.is_none()
+    layout.is_aligned && context.options.has_controls && context.options.caption.is_none()
 }
 
 fn volume(context: &Context<'_>, layout: &Layout, area: Area, figure: &mut Figure) {

@@ -203,7 +203,7 @@ figure-lag = lag
 figure-lag-now = lag { $lag }
 figure-peak-lag = peak lag
 figure-in-total = In total: { $totals }
-figure-instant-gap = A handover takes 0 ms where no timer delays it, because simulated requests take no time.
+figure-instant-gap = A handover takes 0 ms, as simulated requests take no time.
 figure-wait = { $setting ->
     [coordinator-moved] { $seconds } s to rejoin at the new coordinator
    *[other] { $seconds } s for { $setting }

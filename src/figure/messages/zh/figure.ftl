@@ -204,7 +204,7 @@ figure-lag = 积压
 figure-lag-now = 积压 { $lag }
 figure-peak-lag = 积压峰值
 figure-in-total = 总计：{ $totals }
-figure-instant-gap = 模拟的请求不耗时，所以没有定时器延迟的交接耗时 0 ms。
+figure-instant-gap = 模拟的请求不耗时，所以交接耗时 0 ms。
 figure-wait = { $setting ->
     [coordinator-moved] 向新协调器重新加入用时 { $seconds } 秒
    *[other] 等待 { $setting } { $seconds } 秒
