@@ -11,7 +11,7 @@ plan-download = 下载 { $format }
 plan-kaas-only = 计划和比较仅适用于 kaas
 plan-show-kaas = 切换到 kaas
 plan-both = 这些步骤在两个系统中的结果
-plan-both-hint = 此图在“集群”视图的操作之后模拟这些步骤，合计也包含那些操作。本页其余部分只针对一个系统：kaas；如果打开的是 Apache Kafka 的管理表格，则为 Apache Kafka。
+plan-both-hint = 此图在“集群”视图中截至播放位置的操作之后模拟这些步骤，合计也包含那些操作。本页其余部分只针对一个系统：kaas；如果打开的是 Apache Kafka 的管理表格，则为 Apache Kafka。
 
 ## Rollouts
 
