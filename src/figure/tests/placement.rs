@@ -82,7 +82,7 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
             .last()
             .unwrap()
             .description
-            .starts_with("Go to: Preferred leader election:  ")
+            .starts_with("Go to: Preferred leader election: ")
     );
     assert_eq!(segments.iter().map(moves).sum::<usize>(), kafka.moves);
 
