@@ -112,7 +112,8 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
             kind: random.one_of(&[NewGroups::Consumers(1), NewGroups::Empty]),
         },
         14 => Edit::AddGroups {
-            groups: numbered(random.one_of(&[25, 200])),
+            // One of them exists already.
+            groups: [numbered(random.one_of(&[25, 200])), vec![group]].concat(),
             kind: random.one_of(&[NewGroups::Empty, NewGroups::Inactive]),
         },
         15 => add_consumers("billing", 1),

@@ -121,7 +121,9 @@ fn rules(run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)>
     if let Some((count, _)) = title
         .strip_prefix("Added ")
         .and_then(|rest| rest.split_once(" group"))
-        .filter(|_| outcome.finished && outcome.earlier.is_empty())
+        .filter(|(count, _)| {
+            !count.contains("consumer") && outcome.finished && outcome.earlier.is_empty()
+        })
     {
         let new = now
             .coordinators
