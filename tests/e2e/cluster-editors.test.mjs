@@ -214,6 +214,10 @@ test("a rule variant costs what the editor predicted", async (t) => {
 test("timestamps stay within the editor's pane", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
-  await editor.locator(".cm-line").filter({ hasText: /T\d\d:\d\d/ }).first().waitFor();
+  await editor
+    .locator(".cm-line")
+    .filter({ hasText: /T\d\d:\d\d/ })
+    .first()
+    .waitFor();
   assert.equal(await editor.locator(".cm-scroller").evaluate((pane) => pane.scrollWidth - pane.clientWidth), 0);
 });
