@@ -7,6 +7,7 @@ use orrery_figure::chart::{self, Track};
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_model::base::messages::Locale;
+use orrery_model::protocol::event::EventKind;
 use orrery_session::{ActionKind, PhaseKind, Run};
 use orrery_testing::random::every_seed;
 
@@ -43,6 +44,13 @@ impl Faults {
         );
         for text in texts(figure) {
             self.check("no text is internal", !is_internal(&text), &text);
+            let is_arithmetic = text.contains("hashCode") || text.contains(" mod ");
+            let is_whole = !(is_arithmetic && text.contains('…'));
+            self.check(
+                "arithmetic is drawn whole",
+                is_whole,
+                (figure.area.width, &text),
+            );
         }
     }
 }
@@ -213,10 +221,25 @@ fn route(faults: &mut Faults, session: &Session, run: &Run, figure: &Figure) {
 fn phase_names(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth, figure: &Figure) {
     let scene = run.scene();
     let mut gainers = scene.brokers.iter().filter(|broker| broker.gained > 0);
-    let is_loaded = gainers.any(|broker| {
+    let loader = gainers.find(|broker| {
         texts(figure)
             .iter()
             .any(|text| text.contains(&format!("loaded by {}", broker.id)))
+    });
+    // The rejoin phase ends with the last group, so the one that is shown may be ahead of it.
+    let has_joined = loader.is_some_and(|broker| {
+        let frames = 0..run.position();
+        let mut events = frames.flat_map(|frame| run.playback().events_of(frame));
+        events.any(|event| {
+            let is_shown = |group| {
+                texts(figure)
+                    .iter()
+                    .any(|text| text.starts_with(&format!("{group}.json")))
+            };
+            matches!(event.what, EventKind::MemberAdded { .. })
+                && event.broker.as_ref() == Some(&broker.id)
+                && event.group.as_ref().is_some_and(is_shown)
+        })
     });
     let phases = session.phases().iter().enumerate();
     for (index, phase) in phases.filter(|(_, phase)| phase.flavor == Some(run.flavor())) {
@@ -230,8 +253,9 @@ fn phase_names(faults: &mut Faults, session: &Session, run: &Run, truth: &Truth,
         let is_later = Some(index) > session.phase_index();
         faults.check(
             "offsets are loaded in one phase",
-            !(is_loaded
+            !(loader.is_some()
                 && is_later
+                && !(has_joined && phase.kind == PhaseKind::Rejoin)
                 && (title.contains("ffsets are loaded")
                     || caption.contains("load the group's offsets"))),
             (&title, texts(figure)),

@@ -85,7 +85,7 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
         .id
         .clone();
     let numbered = |count: u64| Vec::from_iter((0..count).map(|n| format!("job-{n}").into()));
-    vec![match random.below(23) {
+    vec![match random.below(24) {
         0..=2 => Edit::Kill(broker),
         3 => Edit::Stop(broker),
         4 => Edit::Drain(broker),
@@ -112,8 +112,7 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
             kind: random.one_of(&[NewGroups::Consumers(1), NewGroups::Empty]),
         },
         14 => Edit::AddGroups {
-            // One of them exists already.
-            groups: [numbered(random.one_of(&[25, 200])), vec![group]].concat(),
+            groups: numbered(random.one_of(&[25, 200])),
             kind: random.one_of(&[NewGroups::Empty, NewGroups::Inactive]),
         },
         15 => add_consumers("billing", 1),
@@ -134,6 +133,10 @@ fn edits(random: &mut Random, session: &Session) -> Vec<Edit> {
             groups: vec![random.one_of(&["", "x"]).repeat(10_000).into()],
             kind: NewGroups::Consumers(1),
         },
+        // Only a typed step can add a group that exists.
+        22 => Edit::Steps(vec![
+            serde_json::json!({"cluster": "addGroups", "groups": [&*group, "job-0"]}).into(),
+        ]),
         _ => Edit::Start(broker),
     }]
 }
