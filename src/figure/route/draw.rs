@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
-use super::layout::{LANES_HEIGHT, PADDING};
+use super::layout::{LANES_HEIGHT, PADDING, Wanted};
 use super::{Detail, Route, RouteLayout, Stage, naming};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::{Figure, Frame, Mark, Subject, keys};
@@ -72,9 +72,11 @@ impl Route {
             let short = Text::new(frame.say(keys::FIGURE_PIN_RECORDS_SHORT)).colour(Colour::PIN);
             first.lines.extend(result.map(|_| (None, short)));
         }
-        let wanted = contents
-            .iter()
-            .map(|content| (content.width(), content.lines.len()));
+        let wanted = contents.iter().map(|content| Wanted {
+            width: content.width(),
+            least: content.least_width(),
+            lines: content.lines.len(),
+        });
         let boxes = layout.boxes(group, &Vec::from_iter(wanted));
         let mut previous = group;
         for ((stage, content), &area) in self.stages.iter().zip(contents).zip(&boxes) {
@@ -216,12 +218,14 @@ impl Content {
             .unwrap_or_default()
     }
 
+    /// The width in which no line is cut.
+    fn least_width(&self) -> i32 {
+        let lines = self.lines.iter().map(|(_, line)| line.width());
+        lines.max().unwrap_or_default() + self.label_width() + INSET + 3
+    }
+
     fn width(&self) -> i32 {
-        let lines = self
-            .lines
-            .iter()
-            .map(|(_, line)| line.width() + self.label_width());
-        lines.fold(self.title.width(), i32::max).max(WIDTH_MIN) + 2 * INSET
+        (self.least_width() - 3).max(self.title.width().max(WIDTH_MIN) + INSET) + INSET
     }
 }
 

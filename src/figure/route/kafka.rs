@@ -8,7 +8,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kafka::cluster::Cluster;
 
-use super::{Route, Stage, modulo, naming};
+use super::{Detail, Route, Stage, modulo, naming};
 use crate::draw::Colour;
 use crate::keys;
 
@@ -20,7 +20,7 @@ impl Route {
             cluster.leader(group).map(|id| &**id),
         );
         let previous = before.filter(|before| Some(*before) != leader);
-        let detail = match (leader, cluster.replicas(partition).first()) {
+        let long = match (leader, cluster.replicas(partition).first()) {
             (None, _) => keys::FIGURE_NO_LEADER.into(),
             (Some(leader), Some(preferred)) if *leader != **preferred && previous.is_none() => {
                 naming(keys::FIGURE_LEADER_REPLACES, leader).with("preferred", shown(preferred))
@@ -29,6 +29,10 @@ impl Route {
                 naming(keys::FIGURE_LEADER_PREFERRED, leader)
             }
             (Some(leader), _) => naming(keys::FIGURE_LEADER, leader),
+        };
+        let detail = Detail {
+            long,
+            short: leader.map(|leader| naming(keys::FIGURE_LEADER, leader)),
         };
         let count = u32_of(cluster.offsets_leaders().len());
         let mut route = Self::of_partition(group, partition, count, leader, detail);
@@ -46,7 +50,7 @@ impl Route {
         partition: u32,
         count: u32,
         leader: Option<&str>,
-        detail: Message,
+        detail: impl Into<Detail>,
     ) -> Self {
         let hash = java_hash_code(group);
         let modulo = modulo(
@@ -54,10 +58,14 @@ impl Route {
             count,
             partition,
         );
+        let code = |key| Message::new(key).with("hash", hash.to_string());
         let stages = vec![
             Stage::new(
                 keys::FIGURE_HASH_CODE_TITLE,
-                Message::new(keys::FIGURE_HASH_CODE).with("hash", hash.to_string()),
+                Detail {
+                    long: code(keys::FIGURE_HASH_CODE),
+                    short: Some(code(keys::FIGURE_HASH_CODE_SHORT)),
+                },
                 Colour::ACCENT,
             ),
             Stage::new(keys::FIGURE_PARTITION_TITLE, modulo, Colour::ACCENT),

@@ -10,6 +10,14 @@ const HEIGHT: i32 = 58;
 /// The group's name above the boxes.
 const NAME_HEIGHT: i32 = 36;
 
+/// The size that a box asks for.
+pub(super) struct Wanted {
+    pub(super) width: i32,
+    /// The width that its lines need. Below `width`, only its title is cut.
+    pub(super) least: i32,
+    pub(super) lines: usize,
+}
+
 /// The room of a route. Its height does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) struct RouteLayout {
     pub(crate) top: i32,
@@ -75,28 +83,30 @@ impl RouteLayout {
         self.width - PADDING - self.left(group) - (px(count) - 1) * self.gap()
     }
 
-    /// A box for each wanted width and number of lines. They shrink alike if they do not fit.
-    pub(super) fn boxes(&self, group: Area, wanted: &[(i32, usize)]) -> Vec<Area> {
+    /// The boxes in order. If they do not fit, their titles are cut before their lines.
+    pub(super) fn boxes(&self, group: Area, wanted: &[Wanted]) -> Vec<Area> {
         let height = |lines: usize| if lines > 1 { HEIGHT } else { HEIGHT - 14 };
-        let (room, total) = (
-            self.room(group, wanted.len()),
-            wanted.iter().map(|(width, _)| width).sum::<i32>(),
-        );
+        let total: i32 = wanted.iter().map(|own| own.width).sum();
+        let least: i32 = wanted.iter().map(|own| own.least).sum();
+        let room = self.room(group, wanted.len()).min(total);
+        let width = |own: &Wanted| match room >= least {
+            true => own.least + (own.width - own.least) * (room - least) / (total - least).max(1),
+            false => own.least * room / least.max(1),
+        };
         let bottom = self.bottom - LANES_HEIGHT;
         let (mut x, mut y) = (self.left(group), group.bottom());
-        let spare = bottom - y - wanted.iter().map(|(_, lines)| height(*lines)).sum::<i32>();
-        let place = |&(width, lines): &(i32, usize)| match self.is_vertical() {
+        let spare = bottom - y - wanted.iter().map(|own| height(own.lines)).sum::<i32>();
+        let place = |own @ &Wanted { lines, .. }: &Wanted| match self.is_vertical() {
             true => {
                 let area = Area::new(x, y + (spare / 3).min(18), group.width, height(lines));
                 y = area.bottom();
                 area
             }
             false => {
-                let width = width * room.min(total) / total.max(1);
                 let area = Area::new(
                     x,
                     bottom - HEIGHT.midpoint(height(lines)),
-                    width,
+                    width(own),
                     height(lines),
                 );
                 x = area.right() + self.gap();

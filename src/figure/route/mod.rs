@@ -46,7 +46,7 @@ struct Stage {
 
 /// A line of a stage, and what stands for it in a narrow box.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Detail {
+pub(crate) struct Detail {
     long: Message,
     short: Option<Message>,
 }

@@ -55,6 +55,7 @@ figure-fallback-short = { $slot } mod { $alive } = { $index }: { $broker }
 figure-override-title = The pin overrides the hash
 figure-hash-code-title = Hash of the group id
 figure-hash-code = hashCode is { $hash }
+figure-hash-code-short = { $hash }
 figure-partition-title = Offsets partition
 figure-leader-title = Leader of partition { $partition }
 figure-leader = Broker { $broker }

@@ -59,6 +59,7 @@ figure-fallback-short = { $slot } mod { $alive } = { $index }：{ $broker }
 figure-override-title = 固定项优先于哈希
 figure-hash-code-title = 组 ID 的哈希
 figure-hash-code = hashCode 为 { $hash }
+figure-hash-code-short = { $hash }
 figure-partition-title = Offset 分区
 figure-leader-title = 分区 { $partition } 的 leader
 figure-leader = Broker { $broker }
