@@ -3,6 +3,7 @@
 //! A scene costs time in proportion to the number of groups. It therefore leaves out group and
 //! consumer states, which change with almost every frame.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -264,18 +265,17 @@ impl Scene {
 
     fn mark_moves(&mut self, before: &System, events: &[Event], recent: &[Event]) {
         let known = before.cluster().all_brokers();
-        // A hand-written pin for a group that did not exist moves nothing.
-        let movable = recent.iter().any(is_manual_write).then(|| {
+        // A group that did not exist, such as a new one or a misspelt pin, has not moved.
+        let earlier = LazyCell::new(|| {
             let earlier = events.get(..events.len().saturating_sub(recent.len()));
             known_groups(before, earlier.unwrap_or_default())
         });
-        let can_move = |id: &str| movable.as_ref().is_none_or(|ids| ids.contains(id));
-        for group in self.groups.iter_mut().filter(|group| can_move(&group.id)) {
+        for group in &mut self.groups {
             let (from, to) = (
                 before.cluster().coordinator(&group.id),
                 group.coordinator.as_deref(),
             );
-            group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to);
+            group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to) && earlier.contains(&group.id);
             if let Some(from) = from.filter(|_| group.moved) {
                 group.moved_from = known.iter().find(|id| ***id == *from).cloned();
             }
