@@ -152,7 +152,13 @@ impl<'v> Lookup<'v> {
                 state(Some(broker)),
                 Colour::PIN,
             ),
-            (_, None) => Stage::new(title, keys::FIGURE_NOT_PINNED, Colour::PIN),
+            (_, None) => {
+                let detail = Detail {
+                    long: keys::FIGURE_NOT_PINNED.into(),
+                    short: Some(keys::FIGURE_WAS_NOT_PINNED.into()),
+                };
+                Stage::new(title, detail, Colour::PIN)
+            }
         }
     }
 

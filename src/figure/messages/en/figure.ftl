@@ -51,7 +51,7 @@ figure-pin-changed-title = The pin changed
 figure-pin-removed-title = The pin was removed
 figure-divisor-title = The divisor changed
 figure-serves = { $broker } has slot { $slot }
-figure-fallback-short = { $slot } mod { $alive } = { $index }: { $broker }
+figure-fallback-short = { $slot } mod { $alive } alive = { $index }: { $broker }
 figure-override-title = The pin overrides the hash
 figure-hash-code-title = Hash of the group id
 figure-hash-code = hashCode is { $hash }

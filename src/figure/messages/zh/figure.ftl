@@ -55,7 +55,7 @@ figure-pin-changed-title = 固定项变了
 figure-pin-removed-title = 固定项被删除
 figure-divisor-title = 除数变了
 figure-serves = 槽位 { $slot } 归 { $broker }
-figure-fallback-short = { $slot } mod { $alive } = { $index }：{ $broker }
+figure-fallback-short = { $slot } mod { $alive } 个存活 = { $index }：{ $broker }
 figure-override-title = 固定项优先于哈希
 figure-hash-code-title = 组 ID 的哈希
 figure-hash-code = hashCode 为 { $hash }
