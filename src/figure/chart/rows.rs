@@ -143,21 +143,24 @@ pub(super) fn draw(
                 axis.x(at) - axis.first_x(at),
                 each - i32::from(each > 5),
             );
-            on_top.extend(
-                (gap.width > 0)
-                    .then(|| Mark::Unconsumed.paint(Shape::rect(gap, 0)).class("instant")),
-            );
+            let takes_no_time = is_instant(intervals, at);
+            let shape = Shape::rect(gap, 0).class("instant");
+            on_top.extend((gap.width > 0).then(|| {
+                match takes_no_time {
+                    true => shape
+                        .fill(Colour::SURFACE)
+                        .stroke(Colour::OUTLINE, 1)
+                        .dashed(),
+                    false => Mark::Unconsumed.paint(shape),
+                }
+            }));
             let text = Text::new("0 ms").bold().centred();
             if each >= LABELLED_HEIGHT
                 && text.width() + 8 <= gap.width
-                && is_instant(intervals, at)
+                && takes_no_time
                 && labelled.insert(at)
             {
-                let ground = Area::new(gap.x + 2, gap.centre_y() - 7, text.width() + 4, 14);
-                on_top.extend([
-                    Shape::rect(ground, 3).fill(Colour::SURFACE),
-                    text.at(ground.centre_x(), gap.centre_y()),
-                ]);
+                on_top.push(text.at(gap.centre_x(), gap.centre_y()));
             }
         }
         let mut named = None;
