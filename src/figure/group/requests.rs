@@ -70,11 +70,13 @@ pub(super) fn draw(
         };
         figure.add(dot.fill(Colour::owner_line(colour_of(&member.id))));
         let text = |label: &str| Text::new(label).colour(colour).bold_if(is_strong).centred();
-        // An error code that is too long continues below the lane.
+        // An error code or API name that is too long continues below the lane.
         let split = label
             .find('_')
-            .filter(|_| text(&label).width() > lane.width - 6);
-        let (above, below) = label.split_at(split.map_or(label.len(), |index| index + 1));
+            .map(|index| index + 1)
+            .or_else(|| label.find(ApiKey::Heartbeat.as_str()))
+            .filter(|index| *index > 0 && text(&label).width() > lane.width - 6);
+        let (above, below) = label.split_at(split.unwrap_or(label.len()));
         for (line, y) in [(above, y - 14), (below, y + 14)]
             .into_iter()
             .filter(|(line, _)| !line.is_empty())
