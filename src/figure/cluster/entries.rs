@@ -135,7 +135,8 @@ impl Entry {
             .bold_if(is_routed);
         // The traced group always shows where it came from.
         let origin = group.moved_from.as_deref().filter(|_| is_routed);
-        let reserved = origin.map_or(0, |id| short_note("←", id).width() + 6);
+        let shortest = origin.and_then(|id| short_notes("←", id).last());
+        let reserved = shortest.map_or(0, |note| note.width() + 6);
         let room = right - left - 2;
         let name = name
             .colour(if mark == Some(Mark::Left) {
@@ -182,10 +183,7 @@ impl Entry {
             .into_iter()
             .map(|note| Text::new(context.frame.say(note)));
 
-        let shortest = other
-            .into_iter()
-            .chain(other.and_then(broker_number))
-            .map(|id| short_note(arrow, id));
+        let shortest = other.into_iter().flat_map(|id| short_notes(arrow, id));
         let mut fitting = notes.chain(shortest).filter(|note| note.width() <= room);
         Some(fitting.next()?.colour(colour))
     }
@@ -259,8 +257,13 @@ impl Entry {
     }
 }
 
-fn short_note(arrow: &str, broker: &str) -> Text {
-    Text::new(format!("{arrow} {}", shown(broker)))
+/// An arrow with the broker's id, and then with its node id alone.
+fn short_notes(arrow: &str, broker: &str) -> impl Iterator<Item = Text> {
+    let number = broker_number(broker).map(|number| format!("{arrow} #{number}"));
+    [format!("{arrow} {}", shown(broker))]
+        .into_iter()
+        .chain(number)
+        .map(Text::new)
 }
 
 /// Draws a symbol per consumer, or counts if there are many, leftwards. Returns their left edge.

@@ -152,7 +152,7 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
             .filter(|text| *text == note)
             .count()
     };
-    assert_eq!(notes(&example([drain.clone()]), "swept, to kaas-2"), 4);
+    assert_eq!(notes(&example([drain.clone()]), "swept, now on kaas-2"), 4);
     let unswept = example([rule("sweep", "none"), drain.clone()]);
     assert_eq!(notes(&unswept, "in memory, to kaas-2"), 4);
     let late = example([

@@ -40,7 +40,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     );
     assert_says(
         &draw(&at_phase(&session, PhaseKind::Sweep), "analytics"),
-        &["swept, to kaas-3"],
+        &["swept, now on kaas-3"],
     );
 }
 
@@ -177,7 +177,7 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                 .count()
         };
         let arrivals = starting(["from kaas-", "lost its pin to"])
-            .max(starting(["to kaas-", "in memory, to"]) + starting(["swept, to", "→ "]));
+            .max(starting(["to kaas-", "in memory, to"]) + starting(["swept, now on", "→ "]));
         assert_eq!(
             arrivals,
             outcome.moved,
