@@ -203,7 +203,7 @@ pub(super) fn outages(frame: Frame, track: &Track, rows: &Rows) -> Vec<(i32, [Sh
         .collect()
 }
 
-/// It is in the empty part of the row that follows the outage, on a ground that hides the moves across that row.
+/// It is in the empty part of the row that follows the outage, and ends before the next move.
 fn outage_label(
     frame: Frame,
     track: &Track,
@@ -221,7 +221,9 @@ fn outage_label(
         .zip(&track.spans)
         .skip(outage.states.end);
     let right = later
-        .find(|(state, _)| state.count(outage.lane) > 0)
+        .find(|(state, (start, _))| {
+            state.count(outage.lane) > 0 || state.moves > 0 && *start >= left && *start > end
+        })
         .map_or(track.end, |(_, (start, _))| *start);
     let seconds = duration::tenths(outage.ms);
     let mut texts = [
