@@ -1,5 +1,6 @@
 //! Divides the width among the knots, so that the open action's phases keep their names.
 
+use std::cmp::Reverse;
 use std::ops::Range;
 
 use super::{Knot, Segment, Tail, Timeline};
@@ -12,6 +13,8 @@ const NAME_WIDTH_MAX: i32 = 150;
 const ACTION_NAME_WIDTH_MAX: i32 = 84;
 const MOVE_WIDTH: i32 = 48;
 const INSTANT_WIDTH: i32 = 8;
+/// The room that the label of a time needs.
+const TIME_WIDTH: i32 = 66;
 
 impl Timeline {
     pub(super) fn lay_out(&mut self, open: Option<usize>) {
@@ -40,6 +43,7 @@ impl Timeline {
             let sum = own.iter().sum::<i32>();
             resize(own, sum.max(needed(segment)));
         }
+        self.make_room_for_times(&mut widths, room);
         let first = self.knots.partition_point(|knot| knot.action < open);
         let opened = first
             ..self
@@ -65,6 +69,23 @@ impl Timeline {
             (segment.left, segment.right) = (start(segment.knots.start), start(segment.knots.end));
         }
         self.make_room_for_names();
+    }
+
+    /// Spare room goes to the longest waits first, so that the times at both of their ends are shown.
+    fn make_room_for_times(&self, widths: &mut [i32], room: i32) {
+        let mut spare = (room - widths.iter().sum::<i32>()).max(0);
+        let waits = self
+            .knots
+            .iter()
+            .zip(self.knots.iter().skip(1))
+            .map(|(knot, next)| next.at.saturating_sub(knot.at));
+        let mut waits = Vec::from_iter(waits.zip(widths).filter(|(ms, _)| *ms >= 1_000));
+        waits.sort_by_key(|(ms, _)| Reverse(*ms));
+        for (_, width) in waits {
+            let more = (TIME_WIDTH - *width).clamp(0, spare);
+            *width += more;
+            spare -= more;
+        }
     }
 
     /// Where an action is too narrow for the phases of all systems in turn, each row uses its whole width.
