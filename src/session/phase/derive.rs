@@ -74,12 +74,6 @@ impl Window<'_> {
             _ => None,
         });
         let versions = [versions.clone().next(), versions.clone().next_back()];
-        let has_leader = |event: &Event| {
-            matches!(
-                event.what,
-                EventKind::OffsetsLeaderChanged { to: Some(_), .. }
-            )
-        };
         let mut links = vec![
             self.first(PhaseKind::Election, |event| {
                 matches!(event.what, EventKind::ControllerElected { .. })
@@ -91,7 +85,7 @@ impl Window<'_> {
             self.first(PhaseKind::Notice, |event| {
                 event.because.timer() == Some(Timer::BrokerSession)
             }),
-            self.last(PhaseKind::Leaders, has_leader),
+            self.leaders(),
         ];
         let mut known = None;
         for version in versions.into_iter().flatten() {
@@ -100,6 +94,27 @@ impl Window<'_> {
             }
         }
         links
+    }
+
+    /// The last change of leaders. Within one instant, it comes before the last group is loaded.
+    fn leaders(&self) -> Link {
+        let has_leader = |event: &Event| {
+            matches!(
+                event.what,
+                EventKind::OffsetsLeaderChanged { to: Some(_), .. }
+            )
+        };
+        let last = self.events.iter().rposition(has_leader)?;
+        let at = self.events.get(last)?.at;
+        let loaded = self.events.iter().rposition(|event| {
+            event.at == at && matches!(event.what, EventKind::GroupLoaded { .. })
+        });
+        let earlier = self
+            .events
+            .get(..loaded.unwrap_or_default())?
+            .iter()
+            .rposition(|event| event.at == at && has_leader(event));
+        Some((earlier.unwrap_or(last), PhaseKind::Leaders))
     }
 
     fn version(&self, wanted: i64) -> [Link; 4] {
