@@ -26,9 +26,10 @@ impl Session {
             let later = self.actions().get(phase.action + 1..=action);
             later.is_some_and(|later| later.iter().all(|action| action.is_recorded()))
         };
+        let has_action = self.actions().iter().any(|action| action.at == phase.at);
         let own = states.filter(|state| {
             (state.at, state.version) == (phase.at, version)
-                && (version.is_some() || state.action.is_some_and(is_of_action))
+                && (version.is_some() || !has_action || state.action.is_some_and(is_of_action))
         });
         let moves = own.map(|state| state.moves).sum();
         Some(
