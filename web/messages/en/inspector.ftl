@@ -48,7 +48,7 @@ inspector-previous-state = Previous state
 inspector-next-state = Next state
 inspector-sequence = Sequence diagram
 inspector-no-partitions = No partitions
-inspector-generation-reset = kaas restarted the count after generation { $generation }.
+inspector-generation-reset = kaas restarted the count after generation { $generation }, as it keeps generations only in memory.
 inspector-stale-copy = { $broker } holds a stale copy ({ $state }, generation { $generation }, { $count } { $count ->
         [one] member
        *[other] members

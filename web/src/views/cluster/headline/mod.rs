@@ -82,7 +82,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
         .is_some_and(|outcome| outcome.finished)
         && !document.is_playing();
     let details = match next_action(document).filter(|_| is_waiting && props.ranking.is_none()) {
-        Some(next) => html! { <><b>{ next }</b>{ " " }{ details }</> },
+        Some(next) => html! { <>{ details }{ " " }<b>{ next }</b></> },
         None => details,
     };
     let details = phase_explanation(document)
