@@ -1,6 +1,9 @@
 //! A run's name and totals.
 
+use std::sync::Arc;
+
 use orrery_analysis::ownership::{Consumption, Lag, Ownership};
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
@@ -76,12 +79,18 @@ impl Track {
         self
     }
 
-    /// Leaves out totals of records that are 0. Unless it `explains`, no note says why records were skipped.
+    /// Leaves out totals of records that are 0. Unless it `explains`, it names no timer and no reason for skipped records.
     #[doc(hidden)]
     #[must_use]
     pub fn for_drill(mut self, explains: bool) -> Self {
         self.measures
             .retain(|measure| measure.kind != keys::FIGURE_REPEATED || measure.value > 0);
+        // A timer that is a hundredth of the unconsumed time is not the cause.
+        let rows = u64_of(self.ownership.rows.len());
+        let least = self.ownership.unconsumed_ms() / rows.max(1) / 100;
+        Arc::make_mut(&mut self.ownership)
+            .waits
+            .retain(|wait| explains && wait.end - wait.start >= least);
         Self { explains, ..self }
     }
 }

@@ -48,8 +48,7 @@ pub fn DrillChart(
         },
     );
     let drawn = use_memo((history, frame, *is_named), |(history, frame, is_named)| {
-        let mut history = Ownership::clone(history.as_ref()?.as_ref().ok()?);
-        history.waits.retain(|_| *is_named);
+        let history = Ownership::clone(history.as_ref()?.as_ref().ok()?);
         let has_rows = !history.rows.is_empty();
         let track = Track::new(
             drill.group().to_owned(),
