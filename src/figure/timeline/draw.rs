@@ -5,7 +5,7 @@ use orrery_model::base::duration::Clock;
 use orrery_model::base::messages::Message;
 use orrery_session::Session;
 
-use super::layout::PADDING;
+use super::layout::{NAME_WIDTH_MAX, PADDING};
 use super::{Knot, Segment, Tail, Timeline};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::{Figure, Subject, keys};
@@ -167,7 +167,7 @@ impl Timeline {
             .phase
             .map(|index| Text::new((index + 1).to_string()));
         let text = match number {
-            Some(number) if fitting_name(segment).is_none() => {
+            Some(number) if fitting_name(segment).is_none() && area.width < NAME_WIDTH_MAX => {
                 Some(number).filter(|number| number.width() <= area.width)
             }
             _ => fitting_name(segment).or_else(|| cut_name(segment)),

@@ -9,7 +9,7 @@ use crate::draw::{Text, px};
 /// The room between a segment's edges and its name, on both sides together.
 pub(super) const PADDING: i32 = 12;
 /// A longer name is cut.
-const NAME_WIDTH_MAX: i32 = 150;
+pub(super) const NAME_WIDTH_MAX: i32 = 150;
 const ACTION_NAME_WIDTH_MAX: i32 = 84;
 const MOVE_WIDTH: i32 = 48;
 const INSTANT_WIDTH: i32 = 8;
