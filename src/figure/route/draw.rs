@@ -110,7 +110,7 @@ impl Route {
     fn description(&self, frame: Frame) -> String {
         let start = Message::new(keys::FIGURE_ROUTE).with("group", shown(&self.group));
         let stages = self.stages.iter().map(|stage| {
-            let (title, now) = (frame.say(stage.title.clone()), stage.now.long.clone());
+            let (title, now) = (frame.say(stage.title.long.clone()), stage.now.long.clone());
             let detail = match &stage.before {
                 Some(before) => Message::new(keys::FIGURE_BEFORE_AND_NOW)
                     .with("before", vec![before.long.clone()])
@@ -251,7 +251,7 @@ impl Stage {
             ],
             None => vec![(None, text(&self.now).dim())],
         };
-        let title = Text::new(frame.say(self.title.clone())).size(if is_short { 13 } else { 14 });
+        let title = text(&self.title).size(if is_short { 13 } else { 14 });
         Content {
             title: title.bold(),
             lines,

@@ -128,7 +128,7 @@ impl<'v> Lookup<'v> {
                 naming(keys::FIGURE_PIN_TO, broker)
             })
         };
-        let title = keys::FIGURE_PIN_TITLE;
+        let title = Detail::of(keys::FIGURE_PIN_TITLE, keys::FIGURE_PIN_TITLE_SHORT);
         match (
             old.map(|old| old.pin).filter(|old| *old != self.pin),
             self.pin,
@@ -153,10 +153,7 @@ impl<'v> Lookup<'v> {
                 Colour::PIN,
             ),
             (_, None) => {
-                let detail = Detail {
-                    long: keys::FIGURE_NOT_PINNED.into(),
-                    short: Some(keys::FIGURE_WAS_NOT_PINNED.into()),
-                };
+                let detail = Detail::of(keys::FIGURE_NOT_PINNED, keys::FIGURE_WAS_NOT_PINNED);
                 Stage::new(title, detail, Colour::PIN)
             }
         }
@@ -177,8 +174,8 @@ impl<'v> Lookup<'v> {
                 .after(old.hash());
         }
         let title = match brokers.divisor() == Divisor::default() {
-            true => keys::FIGURE_HASH_TITLE,
-            false => keys::FIGURE_HASH_ALIVE_TITLE,
+            true => Detail::of(keys::FIGURE_HASH_TITLE, keys::FIGURE_HASH_TITLE_SHORT),
+            false => keys::FIGURE_HASH_ALIVE_TITLE.into(),
         };
         Stage::new(title, self.hash(), Colour::ACCENT)
     }

@@ -35,7 +35,7 @@ pub(super) struct Route {
 
 #[derive(Clone, Debug)]
 struct Stage {
-    title: Message,
+    title: Detail,
     now: Detail,
     /// Set if this stage has changed, and so moved the group.
     before: Option<Detail>,
@@ -51,6 +51,15 @@ pub(crate) struct Detail {
     short: Option<Message>,
 }
 
+impl Detail {
+    fn of(long: Key, short: Key) -> Self {
+        Self {
+            long: long.into(),
+            short: Some(short.into()),
+        }
+    }
+}
+
 impl<M: Into<Message>> From<M> for Detail {
     fn from(long: M) -> Self {
         Self {
@@ -61,7 +70,7 @@ impl<M: Into<Message>> From<M> for Detail {
 }
 
 impl Stage {
-    fn new(title: impl Into<Message>, now: impl Into<Detail>, colour: Colour) -> Self {
+    fn new(title: impl Into<Detail>, now: impl Into<Detail>, colour: Colour) -> Self {
         Self {
             title: title.into(),
             now: now.into(),

@@ -44,8 +44,7 @@ impl Faults {
         );
         for text in texts(figure) {
             self.check("no text is internal", !is_internal(&text), &text);
-            let is_arithmetic = text.contains("hashCode")
-                || text.contains(" mod ") && !text.starts_with("Hash mod");
+            let is_arithmetic = text.contains("hashCode") || text.contains(" mod ");
             let is_whole = !(is_arithmetic && text.contains('…'));
             self.check(
                 "arithmetic is drawn whole",
