@@ -43,7 +43,9 @@ impl Timeline {
             let sum = own.iter().sum::<i32>();
             resize(own, sum.max(needed(segment)));
         }
-        self.make_room_for_times(&mut widths, room);
+        if open.is_some() {
+            self.make_room_for_times(&mut widths, room);
+        }
         let first = self.knots.partition_point(|knot| knot.action < open);
         let opened = first
             ..self
