@@ -8,7 +8,6 @@ use orrery_analysis::ownership::Ownership;
 use orrery_analysis::plan::{Gate, GateStatus, Plan, Verdict};
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
-use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::error::ModelError;
@@ -16,6 +15,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::client::ImpactTotals;
 use orrery_model::kaas::ownership::View;
+use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::{RULES, Rules};
 use orrery_scenario::{Action, Playback, SETTLE_MS, Scenario};
 use orrery_session::{Job, Scene, Session, status};
@@ -160,7 +160,12 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
 }
 
 const fn changes_routing(event: &Event) -> bool {
-matches!(event.what, EventKind::AssignmentApplied { .. } | EventKind::OffsetsLeaderChanged { .. } | EventKind::BrokerDeregistered)
+    matches!(
+        event.what,
+        EventKind::AssignmentApplied { .. }
+            | EventKind::OffsetsLeaderChanged { .. }
+            | EventKind::BrokerDeregistered
+    )
 }
 
 /// A scenario's cluster and, if it has consumers, one group with its ownership chart.
@@ -181,9 +186,18 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         .unwrap_or_default();
     let start = playback.frame_state(0, None);
     // Groups that steps add before the first change of routing can move too.
-let unchanged = (0..position).find(|frame| playback.events_of(*frame).iter().any(changes_routing)).unwrap_or(position);
-let recent = events.get(playback.events_before(unchanged)..).unwrap_or_default();
-let scene = Scene::new(simulation.system(), playback.state_at(unchanged).system(), events, recent);
+    let unchanged = (0..position)
+        .find(|frame| playback.events_of(*frame).iter().any(changes_routing))
+        .unwrap_or(position);
+    let recent = events
+        .get(playback.events_before(unchanged)..)
+        .unwrap_or_default();
+    let scene = Scene::new(
+        simulation.system(),
+        playback.state_at(unchanged).system(),
+        events,
+        recent,
+    );
     let impact = playback.impact(playback.len());
     let worst = impact
         .iter()

@@ -275,7 +275,9 @@ impl Scene {
                 before.cluster().coordinator(&group.id),
                 group.coordinator.as_deref(),
             );
-            group.moved = from != to && self.brokers.iter().any(|broker| Some(&*broker.id) == to) && earlier.contains(&group.id);
+            group.moved = from != to
+                && self.brokers.iter().any(|broker| Some(&*broker.id) == to)
+                && earlier.contains(&group.id);
             if let Some(from) = from.filter(|_| group.moved) {
                 group.moved_from = known.iter().find(|id| ***id == *from).cloned();
             }
