@@ -162,9 +162,7 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
 const fn changes_routing(event: &Event) -> bool {
     matches!(
         event.what,
-        EventKind::AssignmentApplied { .. }
-            | EventKind::OffsetsLeaderChanged { .. }
-            | EventKind::BrokerDeregistered
+        EventKind::AssignmentApplied { .. } | EventKind::OffsetsLeaderChanged { .. }
     )
 }
 
@@ -185,19 +183,24 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         .get(..playback.events_before(position))
         .unwrap_or_default();
     let start = playback.frame_state(0, None);
-    // Groups that steps add before the first change of routing can move too.
-    let unchanged = (0..position)
-        .find(|frame| playback.events_of(*frame).iter().any(changes_routing))
-        .unwrap_or(position);
-    let recent = events
-        .get(playback.events_before(unchanged)..)
-        .unwrap_or_default();
-    let scene = Scene::new(
-        simulation.system(),
-        playback.state_at(unchanged).system(),
-        events,
-        recent,
-    );
+    // A group that was added after the last change of routing has not moved.
+    let existing = || {
+        let last =
+            (0..position).rfind(|frame| playback.events_of(*frame).iter().any(changes_routing));
+        playback
+            .state_at(last.unwrap_or_default())
+            .cluster()
+            .all_groups()
+            .into_iter()
+            .chain(
+                events
+                    .iter()
+                    .take(playback.events_before(last.unwrap_or_default()))
+                    .filter_map(|event| event.group.clone()),
+            )
+            .collect()
+    };
+    let scene = Scene::new(simulation.system(), start.system(), existing, events);
     let impact = playback.impact(playback.len());
     let worst = impact
         .iter()

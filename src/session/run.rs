@@ -232,13 +232,10 @@ impl Run {
                     groups.remove(id);
                 }
             }
-            Arc::new(Scene::of_groups(
-                groups,
-                now,
-                before,
-                self.events(),
-                self.recent_events(),
-            ))
+            let (events, recent) = (self.events(), self.recent_events());
+            let earlier = events.get(..events.len().saturating_sub(recent.len()));
+            let existing = || known_groups(before, earlier.unwrap_or_default());
+            Arc::new(Scene::of_groups(groups, now, before, existing, recent))
         })
     }
 

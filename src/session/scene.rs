@@ -99,17 +99,22 @@ pub struct SceneGroup {
 }
 
 impl Scene {
-    /// `events` are all events so far, and `recent` those since `before`.
+    /// `events` are those since `before`. Only the groups that `existing` returns can have moved.
     #[doc(hidden)]
-    pub fn new(now: &System, before: &System, events: &[Event], recent: &[Event]) -> Self {
-        Self::of_groups(known_groups(now, events), now, before, events, recent)
+    pub fn new(
+        now: &System,
+        before: &System,
+        existing: impl FnOnce() -> BTreeSet<Arc<str>>,
+        events: &[Event],
+    ) -> Self {
+        Self::of_groups(known_groups(now, events), now, before, existing, events)
     }
 
     pub(super) fn of_groups(
         groups: BTreeSet<Arc<str>>,
         now: &System,
         before: &System,
-        events: &[Event],
+        existing: impl FnOnce() -> BTreeSet<Arc<str>>,
         recent: &[Event],
     ) -> Self {
         let mut scene = match now {
@@ -117,7 +122,7 @@ impl Scene {
             System::Kafka(cluster) => Self::of_kafka(cluster, groups),
         };
         scene.sort_brokers();
-        scene.mark_moves(before, events, recent);
+        scene.mark_moves(before, existing);
         scene.mark_sweeps(recent);
         scene.distribute();
         scene
@@ -263,13 +268,10 @@ impl Scene {
         self.groups.iter().filter(moves).count()
     }
 
-    fn mark_moves(&mut self, before: &System, events: &[Event], recent: &[Event]) {
+    fn mark_moves(&mut self, before: &System, existing: impl FnOnce() -> BTreeSet<Arc<str>>) {
         let known = before.cluster().all_brokers();
         // A group that did not exist, such as a new one or a misspelt pin, has not moved.
-        let earlier = LazyCell::new(|| {
-            let earlier = events.get(..events.len().saturating_sub(recent.len()));
-            known_groups(before, earlier.unwrap_or_default())
-        });
+        let existing = LazyCell::new(existing);
         for group in &mut self.groups {
             let (from, to) = (
                 before.cluster().coordinator(&group.id),
@@ -277,7 +279,7 @@ impl Scene {
             );
             group.moved = from != to
                 && self.brokers.iter().any(|broker| Some(&*broker.id) == to)
-                && earlier.contains(&group.id);
+                && existing.contains(&group.id);
             if let Some(from) = from.filter(|_| group.moved) {
                 group.moved_from = known.iter().find(|id| ***id == *from).cloned();
             }

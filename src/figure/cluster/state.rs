@@ -230,6 +230,12 @@ impl<'a> ClusterState<'a> {
     pub(super) fn route(&self, group: &str) -> Route {
         match self.source {
             Source::Simulation(simulation, before) => {
+                // Only a group that did not exist has another broker than before without a move.
+                let own = self.scene.group(group).filter(|own| !own.moved);
+                let broker = own.and_then(|own| self.scene.broker(own.coordinator.as_ref()?));
+                let is_new = broker
+                    .is_some_and(|broker| before.cluster().coordinator(group) != Some(&broker.id));
+                let before = if is_new { simulation } else { before };
                 Route::of_system(simulation.system(), before.system(), group, self.recent)
             }
             Source::Assignment(view) => Route::of_assignment(view, None, group, &[], &|_| None),
