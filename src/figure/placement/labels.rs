@@ -203,7 +203,7 @@ pub(super) fn outages(frame: Frame, track: &Track, rows: &Rows) -> Vec<(i32, [Sh
         .collect()
 }
 
-/// It is in the empty part of the row that follows the outage, and ends before the next move.
+/// It is in the empty part of the row that follows the outage, and ends before the next move if it can.
 fn outage_label(
     frame: Frame,
     track: &Track,
@@ -220,25 +220,32 @@ fn outage_label(
         .iter()
         .zip(&track.spans)
         .skip(outage.states.end);
+    let start = |(_, (start, _)): (_, &(i32, i32))| *start;
     let right = later
-        .find(|(state, (start, _))| {
-            state.count(outage.lane) > 0 || state.moves > 0 && *start >= left && *start > end
-        })
-        .map_or(track.end, |(_, (start, _))| *start);
+        .clone()
+        .find(|(state, _)| state.count(outage.lane) > 0)
+        .map_or(track.end, start);
+    let next_move = later
+        .find(|(state, (start, _))| state.moves > 0 && *start >= left && *start > end)
+        .map_or(right, start);
     let seconds = duration::tenths(outage.ms);
-    let mut texts = [
+    let texts = [
         keys::PLACEMENT_OUTAGE,
         keys::PLACEMENT_OUTAGE_SHORT,
         keys::PLACEMENT_OUTAGE_SHORTEST,
     ]
-    .into_iter()
     .map(|key| {
         let message = Message::new(key)
             .with("count", u64_of(outage.groups))
             .with("seconds", seconds.clone());
         Text::new(frame.say(message)).bold().colour(Colour::ERROR)
     });
-    let text = texts.find(|text| text.width() + 8 <= right - left)?;
+    let fits = |text: &&Text, right: i32| text.width() + 8 <= right - left;
+    let text = texts
+        .iter()
+        .find(|text| fits(text, right.min(next_move)))
+        .or_else(|| texts.last().filter(|text| fits(text, right)))?
+        .clone();
     let ground = Area::new(left + 2, rows.centre(row) - 7, text.width() + 4, 14);
     Some((
         end,
