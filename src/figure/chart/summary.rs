@@ -85,7 +85,7 @@ impl Track {
     pub fn for_drill(mut self, explains: bool) -> Self {
         self.measures
             .retain(|measure| measure.kind != keys::FIGURE_REPEATED || measure.value > 0);
-        // A timer that is a hundredth of the unconsumed time is not the cause.
+        // A timer below a hundredth of a partition's mean unconsumed time is not the cause.
         let rows = u64_of(self.ownership.rows.len());
         let least = self.ownership.unconsumed_ms() / rows.max(1) / 100;
         Arc::make_mut(&mut self.ownership)

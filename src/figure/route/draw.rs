@@ -12,6 +12,8 @@ use crate::{Figure, Frame, Mark, Subject, keys};
 
 const INSET: i32 = 9;
 const WIDTH_MIN: i32 = 130;
+/// A title is not cut below this width.
+const TITLE_WIDTH_MIN: i32 = 112;
 
 /// The texts of a stage.
 struct Content {
@@ -221,7 +223,10 @@ impl Content {
     /// The width in which no line is cut.
     fn least_width(&self) -> i32 {
         let lines = self.lines.iter().map(|(_, line)| line.width());
-        lines.max().unwrap_or_default() + self.label_width() + INSET + 3
+        (lines.max().unwrap_or_default() + self.label_width())
+            .max(self.title.width().min(TITLE_WIDTH_MIN))
+            + INSET
+            + 3
     }
 
     fn width(&self) -> i32 {

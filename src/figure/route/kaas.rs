@@ -175,7 +175,10 @@ impl<'v> Lookup<'v> {
         }
         let title = match brokers.divisor() == Divisor::default() {
             true => Detail::of(keys::FIGURE_HASH_TITLE, keys::FIGURE_HASH_TITLE_SHORT),
-            false => keys::FIGURE_HASH_ALIVE_TITLE.into(),
+            false => Detail::of(
+                keys::FIGURE_HASH_ALIVE_TITLE,
+                keys::FIGURE_HASH_ALIVE_TITLE_SHORT,
+            ),
         };
         Stage::new(title, self.hash(), Colour::ACCENT)
     }

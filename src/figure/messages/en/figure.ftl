@@ -30,8 +30,9 @@ figure-not-pinned = No entry in assignment.json
 figure-pin-removed = No: its pin to { $broker } was removed
 figure-no-assignment = no assignment loaded
 figure-hash-title = Hash mod all brokers
-figure-hash-title-short = All brokers
+figure-hash-title-short = Hash mod all
 figure-hash-alive-title = Hash mod alive brokers
+figure-hash-alive-title-short = Hash mod alive
 figure-hash-unused = The faulty rule ignores the hash
 figure-none-alive = No broker is alive
 figure-modulo = { $hash } mod { $divisor } = { $result }

@@ -30,8 +30,9 @@ figure-not-pinned = assignment.json 中没有条目
 figure-pin-removed = 否：到 { $broker } 的固定已被移除
 figure-no-assignment = 未加载分配
 figure-hash-title = 哈希对全部 broker 取模
-figure-hash-title-short = 全部 broker
+figure-hash-title-short = 哈希取模：全部
 figure-hash-alive-title = 哈希对存活 broker 取模
+figure-hash-alive-title-short = 哈希取模：存活
 figure-hash-unused = 错误规则不使用哈希
 figure-none-alive = 没有存活的 broker
 figure-modulo = { $hash } mod { $divisor } = { $result }
