@@ -473,18 +473,20 @@ fn evidence_that_the_timeline_folds_is_drawn() {
 fn an_export_marks_a_group_as_moved_only_if_it_existed_before_the_move() {
     let is_marked = |added_at: u64| {
         let mut steps = vec![
-            json!({"at": 0, "cluster": "addBroker", "broker": "kaas-3"}),
+            json!({"at": 0, "cluster": "kill", "broker": "kaas-2"}),
             json!({"at": added_at, "cluster": "addGroups", "groups": ["billing"], "inactive": true}),
             json!({"at": 60_000, "cluster": "kill", "broker": "kaas-1"}),
-            json!({"at": 60_000, "cluster": "kill", "broker": "kaas-0"}),
         ];
         steps.sort_by_key(|step| step["at"].as_u64());
-        let file = json!({"title": "Late group", "flavor": "kaas", "brokers": ["kaas-0", "kaas-1", "kaas-2"], "steps": steps});
+        let file = json!({"scenario": 1, "name": "t", "title": "t", "flavor": "kaas", "brokers": ["kaas-0", "kaas-1", "kaas-2"], "steps": steps});
         let options = Options {
             at: Some(120_000),
+            width: 1160,
+            group: Some("billing".into()),
             ..Options::default()
         };
-        let svg = figure::of_scenario(parse(&file), &options).unwrap();
+        let svg =
+            figure::of_scenario(scenario::parse(&file.to_string()).unwrap(), &options).unwrap();
         (svg.contains("from kaas-1"), svg.contains(">before<"))
     };
     assert_eq!(is_marked(10_000), (true, true));
