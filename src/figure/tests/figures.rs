@@ -478,7 +478,7 @@ fn an_export_marks_a_group_as_moved_only_if_it_existed_before_the_move() {
             json!({"at": 60_000, "cluster": "kill", "broker": "kaas-1"}),
         ];
         steps.sort_by_key(|step| step["at"].as_u64());
-        let file = json!({"scenario": 1, "name": "t", "title": "t", "flavor": "kaas", "brokers": ["kaas-0", "kaas-1", "kaas-2"], "steps": steps});
+        let file = json!({"scenario": 1, "name": "t", "title": "t", "flavor": "kaas", "clock": "auto", "brokers": ["kaas-0", "kaas-1", "kaas-2"], "steps": steps});
         let options = Options {
             at: Some(120_000),
             width: 1160,
