@@ -77,7 +77,7 @@ cluster-mark-not-in-memory = not in memory
 ## Search and table
 
 cluster-find = Find a group
-cluster-filter-moved = Moved by the last action
+cluster-filter-moved = Just moved
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not loaded by its coordinator
