@@ -70,30 +70,42 @@ pub fn number_before(text: &str, words: &str) -> Option<usize> {
 #[test]
 fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     let mut faults = Faults::default();
-    every_seed(32, |seed, _| {
-        for (name, session) in sessions(seed) {
-            let truths = Vec::from_iter(session.runs().iter().map(Truth::of));
-            for (index, (phase, session)) in frames(&session).enumerate() {
-                faults.place = format!("SEED={seed} {name}, {phase}");
-                let frame = Frame {
-                    width: [1240, 820, 596, 366][(seed as usize + index) % 4],
-                    height: 500,
-                    locale: [Locale::English, Locale::Chinese][(seed as usize / 4 + index) % 2],
-                };
-                charts::check(&mut faults, &session, &truths, frame);
-                for (run, truth) in session.runs().iter().zip(&truths) {
-                    faults.check_lettering(&drawn(run, frame));
-                    let figure = drawn(run, WIDE);
-                    cards(&mut faults, run, truth, &figure);
-                    route(&mut faults, &session, run, &figure);
-                    phase_names(&mut faults, &session, run, truth, &figure);
-                    totals(&mut faults, &session, run, truth);
-                    ownership(&mut faults, run);
-                }
+    every_seed(32, |seed, _| check_seed(&mut faults, seed));
+    assert!(faults.found.is_empty(), "{:#?}", faults.found);
+}
+
+/// They reach a crowded route, an election after an action that Kafka skips, and a long name in a phase.
+#[test]
+fn rare_sequences_contradict_nothing() {
+    let mut faults = Faults::default();
+    for seed in [64, 69, 74] {
+        check_seed(&mut faults, seed);
+    }
+    assert!(faults.found.is_empty(), "{:#?}", faults.found);
+}
+
+fn check_seed(faults: &mut Faults, seed: u64) {
+    for (name, session) in sessions(seed) {
+        let truths = Vec::from_iter(session.runs().iter().map(Truth::of));
+        for (index, (phase, session)) in frames(&session).enumerate() {
+            faults.place = format!("SEED={seed} {name}, {phase}");
+            let frame = Frame {
+                width: [1240, 820, 596, 366][(seed as usize + index) % 4],
+                height: 500,
+                locale: [Locale::English, Locale::Chinese][(seed as usize / 4 + index) % 2],
+            };
+            charts::check(faults, &session, &truths, frame);
+            for (run, truth) in session.runs().iter().zip(&truths) {
+                faults.check_lettering(&drawn(run, frame));
+                let figure = drawn(run, WIDE);
+                cards(faults, run, truth, &figure);
+                route(faults, &session, run, &figure);
+                phase_names(faults, &session, run, truth, &figure);
+                totals(faults, &session, run, truth);
+                ownership(faults, run);
             }
         }
-    });
-    assert!(faults.found.is_empty(), "{:#?}", faults.found);
+    }
 }
 
 /// No text is cut at this width.
