@@ -117,7 +117,7 @@ impl Header {
         }
         let cells = line.split('\t').map(|cell| match cell {
             "COORDINATOR (ID)" => Some(2),
-            _ => (!cell.is_empty() && !cell.contains(' ')).then_some(1),
+            _ => (!cell.is_empty() && !cell.contains(char::is_whitespace)).then_some(1),
         });
         Some(Self {
             columns,

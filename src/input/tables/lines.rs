@@ -7,7 +7,7 @@ use memchr::memmem::Finder;
 use super::group::REBALANCING;
 use super::header::Header;
 use super::kcat::Metadata;
-use super::pasted::{self, is_jira_block, without_escapes};
+use super::pasted::{self, cleaned, is_jira_block};
 use super::rpk::{self, Summary};
 use super::topic::Fields;
 use crate::log::Timestamp;
@@ -22,7 +22,7 @@ pub fn is_table(text: &str) -> bool {
         return false;
     }
     let head = text.get(..text.floor_char_boundary(HEAD_BYTES));
-    let head = without_escapes(head.unwrap_or_default());
+    let head = cleaned(head.unwrap_or_default());
     let mut follows_group_id = false;
     pasted::lines(&head).any(|line| {
         let line = &*line.text;

@@ -24,7 +24,7 @@ pub(super) struct Line<'a> {
     pub has_fence: bool,
 }
 
-/// The lines of a text that has no [escape sequences](without_escapes).
+/// The lines of a text that is [`cleaned`].
 pub(super) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
     let end = if text.contains('\n') { '\n' } else { '\r' };
     let mut markup = Markup::default();
@@ -34,13 +34,32 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
 }
 
 /// Removes the colours, window titles and NUL characters of a terminal recording.
-pub(super) fn without_escapes(text: &str) -> Cow<'_, str> {
+fn without_escapes(text: &str) -> Cow<'_, str> {
     static ESCAPE: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r"\x1b(\[[0-9;?]*[A-Za-z]|\][^\x07\n]*\x07)|\x00").ok());
     match memchr::memchr2(0x1b, 0, text.as_bytes()).and_then(|_| ESCAPE.as_ref()) {
         Some(escape) => escape.replace_all(text, ""),
         None => text.into(),
     }
+}
+
+/// Removes escape sequences, and undoes a replacement of spaces by a web page or a mail program.
+///
+/// An id may contain any space, so only one beside a word of the tools shows such a replacement.
+pub(super) fn cleaned(text: &str) -> Cow<'_, str> {
+    static REPLACED: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(r"(PARTITION|STATE|HOST|Partition:|Consumer|kafka-consumer-groups\S*)[ \t]*[\p{Zs}&&[^ ]]|[\p{Zs}&&[^ ]] *(PARTITION|STATE)").ok()
+    });
+    let text = without_escapes(text);
+    if text.is_ascii()
+        || !REPLACED
+            .as_ref()
+            .is_some_and(|replaced| replaced.is_match(&text))
+    {
+        return text;
+    }
+    text.replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ")
+        .into()
 }
 
 /// How the current table was altered. Its first line shows that.

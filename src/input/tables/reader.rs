@@ -26,7 +26,7 @@ pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), Ta
     let count = memchr::memchr_iter(end, text.as_bytes()).count();
     within("lines", u64_of(count), TABLE_LINES_MAX)
         .map_err(|error| start.error(error.message()))?;
-    let text = pasted::without_escapes(text);
+    let text = pasted::cleaned(text);
     let mut reader = Reader {
         tables,
         at: start.clone(),

@@ -2,6 +2,7 @@
 
 mod analysis;
 mod cells;
+mod damage;
 mod lag;
 mod other_tools;
 mod reading;

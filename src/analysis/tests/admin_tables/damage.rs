@@ -1,0 +1,244 @@
+//! Recorded tables, damaged as transport and people do, give the clean result or name the cause.
+//!
+//! The judge reads the recordings by the positions of their headings, without the product's reader.
+
+use std::collections::BTreeMap;
+
+use orrery_analysis::gate::Conditions;
+use orrery_analysis::tables::analyze;
+use orrery_input::tables::Tables;
+use orrery_testing::random::{Random, every_seed};
+
+use super::fixture;
+
+const RECORDINGS: [&str; 5] = [
+    "healthy/describe.txt",
+    "catching-up/before.txt",
+    "catching-up/after.txt",
+    "catching-up/steady-before.txt",
+    "catching-up/steady-after.txt",
+];
+/// What kubectl, ssh, Docker, a shell or the JVM prints when the output ends early.
+const ERRORS: [&str; 16] = [
+    "command terminated with exit code 137",
+    "error: unexpected EOF",
+    "error: Internal error occurred: error executing command in container: container not running",
+    "Error from server: error dialing backend: EOF",
+    "Unable to connect to the server: net/http: TLS handshake timeout",
+    "E0114 09:12:44.120331   4412 websocket.go:296] Unknown stream id 1, discarding message",
+    "client_loop: send disconnect: Broken pipe",
+    "packet_write_wait: Connection to 192.0.2.7 port 22: Broken pipe",
+    "Connection to bastion closed by remote host.",
+    "Connection reset by 192.0.2.7 port 22",
+    "Timeout, server bastion not responding.",
+    "Error response from daemon: container 3f2a is not running",
+    "Killed",
+    "Terminated",
+    "bin/kafka-run-class.sh: line 354:   812 Killed                  java",
+    "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space",
+];
+/// Unicode's space separators, except for U+0020.
+const SPACES: &str = "\u{a0}\u{1680}\u{2000}\u{2001}\u{2002}\u{2003}\u{2004}\u{2005}\u{2006}\u{2007}\u{2008}\u{2009}\u{200a}\u{202f}\u{205f}\u{3000}";
+
+/// A line of a recording: the cells of a header or row, or other text.
+#[derive(Clone)]
+enum Line {
+    Header(Vec<String>),
+    Row(Vec<String>),
+    Text(String),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Format {
+    Aligned,
+    Separated(char),
+    Quoted,
+    Markdown,
+}
+
+fn parse(text: &str) -> Vec<Line> {
+    let mut starts = Vec::new();
+    let line = |line: &str| {
+        let is_header = line.contains(" LOG-END-OFFSET ");
+        if is_header {
+            let offset = |word: &str| word.as_ptr().addr() - line.as_ptr().addr();
+            starts = line.split_whitespace().map(offset).collect();
+        } else if line.trim().is_empty() || line.contains("Consumer group '") || starts.is_empty() {
+            starts.clear();
+            return Line::Text(line.to_owned());
+        }
+        // Java pads by UTF-16 units.
+        let units = Vec::from_iter(line.encode_utf16());
+        let ends = starts.iter().skip(1).copied().chain([units.len()]);
+        let cell = |(start, end): (&usize, usize)| {
+            String::from_utf16(&units[*start..end])
+                .unwrap()
+                .trim()
+                .to_owned()
+        };
+        let cells = starts.iter().zip(ends).map(cell).collect();
+        if is_header {
+            Line::Header(cells)
+        } else {
+            Line::Row(cells)
+        }
+    };
+    text.lines().map(line).collect()
+}
+
+/// The lag of each group that has committed.
+fn lags(lines: &[Line]) -> BTreeMap<String, u64> {
+    let (mut lags, mut column) = (BTreeMap::new(), 0);
+    for line in lines {
+        match line {
+            Line::Header(cells) => column = cells.iter().position(|cell| cell == "LAG").unwrap(),
+            Line::Row(cells) if cells[column] != "-" => {
+                *lags.entry(cells[0].clone()).or_default() += cells[column].parse::<u64>().unwrap();
+            }
+            _ => {}
+        }
+    }
+    lags
+}
+
+/// Writes the columns in the order of their ranks.
+fn written(lines: &[Line], format: Format, ranks: &[u64]) -> Vec<String> {
+    let cells = lines.iter().filter_map(|line| match line {
+        Line::Header(cells) | Line::Row(cells) => Some(cells),
+        Line::Text(_) => None,
+    });
+    let length = |cell: &str| cell.encode_utf16().count();
+    let width = cells.flatten().map(|cell| length(cell)).max().unwrap();
+    let line = |line: &Line| {
+        let cells = match line {
+            Line::Header(cells) | Line::Row(cells) => cells,
+            Line::Text(text) => return text.clone(),
+        };
+        let mut cells = Vec::from_iter(ranks.iter().zip(cells));
+        cells.sort_by_key(|(rank, _)| **rank);
+        let joined = |write: &dyn Fn(&str) -> String, separator: &str| {
+            Vec::from_iter(cells.iter().map(|(_, cell)| write(cell))).join(separator)
+        };
+        let quoted = |cell: &str| format!("\"{}\"", cell.replace('"', "\"\""));
+        match format {
+            Format::Aligned => joined(
+                &|cell| cell.to_owned() + &" ".repeat(width - length(cell)),
+                " ",
+            ),
+            Format::Separated(mark) => joined(
+                &|cell| {
+                    if cell.contains([mark, '"']) {
+                        quoted(cell)
+                    } else {
+                        cell.to_owned()
+                    }
+                },
+                &mark.to_string(),
+            ),
+            Format::Quoted => joined(&quoted, ","),
+            Format::Markdown => format!("| {} |", joined(&str::to_owned, " | ")),
+        }
+    };
+    lines.iter().map(line).collect()
+}
+
+/// A damaged text, what was done to it, and whether it still has everything.
+fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bool) {
+    let mut names = Vec::new();
+    let mut lines = Vec::from_iter(recording.lines().map(str::to_owned));
+    if random.below(2) == 0 {
+        let format = random.one_of(&[
+            Format::Aligned,
+            Format::Separated(','),
+            Format::Separated(';'),
+            Format::Separated('\t'),
+            Format::Quoted,
+            Format::Markdown,
+        ]);
+        let is_reordered = random.below(2) == 0;
+        let ranks =
+            Vec::from_iter((0..12).map(|_| random.below(if is_reordered { 100 } else { 1 })));
+        lines = written(&parse(recording), format, &ranks);
+        names.push(format!("{format:?}"));
+        names.extend(is_reordered.then(|| "reordered".to_owned()));
+    }
+    let is_cut = random.below(3) == 0;
+    if is_cut {
+        lines.truncate(1 + random.below(lines.len() as u64) as usize);
+        let error = random.one_of(&ERRORS);
+        // kubectl does not end the line that it interrupts.
+        match lines
+            .last_mut()
+            .filter(|_| error == ERRORS[0] && random.below(2) == 0)
+        {
+            Some(last) => {
+                *last = last
+                    .chars()
+                    .take(random.below(last.len() as u64 + 1) as usize)
+                    .chain(error.chars())
+                    .collect();
+            }
+            None => lines.push(error.to_owned()),
+        }
+        names.push(format!("cut: {error}"));
+    }
+    let mut text = lines.join(random.one_of(&["\n", "\r\n"])) + random.one_of(&["\n", "\r\n", ""]);
+    if random.below(3) == 0 {
+        let space = random.one_of(&Vec::from_iter(SPACES.chars()));
+        // A web page keeps every other space, so that it can wrap.
+        text = match random.below(2) {
+            0 => text.replace(' ', &space.to_string()),
+            _ => text.replace("  ", &format!("{space} ")),
+        };
+        names.push(format!("U+{:04X}", u32::from(space)));
+    }
+    (
+        random.one_of(&["", "\u{feff}"]).to_owned() + &text,
+        names,
+        !is_cut,
+    )
+}
+
+/// The exit code of a lag gate and the lags that were read. `None` if the text is refused.
+fn checked(text: &str, limit: u64) -> Option<(u8, BTreeMap<String, u64>)> {
+    let tables = Tables::read([("input", text)]).ok()?;
+    let conditions = Conditions::parse(&[format!("lag>{limit}")], false).unwrap();
+    let report = analyze(&tables);
+    let gate = conditions.check_tables(&tables, &report);
+    assert!(gate.exit_code == 0 || !gate.reasons.is_empty(), "{text}");
+    let lags = report
+        .groups
+        .into_iter()
+        .filter_map(|group| Some((group.group_id, group.lag?)));
+    Some((gate.exit_code, lags.collect()))
+}
+
+#[test]
+fn a_damaged_table_gives_the_clean_result_or_names_the_cause() {
+    let recordings = RECORDINGS.map(fixture);
+    let mut faults = BTreeMap::<_, Vec<_>>::new();
+    every_seed(400, |seed, is_shown| {
+        let mut random = Random::new(seed);
+        let recording = &recordings[random.below(recordings.len() as u64) as usize];
+        let truth = lags(&parse(recording));
+        let most = truth.values().copied().max().unwrap();
+        let limit = most - random.below(2);
+        let (exit_code, clean) = checked(recording, limit).unwrap();
+        assert_eq!((&clean, exit_code == 1), (&truth, limit < most));
+        let (text, names, is_whole) = damaged(recording, &mut random);
+        if is_shown {
+            println!("{text}");
+        }
+        let fault = match checked(&text, limit) {
+            Some((code, lags)) if code == exit_code && lags == truth => return,
+            Some((0, _)) => "a different pass",
+            _ if is_whole => "a whole table is not read",
+            _ => return,
+        };
+        faults.entry(fault).or_default().push((seed, names));
+    });
+    let counts = faults
+        .iter()
+        .map(|(fault, cases)| (fault, cases.len(), &cases[..cases.len().min(8)]));
+    assert!(faults.is_empty(), "{:?}", Vec::from_iter(counts));
+}
