@@ -90,8 +90,9 @@ pub(super) struct Header {
 impl Header {
     pub fn parse(line: &str) -> Option<Self> {
         let mut names = line.split_whitespace();
+        let (first, second) = (names.next()?, names.next()?);
         let is_start = matches!(
-            (names.next()?, names.next()?),
+            (first, second),
             (
                 "GROUP",
                 "TOPIC" | "CONSUMER-ID" | "COORDINATOR" | "STATE" | "TYPE"
@@ -101,7 +102,8 @@ impl Header {
                 | ("BROKER", "GROUP")
                 | ("Group", "Topic")
         );
-        if !is_start {
+        let is_known = |name| Column::of(name).is_some_and(|column| column != Column::Other);
+        if !(is_start || is_known(first) && is_known(second)) {
             return None;
         }
         let (mut columns, mut read, mut position) = (Vec::new(), 0, 0);
@@ -119,12 +121,14 @@ impl Header {
             "COORDINATOR (ID)" => Some(2),
             _ => (!cell.is_empty() && !cell.contains(char::is_whitespace)).then_some(1),
         });
-        Some(Self {
+        let header = Self {
             columns,
             cells: cells.collect(),
             has_blank_cells: line.contains("MEMBER-ID"),
             ends_in_member: line.starts_with("GROUP") && line.ends_with("CONSUMER-ID"),
-        })
+        };
+        // Columns in another order are not a cut header, so they must be those of a whole table.
+        (is_start || header.layout().is_some_and(|layout| layout != Layout::List)).then_some(header)
     }
 
     pub fn has(&self, column: Column) -> bool {

@@ -180,7 +180,9 @@ fn prefix_of_table(line: &str) -> Option<&str> {
                       Error: Metadata kafka-consumer-groups";
         AhoCorasick::new(starts.split(' ')).ok()
     });
-    if line.starts_with("GROUP  ") {
+    if line.starts_with("GROUP  ")
+        || Header::parse(line).is_some_and(|header| header.layout().is_some())
+    {
         return Some("");
     }
     let mut starts = STARTS.as_ref()?.find_iter(line).take(STARTS_TRIED);
@@ -230,8 +232,8 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
         name.get(..first.len())
             .is_some_and(|start| start.eq_ignore_ascii_case(first))
     };
-    let firsts = ["GROUP", "TOPIC", "CONSUMER", "COORDINATOR", "BROKER"];
-    firsts.into_iter().find(is_first)?;
+    let firsts = "GROUP TOPIC CONSUMER COORDINATOR BROKER PARTITION CURRENT LOG LAG LEADER HOST CLIENT MEMBER STATE ASSIGNMENT #";
+    firsts.split(' ').find(is_first)?;
     let delimiter = name
         .chars()
         .find(|ch| matches!(ch, '|' | '│' | ',' | ';'))
