@@ -141,7 +141,7 @@ pub(super) fn is_notice(line: &[u8]) -> bool {
 }
 
 /// Whether the line starts like kubectl's own log: `E1225 05:30:45.123456`.
-fn is_klog(line: &[u8]) -> bool {
+pub(super) fn is_klog(line: &[u8]) -> bool {
     matches!(
         line,
         [

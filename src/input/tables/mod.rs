@@ -15,6 +15,7 @@
 mod columns;
 mod group;
 mod header;
+mod interruption;
 mod kcat;
 mod lines;
 mod pasted;

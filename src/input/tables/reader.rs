@@ -12,6 +12,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use self::groups::Table;
 use super::header::Header;
+use super::interruption::{has_exit_code, is_interruption};
 use super::kcat::Metadata;
 use super::lines::{self, Command};
 use super::pasted::{self, Line, UNREAD_ROW};
@@ -119,6 +120,8 @@ impl<'a> Reader<'_, 'a> {
         if text.is_empty() {
             self.end_paragraph();
             self.pause_table();
+        } else if self.has_output() && (has_exit_code(text) || is_interruption(text)) {
+            self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
             self.start_command(text);
         } else if let Some(fields) = Fields::parse(text).filter(Fields::is_table) {
@@ -158,10 +161,7 @@ impl<'a> Reader<'_, 'a> {
 
     fn read_other(&mut self, line: Cow<'a, str>) {
         if let Some(start) = lines::failure(&line) {
-            self.end_table();
-            self.command = Command::default();
-            self.tables.failures.push(self.at.clone());
-            self.keep(start);
+            self.fail(start);
         } else if self
             .table
             .as_ref()
@@ -179,6 +179,22 @@ impl<'a> Reader<'_, 'a> {
         } else {
             self.paragraph.push((self.at.clone(), line));
         }
+    }
+
+    /// Notes that the command failed here, and keeps only fixed words of its error.
+    fn fail(&mut self, kept: &str) {
+        self.end_table();
+        self.command = Command::default();
+        self.tables.failures.push(self.at.clone());
+        self.keep(kept);
+    }
+
+    /// Whether a tool has printed something that may be incomplete. An error before that may be of an earlier attempt.
+    fn has_output(&self) -> bool {
+        self.table.is_some()
+            || !self.remarked.is_empty()
+            || self.summarized.is_some()
+            || self.is_in_list() && !self.paragraph.is_empty()
     }
 
     const fn is_in_list(&self) -> bool {
