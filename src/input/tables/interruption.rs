@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use memchr::memmem::Finder;
 
+use super::pasted::with_plain_spaces;
 use crate::text::is_klog;
 
 const STARTS: [&str; 13] = [
@@ -24,6 +25,7 @@ const STARTS: [&str; 13] = [
 
 /// Whether the line reports an interruption, provided that it follows output.
 pub(super) fn is_interruption(line: &str) -> bool {
+    let line = &*with_plain_spaces(line);
     STARTS.iter().any(|start| line.starts_with(start))
         || line.ends_with(" closed by remote host.")
         || line.starts_with('E') && is_klog(line.as_bytes())
@@ -34,7 +36,7 @@ pub(super) fn is_interruption(line: &str) -> bool {
 pub(super) fn has_exit_code(line: &str) -> bool {
     static EXIT: LazyLock<Finder<'_>> =
         LazyLock::new(|| Finder::new("command terminated with exit code "));
-    EXIT.find(line.as_bytes()).is_some()
+    EXIT.find(with_plain_spaces(line).as_bytes()).is_some()
 }
 
 /// Matches `Killed` and `run.sh: line 3: 812 Killed java`.

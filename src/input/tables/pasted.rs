@@ -58,8 +58,16 @@ pub(super) fn cleaned(text: &str) -> Cow<'_, str> {
     {
         return text;
     }
-    text.replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ")
-        .into()
+    with_plain_spaces(&text).into_owned().into()
+}
+
+pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
+    match text.is_ascii() {
+        true => text.into(),
+        false => text
+            .replace(|ch: char| !ch.is_ascii() && ch.is_whitespace(), " ")
+            .into(),
+    }
 }
 
 /// How the current table was altered. Its first line shows that.

@@ -120,7 +120,7 @@ impl<'a> Reader<'_, 'a> {
         if text.is_empty() {
             self.end_paragraph();
             self.pause_table();
-        } else if self.has_output() && (has_exit_code(text) || is_interruption(text)) {
+        } else if self.has_output() && has_exit_code(text) {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
             self.start_command(text);
@@ -162,6 +162,8 @@ impl<'a> Reader<'_, 'a> {
     fn read_other(&mut self, line: Cow<'a, str>) {
         if let Some(start) = lines::failure(&line) {
             self.fail(start);
+        } else if self.has_output() && is_interruption(&line) {
+            self.fail(lines::COMMAND_FAILED);
         } else if self
             .table
             .as_ref()

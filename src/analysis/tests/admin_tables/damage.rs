@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 
 use orrery_analysis::gate::Conditions;
 use orrery_analysis::tables::analyze;
-use orrery_input::tables::Tables;
+use orrery_input::tables::{Tables, is_table};
 use orrery_testing::random::{Random, every_seed};
 
-use super::fixture;
+use super::{fixture, read};
 
 const RECORDINGS: [&str; 5] = [
     "healthy/describe.txt",
@@ -241,4 +241,61 @@ fn a_damaged_table_gives_the_clean_result_or_names_the_cause() {
         .iter()
         .map(|(fault, cases)| (fault, cases.len(), &cases[..cases.len().min(8)]));
     assert!(faults.is_empty(), "{:?}", Vec::from_iter(counts));
+}
+
+#[test]
+fn reported_tables_do_not_pass() {
+    let lags = BTreeMap::from([("billing".to_owned(), 13_500), ("search".to_owned(), 4)]);
+    for name in ["damaged/no-break-spaces.txt", "damaged/column-order.csv"] {
+        assert!(is_table(&fixture(name)), "{name}");
+        assert_eq!(
+            checked(&fixture(name), 1_000),
+            Some((1, lags.clone())),
+            "{name}"
+        );
+    }
+    assert_eq!(
+        checked(&fixture("damaged/killed-tool.txt"), 1_000)
+            .unwrap()
+            .0,
+        2
+    );
+}
+
+#[test]
+fn only_an_error_after_output_is_an_interruption() {
+    let table = fixture("catching-up/steady-before.txt");
+    let exit_code = |text: String| checked(&text, u64::MAX).unwrap().0;
+    assert_eq!(
+        exit_code(format!("{table}Connection to bastion closed.\n")),
+        0
+    );
+    for error in ERRORS {
+        assert_eq!(exit_code(format!("{error}\n{table}")), 0, "{error}");
+        // The text that is kept must give the same result.
+        let tables = read(&format!("{table}{error}\n"));
+        assert_eq!(
+            Tables::of_files(&tables.files).unwrap().failures,
+            tables.failures,
+            "{error}"
+        );
+        let list = read(&format!(
+            "$ kafka-consumer-groups --list\nbilling\nsearch\n{error}\n"
+        ));
+        assert_eq!(
+            (list.groups.len(), list.has_all_groups),
+            (2, false),
+            "{error}"
+        );
+    }
+}
+
+#[test]
+fn an_id_keeps_its_own_no_break_space() {
+    let text =
+        "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\nnight\u{a0}job t 0 1 3 2\n";
+    assert_eq!(
+        checked(text, 2),
+        Some((0, BTreeMap::from([("night\u{a0}job".to_owned(), 2)])))
+    );
 }
