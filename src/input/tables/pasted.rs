@@ -226,7 +226,7 @@ fn log_prefix(text: &str) -> Option<&str> {
         .filter(|(_, word)| is_end(word))
         .last()?;
     text.get(..start + word.len())
-        .filter(|prefix| *prefix != "|")
+        .filter(|prefix| !prefix.starts_with('|'))
 }
 
 fn punctuation(word: &str) -> String {
@@ -240,8 +240,7 @@ fn delimited_header(line: &str) -> Option<(char, usize, String)> {
         name.get(..first.len())
             .is_some_and(|start| start.eq_ignore_ascii_case(first))
     };
-    let firsts = "GROUP TOPIC CONSUMER COORDINATOR BROKER PARTITION CURRENT LOG LAG LEADER HOST CLIENT MEMBER STATE ASSIGNMENT #";
-    firsts.split(' ').find(is_first)?;
+    FIRST_HEADINGS.into_iter().find(is_first)?;
     let delimiter = name
         .chars()
         .find(|ch| matches!(ch, '|' | '│' | ',' | ';'))
@@ -283,5 +282,24 @@ fn split(line: &str, delimiter: char) -> Vec<String> {
     cells.iter().map(plain).collect()
 }
 
+/// How a header can start. Every line is tested, so this comes before its cells are split.
+const FIRST_HEADINGS: [&str; 16] = [
+    "GROUP",
+    "TOPIC",
+    "CONSUMER",
+    "COORDINATOR",
+    "BROKER",
+    "PARTITION",
+    "CURRENT",
+    "LOG",
+    "LAG",
+    "LEADER",
+    "HOST",
+    "CLIENT",
+    "MEMBER",
+    "STATE",
+    "ASSIGNMENT",
+    "#",
+];
 /// Bounds the work for a long line.
 const STARTS_TRIED: usize = 4;
