@@ -218,6 +218,7 @@ fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&L
     let without_problem = match status {
         Status::Healthy => keys::TABLES_HEALTHY,
         _ if !tables.unread.is_empty() => keys::TABLES_DAMAGED,
+        _ if !tables.failures.is_empty() => keys::TABLES_FAILED,
         _ => keys::TABLES_INCOMPLETE,
     };
     let headline = worst_problem(findings, &[]).or(lagging);

@@ -25,6 +25,7 @@ tables-summary-brokers = kcat -L lists { $count ->
    *[other] { $count } brokers
 }, but not __consumer_offsets
 tables-damaged = Incomplete: some lines could not be read
+tables-failed = Incomplete: a command failed or was interrupted
 tables-lagging = Group "{ $group }" has a lag { $unknown ->
     [0] of
    *[other] of at least

@@ -299,3 +299,21 @@ fn an_id_keeps_its_own_no_break_space() {
         Some((0, BTreeMap::from([("night\u{a0}job".to_owned(), 2)])))
     );
 }
+
+#[test]
+fn the_headline_names_an_interruption() {
+    let report = analyze(&read(&fixture("damaged/killed-tool.txt")));
+    assert_eq!(
+        report.verdict.headline.text(),
+        "Incomplete: a command failed or was interrupted"
+    );
+}
+
+#[test]
+fn a_markdown_row_may_have_the_group_id_group_in_its_second_cell() {
+    let text = "| HOST | GROUP | TOPIC | PARTITION | LAG |\n| - | GROUP | t | 0 | 7 |\n";
+    assert_eq!(
+        checked(text, 6),
+        Some((1, BTreeMap::from([("GROUP".to_owned(), 7)])))
+    );
+}
