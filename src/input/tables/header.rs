@@ -90,9 +90,9 @@ pub(super) struct Header {
 impl Header {
     pub fn parse(line: &str) -> Option<Self> {
         let mut names = line.split_whitespace();
-        let (first, second) = (names.next()?, names.next()?);
+
         let is_start = matches!(
-            (first, second),
+            (names.next()?, names.next()?),
             (
                 "GROUP",
                 "TOPIC" | "CONSUMER-ID" | "COORDINATOR" | "STATE" | "TYPE"
@@ -102,8 +102,7 @@ impl Header {
                 | ("BROKER", "GROUP")
                 | ("Group", "Topic")
         );
-        let is_known = |name| Column::of(name).is_some_and(|column| column != Column::Other);
-        if !(is_start || is_known(first) && is_known(second)) {
+        if !(is_start || starts_with_headings(line)) {
             return None;
         }
         let (mut columns, mut read, mut position) = (Vec::new(), 0, 0);
@@ -127,8 +126,13 @@ impl Header {
             has_blank_cells: line.contains("MEMBER-ID"),
             ends_in_member: line.starts_with("GROUP") && line.ends_with("CONSUMER-ID"),
         };
-        // Columns in another order are not a cut header, so they must be those of a whole table.
-        (is_start || header.layout().is_some_and(|layout| layout != Layout::List)).then_some(header)
+        // Other tools have some of these headings, so another order needs all that Kafka's tool prints.
+        let is_whole = || match header.layout() {
+            Some(Layout::Offsets) => header.has(Column::Committed) && header.has(Column::End),
+            Some(Layout::Members | Layout::State) => true,
+            Some(Layout::List) | None => false,
+        };
+        (is_start || is_whole()).then_some(header)
     }
 
     pub fn has(&self, column: Column) -> bool {
@@ -152,6 +156,12 @@ impl Header {
             self.columns.iter().all(is_list).then_some(Layout::List)
         }
     }
+}
+
+/// Whether the first two words are headings that the tools print.
+pub(super) fn starts_with_headings(line: &str) -> bool {
+    let is_known = |name: &&str| Column::of(name).is_some_and(|column| column != Column::Other);
+    line.split_whitespace().take(2).take_while(is_known).count() == 2
 }
 
 /// Each word with its byte offset.

@@ -2,13 +2,17 @@
 
 use std::sync::LazyLock;
 
-use memchr::memmem::Finder;
+use aho_corasick::AhoCorasick;
 
+use super::lines::is_noise;
 use super::pasted::with_plain_spaces;
 use crate::text::is_klog;
 
-const STARTS: [&str; 13] = [
-    "error: ",
+/// No id contains these, so they count anywhere in a line.
+const PHRASES: [&str; 14] = [
+    "command terminated with exit code ",
+    "error: unexpected EOF",
+    "error: Internal error occurred",
     "Error from server",
     "Error response from daemon",
     "Unable to connect to the server",
@@ -17,30 +21,49 @@ const STARTS: [&str; 13] = [
     "ssh_dispatch_run_fatal: ",
     "Connection reset by ",
     "Connection closed by ",
+    " closed by remote host.",
     "Read from remote host ",
-    "Write failed: ",
     "Timeout, server ",
+];
+const STARTS: [&str; 7] = [
+    "error: ",
+    "Write failed: ",
+    "zsh: killed",
+    "zsh: terminated",
+    "Segmentation fault",
+    "Terminating due to ",
     "Exception in thread \"main\"",
+];
+/// kubectl's other log messages also appear in complete output.
+const STREAM_ERRORS: [&str; 4] = [
+    "unexpected EOF",
+    "connection reset",
+    "broken pipe",
+    "close 1006",
 ];
 
 /// Whether the line reports an interruption, provided that it follows output.
 pub(super) fn is_interruption(line: &str) -> bool {
     let line = &*with_plain_spaces(line);
-    STARTS.iter().any(|start| line.starts_with(start))
+    PHRASES
+        .iter()
+        .chain(&STARTS)
+        .any(|start| line.starts_with(start))
         || line.ends_with(" closed by remote host.")
-        || line.starts_with('E') && is_klog(line.as_bytes())
+        || is_klog(line.as_bytes()) && STREAM_ERRORS.iter().any(|error| line.contains(error))
         || is_signal(line)
 }
 
-/// Whether kubectl reports an exit code. It does not end the line that it interrupts.
-pub(super) fn has_exit_code(line: &str) -> bool {
-    static EXIT: LazyLock<Finder<'_>> =
-        LazyLock::new(|| Finder::new("command terminated with exit code "));
-    EXIT.find(with_plain_spaces(line).as_bytes()).is_some()
+/// Whether an error continues a line that it has cut. A client's log may quote the same words.
+pub(super) fn is_interrupted(line: &str) -> bool {
+    static FINDER: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| AhoCorasick::new(PHRASES).ok());
+    let line = &*with_plain_spaces(line);
+    FINDER.as_ref().is_some_and(|finder| finder.is_match(line)) && !is_noise(line)
 }
 
 /// Matches `Killed` and `run.sh: line 3: 812 Killed java`.
 fn is_signal(line: &str) -> bool {
-    let is_name = |word| matches!(word, "Killed" | "Terminated");
-    is_name(line) || line.contains(": line ") && line.split_whitespace().any(is_name)
+    let words = if line.contains(": line ") { 6 } else { 1 };
+    let mut words = line.split_whitespace().take(words);
+    words.any(|word| matches!(word, "Killed" | "Terminated"))
 }

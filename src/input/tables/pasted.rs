@@ -45,10 +45,19 @@ fn without_escapes(text: &str) -> Cow<'_, str> {
 
 /// Removes escape sequences, and undoes a replacement of spaces by a web page or a mail program.
 ///
-/// An id may contain any space, so only one beside a word of the tools shows such a replacement.
+/// An id may contain any space, so only one beside a fixed word of the tools shows such a replacement.
 pub(super) fn cleaned(text: &str) -> Cow<'_, str> {
     static REPLACED: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(r"(PARTITION|STATE|HOST|Partition:|Consumer|kafka-consumer-groups\S*)[ \t]*[\p{Zs}&&[^ ]]|[\p{Zs}&&[^ ]] *(PARTITION|STATE)").ok()
+        Regex::new(
+            &[
+                r"(?-u:\b)(PARTITION|STATE|HOST|Partition:|kafka-consumer-groups\S*)[ \t]*~",
+                r"~ *(PARTITION|STATE)(?-u:\b)",
+                r"Consumer~group~'",
+            ]
+            .join("|")
+            .replace('~', r"[\p{Zs}&&[^ ]]"),
+        )
+        .ok()
     });
     let text = without_escapes(text);
     if text.is_ascii()
@@ -185,7 +194,8 @@ pub(super) fn is_jira_block(text: &str) -> bool {
 fn prefix_of_table(line: &str) -> Option<&str> {
     static STARTS: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| {
         let starts = "GROUP TOPIC Group Topic: CONSUMER-ID COORDINATOR BROKER Warning: Consumer \
-                      Error: Metadata kafka-consumer-groups";
+                      Error: Metadata kafka-consumer-groups PARTITION CURRENT-OFFSET \
+                      LOG-END-OFFSET LAG HOST CLIENT-ID";
         AhoCorasick::new(starts.split(' ')).ok()
     });
     if line.starts_with("GROUP  ")

@@ -11,8 +11,8 @@ use orrery_model::base::limits::{TABLE_LINES_MAX, within};
 use orrery_model::base::messages::{Key, Message};
 
 use self::groups::Table;
-use super::header::Header;
-use super::interruption::{has_exit_code, is_interruption};
+use super::header::{Header, starts_with_headings};
+use super::interruption::{is_interrupted, is_interruption};
 use super::kcat::Metadata;
 use super::lines::{self, Command};
 use super::pasted::{self, Line, UNREAD_ROW};
@@ -120,10 +120,14 @@ impl<'a> Reader<'_, 'a> {
         if text.is_empty() {
             self.end_paragraph();
             self.pause_table();
-        } else if self.has_output() && has_exit_code(text) {
+        } else if self.has_output() && is_interrupted(text) {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
-            self.start_command(text);
+            // A shell names the command that was killed.
+            match self.has_output() && is_interruption(text) {
+                true => self.fail(lines::COMMAND_FAILED),
+                false => self.start_command(text),
+            }
         } else if let Some(fields) = Fields::parse(text).filter(Fields::is_table) {
             self.end_table();
             self.read_topic(&fields)?;
@@ -191,12 +195,18 @@ impl<'a> Reader<'_, 'a> {
         self.keep(kept);
     }
 
-    /// Whether a tool has printed something that may be incomplete. An error before that may be of an earlier attempt.
+    /// Whether an error here would have cut a tool's output. One before any output may be of an
+    /// earlier attempt, and one after a colon is quoted.
     fn has_output(&self) -> bool {
-        self.table.is_some()
+        let has_started = self.table.is_some()
             || !self.remarked.is_empty()
             || self.summarized.is_some()
-            || self.is_in_list() && !self.paragraph.is_empty()
+            || self.is_in_list() && !self.paragraph.is_empty();
+        has_started
+            && !self
+                .paragraph
+                .last()
+                .is_some_and(|(_, line)| line.ends_with(':'))
     }
 
     const fn is_in_list(&self) -> bool {
@@ -252,7 +262,7 @@ impl<'a> Reader<'_, 'a> {
         let row_start = self.table.as_ref().and_then(|table| table.row_start(line));
         if row_start.is_some_and(|start| !lines::is_comment(line, start)) {
             Some((keys::TABLES_ROW, UNREAD_ROW))
-        } else if line.split_whitespace().next() == Some("GROUP") {
+        } else if line.split_whitespace().next() == Some("GROUP") || starts_with_headings(line) {
             Some((keys::TABLES_HEADER, "GROUP  …"))
         } else {
             let is_row = USUAL_HEADERS.into_iter().any(is_row) && line.contains(['/', '-', '(']);

@@ -25,7 +25,7 @@ const ERRORS: [&str; 16] = [
     "error: Internal error occurred: error executing command in container: container not running",
     "Error from server: error dialing backend: EOF",
     "Unable to connect to the server: net/http: TLS handshake timeout",
-    "E0114 09:12:44.120331   4412 websocket.go:296] Unknown stream id 1, discarding message",
+    "E0114 09:12:44.120331   4412 v2.go:167] read tcp 192.0.2.7:443: connection reset by peer",
     "client_loop: send disconnect: Broken pipe",
     "packet_write_wait: Connection to 192.0.2.7 port 22: Broken pipe",
     "Connection to bastion closed by remote host.",
@@ -34,7 +34,7 @@ const ERRORS: [&str; 16] = [
     "Error response from daemon: container 3f2a is not running",
     "Killed",
     "Terminated",
-    "bin/kafka-run-class.sh: line 354:   812 Killed                  java",
+    "bin/kafka-run-class.sh: line 354:   812 Killed                  kafka-consumer-groups.sh --describe",
     "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space",
 ];
 /// Unicode's space separators, except for U+0020.
@@ -166,10 +166,11 @@ fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bool) 
     if is_cut {
         lines.truncate(1 + random.below(lines.len() as u64) as usize);
         let error = random.one_of(&ERRORS);
-        // kubectl does not end the line that it interrupts.
+        // kubectl and ssh do not end the line that they interrupt.
+        let is_transport = ERRORS[..12].contains(&error) && !error.starts_with("E0");
         match lines
             .last_mut()
-            .filter(|_| error == ERRORS[0] && random.below(2) == 0)
+            .filter(|_| is_transport && random.below(2) == 0)
         {
             Some(last) => {
                 *last = last
@@ -311,9 +312,39 @@ fn the_headline_names_an_interruption() {
 
 #[test]
 fn a_markdown_row_may_have_the_group_id_group_in_its_second_cell() {
-    let text = "| HOST | GROUP | TOPIC | PARTITION | LAG |\n| - | GROUP | t | 0 | 7 |\n";
+    let text = "| HOST | GROUP | TOPIC | PARTITION | CURRENT-OFFSET | LOG-END-OFFSET | LAG |\n| - | GROUP | t | 0 | 1 | 8 | 7 |\n";
     assert_eq!(
         checked(text, 6),
         Some((1, BTreeMap::from([("GROUP".to_owned(), 7)])))
+    );
+}
+
+#[test]
+fn text_after_a_table_is_told_from_damage() {
+    let table = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\ng t 0 1 3 2\n";
+    for (text, expected) in [
+        (
+            "E0114 09:12:44.120331 4412 memcache.go:287] couldn't get resource list",
+            0,
+        ),
+        ("[2026-01-14 09:12:44,120] WARN Connection reset by peer", 0),
+        ("\nThe consumer then logs this:\nerror: commit failed", 0),
+        ("zsh: killed kafka-consumer-groups --describe", 2),
+        ("\nLAG PARTITION GROUP TOP\n9000 0 h t", 2),
+        (
+            "\npod-1 | LAG GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET\npod-1 | 9000 h t 0 0 9000",
+            1,
+        ),
+    ] {
+        assert_eq!(
+            checked(&format!("{table}{text}\n"), 1_000).unwrap().0,
+            expected,
+            "{text}"
+        );
+    }
+    // The lag of replicas is not that of a group.
+    assert_eq!(
+        checked("BROKER TOPIC PARTITION LAG\n1 t 0 5\n", 1_000),
+        None
     );
 }

@@ -4,7 +4,7 @@
 tables-at = { $file }, line { $line }: { $reason }
 tables-nothing = Found no description of __consumer_offsets and no group. Expected the output of kafka-topics --describe --topic __consumer_offsets, kafka-consumer-groups --list or --describe, rpk group describe or kcat -L.
 # shared
-tables-command-failed = The command reported an error here, so its output is incomplete. If it timed out, describe __consumer_offsets: a partition may be offline.
+tables-command-failed = The command reported an error here, so its output is incomplete. Run it again. If it timed out, describe __consumer_offsets: a partition may be offline.
 tables-field = The field { $field } is missing or invalid. The line is probably cut off; copy the output again.
 tables-excess-partition = Partition { $partition } is listed twice or exceeds PartitionCount.
 tables-missing-partitions = The table is cut off or filtered: it has { $found } of { $count } partitions, and partition { $partition } is the first that is missing. Copy the whole output.
