@@ -220,17 +220,19 @@ impl Content {
             .unwrap_or_default()
     }
 
-    /// The width in which no line is cut.
-    fn least_width(&self) -> i32 {
+    fn lines_width(&self) -> i32 {
         let lines = self.lines.iter().map(|(_, line)| line.width());
-        (lines.max().unwrap_or_default() + self.label_width())
-            .max(self.title.width().min(TITLE_WIDTH_MIN))
-            + INSET
-            + 3
+        lines.max().unwrap_or_default() + self.label_width()
+    }
+
+    /// The width in which no line and no short title is cut.
+    fn least_width(&self) -> i32 {
+        let title = self.title.width().min(TITLE_WIDTH_MIN);
+        self.lines_width().max(title) + INSET + 3
     }
 
     fn width(&self) -> i32 {
-        (self.least_width() - 3).max(self.title.width().max(WIDTH_MIN) + INSET) + INSET
+        self.lines_width().max(self.title.width()).max(WIDTH_MIN) + 2 * INSET
     }
 }
 

@@ -90,7 +90,6 @@ pub(super) struct Header {
 impl Header {
     pub fn parse(line: &str) -> Option<Self> {
         let mut names = line.split_whitespace();
-
         let is_start = matches!(
             (names.next()?, names.next()?),
             (

@@ -8,7 +8,7 @@ use super::lines::is_noise;
 use super::pasted::with_plain_spaces;
 use crate::text::is_klog;
 
-/// No id contains these, so they count anywhere in a line.
+/// Errors of kubectl, ssh and Docker. No usual id contains them, so they count anywhere in a line.
 const PHRASES: [&str; 14] = [
     "command terminated with exit code ",
     "error: unexpected EOF",
@@ -55,7 +55,7 @@ pub(super) fn is_interruption(line: &str) -> bool {
 }
 
 /// Whether an error continues a line that it has cut. A client's log may quote the same words.
-pub(super) fn is_interrupted(line: &str) -> bool {
+pub(super) fn contains_transport_error(line: &str) -> bool {
     static FINDER: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| AhoCorasick::new(PHRASES).ok());
     let line = &*with_plain_spaces(line);
     FINDER.as_ref().is_some_and(|finder| finder.is_match(line)) && !is_noise(line)

@@ -12,7 +12,7 @@ use orrery_model::base::messages::{Key, Message};
 
 use self::groups::Table;
 use super::header::{Header, starts_with_headings};
-use super::interruption::{is_interrupted, is_interruption};
+use super::interruption::{contains_transport_error, is_interruption};
 use super::kcat::Metadata;
 use super::lines::{self, Command};
 use super::pasted::{self, Line, UNREAD_ROW};
@@ -120,7 +120,7 @@ impl<'a> Reader<'_, 'a> {
         if text.is_empty() {
             self.end_paragraph();
             self.pause_table();
-        } else if self.has_output() && is_interrupted(text) {
+        } else if self.has_output() && contains_transport_error(text) {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
             // A shell names the command that was killed.
