@@ -348,3 +348,20 @@ fn text_after_a_table_is_told_from_damage() {
         None
     );
 }
+
+#[test]
+fn a_cut_inside_the_last_group_id_does_not_split_its_lag() {
+    let table = "LAG,TOPIC,PARTITION,CURRENT-OFFSET,LOG-END-OFFSET,GROUP\n600,t,0,0,600,billing\n600,t,1,0,600,";
+    for (end, expected) in [("bil", 2), ("billing", 1), ("bil\n", 0), ("search", 0)] {
+        assert_eq!(
+            checked(&format!("{table}{end}"), 1_000).unwrap().0,
+            expected,
+            "{end}"
+        );
+    }
+    let tables = read(&format!("{table}bil"));
+    assert_eq!(
+        Tables::of_files(&tables.files).unwrap().unread,
+        tables.unread
+    );
+}

@@ -228,7 +228,34 @@ impl Reader<'_, '_> {
             self.skip(Message::new(keys::TABLES_NO_ROWS));
             // Reading the kept text again must find the same cut.
             self.kept.text.pop();
+        } else if self.ends_in_cut_group_id() {
+            self.mark_table_damaged();
+            self.skip(Message::new(keys::TABLES_ROW));
+            self.kept.text.pop();
         }
+    }
+
+    /// Whether the last line ends in a new group id with which another id of its table starts.
+    fn ends_in_cut_group_id(&self) -> bool {
+        let ends_in_group =
+            |table: &&Table| matches!(table.header.columns.last(), Some((_, Column::Group)));
+        self.table
+            .as_ref()
+            .filter(ends_in_group)
+            .is_some_and(|table| {
+                let is_new = |id: &&String| {
+                    self.tables
+                        .groups
+                        .get(*id)
+                        .is_some_and(|group| group.at == self.at)
+                };
+                table.groups.iter().find(is_new).is_some_and(|id| {
+                    table
+                        .groups
+                        .iter()
+                        .any(|other| other != id && other.starts_with(id))
+                })
+            })
     }
 
     pub(super) fn end_table(&mut self) {
