@@ -2,6 +2,7 @@
 
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::Message;
+use orrery_model::client;
 use orrery_model::kaas::command::Command;
 
 use super::check::{self, Context};
@@ -61,6 +62,16 @@ impl StepParser {
     /// Lets later steps refer to a request that was sent. Does nothing if it has no name.
     pub fn remember(&mut self, request: &Request) {
         self.context.remember(request);
+    }
+
+    /// Notes which clients run after a client step that was applied.
+    pub(crate) fn remember_client(
+        &mut self,
+        id: &str,
+        command: &client::Command,
+        source: &Json,
+    ) -> Result<(), ScenarioError> {
+        Ok(self.context.client(id, command, source, &Path::Root)?)
     }
 
     /// Parses a step of any kind.

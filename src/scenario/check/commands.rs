@@ -141,7 +141,7 @@ impl Context {
         Ok(())
     }
 
-    pub(super) fn client(
+    pub(crate) fn client(
         &mut self,
         id: &str,
         command: &Command,

@@ -23,6 +23,7 @@ use crate::step::Action;
 use crate::value::{
     array, brief, for_javascript, member, number, object, string, string_or_null, truth,
 };
+use crate::written::ClusterCommand;
 use crate::{StepParser, command_from_json, parse_head, read_json, wire};
 
 /// A [`Simulation`] with input and output in the JSON of the scenario format.
@@ -66,7 +67,7 @@ impl Interpreter {
         })
     }
 
-    /// Applies a `cluster` or `request` step now. kaas also accepts `touch`.
+    /// Applies a `cluster`, `client` or `request` step now. kaas also accepts `touch`.
     ///
     /// # Errors
     /// The step is invalid or the simulation rejects it. The state is then unchanged.
@@ -81,6 +82,8 @@ impl Interpreter {
             })?;
         if let Action::Request(request) = &action {
             self.parser.remember(request);
+        } else if let Action::Client { id, command } = &action {
+            self.parser.remember_client(id, command, &source)?;
         } else {
             let cluster = self.simulation.cluster();
             let topics = cluster.partition_counts().iter();
@@ -92,7 +95,14 @@ impl Interpreter {
     }
 
     fn parse(&self, source: &Json) -> Result<Action, RunError> {
-        if self.kaas().is_some() && member(source, "request").is_none() {
+        let is_for_clients = ["request", "client"]
+            .iter()
+            .any(|key| member(source, key).is_some())
+            || matches!(
+                ClusterCommand::of(source),
+                Some(ClusterCommand::Lose | ClusterCommand::Delay | ClusterCommand::Fail | ClusterCommand::Cut | ClusterCommand::Heal)
+            );
+        if self.kaas().is_some() && !is_for_clients {
             return Ok(Action::Cluster(command_from_json(source)?));
         }
         for field in ["at", "response", "pending"] {
@@ -102,12 +112,12 @@ impl Interpreter {
             }
         }
         match self.parser.parse(source)? {
-            action @ (Action::Request(_) | Action::Kafka(_)) => Ok(action),
-            _ => {
+            Action::Expect(_) | Action::Answer(_) => {
                 let message =
                     Message::new(keys::REQUEST_COMMAND_LATER).with("command", brief(source));
                 Err(invalid(&Path::Root, source, message))
             }
+            action => Ok(action),
         }
     }
 
@@ -147,6 +157,11 @@ impl Interpreter {
             verdict: envelope.rule.verdict.map(Verdict::as_str),
             inputs: &envelope.inputs,
         }
+    }
+
+    #[doc(hidden)]
+    pub const fn simulation(&self) -> &Simulation {
+        &self.simulation
     }
 
     /// The cluster, if the system is kaas.
